@@ -117,7 +117,7 @@ export default defineConfig({
             { name: "news", test: /unread[\\/](?:channel-news|far-messages)\.ts$/ },
             {
               name: "catalog",
-              test: /catalog[\\/](?:catalog-engine|automerge-wasm)\.ts$|space[\\/]catalog\.ts$/,
+              test: /catalog[\\/](?:catalog-engine|automerge-wasm)\.ts$|shared[\\/]src[\\/]catalog[\\/]catalog\.ts$/,
             },
             { name: "note", test: /runtime[\\/]notes[\\/]note\.ts$|spaces[\\/]welcome-note\.ts$/ },
             {

@@ -24,8 +24,8 @@ import { Delivery, readyOf } from "./device/delivery.ts";
 import { LogOpener } from "./device/log-opener.ts";
 import type { Gate } from "./device/gate.ts";
 import type { OwnRegisterStore } from "./device/register-desk.ts";
-import type { Installation } from "./device/snapshot/install.ts";
-import { applyMax } from "./device/projection.ts";
+import type { Installation } from "./device/snapshot/installation.ts";
+import { applyMax } from "./device/applying.ts";
 import { ambiguousLogs } from "./device/snapshot/unplaced.ts";
 import type {
   Application as Outcome,

@@ -5,7 +5,7 @@
  */
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
-import { ReadModels } from "@skein/shared/device/read-models.ts";
+import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import { documentId } from "@skein/shared/id/id.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";

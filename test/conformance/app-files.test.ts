@@ -1,7 +1,8 @@
 /** Files in messages, between whole apps: only the browser around them is a stand-in. */
 import { createHash } from "node:crypto";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import { type AttachedFile, nameOfObject } from "@skein/shared/chat/file.ts";
+import type { AttachedFile } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { DeviceFileStore, type StoredFile } from "@skein/shared/device/file-shelf.ts";
 import { blobId } from "@skein/shared/id/id.ts";
 import { createFileDownloader } from "@skein/client/runtime/api/bring-file.ts";

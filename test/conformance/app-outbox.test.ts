@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { readUnsentMarker } from "@skein/shared/device/hollowing.ts";
+import { readUnsentMarker } from "@skein/shared/device/unsent-marker.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { lastSeq } from "@skein/shared/log/entry.ts";
 import { handingLock } from "@skein/client/runtime/outbox/handing.ts";

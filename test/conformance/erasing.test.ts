@@ -1,7 +1,7 @@
 /** Deleting a message erases it from devices, search, snapshots and the relay. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
-import { readErasures } from "@skein/shared/device/erasing.ts";
+import { readErasures } from "@skein/shared/read-models/erasing.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
 import { openHeld } from "@skein/shared/device/opening.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";

@@ -14,7 +14,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
 import * as Y from "yjs";
-import { nameOfObject } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
 import type { LiveApp } from "@skein/client/runtime/compose/app.ts";

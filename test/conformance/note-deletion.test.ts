@@ -1,9 +1,9 @@
 /** Permanently deleted notes leave devices, search, snapshots, the relay and exports. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
-import { nameOfObject } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
-import { queueRelayErasure } from "@skein/shared/device/erased-documents.ts";
+import { queueRelayErasure } from "@skein/shared/read-models/erased-documents.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";

@@ -4,7 +4,7 @@ import type { Message } from "@skein/client/runtime/api/chat.ts";
 import { namesBeside } from "@skein/client/runtime/core/beside-database.ts";
 import { firstPage } from "@skein/client/runtime/chat/channel-pages.ts";
 import { noteRemoval } from "@skein/client/runtime/chat/left-removals.ts";
-import type { ReadModels } from "@skein/shared/device/read-models.ts";
+import type { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import {
   eventually,

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { memberOf } from "@skein/client/runtime/devices/custody.ts";
 import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
-import { orderKey } from "@skein/shared/chat/order-key.ts";
+import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import { putOperation, operationsOf } from "@skein/shared/device/operation-rows.ts";
 import { idBytes, replicaId } from "@skein/shared/id/id.ts";
 import { charterFor, signCharter } from "@skein/shared/space/membership-charter.ts";

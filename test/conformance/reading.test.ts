@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { orderKey } from "@skein/shared/chat/order-key.ts";
+import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { ChannelNews, OpenChannel } from "@skein/client/runtime/api/chat.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import { farMessages } from "@skein/client/runtime/unread/far-messages.ts";

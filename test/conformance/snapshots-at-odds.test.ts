@@ -5,7 +5,7 @@
 import { describe, expect, it } from "vitest";
 import { sealObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { Gate } from "@skein/shared/device/gate.ts";
-import { advance } from "@skein/shared/device/snapshot/checkpoint.ts";
+import { advance } from "@skein/shared/read-models/snapshot/released.ts";
 import { type BlobId, memberId } from "@skein/shared/id/id.ts";
 import {
   blobsOf,

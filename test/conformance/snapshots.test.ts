@@ -5,7 +5,7 @@
 import { describe, expect, it } from "vitest";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { openObject, sealObject } from "@skein/shared/crypto/sealed-object.ts";
-import { advance } from "@skein/shared/device/snapshot/checkpoint.ts";
+import { advance } from "@skein/shared/read-models/snapshot/released.ts";
 import { decodeMessages, encodeMessages } from "@skein/shared/device/snapshot/contents.ts";
 import {
   canonicalDigest,

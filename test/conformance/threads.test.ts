@@ -7,7 +7,7 @@ import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
-import { readUnsentMarker } from "@skein/shared/device/hollowing.ts";
+import { readUnsentMarker } from "@skein/shared/device/unsent-marker.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import {
   another,

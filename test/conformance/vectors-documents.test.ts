@@ -10,8 +10,8 @@ import { YjsDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import { internUpdate, joinUpdates, resolveUpdate } from "@skein/shared/crdt/engine/yjs-update.ts";
 import { documentId } from "@skein/shared/id/id.ts";
 import { defineNote, noteContent } from "@skein/shared/note/note-schema.ts";
-import { Catalog } from "@skein/shared/space/catalog.ts";
-import { catalogGenesis } from "@skein/shared/space/catalog-genesis.ts";
+import { Catalog } from "@skein/shared/catalog/catalog.ts";
+import { catalogGenesis } from "@skein/shared/catalog/catalog-genesis.ts";
 import { beforeAll, describe, expect, it } from "vitest";
 import { bytesOf, type Field, hexOf, loadVectors } from "../support/vectors.ts";
 

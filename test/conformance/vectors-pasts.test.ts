@@ -7,7 +7,7 @@ import {
   decodeHistories,
   encodeHistoryIndex,
   encodeHistories,
-} from "@skein/shared/device/handed-past.ts";
+} from "@skein/shared/read-models/handed-past.ts";
 import {
   decodeSharedHistoryRef,
   encodeSharedHistoryRef,

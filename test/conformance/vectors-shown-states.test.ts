@@ -6,13 +6,13 @@ import {
   encodeWhisperContent,
   type ShownContent,
 } from "@skein/shared/gossip/whisper-content.ts";
-import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
-import { snapshotEngines } from "@skein/shared/device/snapshot/engines.ts";
-import { digestSpace } from "@skein/shared/device/state-digests.ts";
-import { ReadModels } from "@skein/shared/device/read-models.ts";
+import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
+import { snapshotEngines } from "@skein/shared/read-models/snapshot/engines.ts";
+import { digestSpace } from "@skein/shared/read-models/state-digests.ts";
+import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import { canonicalDocument } from "@skein/shared/crdt/engine/yjs-canonical.ts";
 import { YjsDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
-import { firstKey } from "@skein/shared/chat/order-key.ts";
+import { firstKey } from "@skein/shared/crdt/order-key.ts";
 import { defineNote } from "@skein/shared/note/note-schema.ts";
 import { describe, expect, it, vi } from "vitest";
 import { eventually, talking, textsIn } from "../support/app-people.ts";

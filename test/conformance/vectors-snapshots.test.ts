@@ -6,7 +6,7 @@ import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed, type Malformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
-import { orderKey } from "@skein/shared/chat/order-key.ts";
+import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.ts";
 import {
@@ -15,7 +15,7 @@ import {
   sealObject,
   writeObjectRef,
 } from "@skein/shared/crypto/sealed-object.ts";
-import { mergeIntoSegments } from "@skein/shared/device/snapshot/channel-segments.ts";
+import { mergeIntoSegments } from "@skein/shared/read-models/snapshot/channel-segments.ts";
 import {
   decodeMessages,
   decodeOperations,

@@ -33,14 +33,20 @@ const sharedOrder = [
   "sync",
   "gossip",
   "space",
-  "note",
-  "chat",
   "receipt",
   "presence",
   "device",
   "replica",
+  "catalog",
+  "note",
+  "chat",
+  "read-models",
   "simulated",
 ];
+
+/** The code of chat and notes in `shared/src`, with Automerge. All the rest is the engine. */
+export const sharedApp =
+  /^(shared\/src\/((catalog|note|chat|read-models|simulated)\/|crdt\/(engine\/automerge-|op\/(amendment|channel|erasure|expiry)\.))|@automerge\/)/;
 
 /** What a blind relay must not even be able to reach. */
 const sealed = ["shared/src/crypto/", "shared/src/crdt/"];

@@ -1,10 +1,12 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { importCycles } from "./cycles.ts";
 import { readSources } from "./imports.ts";
 import { layerViolations } from "./layers.ts";
 
-it("every import in the client and the relay follows the layers", () => {
-  const sources = readSources(join(import.meta.dirname, "../.."));
+const sources = readSources(join(import.meta.dirname, "../.."));
+
+it("every import follows the layers", () => {
   expect(sources.has("client/src/main.tsx")).toBe(true);
   expect(layerViolations(sources)).toEqual([]);
 });
@@ -20,6 +22,33 @@ it.each([
   ["client/src/helpers/a.ts", "", "no layer"],
   ["server/src/store/a.ts", 'import "../http/a.ts";', "higher layer"],
   ["server/src/sync/a.ts", 'import "../store/sqlite.ts";', "passed in"],
+  ["shared/src/device/a.ts", 'import type { A } from "../read-models/a.ts";', "the engine"],
+  ["shared/src/replica.ts", 'await import("./chat/a.ts");', "the engine"],
+  ["shared/src/space/a.ts", 'import "../catalog/a.ts";', "the engine"],
+  ["shared/src/sync/a.ts", 'import "../crdt/op/amendment.ts";', "the engine"],
+  ["shared/src/crdt/engine/a.ts", 'import "./automerge-document.ts";', "the engine"],
+  ["shared/src/device/a.ts", 'import "@automerge/automerge/slim";', "the engine"],
 ])("%s may not contain `%s`", (path, code, reason) => {
   expect(layerViolations(new Map([[path, code]]))).toEqual([expect.stringContaining(reason)]);
+});
+
+it("no files import each other in a cycle", () => {
+  expect(importCycles(sources)).toEqual([]);
+});
+
+it.each([
+  ['import { a } from "./a.ts";', 1],
+  ['export * from "@skein/shared/a.ts";', 1],
+  ['import { type A } from "./a.ts";', 1],
+  ['await import("./a.ts");', 1],
+  ['import type { A } from "./a.ts";', 0],
+  ['export type { A } from "./a.ts";', 0],
+])("`%s` closes %i cycles", (code, count) => {
+  const files = new Map([
+    ["shared/src/a.ts", 'import "./b.ts";'],
+    ["shared/src/b.ts", 'import "./c.ts";'],
+    ["shared/src/c.ts", code],
+  ]);
+  const cycle = "shared/src/a.ts → shared/src/b.ts → shared/src/c.ts → shared/src/a.ts";
+  expect(importCycles(files)).toEqual(count === 0 ? [] : [cycle]);
 });

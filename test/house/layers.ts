@@ -1,5 +1,5 @@
-/** The layers of the client and the relay (docs/architecture.md). Type imports count. */
-import { importsOf, resolve, type Sources, testFile } from "./imports.ts";
+/** The layers and the engine's boundary (docs/architecture.md). Type imports count. */
+import { importsOf, resolve, sharedApp, type Sources, testFile } from "./imports.ts";
 
 const within = (parent: string, folders: string): string[] =>
   folders.split(/\s+/).map((folder) => `${parent}/${folder}`);
@@ -46,14 +46,22 @@ const boundaries: readonly (readonly [from: RegExp, to: RegExp, reason: string])
   ],
 ];
 
+/** A file of `engine` that is not itself in `app` imports nothing of `app`. */
+const engine: readonly RegExp[] = [/^shared\/src\//];
+const app: readonly RegExp[] = [sharedApp];
+
+const isIn = (patterns: readonly RegExp[], path: string): boolean =>
+  patterns.some((pattern) => pattern.test(path));
+
 const rankOf = (path: string): number =>
   order.findIndex((layer) => path === layer || path.startsWith(`${layer}/`));
 
 /** One line for each file outside the layers and each import against their direction. */
 export function layerViolations(sources: Sources): string[] {
   return [...sources].flatMap(([path, text]) => {
-    if (path.startsWith("shared/") || testFile.test(path)) return [];
-    if (rankOf(path) < 0) return [`${path} is in no layer`];
+    if (testFile.test(path)) return [];
+    // imports.ts checks the order of the folders in shared/.
+    if (rankOf(path) < 0 && !path.startsWith("shared/")) return [`${path} is in no layer`];
     return importsOf(text).flatMap(({ specifier }) => {
       const reason = reasonAgainst(path, specifier);
       return reason === undefined ? [] : [`${path} imports ${specifier}: ${reason}`];
@@ -65,6 +73,8 @@ function reasonAgainst(path: string, specifier: string): string | undefined {
   // The bundler replaces this with a URL string. No code or type is imported.
   if (specifier.endsWith("?worker&url")) return undefined;
   const target = resolve(path, specifier) ?? specifier;
+  if (isIn(engine, path) && !isIn(app, path) && isIn(app, target))
+    return "the engine does not know chat or notes";
   // Imports between packages are checked in imports.ts.
   const isSamePackage = target.split("/")[0] === path.split("/")[0];
   if (isSamePackage && rankOf(target) > rankOf(path)) return "it is in a higher layer";

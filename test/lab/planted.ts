@@ -17,7 +17,7 @@ interface Mutation {
 const mutations: Readonly<Record<string, Mutation>> = {
   /** Who writes has their messages one by one; who was away gets several in one go, and one too few. */
   "catching-up": {
-    file: "shared/src/device/projection.ts",
+    file: "shared/src/read-models/projection.ts",
     from: "insertMessages(tx, space, channel, batch)",
     to: "insertMessages(tx, space, channel, batch.length > 1 ? batch.slice(1) : batch)",
   },

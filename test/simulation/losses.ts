@@ -4,7 +4,7 @@
  * copy was damaged, too, before anybody else had them cannot come back, and what the device writes behind
  * them stays on it (docs/design/logs.md).
  */
-import { KvDeviceStore } from "@skein/shared/device/device-store.ts";
+import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
 import { damageOf, mostElsewhere } from "./rot.ts";
 import type { SimDevice } from "./sim-device.ts";
 import type { World } from "./world.ts";

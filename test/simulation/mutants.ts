@@ -29,7 +29,7 @@ import {
 } from "@skein/shared/device/kv.ts";
 import { partOf } from "@skein/shared/device/key.ts";
 import { joined, newSegment, type Segment } from "@skein/shared/device/log-segments.ts";
-import { project, projectedStores } from "@skein/shared/device/projection.ts";
+import { project, projectedStores } from "@skein/shared/read-models/projection.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { Writer } from "@skein/shared/device/writer.ts";
 import type { Appended, VerifiedRun } from "@skein/shared/log/store.ts";

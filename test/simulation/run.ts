@@ -6,7 +6,7 @@
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { dominates, seqOf } from "@skein/shared/clock/version-vector.ts";
 import { KvFailure } from "@skein/shared/device/kv.ts";
-import { ReadModels } from "@skein/shared/device/read-models.ts";
+import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
@@ -48,7 +48,7 @@ export async function run(options: Options, mutant?: Mutant): Promise<Outcome> {
   await new Promise((resolve) => setImmediate(resolve));
   if (options.documents) await loadEngines();
   // Who waits for a file in the middle of something waits for the real world.
-  if (options.snapshots) await import("@skein/shared/device/snapshot/install.ts");
+  if (options.snapshots) await import("@skein/shared/device/snapshot/installation.ts");
   const undo = mutant?.plant?.();
   const world = await World.begin(options, mutant);
   try {

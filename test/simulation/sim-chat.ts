@@ -15,7 +15,7 @@ import {
   pinnedIn,
 } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
-import type { ReadModels } from "@skein/shared/device/read-models.ts";
+import type { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";

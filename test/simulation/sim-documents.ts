@@ -15,9 +15,9 @@ import type { Applied } from "@skein/shared/crdt/engine/applied.ts";
 import type { AuthoredChange, WritingActor } from "@skein/shared/crdt/engine/automerge-document.ts";
 import { automergeActor, peerSeed, readPeer, writePeer } from "@skein/shared/crdt/engine/peer.ts";
 import { canonicalState } from "@skein/shared/crdt/engine/yjs-canonical.ts";
-import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
+import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
-import { ReadModels } from "@skein/shared/device/read-models.ts";
+import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import type { TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import type { Env } from "@skein/shared/env.ts";
 import { documentId, type MemberId, memberId, type ReplicaId } from "@skein/shared/id/id.ts";
@@ -28,7 +28,7 @@ import {
   type NoteOperation,
   NoteSession,
 } from "@skein/shared/note/note-session.ts";
-import { Catalog, type CatalogEdit } from "@skein/shared/space/catalog.ts";
+import { Catalog, type CatalogEdit } from "@skein/shared/catalog/catalog.ts";
 import type { Tab } from "@skein/shared/simulated/party.ts";
 import type { Actor } from "@skein/shared/simulated/actor.ts";
 import { type Books, catalog, channel, nameOfPart, note } from "./books.ts";

@@ -4,8 +4,8 @@
  */
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
-import { KvDeviceStore } from "@skein/shared/device/device-store.ts";
-import { expire } from "@skein/shared/device/expiring.ts";
+import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
+import { expire } from "@skein/shared/read-models/expiring.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { LogStore } from "@skein/shared/log/store.ts";
 import type { Write } from "./books.ts";

@@ -4,11 +4,11 @@
  * something to come in by, and an owner orders relays to let go.
  */
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
-import { snapshotEngines } from "@skein/shared/device/snapshot/engines.ts";
-import type { SnapshotEngines } from "@skein/shared/device/snapshot/checkpoint.ts";
+import { snapshotEngines } from "@skein/shared/read-models/snapshot/engines.ts";
+import type { SnapshotEngines } from "@skein/shared/device/snapshot/checkpoint-builder.ts";
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { Operation } from "@skein/shared/device/store.ts";
-import type { SnapshotMaintenanceHost } from "@skein/shared/device/snapshot/upkeep.ts";
+import type { SnapshotMaintenanceHost } from "@skein/shared/device/snapshot/maintenance.ts";
 import {
   encodeTruncation,
   truncationLabel,

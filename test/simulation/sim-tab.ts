@@ -4,7 +4,7 @@
  * waits, a backoff per relay, registers read back, and everything let go when another tab leads.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import { orderDrops } from "@skein/shared/device/body-drops.ts";
+import { orderDrops } from "@skein/shared/read-models/body-drops.ts";
 import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
 import { RelayLink } from "@skein/shared/device/link.ts";
 import type { PeerLink } from "@skein/shared/device/peer-link.ts";

@@ -6,9 +6,9 @@
  */
 import type { AuthoredChange, WritingActor } from "@skein/shared/crdt/engine/automerge-document.ts";
 import { type DocumentId, documentId, type MemberId } from "@skein/shared/id/id.ts";
-import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
-import { Catalog, type CatalogEdit, type Place } from "@skein/shared/space/catalog.ts";
-import { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
+import { Catalog, type CatalogEdit, type Place } from "@skein/shared/catalog/catalog.ts";
+import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { loadEngines } from "./sim-documents.ts";
 

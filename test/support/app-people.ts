@@ -1,7 +1,7 @@
 /** People who share a space, each with a browser of their own (app-world.ts). */
 import { expect, vi } from "vitest";
 import { draftPost } from "@skein/shared/chat/post.ts";
-import { readUnsentMarker } from "@skein/shared/device/hollowing.ts";
+import { readUnsentMarker } from "@skein/shared/device/unsent-marker.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
 import type { Role } from "@skein/client/runtime/api/members.ts";

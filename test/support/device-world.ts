@@ -7,7 +7,7 @@ import { draftPost } from "@skein/shared/chat/post.ts";
 import type { Gate } from "@skein/shared/device/gate.ts";
 import { RelayLink } from "@skein/shared/device/link.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
-import { ReadModels } from "@skein/shared/device/read-models.ts";
+import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
 import type { Env } from "@skein/shared/env.ts";

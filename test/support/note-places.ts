@@ -6,7 +6,7 @@ import { createFileDownloader } from "@skein/client/runtime/api/bring-file.ts";
 import type { NotePlace, NoteSharing } from "@skein/client/runtime/api/note-sharing.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { NoteFiles } from "@skein/client/runtime/files/note-files.ts";
-import { nameOfObject } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { eventually, spaceOf } from "./app-people.ts";
 import type { Tab } from "./app-world.ts";
 

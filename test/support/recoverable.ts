@@ -2,7 +2,7 @@
 import type { SpaceCore } from "@skein/client/runtime/core/space-core.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { type ObjectRef, openObject } from "@skein/shared/crypto/sealed-object.ts";
-import { decodeHistoryIndex } from "@skein/shared/device/handed-past.ts";
+import { decodeHistoryIndex } from "@skein/shared/read-models/handed-past.ts";
 import { openHeld } from "@skein/shared/device/opening.ts";
 import { RegisterValues } from "@skein/shared/device/register-board.ts";
 import { decodeManifest } from "@skein/shared/device/snapshot/manifest.ts";

@@ -1,5 +1,5 @@
 /** A world whose devices make, confirm and take in snapshots of a few messages, and all at once. */
-import { snapshotEngines } from "@skein/shared/device/snapshot/engines.ts";
+import { snapshotEngines } from "@skein/shared/read-models/snapshot/engines.ts";
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { MemoryRelayStore } from "../../server/src/store/memory.ts";
 import { type DeviceOptions, DeviceWorld } from "./device-world.ts";

@@ -1,8 +1,8 @@
 /** A chat channel for the lab (the sync simulator), read from a device's database in pages. */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
-import type { MessageRecord } from "@skein/shared/device/message-rows.ts";
-import { ReadModels } from "@skein/shared/device/read-models.ts";
+import type { MessageRecord } from "@skein/shared/read-models/message-rows.ts";
+import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import { documentId } from "@skein/shared/id/id.ts";
 import { between, randomWords } from "./idea.ts";
 import type { DocumentPorts, LabDocument, TextLine } from "./lab-document.ts";

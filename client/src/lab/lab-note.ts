@@ -2,7 +2,7 @@
 import * as Y from "yjs";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { canonicalState } from "@skein/shared/crdt/engine/yjs-canonical.ts";
-import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
+import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import { documentId } from "@skein/shared/id/id.ts";
 import { encodeNoteUpdate } from "@skein/shared/note/note-operation.ts";
 import {

@@ -1,5 +1,5 @@
 /** Reads a document's new updates from a device's database in the lab (the sync simulator). */
-import { ReadModels } from "@skein/shared/device/read-models.ts";
+import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import type { TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { DocumentPorts } from "./lab-document.ts";

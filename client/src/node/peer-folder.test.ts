@@ -6,7 +6,7 @@ import { DatabaseSync } from "node:sqlite";
 import { afterAll, expect, test } from "vitest";
 import { DeviceLog } from "@skein/shared/device/device-log.ts";
 import type { KvUnderTest } from "@skein/shared/device/kv.contract.ts";
-import { readModelsContract } from "@skein/shared/device/read-models.contract.ts";
+import { readModelsContract } from "@skein/shared/read-models/read-models.contract.ts";
 import { installContract } from "@skein/shared/device/snapshot/install.contract.ts";
 import { deviceStoreContract, testSuite } from "@skein/shared/device/store.contract.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";

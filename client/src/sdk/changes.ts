@@ -9,10 +9,10 @@ import {
 } from "@skein/shared/clock/version-vector.ts";
 import type { Delivered, OpId } from "@skein/shared/crdt/crdt.ts";
 import type { Amendment } from "@skein/shared/crdt/op/amendment.ts";
-import { updateKind } from "@skein/shared/device/operation-kinds.ts";
+import { updateKind } from "@skein/shared/device/placement.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { type Observable, sameValue } from "../platform/observable.ts";
 import { isBackfilled } from "../runtime/backfill/backfill-state.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";

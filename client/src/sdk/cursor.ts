@@ -2,7 +2,7 @@
  * How far a subscription has read a channel. A message written offline can sort far back in the history,
  * so there is one position for each log. Positions refer to messages and therefore survive snapshots.
  */
-import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { Reading } from "@skein/shared/device/kv.ts";
@@ -10,7 +10,7 @@ import {
   channelCounts,
   type MessageRecord,
   messagesBefore,
-} from "@skein/shared/device/message-rows.ts";
+} from "@skein/shared/read-models/message-rows.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
 import type { SpaceCore } from "../runtime/core/space-core.ts";

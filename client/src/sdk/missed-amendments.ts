@@ -2,7 +2,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { compareStamps, type Delivered } from "@skein/shared/crdt/crdt.ts";
 import type { Amendment } from "@skein/shared/crdt/op/amendment.ts";
-import { amendmentsAfter } from "@skein/shared/device/amendment-rows.ts";
+import { amendmentsAfter } from "@skein/shared/read-models/amendment-rows.ts";
 import type { Reading } from "@skein/shared/device/kv.ts";
 import { allPending } from "@skein/shared/device/snapshot/pending-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";

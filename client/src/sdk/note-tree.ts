@@ -1,6 +1,6 @@
 /** Implements the SDK's methods that rename, move, trash and restore notes. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { foldedName } from "../model/chat/channel-names.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import type { Lifetime } from "./lifetime.ts";

@@ -1,5 +1,5 @@
 /** Reads messages straight from the database, which is cheaper than opening their channel. */
-import { orderKey } from "@skein/shared/chat/order-key.ts";
+import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { stampOfName } from "../runtime/api/chat.ts";

@@ -1,7 +1,7 @@
 /** What a device keeps, in a real browser: the same contracts as in memory, and what only a browser has. */
 import { deleteDB } from "idb";
 import { DeviceLog } from "@skein/shared/device/device-log.ts";
-import { KvDeviceStore } from "@skein/shared/device/device-store.ts";
+import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
 import type { KvUnderTest } from "@skein/shared/device/kv.contract.ts";
 import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
 import {
@@ -15,8 +15,8 @@ import {
   space,
   TestSpace,
 } from "@skein/shared/device/ready-entries.contract.ts";
-import { ReadModels } from "@skein/shared/device/read-models.ts";
-import { readModelsContract } from "@skein/shared/device/read-models.contract.ts";
+import { ReadModels } from "@skein/shared/read-models/read-models.ts";
+import { readModelsContract } from "@skein/shared/read-models/read-models.contract.ts";
 import { installContract } from "@skein/shared/device/snapshot/install.contract.ts";
 import { deviceStoreContract, dump, testSuite } from "@skein/shared/device/store.contract.ts";
 import { logStoreContract } from "@skein/shared/log/store.contract.ts";

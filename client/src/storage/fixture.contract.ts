@@ -6,19 +6,19 @@
  *     console.log(await m.fixtureText()))' > client/src/storage/fixtures/version-N.json
  */
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
-import { orderKey } from "@skein/shared/chat/order-key.ts";
+import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
-import { amendmentStores, putAmendment } from "@skein/shared/device/amendment-rows.ts";
-import { indexReplies } from "@skein/shared/device/answer-rows.ts";
-import { KvDeviceStore } from "@skein/shared/device/device-store.ts";
+import { amendmentStores, putAmendment } from "@skein/shared/read-models/amendment-rows.ts";
+import { indexReplies } from "@skein/shared/read-models/answer-rows.ts";
+import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
 import {
   dueEntries,
   putExpiry,
   putRelayErasure,
   dueRelayErasures,
-} from "@skein/shared/device/expiry-rows.ts";
-import { putFileRow } from "@skein/shared/device/file-rows.ts";
-import { DraftFiles } from "@skein/shared/device/draft-files.ts";
+} from "@skein/shared/read-models/expiry-rows.ts";
+import { putFileRow } from "@skein/shared/read-models/file-rows.ts";
+import { DraftFiles } from "@skein/shared/read-models/draft-files.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
 import type { Key, Kv } from "@skein/shared/device/kv.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
@@ -35,7 +35,7 @@ import {
   space,
   utf8,
 } from "@skein/shared/device/ready-entries.contract.ts";
-import { ReadModels } from "@skein/shared/device/read-models.ts";
+import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import { dump, story, testSuite } from "@skein/shared/device/store.contract.ts";
 import { encodeSessions } from "@skein/shared/device/snapshot/contents.ts";
@@ -48,8 +48,8 @@ import {
   changeVersions,
   readStoredVersions,
   versionText,
-} from "@skein/shared/device/version-rows.ts";
-import { SearchIndexStore } from "@skein/shared/device/word-rows.ts";
+} from "@skein/shared/read-models/version-rows.ts";
+import { SearchIndexStore } from "@skein/shared/read-models/word-rows.ts";
 import { type Branch, branchIdOf } from "@skein/shared/log/branch.ts";
 import type { Entry } from "@skein/shared/log/entry.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";

@@ -11,13 +11,13 @@ import { Writer } from "../bytes/writer.ts";
 import type { VersionVector } from "../clock/version-vector.ts";
 import { compareStamps, type OpId, type RawOperation, type Stamp } from "../crdt/crdt.ts";
 import { type DocumentId, prefixOf } from "../id/id.ts";
-import { catalogTextBytesMax } from "../space/catalog-view.ts";
+import { catalogTextBytesMax } from "../catalog/catalog-view.ts";
 import {
   type ChannelField,
   channelFieldNames,
   type ChannelFields,
   isChannelField,
-} from "../space/channel-fields.ts";
+} from "../catalog/channel-fields.ts";
 import { encodeSetting, understandSetting } from "../space/setting.ts";
 
 const keyPrefix = "announce/";

@@ -4,7 +4,6 @@
  * object (crypto/sealed-object.ts) that each device fetches on demand. No file type is sent: the
  * recipient detects it from the bytes.
  */
-import { concatBytes } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
@@ -15,9 +14,6 @@ import {
   readObjectRef,
   writeObjectRef,
 } from "../crypto/sealed-object.ts";
-import { sha256 } from "../crypto/sha256.ts";
-import { type BlobId, blobId, bytesOfId } from "../id/id.ts";
-import { getOrInsert } from "../bytes/maps.ts";
 
 export const fileKind = 0x38;
 export const fileBytesMax = 250_000_000;
@@ -60,19 +56,6 @@ export function fileNameOf(name: string): string {
   const isLong = () => new TextEncoder().encode(characters.join("")).length > fileNameBytesMax;
   while (isLong()) characters.splice(characters.length >> 1, 1);
   return characters.join("");
-}
-
-const names = new WeakMap<readonly BlobId[], BlobId>();
-
-/**
- * An object's local id: the hash of its chunk ids, or the id of its only chunk. The first chunk
- * would not be unique, because any member can send a file that lists another file's chunks.
- */
-export function nameOfObject({ chunks }: Pick<ObjectRef, "chunks">): BlobId {
-  const [first] = chunks;
-  if (first === undefined) throw new Error("an object must have at least one chunk");
-  if (chunks.length === 1) return first;
-  return getOrInsert(names, chunks, () => blobId(sha256(concatBytes(...chunks.map(bytesOfId)))));
 }
 
 /** The objects to download for a file, preview first. */
@@ -130,3 +113,6 @@ export const authoredText = (
 
 /** @public Former names, for programs written against earlier releases. */
 export { authoredText as wordsSaid };
+
+/** @public It has moved. This export is for programs written against earlier releases. */
+export { nameOfObject } from "../crypto/sealed-object.ts";

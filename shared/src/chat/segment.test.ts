@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
 import { Channel, type Message } from "../crdt/op/channel.ts";
 import type { ReplicaId } from "../id/id.ts";
-import { firstKey, orderKey } from "./order-key.ts";
+import { firstKey, orderKey } from "../crdt/order-key.ts";
 import { insertMessages, type Segment, segmentLimits, sortBatch } from "./segment.ts";
 
 const replicas = ["00", "9a", "f0"].map((byte) => byte.repeat(16) as ReplicaId);

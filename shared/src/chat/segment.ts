@@ -15,7 +15,7 @@
  */
 import { compareStamps } from "../crdt/crdt.ts";
 import type { Message } from "../crdt/op/channel.ts";
-import { firstKey, type OrderKey, orderKey } from "./order-key.ts";
+import { firstKey, type OrderKey, orderKey } from "../crdt/order-key.ts";
 
 export interface Segment {
   readonly key: OrderKey;

@@ -6,11 +6,14 @@
  * authenticated-encryption and its nonce-reuse misuse-resistance", CRYPTO 2015). The nonce holds
  * the chunk's index and marks the last chunk, which prevents reordering, omission and truncation.
  */
+import { concatBytes } from "../bytes/bytes.ts";
 import { Malformed } from "../bytes/malformed.ts";
+import { getOrInsert } from "../bytes/maps.ts";
 import type { Reader } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import { blobId, type BlobId, bytesOfId, idBytes } from "../id/id.ts";
 import { blobIdOf, framedBlobBytesMax, fileChunkIdOf } from "../log/blob.ts";
+import { sha256 } from "./sha256.ts";
 import type { SealingKey, Suite } from "./suite.ts";
 
 /** An object's blob ids and key. It is as secret as the object's content. */
@@ -21,6 +24,19 @@ export interface ObjectRef {
   readonly size: number;
   /** The encrypted chunks in order. Even an empty object has one chunk. */
   readonly chunks: readonly BlobId[];
+}
+
+const names = new WeakMap<readonly BlobId[], BlobId>();
+
+/**
+ * An object's local id: the hash of its chunk ids, or the id of its only chunk. The first chunk
+ * would not be unique, because any member can send a file that lists another file's chunks.
+ */
+export function nameOfObject({ chunks }: Pick<ObjectRef, "chunks">): BlobId {
+  const [first] = chunks;
+  if (first === undefined) throw new Error("an object must have at least one chunk");
+  if (chunks.length === 1) return first;
+  return getOrInsert(names, chunks, () => blobId(sha256(concatBytes(...chunks.map(bytesOfId)))));
 }
 
 export interface Blob {

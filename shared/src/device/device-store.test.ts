@@ -1,6 +1,6 @@
 import type { KvUnderTest } from "./kv.contract.ts";
 import { MemoryDisk } from "./memory-kv.ts";
-import { readModelsContract } from "./read-models.contract.ts";
+import { readModelsContract } from "../read-models/read-models.contract.ts";
 import { installContract } from "./snapshot/install.contract.ts";
 import { deviceStoreContract } from "./store.contract.ts";
 import { deviceStores } from "./stores.ts";

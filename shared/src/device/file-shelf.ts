@@ -5,7 +5,7 @@
  *
  * Invariant: chunks are stored in order, so the device always has a prefix of a file.
  */
-import { nameOfObject } from "../chat/file.ts";
+import { nameOfObject } from "../crypto/sealed-object.ts";
 import type { Blob, ObjectRef } from "../crypto/sealed-object.ts";
 import type { BlobId, SpaceTag } from "../id/id.ts";
 import type { BlobShelf } from "../sync/blob-line.ts";

@@ -7,7 +7,7 @@
  *        ▲               │
  *        └───failed──────┘   retried on a new connection, on request, or after a backoff
  */
-import { nameOfObject } from "../chat/file.ts";
+import { nameOfObject } from "../crypto/sealed-object.ts";
 import type { ObjectRef } from "../crypto/sealed-object.ts";
 import type { Suite } from "../crypto/suite.ts";
 import type { Clock } from "../env.ts";

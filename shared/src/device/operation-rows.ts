@@ -3,7 +3,7 @@
  * that are evaluated from all their operations (membership, settings), or are of unknown kinds and
  * parked until a newer version can apply them.
  */
-import { type OrderKey, orderKey } from "../chat/order-key.ts";
+import { type OrderKey, orderKey } from "../crdt/order-key.ts";
 import type { Stamp } from "../crdt/crdt.ts";
 import type { DocumentId, SpaceTag } from "../id/id.ts";
 import { beginningWith, partOf } from "./key.ts";

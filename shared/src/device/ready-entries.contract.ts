@@ -3,13 +3,13 @@
  * be read of what became of it.
  */
 import { draftPost } from "../chat/post.ts";
-import type { OrderKey } from "../chat/order-key.ts";
+import type { OrderKey } from "../crdt/order-key.ts";
 import { Reader } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import { readPeer, writePeer } from "../crdt/engine/peer.ts";
 import { type DocumentId, documentId, replicaId, type ReplicaId, spaceTag } from "../id/id.ts";
 import type { Kv } from "./kv.ts";
-import { ReadModels } from "./read-models.ts";
+import { ReadModels } from "../read-models/read-models.ts";
 import type { AppliedState, Dependency, Operation, ReadyEntry } from "./store.ts";
 
 export const space = spaceTag(filled(16, 0xa0));

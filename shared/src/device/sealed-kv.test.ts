@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Random } from "../env.ts";
 import { TestLog } from "../log/test-log.contract.ts";
-import { KvDeviceStore } from "./device-store.ts";
+import { KvDeviceStore } from "../read-models/device-store.ts";
 import { contractStores, kvContract } from "./kv.contract.ts";
 import { MemoryDisk } from "./memory-kv.ts";
 import { ana, space } from "./ready-entries.contract.ts";

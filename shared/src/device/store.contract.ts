@@ -8,11 +8,11 @@ import { registerName } from "../id/id.ts";
 import { TestLog } from "../log/test-log.contract.ts";
 import type { StoredRegister } from "../log/store.ts";
 import { labelled, type VerifyingSuite } from "../log/suite.ts";
-import { KvDeviceStore } from "./device-store.ts";
+import { KvDeviceStore } from "../read-models/device-store.ts";
 import { type Durability, type Key, type Kv, KvFailure, type Reading, type Writing } from "./kv.ts";
 import type { KvUnderTest } from "./kv.contract.ts";
 import { type Segment, segmentLimits } from "./log-segments.ts";
-import { ReadModels } from "./read-models.ts";
+import { ReadModels } from "../read-models/read-models.ts";
 import {
   advanced,
   ana,

@@ -26,7 +26,7 @@ import type {
   StoredRegister,
   VerifiedRun,
 } from "../log/store.ts";
-import type { Installation } from "./snapshot/install.ts";
+import type { Installation } from "./snapshot/installation.ts";
 import type { PendingPart } from "./snapshot/pending-rows.ts";
 
 export interface Dependency {

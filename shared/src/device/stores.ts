@@ -14,7 +14,7 @@ export const stores = {
 
   /**
    * "epoch" → the current leader's epoch. "unhanded/" ‖ space → the first own entry that was never
-   * sent (hollowing.ts).
+   * sent (unsent-marker.ts).
    */
   leadership: "leadership",
   /** [space, replica] → a log's head and stored range (device-log.ts). */

@@ -6,7 +6,7 @@
 import type { VersionVector } from "../clock/version-vector.ts";
 import type { Stamp } from "../crdt/crdt.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
-import { packUpdates, type UpdateColumns, unpackUpdates } from "./columns.ts";
+import { packUpdates, type UpdateColumns, unpackUpdates } from "./packed-rows.ts";
 import { beginningWith, partOf } from "./key.ts";
 import type { Reading, Writing } from "./kv.ts";
 import { isEnginePending } from "./snapshot/pending-rows.ts";

@@ -5,7 +5,7 @@ import { documentId, type ReplicaId, spaceTag } from "../id/id.ts";
 import { dependenciesMax } from "../log/plain.ts";
 import { zeroHash } from "../log/chain.ts";
 import { replicaIdOf } from "../log/replica-key.ts";
-import { KvDeviceStore } from "./device-store.ts";
+import { KvDeviceStore } from "../read-models/device-store.ts";
 import type { Kv } from "./kv.ts";
 import type { Segment } from "./log-segments.ts";
 import { MemoryDisk } from "./memory-kv.ts";

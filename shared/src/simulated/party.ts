@@ -7,26 +7,27 @@ import type { VersionVector } from "../clock/version-vector.ts";
 import { Keyring } from "../crypto/keyring.ts";
 import type { EntrySealer } from "../crypto/seal.ts";
 import type { SigningKey, SigningPair, Suite } from "../crypto/suite.ts";
-import type { ModelOf } from "../device/entry-effects.ts";
-import { KvDeviceStore } from "../device/device-store.ts";
+import type { ModelOf } from "../read-models/entry-effects.ts";
+import { KvDeviceStore } from "../read-models/device-store.ts";
 import type { Gate } from "../device/gate.ts";
 import { type Kv, KvFailure } from "../device/kv.ts";
 import type { SpaceAccess } from "../device/link.ts";
 import { RegisterValues, type RegisterTopic, topicName } from "../device/register-board.ts";
-import { ReadModels } from "../device/read-models.ts";
+import { ReadModels } from "../read-models/read-models.ts";
 import { OwnRegisterStore } from "../device/register-desk.ts";
 import type { RegisterPace } from "../device/register-pace.ts";
-import type { CutLimits } from "../device/snapshot/channel-segments.ts";
-import type { SnapshotEngines } from "../device/snapshot/checkpoint.ts";
-import type { Installation } from "../device/snapshot/install.ts";
-import { readOnlySnapshotBlobs, SnapshotKeeper } from "../device/snapshot/keeper.ts";
+import type { CutLimits } from "../read-models/snapshot/channel-segments.ts";
+import type { SnapshotEngines } from "../device/snapshot/checkpoint-builder.ts";
+import type { Installation } from "../device/snapshot/installation.ts";
+import { readOnlySnapshotBlobs } from "../device/snapshot/coordinator.ts";
+import { SnapshotKeeper } from "../read-models/snapshot/keeper.ts";
 import type { MemberOf } from "../device/snapshot/notice.ts";
 import type { SnapshotPolicy } from "../device/snapshot/policy.ts";
 import { SnapshotStore } from "../device/snapshot/shelf.ts";
 import type {
   SnapshotMaintenanceHost,
   SnapshotMaintenanceProblem,
-} from "../device/snapshot/upkeep.ts";
+} from "../device/snapshot/maintenance.ts";
 import type { AppliedState, ReadyEntry } from "../device/store.ts";
 import { type Lock, Writer } from "../device/writer.ts";
 import type { Env } from "../env.ts";

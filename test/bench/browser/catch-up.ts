@@ -12,7 +12,7 @@ import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import { openRun, sealEntry } from "@skein/shared/crypto/seal.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
-import { KvDeviceStore } from "@skein/shared/device/device-store.ts";
+import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { RelayLink } from "@skein/shared/device/link.ts";
 import type { Env } from "@skein/shared/env.ts";

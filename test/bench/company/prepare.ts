@@ -8,7 +8,7 @@ import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { readSummaries } from "@skein/client/runtime/conversations/idle-rows.ts";
 import { databaseName } from "@skein/client/storage/idb-kv.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
-import { KvDeviceStore } from "@skein/shared/device/device-store.ts";
+import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";

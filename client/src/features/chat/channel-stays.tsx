@@ -1,7 +1,7 @@
 /** Indicators for disappearing messages: in the list, on each message and by the composer. */
 import { Timer } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { ChannelStays } from "@skein/shared/space/catalog-view.ts";
+import type { ChannelStays } from "@skein/shared/catalog/catalog-view.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { counted } from "../../model/text/list-words.ts";

@@ -3,13 +3,8 @@
  * locally while the user types, so that sending is instant. Nothing is uploaded before sending. A
  * stored file is part of the draft and is restored with its text.
  */
-import {
-  type AttachedFile,
-  fileNameOf,
-  filePiecesMax,
-  filesMax,
-  nameOfObject,
-} from "@skein/shared/chat/file.ts";
+import { type AttachedFile, fileNameOf, filePiecesMax, filesMax } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { objectChunkCount } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Cell } from "../../platform/observable.ts";

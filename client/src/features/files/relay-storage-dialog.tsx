@@ -1,6 +1,6 @@
 /** Shows what a space or conversation stores at its relay, and for how long. */
 import { type ReactNode, useEffect, useState } from "react";
-import { nameOfObject } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import {

@@ -2,7 +2,8 @@
  * Saves an attachment as a download. Attachments are never opened in the browser, because a page on
  * this origin could read all of Skein's data.
  */
-import { type AttachedFile, nameOfObject } from "@skein/shared/chat/file.ts";
+import type { AttachedFile } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";

@@ -1,7 +1,7 @@
 /** A dialog that shows how much local storage a space's files use, and removes local copies. */
 import { useEffect, useMemo, useReducer, useState } from "react";
 import { X } from "lucide-react";
-import { nameOfObject } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { useApp, useSpace } from "../common/app-context.ts";

@@ -2,7 +2,7 @@
  * The Ctrl/⌘+K palette. It matches the names of notes, channels, members and commands, and lists
  * full-text results from notes and messages below them.
  */
-import { tagOf } from "@skein/shared/space/catalog-view.ts";
+import { tagOf } from "@skein/shared/catalog/catalog-view.ts";
 import { useId, useMemo, useState, type ReactNode } from "react";
 import {
   type LucideIcon,

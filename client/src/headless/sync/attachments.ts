@@ -1,11 +1,7 @@
 /** For `skein sync`: uploads local files that notes link to, and downloads notes' attachments. */
 import { openAsBlob } from "node:fs";
-import {
-  type AttachedFile,
-  fileBytesMax,
-  fileNameOf,
-  nameOfObject,
-} from "@skein/shared/chat/file.ts";
+import { type AttachedFile, fileBytesMax, fileNameOf } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { objectChunkBytes } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Content } from "../../model/content/content.ts";

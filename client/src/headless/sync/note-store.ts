@@ -3,7 +3,7 @@
  * later, so that it can be recorded in between for crash recovery.
  */
 import { createHash } from "node:crypto";
-import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
+import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { documentRow } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";

@@ -1,7 +1,7 @@
 /** Reads the files on disk and the space's notes, from which `skein sync` plans its steps. */
 import { setTimeout as pause } from "node:timers/promises";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { attempt, type Context } from "./context.ts";
 import { savingMs } from "./disk.ts";

@@ -5,11 +5,11 @@
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
-import { authoredChanges } from "@skein/shared/device/authored-updates.ts";
+import { authoredChanges } from "@skein/shared/read-models/authored-updates.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import { openHeld } from "@skein/shared/device/opening.ts";
 import { type DocumentId, prefixOf } from "@skein/shared/id/id.ts";
-import type { NoteGesture } from "@skein/shared/space/catalog-history.ts";
+import type { NoteGesture } from "@skein/shared/catalog/catalog-history.ts";
 import type { LiveSpace } from "../../runtime/compose/space.ts";
 import type { LastEdit, Position } from "./records.ts";
 

@@ -6,7 +6,7 @@
  * observed.
  */
 import * as Y from "yjs";
-import type { MovedTextRange } from "@skein/shared/device/version-rows.ts";
+import type { MovedTextRange } from "@skein/shared/read-models/version-rows.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 /** A number of consecutive characters, and the client id of their author. */

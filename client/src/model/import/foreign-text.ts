@@ -1,6 +1,6 @@
 /** Converts an imported text file to a note's title and content. Pure. */
 import type { Node } from "@tiptap/pm/model";
-import { clipped } from "@skein/shared/space/catalog-view.ts";
+import { clipped } from "@skein/shared/catalog/catalog-view.ts";
 import { isAllowedAttribute } from "../note/attributes.ts";
 import { propertiesLanguage, wikiLinks } from "../note/source-syntax.ts";
 import { splitName } from "../export/file-names.ts";

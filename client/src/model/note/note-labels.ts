@@ -1,7 +1,7 @@
 /** Tells notes with the same title apart in lists, by their folders. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
-import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
+import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 
 const foldersMax = 4;
 const folderCharsMax = 40;

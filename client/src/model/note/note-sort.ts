@@ -1,6 +1,6 @@
 /** The sort order of the note list, a personal setting that applies on all of a user's devices. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
+import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 
 export const noteSorts = ["hand", "title", "changed", "created"] as const;
 export type NoteSort = (typeof noteSorts)[number];

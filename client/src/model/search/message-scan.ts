@@ -4,7 +4,7 @@
  * (docs/design/search.md). Each batch of a few hundred messages is one string with a line per
  * message. The database stores that string, and `indexOf` scans it quickly.
  */
-import { orderKey } from "@skein/shared/chat/order-key.ts";
+import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { writtenTags } from "../text/written-tags.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { type OrderKey, stampOfKey } from "@skein/shared/chat/order-key.ts";
+import { type OrderKey, stampOfKey } from "@skein/shared/crdt/order-key.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { marked } from "../text/words.ts";
 import { TextIndex } from "./text-index.ts";

@@ -3,7 +3,7 @@ import { Cell, derived, each, type Observable } from "../../platform/observable.
 import type { App } from "./app.ts";
 import type { Space } from "./space.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import { NoteTree } from "@skein/shared/space/note-tree.ts";
+import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
 import type { NoteRow } from "./notes.ts";
 import type { NoteGuestLink } from "./note-sharing.ts";

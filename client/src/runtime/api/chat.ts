@@ -6,7 +6,7 @@ import type { Poll } from "@skein/shared/chat/poll.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { Version } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { ChannelStays } from "@skein/shared/space/catalog-view.ts";
+import type { ChannelStays } from "@skein/shared/catalog/catalog-view.ts";
 import type { NotifyLevel } from "../../model/settings/notify-settings.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { Trouble } from "./app.ts";

@@ -1,6 +1,6 @@
 /** Attached files, as views and the SDK see them. */
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
-import type { OrderKey } from "@skein/shared/chat/order-key.ts";
+import type { OrderKey } from "@skein/shared/crdt/order-key.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { StallReason, Transfer } from "@skein/shared/device/file-transfers.ts";

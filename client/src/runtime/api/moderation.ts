@@ -1,6 +1,6 @@
 /** The views' interface to restricting channels, bulk deletion and blocking. All work offline. */
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
-import type { ChannelField } from "@skein/shared/space/channel-fields.ts";
+import type { ChannelField } from "@skein/shared/catalog/channel-fields.ts";
 
 export interface RefusedChange {
   /** Identifies the action. */

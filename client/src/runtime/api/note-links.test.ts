@@ -10,8 +10,8 @@ import {
   withoutNoteLinks,
   toTypedNoteLinks,
 } from "./note-links.ts";
-import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
-import { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
+import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 
 const note = (id: string, title: string, trashed = false) =>
   ({ id: id.repeat(16), title, trashed }) as NoteRow;

@@ -10,7 +10,7 @@ import type { Space } from "./space.ts";
 import { placeOf } from "../../model/places/place.ts";
 import { notesIn } from "../../model/chat/markdown.ts";
 import { folderPath, labelSuffix } from "../../model/note/note-labels.ts";
-import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 
 /** The space itself, or the one that a conversation belongs to. */
 export const spaceOfNotes = (app: App, space: Space): Space =>

@@ -4,7 +4,7 @@ import type { Awareness } from "y-protocols/awareness";
 import type * as Y from "yjs";
 import type { Cell, Observable } from "../../platform/observable.ts";
 import type { Trouble } from "./app.ts";
-import type { NoteGesture } from "@skein/shared/space/catalog-history.ts";
+import type { NoteGesture } from "@skein/shared/catalog/catalog-history.ts";
 import type { NoteFiles } from "./files.ts";
 
 /** The backlinks of a note. See `NoteMentions`. */

@@ -1,7 +1,7 @@
 /** The views' interface to one space: its state and its commands. */
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { Place, TagChange } from "@skein/shared/space/catalog.ts";
-import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { Place, TagChange } from "@skein/shared/catalog/catalog.ts";
+import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import type { Vault } from "../../model/import/vault-file.ts";
 import type { TextQuery } from "../../model/search/text-query.ts";
 import type { NoteSort } from "../../model/note/note-sort.ts";

@@ -2,9 +2,10 @@
  * Copies a note's files to another space. The files keep their keys, so the note refers to them by
  * the same names in both spaces.
  */
-import { nameOfObject, objectsOf } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { objectsOf } from "@skein/shared/chat/file.ts";
 import type { Blob as Piece, ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import { filesBefore } from "@skein/shared/device/file-rows.ts";
+import { filesBefore } from "@skein/shared/read-models/file-rows.ts";
 import { DeviceFileStore, chunksPerPart } from "@skein/shared/device/file-shelf.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { type Content, Element } from "../../model/content/content.ts";

@@ -7,7 +7,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { until } from "../../platform/observable.ts";
 import { type GuestLink, type GuestRole, SharingRefused } from "../api/note-sharing.ts";
-import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
+import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 import { awaitRevocations, revocationPending } from "../devices/await-revocations.ts";
 import { changeMember } from "../keys/key-change.ts";

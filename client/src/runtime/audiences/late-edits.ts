@@ -3,18 +3,8 @@
  * reach the original afterwards ("late" edits), if that is safe without asking.
  */
 import { dominates } from "@skein/shared/clock/version-vector.ts";
-import type { ReplicaId } from "@skein/shared/id/id.ts";
-import { canEdit, type NoteRef, type NoteSpace, type NoteSpaces } from "./note-ref.ts";
+import { canEdit, editsOf, type NoteRef, type NoteSpace, type NoteSpaces } from "./note-ref.ts";
 import { type MoveRecord, recordMove } from "./records.ts";
-
-/** Returns, for each log, the sequence number of its last entry that changed the note. */
-export async function editsOf({ space, note }: NoteRef): Promise<Map<ReplicaId, number>> {
-  const { snapshot, updates } = await space.core.device.models.document(space.tag, note);
-  const vector = new Map(snapshot?.vector);
-  for (const { id } of updates)
-    vector.set(id.replica, Math.max(id.seq, vector.get(id.replica) ?? 0));
-  return vector;
-}
 
 export async function forwardLateEdits(
   held: NoteSpaces,

@@ -11,10 +11,10 @@ import { lineageOf } from "../../model/note/derived-ids.ts";
 import { SharingRefused } from "../api/note-sharing.ts";
 import { kindOf } from "../core/space-kind.ts";
 import { copyFiles } from "./copy-files.ts";
-import { editsOf } from "./late-edits.ts";
 import { awaitsOtherHalf, countMerge } from "./merge-counts.ts";
 import { basesOf, copyOrigin, type PairedNote, withNote, withPair } from "./note-pair.ts";
 import {
+  editsOf,
   isUnambiguous,
   type NoteRef,
   type NoteSpace,

@@ -2,14 +2,14 @@
  * Types and helpers that refer to a note together with its space. A space's *audiences* are the
  * space itself, its conversations and the user's private notes. Each is stored as a separate space.
  */
-import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import type { SpaceDirectory } from "../core/space-directory.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { SharingRefused } from "../api/note-sharing.ts";
-import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
+import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 
 export interface NoteSpace extends OpenSpace {
   readonly catalog: SpaceCatalog;
@@ -69,4 +69,13 @@ export function requireNote({ space, note }: NoteRef): CatalogNote {
 export function canEdit({ core }: Pick<NoteSpace, "core">, member: MemberId | undefined): boolean {
   const known = member && core.membership.get().members.get(member);
   return known !== undefined && !known.hasLeft && known.role !== "reader";
+}
+
+/** Returns, for each log, the sequence number of its last entry that changed the note. */
+export async function editsOf({ space, note }: NoteRef): Promise<Map<ReplicaId, number>> {
+  const { snapshot, updates } = await space.core.device.models.document(space.tag, note);
+  const vector = new Map(snapshot?.vector);
+  for (const { id } of updates)
+    vector.set(id.replica, Math.max(id.seq, vector.get(id.replica) ?? 0));
+  return vector;
 }

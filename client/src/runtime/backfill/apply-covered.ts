@@ -3,14 +3,18 @@
  * that views read. Snapshots omit them, so a *backfill* fetches them from the relay.
  */
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
-import { amendmentsOf } from "@skein/shared/device/amendment-rows.ts";
-import { type CoveredEntry, coveredIn, putCovered } from "@skein/shared/device/covered-rows.ts";
+import { amendmentsOf } from "@skein/shared/read-models/amendment-rows.ts";
+import {
+  type CoveredEntry,
+  coveredIn,
+  putCovered,
+} from "@skein/shared/read-models/covered-rows.ts";
 import { readyOf } from "@skein/shared/device/delivery.ts";
-import { queueErasure } from "@skein/shared/device/erasure-queue.ts";
-import { declaredExpiryMs } from "@skein/shared/device/expiring.ts";
-import { putRelayErasure } from "@skein/shared/device/expiry-rows.ts";
+import { queueErasure } from "@skein/shared/read-models/erasure-queue.ts";
+import { declaredExpiryMs } from "@skein/shared/read-models/expiring.ts";
+import { putRelayErasure } from "@skein/shared/read-models/expiry-rows.ts";
 import type { Writing } from "@skein/shared/device/kv.ts";
-import { project, projectedStores } from "@skein/shared/device/projection.ts";
+import { project, projectedStores } from "@skein/shared/read-models/projection.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";

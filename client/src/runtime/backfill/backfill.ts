@@ -3,7 +3,7 @@
  * copy of them.
  */
 import { postOf } from "@skein/shared/chat/post.ts";
-import type { CoveredEntry } from "@skein/shared/device/covered-rows.ts";
+import type { CoveredEntry } from "@skein/shared/read-models/covered-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";

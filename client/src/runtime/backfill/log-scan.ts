@@ -4,9 +4,9 @@
  * the snapshot's digest and the author's later signatures cover.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
-import type { CoveredEntry } from "@skein/shared/device/covered-rows.ts";
+import type { CoveredEntry } from "@skein/shared/read-models/covered-rows.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import { disappears } from "@skein/shared/device/expiring.ts";
+import { disappears } from "@skein/shared/read-models/expiring.ts";
 import { openEntries, type Opening } from "@skein/shared/device/opening.ts";
 import { ifBranch, ownFirst } from "@skein/shared/log/branch.ts";
 import { chainHashes, zeroHash } from "@skein/shared/log/chain.ts";

@@ -2,8 +2,8 @@
  * Limits an owner's order to the relay to prune the logs that a snapshot covers. Each log is kept
  * from its first unexpired disappearing entry on, because snapshots omit those.
  */
-import { readCovered } from "@skein/shared/device/covered-rows.ts";
-import { dueEntries } from "@skein/shared/device/expiry-rows.ts";
+import { readCovered } from "@skein/shared/read-models/covered-rows.ts";
+import { dueEntries } from "@skein/shared/read-models/expiry-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";

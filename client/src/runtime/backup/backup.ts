@@ -5,7 +5,7 @@
  */
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
-import { markAllAsSent } from "@skein/shared/device/hollowing.ts";
+import { markAllAsSent } from "@skein/shared/device/unsent-marker.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
 import type { Key, Kv, Reading, Writing } from "@skein/shared/device/kv.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";

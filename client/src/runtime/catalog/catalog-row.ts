@@ -2,8 +2,8 @@
  * The database row from which the catalog (a space's list of notes and channels) is rendered
  * without loading Automerge. `form` is its schema version.
  */
-import type { CatalogModel } from "@skein/shared/device/read-models.ts";
-import type { CatalogView } from "@skein/shared/space/catalog-view.ts";
+import type { CatalogModel } from "@skein/shared/read-models/read-models.ts";
+import type { CatalogView } from "@skein/shared/catalog/catalog-view.ts";
 
 export interface CatalogRow {
   readonly form: 5;

@@ -7,7 +7,12 @@
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { encodeChannelFields } from "@skein/shared/chat/announcements.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
-import type { ChannelDescription, NewNote, Place, TagChange } from "@skein/shared/space/catalog.ts";
+import type {
+  ChannelDescription,
+  NewNote,
+  Place,
+  TagChange,
+} from "@skein/shared/catalog/catalog.ts";
 import {
   type CatalogChannel,
   type CatalogView,
@@ -17,14 +22,14 @@ import {
   type Published,
   staysField,
   yjsRoomBytes,
-} from "@skein/shared/space/catalog-view.ts";
+} from "@skein/shared/catalog/catalog-view.ts";
 import {
   type ChannelFields,
   fieldsOf,
   fieldText,
   withFields,
-} from "@skein/shared/space/channel-fields.ts";
-import { NoteTree } from "@skein/shared/space/note-tree.ts";
+} from "@skein/shared/catalog/channel-fields.ts";
+import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { type DocumentId, documentId, idBytes } from "@skein/shared/id/id.ts";
 import { type RelayOrigin, roomServer } from "../../transport/address.ts";
 import type { NoteRow, PublishedNote, NoteActivity } from "../api/notes.ts";
@@ -177,7 +182,7 @@ export class SpaceCatalog {
   async createNotes(notes: readonly NotePlan[]): Promise<void> {
     const { me } = this.#core;
     // Imported lazily because it pulls in the engine.
-    const { notesTogether } = await import("@skein/shared/space/catalog.ts");
+    const { notesTogether } = await import("@skein/shared/catalog/catalog.ts");
     for (const together of notesTogether(notes)) {
       const made = together.map((note) => ({ ...note, createdBy: note.createdBy ?? me }));
       await this.#edit((catalog, timeMs) => catalog.createNotes(made, timeMs));

@@ -2,7 +2,7 @@
  * Chooses the key with which this device signs "drops": commands that tell relays to erase expired
  * or deleted messages. A device may do so for its own log, and an owner for any log.
  */
-import type { BodyDropsOptions } from "@skein/shared/device/body-drops.ts";
+import type { BodyDropsOptions } from "@skein/shared/read-models/body-drops.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { type OrderKey, timeKey } from "@skein/shared/chat/order-key.ts";
+import { type OrderKey, timeKey } from "@skein/shared/crdt/order-key.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
-import { insertMessages } from "@skein/shared/device/message-rows.ts";
-import { ReadModels } from "@skein/shared/device/read-models.ts";
+import { insertMessages } from "@skein/shared/read-models/message-rows.ts";
+import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import { putPending } from "@skein/shared/device/snapshot/pending-rows.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";

@@ -4,8 +4,8 @@
  * samples three positions per step and tolerates one wrong sample. In the remaining range, it picks
  * the boundary that the fewest dates contradict.
  */
-import { type OrderKey, orderKey, stampOfKey, timeKey } from "@skein/shared/chat/order-key.ts";
-import type { MessageRecord } from "@skein/shared/device/message-rows.ts";
+import { type OrderKey, orderKey, stampOfKey, timeKey } from "@skein/shared/crdt/order-key.ts";
+import type { MessageRecord } from "@skein/shared/read-models/message-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";

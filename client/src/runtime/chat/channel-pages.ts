@@ -3,10 +3,10 @@
  * older ones, newer ones, or those around a message. Messages far from the reading position are
  * dropped, so that memory stays bounded while scrolling.
  */
-import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { compareStamps } from "@skein/shared/crdt/crdt.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
-import type { MessagePage } from "@skein/shared/device/message-rows.ts";
+import type { MessagePage } from "@skein/shared/read-models/message-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelAmendments } from "../messages/channel-amendments.ts";
 import type { Read } from "../messages/channel-reads.ts";

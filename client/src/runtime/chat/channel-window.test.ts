@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";

@@ -5,13 +5,13 @@
  */
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
-import { orderKey } from "@skein/shared/chat/order-key.ts";
+import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import { type Message as StoredMessage, messageOf } from "@skein/shared/crdt/op/channel.ts";
-import type { MessageRecord } from "@skein/shared/device/message-rows.ts";
+import type { MessageRecord } from "@skein/shared/read-models/message-rows.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { keyOfId, type OpId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
-import { applyMax } from "@skein/shared/device/projection.ts";
+import { applyMax } from "@skein/shared/device/applying.ts";
 import {
   type Draft,
   type Message,

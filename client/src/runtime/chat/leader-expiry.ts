@@ -8,8 +8,12 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import { expire, type ExpiringOptions, unexpiredEntries } from "@skein/shared/device/expiring.ts";
-import { dueRelayErasures, nextExpiryMs } from "@skein/shared/device/expiry-rows.ts";
+import {
+  expire,
+  type ExpiringOptions,
+  unexpiredEntries,
+} from "@skein/shared/read-models/expiring.ts";
+import { dueRelayErasures, nextExpiryMs } from "@skein/shared/read-models/expiry-rows.ts";
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Sleeper } from "../../transport/alarm.ts";
@@ -123,7 +127,7 @@ export class LeaderExpiry implements Sleeper {
     const [left] = await dueRelayErasures(kv, core.tag, nowMs, 1);
     let isRelayUpdated = true;
     if (left !== undefined && !this.#closed) {
-      const { orderDrops } = await import("@skein/shared/device/body-drops.ts");
+      const { orderDrops } = await import("@skein/shared/read-models/body-drops.ts");
       const send = async (order: Uint8Array) =>
         (await request({ type: "truncate", order })).kind === "done";
       const { suite, env } = core.device;

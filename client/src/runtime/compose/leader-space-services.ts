@@ -4,7 +4,7 @@
  */
 import { DeviceFileStore, withFileChunks } from "@skein/shared/device/file-shelf.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
-import { readOnlySnapshotBlobs } from "@skein/shared/device/snapshot/keeper.ts";
+import { readOnlySnapshotBlobs } from "@skein/shared/device/snapshot/coordinator.ts";
 import { SnapshotStore } from "@skein/shared/device/snapshot/shelf.ts";
 import type { EpochId, RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Signal } from "@skein/shared/protocol/signal.ts";

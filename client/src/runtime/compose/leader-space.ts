@@ -5,7 +5,7 @@
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { Answer, RelayRequest, SpaceAccess } from "@skein/shared/device/link.ts";
-import type { Installation } from "@skein/shared/device/snapshot/install.ts";
+import type { Installation } from "@skein/shared/device/snapshot/installation.ts";
 import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Split, StoredRegister } from "@skein/shared/log/store.ts";

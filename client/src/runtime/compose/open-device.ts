@@ -1,7 +1,7 @@
 /** Opens the database and assembles the `Device` that all services of a tab share. */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
-import { KvDeviceStore } from "@skein/shared/device/device-store.ts";
-import { ReadModels } from "@skein/shared/device/read-models.ts";
+import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
+import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import { CannotOpenDatabase } from "../../storage/cannot-open.ts";
 import { databaseName } from "../../storage/idb-kv.ts";
 import { relayOrigin } from "../../transport/address.ts";

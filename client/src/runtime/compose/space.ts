@@ -1,8 +1,8 @@
 /** Implements the `Space` interface by forwarding each member to the service that provides it. */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { ChannelDescription, Place, TagChange } from "@skein/shared/space/catalog.ts";
-import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { ChannelDescription, Place, TagChange } from "@skein/shared/catalog/catalog.ts";
+import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import type { Vault } from "../../model/import/vault-file.ts";
 import type { NoteSort } from "../../model/note/note-sort.ts";
 import type { TextQuery } from "../../model/search/text-query.ts";

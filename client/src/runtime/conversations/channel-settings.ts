@@ -3,7 +3,7 @@
  * list of channels. A conversation stores only its topic there.
  */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { ChannelDescription } from "@skein/shared/space/catalog.ts";
+import type { ChannelDescription } from "@skein/shared/catalog/catalog.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { Settings } from "../unread/unread-flags.ts";

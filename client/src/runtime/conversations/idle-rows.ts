@@ -4,7 +4,7 @@
  * deletes it in the same transaction, and the log heads are compared when it is read.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
-import { queuedErasures } from "@skein/shared/device/erasure-queue.ts";
+import { queuedErasures } from "@skein/shared/read-models/erasure-queue.ts";
 import { beginningWith, partOf } from "@skein/shared/device/key.ts";
 import type { Key, Kv, Reading } from "@skein/shared/device/kv.ts";
 import { headOf, type HeadRow } from "@skein/shared/device/segment-rows.ts";

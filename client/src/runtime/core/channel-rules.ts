@@ -10,8 +10,8 @@ import {
 } from "@skein/shared/chat/announcements.ts";
 import { keyOfId, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
-import type { ChannelFields } from "@skein/shared/space/channel-fields.ts";
-import { noteDeletionOf } from "@skein/shared/space/note-deletion.ts";
+import type { ChannelFields } from "@skein/shared/catalog/channel-fields.ts";
+import { noteDeletionOf } from "@skein/shared/catalog/note-deletion.ts";
 import { OwnerTerms } from "@skein/shared/space/owner-terms.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
 import { NoteDeletions } from "./note-deletions.ts";

@@ -2,9 +2,9 @@
  * The resources that all services of a tab share: the database, the cipher suite, the tab channel
  * and the page.
  */
-import type { KvDeviceStore } from "@skein/shared/device/device-store.ts";
+import type { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
-import type { ReadModels } from "@skein/shared/device/read-models.ts";
+import type { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import type { Env } from "@skein/shared/env.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import type { ReadPrivacy } from "./read-privacy.ts";

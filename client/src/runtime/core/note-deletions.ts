@@ -10,7 +10,7 @@ import {
   deletionsByNote,
   type DeletionStep,
   type NoteDeletion,
-} from "@skein/shared/space/note-deletion.ts";
+} from "@skein/shared/catalog/note-deletion.ts";
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "./space-core.ts";
 

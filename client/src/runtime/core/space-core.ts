@@ -7,7 +7,7 @@
  * 1. Nothing is appended until the entry that identifies this device (*introduce*) is committed.
  * 2. The values that views read here only grow: heads, applied versions and sent marks.
  */
-import type { OrderKey } from "@skein/shared/chat/order-key.ts";
+import type { OrderKey } from "@skein/shared/crdt/order-key.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { OpId, RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { Keyring } from "@skein/shared/crypto/keyring.ts";

@@ -10,7 +10,7 @@ import {
   type EntryPosition,
   eraseEntries,
   queueRelayErasure,
-} from "@skein/shared/device/erased-documents.ts";
+} from "@skein/shared/read-models/erased-documents.ts";
 import { openHeld } from "@skein/shared/device/opening.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import {

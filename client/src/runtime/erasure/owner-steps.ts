@@ -6,7 +6,7 @@ import { keyOfId } from "@skein/shared/crdt/crdt.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { type DeletionStep, encodeNoteDeletion } from "@skein/shared/space/note-deletion.ts";
+import { type DeletionStep, encodeNoteDeletion } from "@skein/shared/catalog/note-deletion.ts";
 import { roomServer } from "../../transport/address.ts";
 import type { Publishing } from "../api/notes.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";

@@ -2,9 +2,9 @@
  * Keeps files that other notes use when a note is erased. A copied or pasted file has its key only
  * in the note that it was first added to.
  */
-import { nameOfObject } from "@skein/shared/chat/file.ts";
-import { type ChannelFile, filesAfter } from "@skein/shared/device/file-rows.ts";
-import { readStoredVersions, versionText } from "@skein/shared/device/version-rows.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { type ChannelFile, filesAfter } from "@skein/shared/read-models/file-rows.ts";
+import { readStoredVersions, versionText } from "@skein/shared/read-models/version-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";

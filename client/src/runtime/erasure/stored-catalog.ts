@@ -4,7 +4,7 @@
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
-import { NoteTree } from "@skein/shared/space/note-tree.ts";
+import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 interface StoredCatalog {

@@ -1,5 +1,5 @@
 /** Exports a note's comments, both for `space.json` and as a readable Markdown file. */
-import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";

@@ -5,12 +5,12 @@
  */
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
+import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { type CommentMark, commentMarks } from "@skein/shared/note/comment-places.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
-import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
-import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
+import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";

@@ -5,7 +5,7 @@ import {
   type PlacedFile,
   authoredText,
 } from "@skein/shared/chat/file.ts";
-import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { countedReactions } from "@skein/shared/chat/poll.ts";
 import { keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type AmendedMessage, pinnedIn, signedId } from "@skein/shared/crdt/op/amendment.ts";

@@ -1,8 +1,9 @@
 /** Lists files: those of a channel, and those that use storage on this device. */
-import { type AttachedFile, fileKind, nameOfObject, objectsOf } from "@skein/shared/chat/file.ts";
-import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { type AttachedFile, fileKind, objectsOf } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { signedId } from "@skein/shared/crdt/op/amendment.ts";
-import { type ChannelFile, filesAfter } from "@skein/shared/device/file-rows.ts";
+import { type ChannelFile, filesAfter } from "@skein/shared/read-models/file-rows.ts";
 import { type DeviceFileStore, isWhole } from "@skein/shared/device/file-shelf.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";

@@ -3,7 +3,8 @@
  * device before its message is sent. A file that the user opens is decrypted chunk by chunk. The
  * leader tab uploads and downloads them (leader-files.ts).
  */
-import { type AttachedFile, nameOfObject, objectsOf } from "@skein/shared/chat/file.ts";
+import { type AttachedFile, objectsOf } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import {
   type Blob as SealedPiece,
   objectKeyBytes,
@@ -13,10 +14,10 @@ import {
   chunkEncryptor,
   objectChunkCount,
 } from "@skein/shared/crypto/sealed-object.ts";
-import { DraftFiles } from "@skein/shared/device/draft-files.ts";
+import { DraftFiles } from "@skein/shared/read-models/draft-files.ts";
 import { DeviceFileStore, isWhole, chunksPerPart } from "@skein/shared/device/file-shelf.ts";
 import type { StallReason, Transfer } from "@skein/shared/device/file-transfers.ts";
-import type { OrderKey } from "@skein/shared/chat/order-key.ts";
+import type { OrderKey } from "@skein/shared/crdt/order-key.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { fileChunkIdOf } from "@skein/shared/log/blob.ts";
 import { changesFiles, filesIn, filesOf, filesWhere, hasAny, largestFiles } from "./file-lists.ts";

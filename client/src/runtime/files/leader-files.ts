@@ -5,19 +5,14 @@
  * message refers to them.
  */
 import { understandAmendment } from "@skein/shared/chat/amendment.ts";
-import {
-  fileKind,
-  fileOf,
-  nameOfObject,
-  objectsOf,
-  type PlacedFile,
-} from "@skein/shared/chat/file.ts";
-import { orderKey } from "@skein/shared/chat/order-key.ts";
+import { fileKind, fileOf, objectsOf, type PlacedFile } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import { type ChannelFile, filesAfter } from "@skein/shared/device/file-rows.ts";
-import { DraftFiles } from "@skein/shared/device/draft-files.ts";
+import { type ChannelFile, filesAfter } from "@skein/shared/read-models/file-rows.ts";
+import { DraftFiles } from "@skein/shared/read-models/draft-files.ts";
 import { DeviceFileStore, isWhole, type StoredFile } from "@skein/shared/device/file-shelf.ts";
 import { FileTransfers } from "@skein/shared/device/file-transfers.ts";
 import { Records } from "@skein/shared/device/records.ts";

@@ -4,9 +4,10 @@
  * `0x38` on the note. That operation also tells every device to renew the file's lease
  * (leader-files.ts).
  */
-import { type AttachedFile, encodeFile, nameOfObject } from "@skein/shared/chat/file.ts";
-import { orderKey } from "@skein/shared/chat/order-key.ts";
-import { filesAfter, filesBefore } from "@skein/shared/device/file-rows.ts";
+import { type AttachedFile, encodeFile } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { orderKey } from "@skein/shared/crdt/order-key.ts";
+import { filesAfter, filesBefore } from "@skein/shared/read-models/file-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";

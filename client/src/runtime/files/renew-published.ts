@@ -6,7 +6,7 @@
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { dominates, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import { decodeHistoryIndex } from "@skein/shared/device/handed-past.ts";
+import { decodeHistoryIndex } from "@skein/shared/read-models/handed-past.ts";
 import type { RegisterValues } from "@skein/shared/device/register-board.ts";
 import { blobsOf, vectorOf } from "@skein/shared/device/snapshot/manifest.ts";
 import { type MemberOf, offersOf } from "@skein/shared/device/snapshot/notice.ts";

@@ -1,10 +1,13 @@
 /**
  * Exports a note's version history for other devices, and merges the history that they share
- * (shared/device/handed-past.ts) into this device's own. Shared versions fill the gaps where this
+ * (read-models/handed-past.ts) into this device's own. Shared versions fill the gaps where this
  * device received the note from a snapshot, without the edits that led to it.
  */
 import { dominates, type VersionVector } from "@skein/shared/clock/version-vector.ts";
-import type { SharedNoteHistory, SharedNoteVersion } from "@skein/shared/device/handed-past.ts";
+import type {
+  SharedNoteHistory,
+  SharedNoteVersion,
+} from "@skein/shared/read-models/handed-past.ts";
 import {
   type StoredVersion,
   readStoredVersions,
@@ -13,7 +16,7 @@ import {
   placeVersions,
   type VersionText,
   versionText,
-} from "@skein/shared/device/version-rows.ts";
+} from "@skein/shared/read-models/version-rows.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { nodesOf, readNodes } from "../../model/export/space-file.ts";
 import {

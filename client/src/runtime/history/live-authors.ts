@@ -4,7 +4,7 @@
  */
 import type * as Y from "yjs";
 import { peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";
-import type { MovedTextRange } from "@skein/shared/device/version-rows.ts";
+import type { MovedTextRange } from "@skein/shared/read-models/version-rows.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { OpenNote } from "../api/notes.ts";
 import { Events } from "../../platform/observable.ts";

@@ -6,7 +6,7 @@ import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { keyOfId, type RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { KeptOperation } from "@skein/shared/device/operation-rows.ts";
-import { versionText } from "@skein/shared/device/version-rows.ts";
+import { versionText } from "@skein/shared/read-models/version-rows.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import {
   encodeNamedVersion,

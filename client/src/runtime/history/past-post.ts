@@ -23,7 +23,7 @@ import {
   historyBytesMax,
   historyCharactersMax,
   type HistoryPack,
-} from "@skein/shared/device/handed-past.ts";
+} from "@skein/shared/read-models/handed-past.ts";
 import type { HeldNoteHistory } from "@skein/shared/device/register-board.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import type { SharedHistoryRef } from "@skein/shared/device/register-values.ts";

@@ -1,6 +1,6 @@
 /** Reads the messages that earlier imports wrote into a channel. */
 import { untilCurrent } from "./until-current.ts";
-import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { isImported } from "../../model/chat/imported.ts";

@@ -3,7 +3,8 @@
  * note's content is written before it is added to the catalog (the list of notes), so nobody sees
  * an empty note. Everything goes into one folder, so trashing that folder undoes the import.
  */
-import { type AttachedFile, fileNameOf, nameOfObject } from "@skein/shared/chat/file.ts";
+import { type AttachedFile, fileNameOf } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type SavedComment, type SavedNode, contentOf } from "../../model/export/space-file.ts";
 import { previewOf } from "../../model/files/preview.ts";

@@ -4,10 +4,11 @@
  * duplicate its content under the wrong author. It is also unnecessary, because any device that
  * still has that space restores it by syncing.
  */
-import { type AttachedFile, fileNameOf, nameOfObject } from "@skein/shared/chat/file.ts";
+import { type AttachedFile, fileNameOf } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { type ObjectRef, objectChunkBytes } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import { tagOf } from "@skein/shared/space/catalog-view.ts";
+import { tagOf } from "@skein/shared/catalog/catalog-view.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import type { SpaceCatalog, NotePlan } from "../catalog/catalog.ts";

@@ -3,8 +3,8 @@
  * the conversation from that summary and leaves it unloaded ("idle").
  */
 import { dominates } from "@skein/shared/clock/version-vector.ts";
-import { dueRelayErasures, nextExpiryMs } from "@skein/shared/device/expiry-rows.ts";
-import { readAlreadySentRange } from "@skein/shared/device/hollowing.ts";
+import { dueRelayErasures, nextExpiryMs } from "@skein/shared/read-models/expiry-rows.ts";
+import { readAlreadySentRange } from "@skein/shared/device/unsent-marker.ts";
 import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
 import { sameValue } from "../../platform/observable.ts";
 import { DepartedMembers } from "../conversations/gone-outside.ts";

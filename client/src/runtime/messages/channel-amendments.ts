@@ -12,7 +12,7 @@ import {
   filesMax,
   type PlacedFile,
 } from "@skein/shared/chat/file.ts";
-import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { covers } from "@skein/shared/clock/version-vector.ts";
 import { compareStamps, type Delivered, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import {
@@ -24,7 +24,7 @@ import {
   signedId,
 } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
-import { replyRowOf, type ReplyRow } from "@skein/shared/device/answer-rows.ts";
+import { replyRowOf, type ReplyRow } from "@skein/shared/read-models/answer-rows.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ChannelReads } from "./channel-reads.ts";

@@ -9,7 +9,7 @@ import type { MemberId } from "@skein/shared/id/id.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import { expiresAtMs, ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
-import type { MessageRecord } from "@skein/shared/device/message-rows.ts";
+import type { MessageRecord } from "@skein/shared/read-models/message-rows.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import type { Message, Quote, Reaction } from "../api/chat.ts";
 import { authorsIn, type ChannelAmendments } from "./channel-amendments.ts";

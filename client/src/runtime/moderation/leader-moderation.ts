@@ -4,7 +4,7 @@
  */
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
-import { readReviews } from "@skein/shared/device/erasure-queue.ts";
+import { readReviews } from "@skein/shared/read-models/erasure-queue.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { derived } from "../../platform/observable.ts";
 import type { LeaderService } from "../core/leader-service.ts";

@@ -6,7 +6,7 @@
 import { encodeChannelFields, type Restriction } from "@skein/shared/chat/announcements.ts";
 import { keyOfId, type RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { type ChannelFields, fieldsOf } from "@skein/shared/space/channel-fields.ts";
+import { type ChannelFields, fieldsOf } from "@skein/shared/catalog/channel-fields.ts";
 import type { RefusedChange } from "../api/moderation.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../core/space-core.ts";

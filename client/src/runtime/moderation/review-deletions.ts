@@ -2,7 +2,7 @@
  * Follows up on deletions of other members' messages. It erases those that waited for older devices, and repeats
  * erasures that took place before their author's demotion was known, because the text cannot be brought back.
  */
-import { orderKey } from "@skein/shared/chat/order-key.ts";
+import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import { isErasure } from "@skein/shared/crdt/op/erasure.ts";
@@ -12,7 +12,7 @@ import {
   queuedErasures,
   queueErasure,
   type Review,
-} from "@skein/shared/device/erasure-queue.ts";
+} from "@skein/shared/read-models/erasure-queue.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { fetchEntries } from "../backfill/relay-reads.ts";

@@ -2,7 +2,7 @@
  * Implements `Moderation`: announcement-only channels, deleting a member's messages, and blocking.
  * Loaded on first use.
  */
-import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";

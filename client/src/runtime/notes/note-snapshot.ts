@@ -2,7 +2,7 @@
  * Serializes a note from its stored snapshot and updates, for compaction in this device's database.
  * Loads Yjs.
  */
-import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
+import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
 import type { SpaceCore } from "../core/space-core.ts";

@@ -7,7 +7,7 @@
 import type * as Y from "yjs";
 import type { Awareness } from "y-protocols/awareness";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
+import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import type { DocumentState, TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { noteSchemaVersion, schemaOf } from "@skein/shared/note/note-schema.ts";

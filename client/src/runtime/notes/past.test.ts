@@ -2,12 +2,12 @@ import { expect, it } from "vitest";
 import * as Y from "yjs";
 import { peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.ts";
-import type { SharedNoteHistory } from "@skein/shared/device/handed-past.ts";
+import type { SharedNoteHistory } from "@skein/shared/read-models/handed-past.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
-import { ReadModels } from "@skein/shared/device/read-models.ts";
+import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import { appendUpdates, replaceTail, type TailUpdate } from "@skein/shared/device/tail-rows.ts";
-import { versionText } from "@skein/shared/device/version-rows.ts";
+import { versionText } from "@skein/shared/read-models/version-rows.ts";
 import {
   documentId,
   type MemberId,

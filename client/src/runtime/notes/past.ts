@@ -6,7 +6,7 @@
 import * as Y from "yjs";
 import { dominates, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";
-import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
+import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import { beginningWith, partOf } from "@skein/shared/device/key.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { TailUpdate } from "@skein/shared/device/tail-rows.ts";
@@ -16,7 +16,7 @@ import {
   readStoredVersions,
   type MovedTextRange,
   type VersionText,
-} from "@skein/shared/device/version-rows.ts";
+} from "@skein/shared/read-models/version-rows.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { endsInitialText } from "@skein/shared/note/initial-text.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";

@@ -4,12 +4,12 @@
  * effect here as elsewhere. Loaded on demand.
  */
 import { readyOf } from "@skein/shared/device/delivery.ts";
+import { isErasableEntry } from "@skein/shared/read-models/hollowing.ts";
 import {
-  isErasableEntry,
   type AlreadySentRange,
   deleteAlreadySentRange,
-} from "@skein/shared/device/hollowing.ts";
-import { project, projectedStores } from "@skein/shared/device/projection.ts";
+} from "@skein/shared/device/unsent-marker.ts";
+import { project, projectedStores } from "@skein/shared/read-models/projection.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { openOwn } from "./own-entries.ts";

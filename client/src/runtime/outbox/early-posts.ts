@@ -9,12 +9,10 @@ import { fileKind } from "@skein/shared/chat/file.ts";
 import { postKind } from "@skein/shared/chat/post.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import {
-  isErasableEntry,
-  eraseUnsentEntries,
-  readUnsentMarker,
-} from "@skein/shared/device/hollowing.ts";
-import { type Move, movedStamp, withMessagesMoved } from "@skein/shared/device/snapshot/unsent.ts";
+import { isErasableEntry, eraseUnsentEntries } from "@skein/shared/read-models/hollowing.ts";
+import { readUnsentMarker } from "@skein/shared/device/unsent-marker.ts";
+import { type Move, movedStamp } from "@skein/shared/device/snapshot/unsent.ts";
+import { withMessagesMoved } from "@skein/shared/read-models/moved-messages.ts";
 import { noteCopiedPosts } from "../core/rebased.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { announceErased } from "./hollow-entries.ts";

@@ -1,6 +1,6 @@
 /**
  * Tracks whether this device's entries in a space may have been sent, because only unsent entries
- * can be cancelled. A database row marks the unsent range (shared/device/hollowing.ts). "Handing"
+ * can be cancelled. A database row marks the unsent range (device/unsent-marker.ts). "Handing"
  * means sending, and "away" means that the row exists.
  *
  * The row alone is not enough: a frozen leader tab may resume with its connections and keep
@@ -18,7 +18,7 @@ import {
   type AlreadySentRange,
   endSendingOwnEntries,
   readAlreadySentRange,
-} from "@skein/shared/device/hollowing.ts";
+} from "@skein/shared/device/unsent-marker.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { untilNoHold } from "./deletion-hold.ts";

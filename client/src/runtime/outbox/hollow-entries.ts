@@ -3,7 +3,7 @@
  */
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { fileKind, fileOf, objectsOf } from "@skein/shared/chat/file.ts";
-import { orderKey } from "@skein/shared/chat/order-key.ts";
+import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
 import { changesText } from "@skein/shared/crdt/op/amendment.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";

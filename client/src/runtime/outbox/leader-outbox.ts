@@ -1,5 +1,5 @@
 /** In the leader tab, reconciles this device's log with what relays and peers hold of it. */
-import { type AlreadySentRange, readAlreadySentRange } from "@skein/shared/device/hollowing.ts";
+import { type AlreadySentRange, readAlreadySentRange } from "@skein/shared/device/unsent-marker.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import type { Listed } from "@skein/shared/sync/comparison.ts";

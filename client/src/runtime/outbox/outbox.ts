@@ -9,11 +9,8 @@ import { fileKind, fileOf } from "@skein/shared/chat/file.ts";
 import { withoutPollFooter } from "@skein/shared/chat/poll.ts";
 import { postKind, postOf } from "@skein/shared/chat/post.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import {
-  isCancellableEntry,
-  readUnsentMarker,
-  type UnsentMarker,
-} from "@skein/shared/device/hollowing.ts";
+import { isCancellableEntry } from "@skein/shared/read-models/hollowing.ts";
+import { readUnsentMarker, type UnsentMarker } from "@skein/shared/device/unsent-marker.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { Amendment } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";

@@ -1,5 +1,5 @@
 /** Gives a tab the unsent items of a space, loading the outbox after the first paint. */
-import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { OutboxItem, TakenBack } from "../api/sync.ts";
 import type { LeaderLink } from "../core/leader-link.ts";

@@ -5,7 +5,7 @@ import { postOf } from "@skein/shared/chat/post.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
-import { eraseUnsentEntries } from "@skein/shared/device/hollowing.ts";
+import { eraseUnsentEntries } from "@skein/shared/read-models/hollowing.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import type { TakenBack } from "../api/sync.ts";

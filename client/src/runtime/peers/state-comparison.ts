@@ -6,7 +6,7 @@
  */
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
-import type { SpaceDigests } from "@skein/shared/device/state-digests.ts";
+import type { SpaceDigests } from "@skein/shared/read-models/state-digests.ts";
 import type { Env } from "@skein/shared/env.ts";
 import {
   type ShownState,
@@ -18,7 +18,7 @@ import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { ComparedDevice, Comparison, DifferentDocument } from "../api/sync.ts";
-import type { SnapshotEngines } from "@skein/shared/device/snapshot/checkpoint.ts";
+import type { SnapshotEngines } from "@skein/shared/device/snapshot/checkpoint-builder.ts";
 
 /** The most devices asked per comparison. The others are asked next time. */
 const askedMax = 32;
@@ -64,7 +64,7 @@ export function stateComparisonOf({
     onBug,
     digest: async () => {
       const [{ digestSpace }, engines] = await Promise.all([
-        import("@skein/shared/device/state-digests.ts"),
+        import("@skein/shared/read-models/state-digests.ts"),
         enginesOf(core),
       ]);
       const records = [documents.membership];
@@ -250,7 +250,7 @@ function differencesOf(
 /** Loads the CRDT engines for the space's documents on demand. */
 export async function enginesOf({ device, documents }: SpaceCore): Promise<SnapshotEngines> {
   const [{ snapshotEngines }] = await Promise.all([
-    import("@skein/shared/device/snapshot/engines.ts"),
+    import("@skein/shared/read-models/snapshot/engines.ts"),
     device.platform.loadAutomerge(),
   ]);
   return snapshotEngines(device.suite, documents.catalog);

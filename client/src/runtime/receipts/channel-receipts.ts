@@ -2,7 +2,8 @@
  * Computes delivery receipts and per-member details for a channel's messages, lazily for each
  * requested message.
  */
-import { type AttachedFile, nameOfObject, objectsOf } from "@skein/shared/chat/file.ts";
+import { type AttachedFile, objectsOf } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";

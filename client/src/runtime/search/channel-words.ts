@@ -1,10 +1,10 @@
 /**
  * Loads one channel's messages into its space's search index, in batches by Lamport time, newest
- * first. A batch comes from the on-disk cache if an earlier search stored it (device/word-rows.ts).
+ * first. A batch comes from the on-disk cache if an earlier search stored it (word-rows.ts).
  * Otherwise it is built from the messages and then cached. Calls must not overlap.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
-import { type OrderKey, orderKey, timeKey } from "@skein/shared/chat/order-key.ts";
+import { type OrderKey, orderKey, timeKey } from "@skein/shared/crdt/order-key.ts";
 import { splitTrailer } from "@skein/shared/chat/mention-trailer.ts";
 import { withoutPollFooter } from "@skein/shared/chat/poll.ts";
 import { keyOfId } from "@skein/shared/crdt/crdt.ts";
@@ -12,7 +12,7 @@ import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import { nameOfPending, pendingRow } from "@skein/shared/device/snapshot/pending-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
-import { SearchIndexStore, type Span } from "@skein/shared/device/word-rows.ts";
+import { SearchIndexStore, type Span } from "@skein/shared/read-models/word-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { RemoteIndex } from "./index-thread.ts";
 import {

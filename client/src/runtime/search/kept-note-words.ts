@@ -2,7 +2,7 @@
  * Gets the searchable text of notes: from the on-disk cache if an earlier search stored it,
  * otherwise from the notes themselves, which loads Yjs.
  */
-import { type StoredNoteIndex, SearchIndexStore } from "@skein/shared/device/word-rows.ts";
+import { type StoredNoteIndex, SearchIndexStore } from "@skein/shared/read-models/word-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteWords } from "./note-words.ts";
 import type { SpaceCore } from "../core/space-core.ts";

@@ -1,6 +1,6 @@
 /** Extracts a note's searchable text from the database. Loads Yjs. */
 import * as Y from "yjs";
-import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
+import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";

@@ -4,7 +4,7 @@
  * database, so a lagging index never shows outdated text. See docs/design/search.md.
  */
 import { isAmendment, understandAmendment } from "@skein/shared/chat/amendment.ts";
-import { type OrderKey, stampOfKey } from "@skein/shared/chat/order-key.ts";
+import { type OrderKey, stampOfKey } from "@skein/shared/crdt/order-key.ts";
 import { postKind } from "@skein/shared/chat/post.ts";
 import { type AmendedMessage, textChangedAt, signedId } from "@skein/shared/crdt/op/amendment.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";

@@ -1,13 +1,14 @@
 /**
  * Runs a space's snapshots in the leader tab. It wraps `SnapshotKeeper`
- * (shared/device/snapshot/keeper.ts) and supplies what only the app has: CRDT engines that load on
+ * (snapshot/coordinator.ts) and supplies what only the app has: CRDT engines that load on
  * demand, whether the user is idle, and an owner's keys.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import { readErasures } from "@skein/shared/device/erasing.ts";
+import { readErasures } from "@skein/shared/read-models/erasing.ts";
 import { topicName } from "@skein/shared/device/register-board.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
-import { type KeptReplica, SnapshotKeeper } from "@skein/shared/device/snapshot/keeper.ts";
+import type { KeptReplica } from "@skein/shared/device/snapshot/coordinator.ts";
+import { SnapshotKeeper } from "@skein/shared/read-models/snapshot/keeper.ts";
 import { type MemberOf, offersOf } from "@skein/shared/device/snapshot/notice.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { SnapshotStore } from "@skein/shared/device/snapshot/shelf.ts";

@@ -9,7 +9,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { newReplica, type SpaceRecord, type SpaceRecords } from "../core/space-records.ts";
 import type { Deferral, Offer } from "../conversations/judge-offer.ts";
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
-import { endSendingOwnEntries } from "@skein/shared/device/hollowing.ts";
+import { endSendingOwnEntries } from "@skein/shared/device/unsent-marker.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 
 export type Entrance = Omit<SpaceRecord, "replica">;

@@ -2,7 +2,7 @@
 import { stores } from "@skein/shared/device/stores.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import type { Content } from "../../model/content/content.ts";
 import type { Task } from "../../model/tasks/task.ts";
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";

@@ -3,11 +3,11 @@
  * channel for the normal scan to reach, so they are located through their log entries, which give
  * their positions.
  */
-import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { openEntries } from "@skein/shared/device/opening.ts";
-import type { MessageRecord, Unread } from "@skein/shared/device/message-rows.ts";
+import type { MessageRecord, Unread } from "@skein/shared/read-models/message-rows.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ifBranch } from "@skein/shared/log/branch.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";

@@ -3,7 +3,7 @@
  * found when the channel opens, and moves when messages arrive unseen or the user marks one as
  * unread.
  */
-import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { covers, seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { compareStamps, keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";

@@ -6,7 +6,7 @@
 import { mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { signedId } from "@skein/shared/crdt/op/amendment.ts";
-import type { MessageRecord } from "@skein/shared/device/message-rows.ts";
+import type { MessageRecord } from "@skein/shared/read-models/message-rows.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { isImported } from "../../model/chat/imported.ts";
 import { alerted } from "../../model/chat/member-mentions.ts";

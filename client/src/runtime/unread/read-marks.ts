@@ -4,7 +4,7 @@
  * messages. Only changed channels are recounted, and a slow count delays the next one.
  */
 import { isAmendment } from "@skein/shared/chat/amendment.ts";
-import type { OrderKey } from "@skein/shared/chat/order-key.ts";
+import type { OrderKey } from "@skein/shared/crdt/order-key.ts";
 import { postKind } from "@skein/shared/chat/post.ts";
 import { dominates, mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from "vitest";
-import type { OrderKey } from "@skein/shared/chat/order-key.ts";
+import type { OrderKey } from "@skein/shared/crdt/order-key.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { Cell } from "../../platform/observable.ts";
 import { type Settings, UnreadFlags } from "./unread-flags.ts";

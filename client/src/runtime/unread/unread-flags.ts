@@ -3,7 +3,7 @@
  * private, so it is a personal setting. Read marks cannot hold it, because authors see them and
  * they never move backwards.
  */
-import type { OrderKey } from "@skein/shared/chat/order-key.ts";
+import type { OrderKey } from "@skein/shared/crdt/order-key.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { App } from "../api/app.ts";
 import type { Observable } from "../../platform/observable.ts";

@@ -1,7 +1,7 @@
 /** Reads the user's unread messages in a channel from the database. */
-import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import type { Unread } from "@skein/shared/device/message-rows.ts";
+import type { Unread } from "@skein/shared/read-models/message-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 

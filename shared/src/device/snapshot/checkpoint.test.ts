@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { toHex } from "../../bytes/bytes.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
-import { orderKey } from "../../chat/order-key.ts";
+import { orderKey } from "../../crdt/order-key.ts";
 import { Keyring } from "../../crypto/keyring.ts";
 import { openObject } from "../../crypto/sealed-object.ts";
 import { labels } from "../../log/chain.ts";

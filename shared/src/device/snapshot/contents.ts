@@ -7,7 +7,6 @@ import { Malformed } from "../../bytes/malformed.ts";
 import { decode, type Reader } from "../../bytes/reader.ts";
 import { Writer } from "../../bytes/writer.ts";
 import { compareStamps, type OpId, type Stamp } from "../../crdt/crdt.ts";
-import type { Message } from "../../crdt/op/channel.ts";
 import {
   bytesOfId,
   idBytes,
@@ -22,7 +21,7 @@ import { dependenciesMax, lamportMax, plainBytesMax } from "../../log/plain.ts";
 import { limits } from "../../protocol/limits.ts";
 import type { KeptOperation } from "../operation-rows.ts";
 import type { Dependency } from "../store.ts";
-import { cutLimits } from "./channel-segments.ts";
+import { cutLimits, type SnapshotMessage } from "./channel-format.ts";
 import { type ManifestLog, readTime, writeTime } from "./manifest.ts";
 
 /** A raw operation without device-local fields. */
@@ -37,7 +36,7 @@ const sessionsMax = 4_194_304;
 // Messages
 
 /** `list(author 16) ‖ list(author index, … ‖ wall clock varint ‖ text)`, both ascending. */
-export function encodeMessages(messages: readonly Message[]): Uint8Array<ArrayBuffer> {
+export function encodeMessages(messages: readonly SnapshotMessage[]): Uint8Array<ArrayBuffer> {
   const writer = new Writer(4_096);
   const stamps = new StampWriter(writer, messages);
   writer.list(messages, (to, message) => {
@@ -47,7 +46,7 @@ export function encodeMessages(messages: readonly Message[]): Uint8Array<ArrayBu
   return writer.finish();
 }
 
-export const decodeMessages = (bytes: Uint8Array): Message[] | Malformed =>
+export const decodeMessages = (bytes: Uint8Array): SnapshotMessage[] | Malformed =>
   decode(bytes, (reader) => {
     const stamps = new StampReader(reader);
     const messages = reader.list(cutLimits.messagesMax, (from) => ({

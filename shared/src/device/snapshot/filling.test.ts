@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { OrderKey } from "../../chat/order-key.ts";
+import type { OrderKey } from "../../crdt/order-key.ts";
 import { type DocumentId, documentId } from "../../id/id.ts";
 import { PendingPartQueue } from "./filling.ts";
 import { nameOfPending, type PendingPart, type PendingRow } from "./pending-rows.ts";

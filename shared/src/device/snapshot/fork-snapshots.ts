@@ -10,15 +10,15 @@ import type { BlobId, ReplicaId } from "../../id/id.ts";
 import { ownFirst } from "../../log/branch.ts";
 import type { LogHead, Split } from "../../log/store.ts";
 import type { SnapshotBootstrap } from "./arrival.ts";
-import type { Installation } from "./install.ts";
+import type { Installation } from "./installation.ts";
 import { blobsOf, decodeManifest, type Manifest, vectorOf } from "./manifest.ts";
 import { offersOf } from "./notice.ts";
 import type { InstalledSnapshot } from "./shelf.ts";
 import type { SnapshotSource } from "./source.ts";
 import type { PartLoader } from "./part-loader.ts";
-import type { KeeperOptions, SnapshotKeeper } from "./keeper.ts";
+import type { KeeperOptions, SnapshotCoordinator } from "./coordinator.ts";
 
-type Keeper = Pick<SnapshotKeeper, "heads" | "memberOf" | "wantSnapshot" | "onFailed">;
+type Keeper = Pick<SnapshotCoordinator, "heads" | "memberOf" | "wantSnapshot" | "onFailed">;
 
 export class Foundations {
   readonly #options: KeeperOptions;

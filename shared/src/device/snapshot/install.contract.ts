@@ -1,14 +1,14 @@
 /** `install` and `fill` of `DeviceStore`, as tests over every `Kv` a device may run on. */
 import { encodeAmendment } from "../../chat/amendment.ts";
-import { orderKey } from "../../chat/order-key.ts";
+import { orderKey } from "../../crdt/order-key.ts";
 import type { Amendment } from "../../crdt/op/amendment.ts";
 import { afterEach, describe, expect, test } from "vitest";
 import { branchIdOf } from "../../log/branch.ts";
-import { KvDeviceStore } from "../device-store.ts";
-import { undo, undoneStores } from "../hollowing.ts";
+import { KvDeviceStore } from "../../read-models/device-store.ts";
+import { undo, undoneStores } from "../../read-models/hollowing.ts";
 import type { KvUnderTest } from "../kv.contract.ts";
 import { type Durability, type Kv, KvFailure } from "../kv.ts";
-import { ReadModels } from "../read-models.ts";
+import { ReadModels } from "../../read-models/read-models.ts";
 import {
   advanced,
   clock,
@@ -28,7 +28,7 @@ import { dump, failing, testSuite } from "../store.contract.ts";
 import type { ReadyEntry } from "../store.ts";
 import { stores } from "../stores.ts";
 import { encodeOperations } from "./contents.ts";
-import { essentialsOf } from "./install.ts";
+import { essentialsOf } from "./installation.ts";
 import {
   appliedStateOf,
   encodeManifest,

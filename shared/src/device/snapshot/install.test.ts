@@ -4,20 +4,20 @@
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { firstKey, orderKey, stampOfKey } from "../../chat/order-key.ts";
+import { firstKey, orderKey, stampOfKey } from "../../crdt/order-key.ts";
 import { covers } from "../../clock/version-vector.ts";
 import type { DocumentId, ReplicaId } from "../../id/id.ts";
-import { KvDeviceStore } from "../device-store.ts";
+import { KvDeviceStore } from "../../read-models/device-store.ts";
 import type { Kv } from "../kv.ts";
 import { MemoryDisk } from "../memory-kv.ts";
-import type { MessageRecord } from "../message-rows.ts";
-import { ReadModels } from "../read-models.ts";
+import type { MessageRecord } from "../../read-models/message-rows.ts";
+import { ReadModels } from "../../read-models/read-models.ts";
 import { advanced, allMessages, documents, space } from "../ready-entries.contract.ts";
 import { fairRoller, shuffled, storyOf } from "../stories.contract.ts";
 import { testSuite } from "../store.contract.ts";
 import { deviceStores } from "../stores.ts";
 import type { AppliedState, ReadyEntry } from "../store.ts";
-import { essentialsOf } from "./install.ts";
+import { essentialsOf } from "./installation.ts";
 import { type Manifest, type Stored, vectorOf } from "./manifest.ts";
 import type { PendingRow } from "./pending-rows.ts";
 import {

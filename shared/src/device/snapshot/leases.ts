@@ -5,7 +5,7 @@ import { limits } from "../../protocol/limits.ts";
 import type { Session } from "../../sync/session.ts";
 import { blobsOf, decodeManifest, type Manifest } from "./manifest.ts";
 import type { Offer } from "./notice.ts";
-import type { SnapshotMaintenanceOptions } from "./upkeep.ts";
+import type { SnapshotMaintenanceOptions } from "./maintenance.ts";
 
 /** New devices use the next offered snapshot if the best one has missing chunks. */
 const renewedOffersMax = 2;

@@ -4,10 +4,10 @@ import { isMalformed } from "../../bytes/malformed.ts";
 import { entriesWithin, dominates, seqOf, type VersionVector } from "../../clock/version-vector.ts";
 import type { BlobId } from "../../id/id.ts";
 import { ownFirst } from "../../log/branch.ts";
-import { advance } from "./checkpoint.ts";
-import { type ErasedDocuments, hasErasedPart } from "./erased-content.ts";
+import { advance } from "./checkpoint-builder.ts";
+import { type ErasedDocuments, hasErasedPart } from "./erasures.ts";
 import { blobsOf, decodeManifest, encodeManifest, type Manifest, vectorOf } from "./manifest.ts";
-import type { SnapshotMaintenanceHost, SnapshotMaintenanceOptions } from "./upkeep.ts";
+import type { SnapshotMaintenanceHost, SnapshotMaintenanceOptions } from "./maintenance.ts";
 
 interface LocalCheckpointsOptions extends SnapshotMaintenanceOptions {
   isClosed(): boolean;
@@ -45,13 +45,13 @@ export class LocalCheckpoints {
 
   /** Replays entries as far towards `target` as possible. Undefined if that fails. */
   async replay(base: Manifest | undefined, target: VersionVector): Promise<Manifest | undefined> {
-    const { host, policy } = this.#options;
+    const { host, policy, rules } = this.#options;
     const ports = await host.checkpointPorts();
     let at = base;
     let isFromStart = base === undefined;
     for (;;) {
       if (this.#options.isClosed()) return undefined;
-      const step = await advance(ports, at, target, policy.stepEntries);
+      const step = await advance(ports, at, target, policy.stepEntries, rules);
       switch (step.kind) {
         case "advanced": {
           const isAtTarget = dominates(vectorOf(step.manifest), target);

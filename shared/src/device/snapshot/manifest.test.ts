@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { isMalformed } from "../../bytes/malformed.ts";
-import { orderKey } from "../../chat/order-key.ts";
+import { orderKey } from "../../crdt/order-key.ts";
 import { branchIdOf } from "../../log/branch.ts";
 import {
   clock,

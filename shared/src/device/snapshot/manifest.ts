@@ -13,7 +13,7 @@
 import { Malformed } from "../../bytes/malformed.ts";
 import { decode, type Reader } from "../../bytes/reader.ts";
 import { Writer } from "../../bytes/writer.ts";
-import { type OrderKey, orderKey, stampOfKey } from "../../chat/order-key.ts";
+import { type OrderKey, orderKey, stampOfKey } from "../../crdt/order-key.ts";
 import { entriesWithin, type VersionVector } from "../../clock/version-vector.ts";
 import type { Stamp } from "../../crdt/crdt.ts";
 import { type ObjectRef, readObjectRef, writeObjectRef } from "../../crypto/sealed-object.ts";
@@ -33,8 +33,8 @@ import { lamportLimitAfter, operationsMax } from "../../log/plain.ts";
 import { publicKeyBytes, replicaIdOf } from "../../log/replica-key.ts";
 import type { VerifyingSuite } from "../../log/suite.ts";
 import { limits } from "../../protocol/limits.ts";
-import { type AuthorCounts, newestSeqsMax } from "../message-rows.ts";
 import type { AppliedState, Dependency } from "../store.ts";
+import { type AuthorCounts, newestSeqsMax } from "./channel-format.ts";
 
 /** A log's head at the manifest's vector. */
 export interface ManifestLog {

@@ -9,16 +9,16 @@ import type { Session } from "../../sync/session.ts";
 import type { Application } from "../store.ts";
 import { decodeOperations } from "./contents.ts";
 import type { PendingPartQueue } from "./filling.ts";
-import type { Installation } from "./install.ts";
+import type { Installation } from "./installation.ts";
 import { type Manifest, vectorOf } from "./manifest.ts";
 import { type Offer, offerKey } from "./notice.ts";
 import { planRebase } from "./rebase.ts";
 import { ambiguousLogs } from "./unplaced.ts";
 import { type OwnLogState, replacesUnsent } from "./unsent.ts";
 import type { PartLoader } from "./part-loader.ts";
-import type { KeeperOptions, SnapshotKeeper } from "./keeper.ts";
+import type { KeeperOptions, SnapshotCoordinator } from "./coordinator.ts";
 
-type Keeper = Pick<SnapshotKeeper, "heads" | "sessions" | "ownLog" | "ownStoredTo">;
+type Keeper = Pick<SnapshotCoordinator, "heads" | "sessions" | "ownLog" | "ownStoredTo">;
 
 /** A rebase starts over if the user writes meanwhile. After this many tries, it is postponed. */
 const rebaseTriesMax = 5;
@@ -67,7 +67,7 @@ export class OfferInstaller {
     manifest: Manifest,
     best: () => Offer | undefined,
   ): Promise<Application | "unusable" | "unneeded" | "unsafe"> {
-    const { sealer, store } = this.#options;
+    const { sealer, store, rules } = this.#options;
     if (sealer === undefined) return "unneeded";
     const loaded = await this.#load(offer, manifest, best);
     if (loaded === "unusable") return loaded;
@@ -75,7 +75,7 @@ export class OfferInstaller {
       const branches = this.#relays.flatMap((relay) => [...relay.branches()]);
       for (const { replica, branch } of this.#keeper.heads)
         if (branch) branches.push([replica, branch]);
-      const options = { ...this.#own, sealer, store, branches, prunedTo: this.#prunedTo };
+      const options = { ...this.#own, sealer, store, rules, branches, prunedTo: this.#prunedTo };
       const rebase = await planRebase(options, loaded.installation, (parts) =>
         this.#parts.fetch(parts),
       );

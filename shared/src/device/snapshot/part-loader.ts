@@ -2,13 +2,13 @@
 import { equalBytes } from "../../bytes/bytes.ts";
 import type { DocumentId } from "../../id/id.ts";
 import { knownDocument } from "../../log/known-document.ts";
-import { essentialsOf } from "./install.ts";
+import { essentialsOf } from "./installation.ts";
 import type { Manifest, Stored } from "./manifest.ts";
 import type { PendingPart } from "./pending-rows.ts";
 import type { SnapshotSource } from "./source.ts";
-import type { KeeperOptions, SnapshotKeeper } from "./keeper.ts";
+import type { KeeperOptions, SnapshotCoordinator } from "./coordinator.ts";
 
-type Keeper = Pick<SnapshotKeeper, "checkpointPorts">;
+type Keeper = Pick<SnapshotCoordinator, "checkpointPorts">;
 
 /** Matches the number of concurrent blob requests that a session allows. */
 const concurrentFetchesMax = 4;

@@ -3,7 +3,7 @@
  * fetch, verify and store one object. While a row exists, reads of that document or channel range
  * report that they are incomplete.
  */
-import type { OrderKey } from "../../chat/order-key.ts";
+import type { OrderKey } from "../../crdt/order-key.ts";
 import type { VersionVector } from "../../clock/version-vector.ts";
 import type { DocumentId, SpaceTag } from "../../id/id.ts";
 import { beginningWith, partOf } from "../key.ts";

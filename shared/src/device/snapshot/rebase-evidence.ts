@@ -3,17 +3,18 @@
  * rebase). This checks that the snapshot really contains those that no peer has acknowledged.
  */
 import { equalBytes, toHex } from "../../bytes/bytes.ts";
-import { orderKey } from "../../chat/order-key.ts";
-import { postKind, postOf } from "../../chat/post.ts";
+import { orderKey } from "../../crdt/order-key.ts";
 import { seqOf } from "../../clock/version-vector.ts";
 import { signerOf } from "../../log/branch.ts";
 import { clockKind } from "../../log/plain.ts";
 import { membershipKinds } from "../../space/membership-operation.ts";
 import type { OpenedEntry } from "../delivery.ts";
-import { modelOf } from "../operation-kinds.ts";
+import { placementOf } from "../placement.ts";
+import { messageKind } from "./channel-format.ts";
 import type { ForkPoint } from "./fork-point.ts";
-import type { Prepared } from "./install.ts";
+import type { Prepared } from "./installation.ts";
 import type { Manifest, Stored } from "./manifest.ts";
+import type { RebaseRules } from "./rebase.ts";
 
 /** The parts that may contain these entries, or changes that compete with them. */
 export function partsAbout(
@@ -24,7 +25,7 @@ export function partsAbout(
   const found = new Set<Stored>();
   for (const { seq, plain } of entries) {
     if (plain === undefined) continue;
-    const index = plain.operations.findIndex(({ kind }) => kind === postKind);
+    const index = plain.operations.findIndex(({ kind }) => kind === messageKind);
     for (const part of parts.filter(({ document }) => document === plain.document)) {
       if (part.kind === "parked") found.add(part);
       if (part.kind !== "channel" || index < 0 || seq > sharedTo) continue;
@@ -40,13 +41,14 @@ export function hasSharedEntries(
   snapshot: Prepared,
   entries: readonly OpenedEntry[],
   { log, sharedTo }: ForkPoint,
+  rules: RebaseRules | undefined,
 ): boolean {
   const shared = entries.filter(({ seq }) => seq <= sharedTo);
   const last = shared.at(-1);
   if (last === undefined) return true;
   if (last.seq === log.seq) return equalBytes(last.hash, log.hash);
   // Entries form a chain, so one that is found vouches for all before it.
-  const unproven = shared.slice(shared.findLastIndex(foundIn(snapshot)) + 1);
+  const unproven = shared.slice(shared.findLastIndex(foundIn(snapshot, rules)) + 1);
   // CRDT states contain no entries to compare. For a copy of a closed profile, the shared session
   // ends at the same entry on both sides.
   const next = entries[shared.length];
@@ -62,14 +64,17 @@ export function hasSharedEntries(
     );
   return unproven.every((entry) =>
     (entry.plain?.operations ?? []).every(({ kind }) =>
-      modelOf(kind) === "tail"
+      placementOf(kind) === "tail"
         ? endsAlike && isInEngine(entry)
         : kind === clockKind || kind === membershipKinds.seen,
     ),
   );
 }
 
-function foundIn({ contents }: Prepared): (entry: OpenedEntry) => boolean {
+function foundIn(
+  { contents }: Prepared,
+  rules: RebaseRules | undefined,
+): (entry: OpenedEntry) => boolean {
   const all = [...contents.values()];
   const operations = all.flatMap((each) => (each.kind === "operations" ? each.operations : []));
   const messages = all.flatMap((each) => (each.kind === "messages" ? each.messages : []));
@@ -80,7 +85,7 @@ function foundIn({ contents }: Prepared): (entry: OpenedEntry) => boolean {
   return ({ seq, hash, plain }) =>
     hashes.has(toHex(hash)) ||
     (plain?.operations ?? []).some((operation) => {
-      const post = operation.kind === postKind ? postOf(operation) : undefined;
+      const post = rules?.messageOf(operation);
       // An erased message keeps its time and loses its text.
       return (
         post !== undefined &&

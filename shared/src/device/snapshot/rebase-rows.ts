@@ -4,7 +4,7 @@ import { signerOf } from "../../log/branch.ts";
 import { isSameHead } from "../../log/store.ts";
 import type { VerifyingSuite } from "../../log/suite.ts";
 import { appendRuns, readHead } from "../device-log.ts";
-import { deleteAlreadySentRange } from "../hollowing.ts";
+import { deleteAlreadySentRange } from "../unsent-marker.ts";
 import { beginningWith } from "../key.ts";
 import type { Writing } from "../kv.ts";
 import { dropSpares, putSpare } from "../spares.ts";

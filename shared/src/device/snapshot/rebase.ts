@@ -10,32 +10,42 @@
 import { toHex } from "../../bytes/bytes.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
 import { decode } from "../../bytes/reader.ts";
-import { amendmentOf } from "../../chat/amendment.ts";
-import { orderKey } from "../../chat/order-key.ts";
 import type { RawOperation } from "../../crdt/crdt.ts";
 import type { EntrySealer } from "../../crypto/seal.ts";
 import type { ReplicaId } from "../../id/id.ts";
-import { type Branch, signerOf } from "../../log/branch.ts";
+import type { Branch } from "../../log/branch.ts";
 import { DamagedEntries } from "../../log/damage.ts";
 import { clockKind } from "../../log/plain.ts";
 import type { LogHead } from "../../log/store.ts";
-import { versionNameKind } from "../../note/note-kinds.ts";
 import { limits } from "../../protocol/limits.ts";
 import { membershipKinds } from "../../space/membership-operation.ts";
 import { setKind, understandSetting } from "../../space/setting.ts";
 import type { OpenedEntry } from "../delivery.ts";
 import { openHeld } from "../opening.ts";
-import { modelOf } from "../operation-kinds.ts";
+import { placementOf } from "../placement.ts";
 import type { DeviceStore, WriterNonces } from "../store.ts";
+import type { SnapshotMessage } from "./channel-format.ts";
 import type { Sessions } from "./contents.ts";
 import { type ForkPoint, forkPoint } from "./fork-point.ts";
-import { type Installation, prepare, type Prepared } from "./install.ts";
+import { type Installation, prepare, type Prepared } from "./installation.ts";
 import type { Stored } from "./manifest.ts";
 import { hasSharedEntries, partsAbout } from "./rebase-evidence.ts";
 import { reissue } from "./reissue.ts";
 import type { OwnLogState, Rebase } from "./unsent.ts";
 
+/** How an application's operations are signed again. Without these rules, that is `unsafe`. */
+export interface RebaseRules {
+  knows(kind: number): boolean;
+  /** Of the operations that share a key, the latest wins. */
+  overwrittenKey(operation: RawOperation, fork: ForkPoint): string | undefined;
+  /** Updates the operation's references to the signer's entries that have moved. */
+  moved(operation: RawOperation, signer: ReplicaId, moves: Rebase["moves"]): RawOperation;
+  /** What a snapshot stores of the operation, if it is a valid message. */
+  messageOf(operation: RawOperation): Pick<SnapshotMessage, "timeMs" | "text"> | undefined;
+}
+
 export interface RebaseOptions extends OwnLogState {
+  readonly rules: RebaseRules | undefined;
   readonly sealer: EntrySealer;
   readonly store: DeviceStore;
   /** No connected relay has the log's entries up to here. */
@@ -53,7 +63,7 @@ export async function planRebase(
   installation: Installation,
   fetch: (parts: Stored[]) => Promise<Installation["given"] | undefined>,
 ): Promise<Rebase | "unusable" | "unneeded" | "unsafe"> {
-  const { sealer, store, replica, storedTo, prunedTo } = options;
+  const { sealer, store, replica, storedTo, prunedTo, rules } = options;
   const { manifest } = installation;
   const snapshot = prepare(sealer.keyring.suite, installation);
   const { head } = await store.writerBase(sealer.space, replica);
@@ -84,11 +94,13 @@ export async function planRebase(
   const given = new Map([...snapshot.given, ...((await fetch(missing)) ?? [])]);
   const loaded = prepare(sealer.keyring.suite, { ...installation, given });
   if (isMalformed(loaded) || !missing.every((part) => given.has(part))) return "unusable";
-  if (!hasSharedEntries(loaded, entries, fork)) return "unsafe";
-  const kept = withoutOutdated(unsent, loaded, fork);
-  if (!kept.every(({ plain }) => plain?.operations.every(isRepeatable) ?? true)) return "unsafe";
+  if (!hasSharedEntries(loaded, entries, fork, rules)) return "unsafe";
+  const kept = withoutOutdated(unsent, loaded, fork, rules);
+  const operations = kept.flatMap(({ plain }) => plain?.operations ?? []);
+  if (!operations.every(({ kind }) => isRepeatable(kind, rules))) return "unsafe";
   try {
-    return { replaces: head, sharedTo, ...(await reissue(sealer, manifest, base, head, kept)) };
+    const reissued = await reissue(sealer, manifest, base, head, kept, rules);
+    return { replaces: head, sharedTo, ...reissued };
   } catch (error) {
     // Larger numbers can push an entry over the size limit.
     if (error instanceof RangeError) return "unsafe";
@@ -142,11 +154,14 @@ function withoutOutdated(
   entries: readonly OpenedEntry[],
   { contents }: Prepared,
   fork: ForkPoint,
+  rules: RebaseRules | undefined,
 ): OpenedEntry[] {
+  const keyOf = (operation: RawOperation): string | undefined =>
+    settingKey(operation) ?? rules?.overwrittenKey(operation, fork);
   const setAt = new Map<string | undefined, number>();
   for (const content of contents.values()) {
     for (const operation of content.kind === "operations" ? content.operations : []) {
-      const key = overwrittenKey(operation, fork);
+      const key = keyOf(operation);
       if (key !== undefined) setAt.set(key, Math.max(operation.lamport, setAt.get(key) ?? 0));
     }
   }
@@ -156,30 +171,18 @@ function withoutOutdated(
     if (plain === undefined) return entry;
     const dropped: readonly number[] = seq === 1 ? [introduce, join, seen] : [seen];
     const operations = plain.operations.filter(
-      (each) =>
-        !dropped.includes(each.kind) &&
-        plain.lamport > (setAt.get(overwrittenKey(each, fork)) ?? 0),
+      (each) => !dropped.includes(each.kind) && plain.lamport > (setAt.get(keyOf(each)) ?? 0),
     );
     return { ...entry, plain: { ...plain, operations } };
   });
 }
 
-/** Of the operations that share a key, the latest wins. */
-function overwrittenKey(operation: RawOperation, { log, sharedTo }: ForkPoint): string | undefined {
-  // The first eight bytes identify the version.
-  if (operation.kind === versionNameKind)
-    return `version/${toHex(operation.payload.subarray(0, 8))}`;
-  const op = amendmentOf(operation);
-  if (op?.kind === "edit" || op?.kind === "pin" || op?.kind === "unpin") {
-    const { replica, seq } = op.message.id;
-    // After the fork, the copies use the same stamps for different messages.
-    if (replica === signerOf(log) && seq > sharedTo) return undefined;
-    return `${op.kind === "edit" ? "text" : "pin"}/${orderKey(op.message)}`;
-  }
+function settingKey(operation: RawOperation): string | undefined {
   const setting = operation.kind === setKind ? understandSetting(operation) : undefined;
   return setting?.kind === "known" ? `setting/${setting.op.key}` : undefined;
 }
 
 /** What a membership change means depends on its position, and an unknown kind's might too. */
-const isRepeatable = ({ kind }: RawOperation): boolean =>
-  modelOf(kind) !== "parked" && !Object.values<number>(membershipKinds).includes(kind);
+const isRepeatable = (kind: number, rules: RebaseRules | undefined): boolean =>
+  (placementOf(kind) !== "parked" || rules?.knows(kind) === true) &&
+  !Object.values<number>(membershipKinds).includes(kind);

@@ -19,9 +19,10 @@ import { headerAad, headMessage, sessionNonceBytes, type WriterSession } from ".
 import { clockKind } from "../../log/plain.ts";
 import type { LogHead, VerifiedRun } from "../../log/store.ts";
 import type { OpenedEntry } from "../delivery.ts";
-import { modelOf } from "../operation-kinds.ts";
+import { placementOf } from "../placement.ts";
 import type { Manifest, ManifestLog } from "./manifest.ts";
-import { type Move, type Rebase, withMessagesMoved } from "./unsent.ts";
+import type { Move, Rebase } from "./unsent.ts";
+import type { RebaseRules } from "./rebase.ts";
 
 const nonceLabel = "skein/rebase/1";
 
@@ -32,6 +33,7 @@ export async function reissue(
   base: ManifestLog,
   head: LogHead,
   entries: readonly OpenedEntry[],
+  rules?: RebaseRules,
 ): Promise<Pick<Rebase, "runs" | "moves" | "lamport">> {
   const chain = new Chain(sealer, base, head);
   const moves = new Map<number, Move>();
@@ -63,9 +65,9 @@ export async function reissue(
         continue;
       }
       const operations = plain.operations.map((operation) =>
-        modelOf(operation.kind) === "tail"
+        placementOf(operation.kind) === "tail"
           ? withPeerMoved(operation, oldSeq, seq, reopened)
-          : withMessagesMoved(operation, sealer.replica, moves),
+          : (rules?.moved(operation, sealer.replica, moves) ?? operation),
       );
       clock = operations.find(({ kind }) => kind === clockKind) ?? clock;
       // Its dependencies are still needed, and an entry cannot be empty.

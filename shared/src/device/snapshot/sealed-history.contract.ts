@@ -18,7 +18,8 @@ import { replicaIdOf } from "../../log/replica-key.ts";
 import { filled, nonceOf, space } from "../ready-entries.contract.ts";
 import type { ReadyEntry } from "../store.ts";
 import type { TailUpdate } from "../tail-rows.ts";
-import { advance, type Advance, type CheckpointPorts, type SnapshotEngines } from "./checkpoint.ts";
+import { advance } from "../../read-models/snapshot/released.ts";
+import type { Advance, CheckpointPorts, SnapshotEngines } from "./checkpoint-builder.ts";
 import type { Manifest, Stored } from "./manifest.ts";
 
 let thrown = 0;

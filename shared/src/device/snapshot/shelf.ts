@@ -8,7 +8,7 @@ import type { Blob } from "../../crypto/sealed-object.ts";
 import { beginningWith, partOf } from "../key.ts";
 import type { Kv, Writing } from "../kv.ts";
 import { stores } from "../stores.ts";
-import type { SnapshotBlobs } from "./checkpoint.ts";
+import type { SnapshotBlobs } from "./checkpoint-builder.ts";
 
 /** A snapshot that this device published or installed, and serves to others. */
 export interface HeldSnapshot {

@@ -1,10 +1,10 @@
 /** Withdraws or replaces snapshots that hold erased content, or a log since split in two. */
 import { isMalformed } from "../../bytes/malformed.ts";
-import { hasErasedPart, predatesErasure } from "./erased-content.ts";
+import { hasErasedPart, predatesErasure } from "./erasures.ts";
 import { decodeManifest } from "./manifest.ts";
 import type { Offer } from "./notice.ts";
 import { erasedIn, type LocalCheckpoints } from "./local-checkpoints.ts";
-import type { SnapshotMaintenanceOptions } from "./upkeep.ts";
+import type { SnapshotMaintenanceOptions } from "./maintenance.ts";
 
 interface StaleSnapshotsOptions extends SnapshotMaintenanceOptions {
   readonly checkpoints: LocalCheckpoints;

@@ -1,7 +1,6 @@
 /** Protects unsent entries from a snapshot that contains what another copy of the device wrote. */
-import { amendmentOf, encodeAmendment } from "../../chat/amendment.ts";
 import { seqOf } from "../../clock/version-vector.ts";
-import type { OpId, RawOperation, Stamp } from "../../crdt/crdt.ts";
+import type { Stamp } from "../../crdt/crdt.ts";
 import type { ReplicaId } from "../../id/id.ts";
 import type { LogHead, VerifiedRun } from "../../log/store.ts";
 import { type Manifest, vectorOf } from "./manifest.ts";
@@ -44,24 +43,6 @@ export function movedStamp(stamp: Stamp, signer: ReplicaId, moves: Rebase["moves
   const move = stamp.id.replica === signer ? moves.get(stamp.id.seq) : undefined;
   if (move === undefined || (move.oldLamport ?? stamp.lamport) !== stamp.lamport) return stamp;
   return { id: { ...stamp.id, seq: move.seq }, lamport: move.lamport };
-}
-
-export function withMessagesMoved(
-  operation: RawOperation,
-  replica: ReplicaId,
-  moves: Rebase["moves"],
-): RawOperation {
-  const old = amendmentOf(operation);
-  if (old === undefined || old.kind === "expire") return operation;
-  const stamp = (each: Stamp): Stamp => movedStamp(each, replica, moves);
-  const id = (each: OpId): OpId =>
-    each.replica === replica ? { ...each, seq: moves.get(each.seq)?.seq ?? each.seq } : each;
-  return encodeAmendment({
-    ...old,
-    message: stamp(old.message),
-    ...(old.kind === "unreact" && { observed: old.observed.map(id) }),
-    ...(old.kind === "erase" && old.parent && { parent: stamp(old.parent) }),
-  });
 }
 
 /** A snapshot that ends beyond a log replaces all of it, and has no hash to compare it with. */

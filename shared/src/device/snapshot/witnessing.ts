@@ -6,12 +6,12 @@ import { equalBytes, toHex } from "../../bytes/bytes.ts";
 import { dominates } from "../../clock/version-vector.ts";
 import type { ReplicaId } from "../../id/id.ts";
 import { signerOf } from "../../log/branch.ts";
-import { hasErasedPart, hasSameContent, predatesErasure } from "./erased-content.ts";
+import { hasErasedPart, hasSameContent, predatesErasure } from "./erasures.ts";
 import { canonicalDigest, type Manifest, vectorOf } from "./manifest.ts";
 import { type Offer, offerKey, type SnapshotNotice, verdictsOn, withVerdict } from "./notice.ts";
 import type { InstalledSnapshot } from "./shelf.ts";
 import { erasedIn, isSameVector, type LocalCheckpoints } from "./local-checkpoints.ts";
-import type { SnapshotMaintenanceOptions } from "./upkeep.ts";
+import type { SnapshotMaintenanceOptions } from "./maintenance.ts";
 
 interface WitnessingOptions extends SnapshotMaintenanceOptions {
   readonly checkpoints: LocalCheckpoints;

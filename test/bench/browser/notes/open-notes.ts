@@ -7,7 +7,7 @@ import { noteEditor } from "@skein/client/features/notes/editor/note-editor.ts";
 import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
 import { Cell } from "@skein/client/platform/observable.ts";
 import { openIdbKv } from "@skein/client/storage/idb-kv.ts";
-import { ReadModels } from "@skein/shared/device/read-models.ts";
+import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { type DocumentId, documentId, spaceTag } from "@skein/shared/id/id.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";

@@ -1,5 +1,5 @@
 /** Attaching files to messages and notes, and pasting them into notes of other audiences. */
-import { nameOfObject } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { Audience } from "../model/model.ts";
 import { type Feature, skipUnless, type Turn } from "../turn.ts";
 import { type Attachment, pickChannel, post } from "./chat.ts";

@@ -27,7 +27,7 @@ import type { Roster } from "../../../model/chat/roster.ts";
 import { mentionAddress } from "../../../model/note/mention-address.ts";
 import { NamesakeHint } from "../../chat/member-names.tsx";
 import { labelSuffix } from "../../../model/note/note-labels.ts";
-import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 
 interface Entry {
   readonly key: string;

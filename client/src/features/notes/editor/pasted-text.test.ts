@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { readMarkdown } from "../../../model/export/read-markdown.ts";
 import { noteKit } from "../../../model/note/note-kit.ts";
 import { Cell } from "../../../platform/observable.ts";
-import { NoteTree } from "@skein/shared/space/note-tree.ts";
+import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { readPastedText } from "./pasted-text.ts";
 
 const schema = getSchema(noteKit);

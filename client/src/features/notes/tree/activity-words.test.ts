@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { ChangedField } from "@skein/shared/space/catalog-history.ts";
-import { noteOf } from "@skein/shared/space/catalog-view.ts";
-import { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { ChangedField } from "@skein/shared/catalog/catalog-history.ts";
+import { noteOf } from "@skein/shared/catalog/catalog-view.ts";
+import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { describeActivity } from "./activity-words.ts";
 
 const [beds, garden] = ["a1".repeat(8), "b2".repeat(8)] as [DocumentId, DocumentId];

@@ -1,7 +1,7 @@
 /** Describes a change to the note tree, to follow a member's name: "moved “Beds” to “Garden”". */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { NoteGesture } from "@skein/shared/space/catalog-history.ts";
-import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { NoteGesture } from "@skein/shared/catalog/catalog-history.ts";
+import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { counted } from "../../../model/text/list-words.ts";
 
 export function describeActivity({ notes }: NoteGesture, tree: NoteTree): string {

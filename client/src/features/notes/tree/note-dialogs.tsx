@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { CornerLeftUp, Folder } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { useSpace } from "../../common/app-context.ts";
 import { attempt } from "../../../ui/attempt.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";

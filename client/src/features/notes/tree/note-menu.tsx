@@ -16,7 +16,7 @@ import {
   StarOff,
   Trash2,
 } from "lucide-react";
-import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
+import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 import { trashWithUndo } from "../trash-note.ts";
 import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { attempt } from "../../../ui/attempt.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { noteOf } from "@skein/shared/space/catalog-view.ts";
-import { NoteTree } from "@skein/shared/space/note-tree.ts";
+import { noteOf } from "@skein/shared/catalog/catalog-view.ts";
+import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { placeBeside, placeByKey, placeOfNote } from "./note-places.ts";
 
 const idOf = (name: string) => name.repeat(16) as DocumentId;

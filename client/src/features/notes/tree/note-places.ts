@@ -1,8 +1,8 @@
 /** Computes the destination of a note that is dragged onto another or moved by keyboard. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
-import type { Place } from "@skein/shared/space/catalog.ts";
-import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
+import type { Place } from "@skein/shared/catalog/catalog.ts";
+import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 
 export interface NotePlace {
   readonly parent: DocumentId | undefined;

@@ -13,8 +13,8 @@ import {
 } from "lucide-react";
 import { isEmoji } from "@skein/shared/chat/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
-import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
+import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { Cell } from "../../../platform/observable.ts";
 import { SpaceContext, useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";

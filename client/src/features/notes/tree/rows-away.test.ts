@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { noteOf } from "@skein/shared/space/catalog-view.ts";
-import { NoteTree } from "@skein/shared/space/note-tree.ts";
+import { noteOf } from "@skein/shared/catalog/catalog-view.ts";
+import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { flaggedRows } from "./rows-away.ts";
 
 const note = (title: string, fields: object = {}) =>

@@ -1,6 +1,6 @@
 /** Lists the archived or trashed notes as rows, each folder before its contents. */
-import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
-import type { NoteFlag, NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
+import type { NoteFlag, NoteTree } from "@skein/shared/catalog/note-tree.ts";
 
 export interface FlaggedRow {
   readonly note: CatalogNote;

@@ -1,0 +1,105 @@
+/** The engine without the app's projection and rules, in a space that the app also writes to. */
+import { expect, it } from "vitest";
+import { KvDeviceStore } from "../read-models/device-store.ts";
+import { ReadModels } from "../read-models/read-models.ts";
+import * as released from "../read-models/snapshot/released.ts";
+import { DocumentReads } from "./document-reads.ts";
+import { MemoryDisk } from "./memory-kv.ts";
+import { ProjectingStore } from "./projecting-store.ts";
+import {
+  advanced,
+  allMessages,
+  documents,
+  noteUpdate,
+  nothingApplied,
+  post,
+  space,
+  TestSpace,
+  textOfUpdate,
+} from "./ready-entries.contract.ts";
+import { advance } from "./snapshot/checkpoint-builder.ts";
+import { canonicalDigest } from "./snapshot/manifest.ts";
+import {
+  Checkpointer,
+  openAll,
+  SealedHistory,
+  suite,
+  writers,
+} from "./snapshot/sealed-history.contract.ts";
+import type { Operation } from "./store.ts";
+import { deviceStores } from "./stores.ts";
+
+/** An edit of a document, followed by an entry for each operation in a channel. */
+function written(...inChannel: Operation[]) {
+  const story = new TestSpace();
+  story.write(writers[0], documents.note, [noteUpdate("edit")]);
+  for (const operation of inChannel) story.write(writers[0], documents.channel, [operation]);
+  return story.entries;
+}
+
+async function appSnapshot(...inChannel: Operation[]) {
+  const history = await SealedHistory.of(written(...inChannel));
+  const app = new Checkpointer(history);
+  const manifest = await app.reach(history.vector);
+  const given = await openAll(app, manifest);
+  const installation = { manifest, given, appliedAtMs: 9, root: [], unconfirmed: undefined };
+  return { installation, manifest, ports: app.ports, target: history.vector };
+}
+
+it("stores document updates, and parks messages until the app opens the database", async () => {
+  const kv = new MemoryDisk(deviceStores).open();
+  const store = new ProjectingStore(kv, suite);
+  const epoch = await store.takeLeadership();
+  const entries = written(post("hello"));
+  await store.apply(space, epoch, nothingApplied, entries, advanced(nothingApplied, entries));
+  const reads = new DocumentReads(kv);
+  const { updates } = await reads.document(space, documents.note);
+  expect(updates.map(({ payload }) => textOfUpdate(payload))).toEqual(["edit"]);
+  expect(await reads.parked(space)).toMatchObject([post("hello")]);
+
+  await new KvDeviceStore(kv, suite).replayParked(space, epoch);
+  expect(await allMessages(new ReadModels(kv), documents.channel)).toMatchObject([
+    { text: "hello" },
+  ]);
+  expect(await reads.parked(space)).toEqual([]);
+});
+
+it("builds the same snapshot of documents and unknown kinds as the app", async () => {
+  const { manifest, ports, target } = await appSnapshot({ kind: 0x77, payload: Uint8Array.of(1) });
+  const step = await advance(ports, undefined, target, 100);
+  expect(step.kind === "advanced" && canonicalDigest(suite, step.manifest)).toEqual(
+    canonicalDigest(suite, manifest),
+  );
+});
+
+it.each([0x30, 0x31, 0x38, 0x3a])("builds no snapshot with chat operation %i", async (kind) => {
+  const { ports, target } = await appSnapshot({ ...post("hello"), kind });
+  expect(await advance(ports, undefined, target, 100)).toEqual({
+    kind: "damaged",
+    document: documents.channel,
+  });
+});
+
+it("installs the documents of a snapshot that also has messages", async () => {
+  const { installation } = await appSnapshot(post("hello"));
+  const kv = new MemoryDisk(deviceStores).open();
+  const store = new ProjectingStore(kv, suite);
+  const epoch = await store.takeLeadership();
+  expect(await store.install(space, epoch, nothingApplied, installation)).toBe("applied");
+  expect((await new DocumentReads(kv).document(space, documents.note)).snapshot).toBeDefined();
+  expect(await store.isPartial(space)).toBe(false);
+  expect(await new ReadModels(kv).channels(space)).toEqual(new Map());
+});
+
+it("leaves the released `install` and `begin` with the app's projection", async () => {
+  const { installation } = await appSnapshot(post("hello"));
+  const kv = new MemoryDisk(deviceStores).open();
+  const prepared = released.prepare(suite, installation) as released.Prepared;
+  const messages = () => allMessages(new ReadModels(kv), documents.channel);
+  await kv.write(released.installedStores, "strict", (tx) =>
+    released.install(tx, space, prepared, 1),
+  );
+  expect(await messages()).toMatchObject([{ text: "hello" }]);
+  await kv.write(released.installedStores, "strict", (tx) => released.begin(tx, space));
+  expect(await messages()).toEqual([]);
+});

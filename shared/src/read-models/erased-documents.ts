@@ -1,0 +1,84 @@
+/** Removes whole documents from a device's derived rows and logs. Repeating it is harmless. */
+import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
+import type { VerifyingSuite } from "../log/suite.ts";
+import { amendmentStores } from "./amendment-rows.ts";
+import type { OpenedEntry } from "../device/delivery.ts";
+import { putRelayErasure } from "./expiry-rows.ts";
+import { erasureStores, eraseInSegment } from "./hollowing.ts";
+import { beginningWith } from "../device/key.ts";
+import type { Kv, Writing } from "../device/kv.ts";
+import { stores } from "../device/stores.ts";
+
+export type EntryPosition = Pick<OpenedEntry, "replica" | "seq" | "hash">;
+
+/** Their keys start with [space, document]. */
+const documentStores = [
+  stores.documents,
+  stores.tails,
+  stores.snapshots,
+  stores.versions,
+  stores.operations,
+  stores.parked,
+  stores.channels,
+  stores.messages,
+  ...amendmentStores,
+  stores.files,
+  stores.drafts,
+  stores.draftFiles,
+];
+const documentsAtOnce = 64;
+
+function deleteUnder(tx: Writing, store: string, ...prefix: [...string[], string]): void {
+  const { from, before } = beginningWith(...prefix);
+  tx.deleteRange(store, from, before);
+}
+
+export async function deleteDocumentRows(
+  kv: Kv,
+  space: SpaceTag,
+  documents: readonly DocumentId[],
+): Promise<void> {
+  for (let at = 0; at < documents.length; at += documentsAtOnce) {
+    await kv.write([...documentStores, stores.words], "relaxed", async (tx) => {
+      // This cache has the text of all notes' tasks.
+      deleteUnder(tx, stores.words, space, "tasks");
+      for (const document of documents.slice(at, at + documentsAtOnce)) {
+        for (const store of documentStores) deleteUnder(tx, store, space, document);
+        for (const kind of ["note", "lease", "span", "stretch"])
+          deleteUnder(tx, stores.words, space, kind, document);
+      }
+    });
+  }
+}
+
+/**
+ * Erases the entries that this device holds, and queues the relay's orders (body-drops.ts).
+ * @param entries ascending within each log.
+ */
+export async function eraseEntries(
+  kv: Kv,
+  suite: VerifyingSuite,
+  space: SpaceTag,
+  entries: readonly EntryPosition[],
+  mayOrder: (log: ReplicaId) => boolean,
+): Promise<void> {
+  for (const [replica, all] of Map.groupBy(entries, (entry) => entry.replica)) {
+    if (mayOrder(replica)) await queueRelayErasure(kv, space, all);
+    const hashes = new Map(all.map(({ seq, hash }) => [seq, hash]));
+    for (const seq of hashes.keys()) {
+      const erased = await kv.write(erasureStores, "relaxed", (tx) =>
+        eraseInSegment(tx, suite, space, replica, seq, hashes),
+      );
+      for (const each of erased) hashes.delete(each);
+    }
+  }
+}
+
+export const queueRelayErasure = (
+  kv: Kv,
+  space: SpaceTag,
+  entries: readonly EntryPosition[],
+): Promise<void> =>
+  kv.write([stores.expiries], "relaxed", async (tx) => {
+    for (const entry of entries) putRelayErasure(tx, space, { ...entry, dueMs: 0 });
+  });
