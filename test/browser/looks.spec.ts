@@ -23,7 +23,7 @@ for (const { kind, options } of [
   { kind: "phone", options: phone },
 ] as const) {
   test(`every screen on a ${kind} is accessible, light and dark`, async ({ browser }) => {
-    test.setTimeout(240_000);
+    test.slow();
     const context = await browser.newContext(options);
     const newcomer = await openTab(context, relay.origin);
     const screen = new Screens(newcomer.page);
@@ -642,7 +642,6 @@ if (["1", "true"].includes(process.env["SKEIN_SCREENSHOTS"] ?? "")) {
   const folder = join(import.meta.dirname, "../../docs/screenshots");
 
   test("pictures of a note and a channel that two people are in", async ({ browser }) => {
-    test.setTimeout(240_000);
     const size = { viewport: { width: 1_280, height: 800 }, reducedMotion: "reduce" } as const;
     const { ana, ben } = await pairUp(browser, relay, { ...size, space: "Orchard" });
     await prepare({ ana, ben, link: "" });
