@@ -22,7 +22,8 @@ test("ticks and message info tell each step when it is true, and not before", as
   await ana.tab.openChannel();
   await ben.tab.openNote("Welcome");
 
-  await ana.tab.keptForOffline();
+  // Ben's notifications need his service worker.
+  await Promise.all([ana.tab.keptForOffline(), ben.tab.keptForOffline()]);
   await relay.down();
   await ana.tab.say("one");
   await expect(ana.tab.tick("one")).toHaveAccessibleName(/^Waiting, only on this device/);

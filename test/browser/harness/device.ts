@@ -9,12 +9,15 @@ import {
   type Page,
 } from "@playwright/test";
 import type { WorkReport } from "@skein/client/runtime/core/pending-work.ts";
+import { untilCached } from "./offline-cache.ts";
 
 /** As in playwright.config.ts, also for who drives devices without it. */
-let expect = playwrightExpect.configure({ timeout: 25_000 });
+let timeoutMs = 25_000;
+let expect = playwrightExpect.configure({ timeout: timeoutMs });
 
 /** For who is in no hurry, on a machine that does much else. */
 export function waitUpTo(timeout: number): void {
+  timeoutMs = timeout;
   expect = playwrightExpect.configure({ timeout });
 }
 
@@ -274,17 +277,8 @@ export class DeviceTab {
   }
 
   /** Waits until the service worker has all that a start without network needs. */
-  async keptForOffline(): Promise<void> {
-    await expect
-      .poll(() =>
-        this.page.evaluate(async () => {
-          const rest = await caches.open("skein-rest");
-          const kept = await rest.keys();
-          const hasEngine = kept.some(({ url }) => url.endsWith(".wasm"));
-          return navigator.serviceWorker.controller !== null && hasEngine;
-        }),
-      )
-      .toBe(true);
+  keptForOffline(): Promise<void> {
+    return untilCached(this.page, timeoutMs);
   }
 
   get pill(): Locator {

@@ -1,0 +1,42 @@
+/** Waits for the service worker to cache the app. */
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Page } from "@playwright/test";
+
+interface CacheState {
+  readonly files: number;
+  readonly isComplete: boolean;
+}
+
+const pollMs = 1_000;
+
+/**
+ * Resolves when the page can start without a network. The worker stores hundreds of files one by
+ * one, which can take a minute on a busy machine. So the timeout restarts with each new file.
+ */
+export async function untilCached(page: Page, timeoutMs: number): Promise<void> {
+  let filesMax = 0;
+  let progressAtMs = performance.now();
+  for (;;) {
+    const { files, isComplete } = await page.evaluate(readCaches);
+    if (isComplete) return;
+    if (files > filesMax) {
+      filesMax = files;
+      progressAtMs = performance.now();
+    } else if (performance.now() - progressAtMs > timeoutMs) {
+      throw new Error(`The service worker stopped after caching ${files} files.`);
+    }
+    await sleep(pollMs);
+  }
+}
+
+/** Runs in the page. The worker caches Automerge's WebAssembly last. */
+async function readCaches(): Promise<CacheState> {
+  const names = await caches.keys();
+  const stored = await Promise.all(names.map(async (name) => (await caches.open(name)).keys()));
+  const requests = stored.flat();
+  const hasEngine = requests.some(({ url }) => url.endsWith(".wasm"));
+  return {
+    files: requests.length,
+    isComplete: navigator.serviceWorker.controller !== null && hasEngine,
+  };
+}
