@@ -357,6 +357,24 @@ it("keeps a key beside a descendant that an unaware owner granted to a removed m
   expect(later).toEqual(three.contentKey);
 });
 
+it("excludes the last of six removed members while the newest key is not in the log yet", async () => {
+  const others = ["1", "2", "3", "4", "5", "6"];
+  for (const name of others) story.join(log(name as Name), member(name), invite("e"));
+  const rotations: NewKeys[] = [];
+  for (const [at, name] of others.entries()) {
+    const removal = remove("a", member(name));
+    const keys = await change(rotations.at(-1) ?? first(), `abcd${others.slice(at + 1).join("")}`);
+    saidBy("a", keys, removal);
+    rotations.push(keys);
+  }
+  const logged = [...epochs.all];
+  const secret = rotations.pop() as NewKeys;
+  const newest = await change(secret, "abcd");
+  const all = [...logged, ...untoldEpochs(suite, newest.certificates, logged)];
+  const theirs = [...rotations, newest].map(({ contentKey }) => contentKey);
+  expectSecret(theirs, secret.contentKey, all);
+});
+
 it("keeps a key that denies a revoked device beside a descendant that does not", async () => {
   const one = await change(first(), "abc");
   denied("a", one);

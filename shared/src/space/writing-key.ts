@@ -128,10 +128,13 @@ function neededAncestors(
     (epoch: Epoch) => !isExposed(membership, epoch),
   ];
   const chosen = [...ends];
+  // A newer key excludes the members of earlier removals too. The oldest would need one place for each
+  // removal, and a combination has only `joinedMax`.
+  const newestFirst = candidates.toSorted((a, b) => b.epoch.n - a.epoch.n);
   for (const isMetBy of requirements) {
     if (chosen.some(({ epoch }) => isMetBy(epoch))) continue;
     // The first of a rotation's two certificates has no grants, so it does not show who holds its key.
-    const ancestor = candidates.find(
+    const ancestor = newestFirst.find(
       ({ epoch, key }) =>
         epoch.held.size > 0 && isMetBy(epoch) && !chosen.some((each) => equalBytes(each.key, key)),
     );
