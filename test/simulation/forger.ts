@@ -72,14 +72,14 @@ export class Forger {
   async epoch(
     held: HeldKeys,
     membership: Membership,
-  ): Promise<{ readonly operation: RawOperation; readonly contentKey: Uint8Array }> {
+  ): Promise<{ operation: RawOperation; certificate: Uint8Array; contentKey: Uint8Array }> {
     const { certificates, keys } = await this.#change(held);
     const share = this.dice.pick([0, 0.5, 1]);
     const recipients = staying(membership).filter(() => this.dice.chance(share));
     const grants = await sealGrants(this.#suite, this.#space, keys, recipients);
     const certificate = certificates.at(-1) ?? new Uint8Array();
     const operation = { kind: membershipKinds.epoch, payload: encodeEpoch(certificate, grants) };
-    return { operation, contentKey: keys.contentKey };
+    return { operation, certificate, contentKey: keys.contentKey };
   }
 
   /** One for everybody, after a certificate that nobody knows: so no signature can be found wrong. */

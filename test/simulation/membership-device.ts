@@ -373,7 +373,8 @@ export class Device {
       const past = forger.dice.chance(0.5) ? { lamport } : {};
       await this.#append(document, [forger.word(members, membership)], past);
     } else if (what < 0.8) {
-      const { operation, contentKey } = await forger.epoch(held, membership);
+      const { operation, certificate, contentKey } = await forger.epoch(held, membership);
+      this.#world.forged(certificate, this.person.member);
       if (held.contentKeys.includes(contentKey)) this.#world.stage.passedOn.add(operation.payload);
       await this.#append(document, [operation]);
     } else if (!(await relay.isNewest(held))) {

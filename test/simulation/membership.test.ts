@@ -98,6 +98,17 @@ it.each([
   180_000,
 );
 
+it.each([
+  [2043000317, "an attacker locked the others out of the relay while it was an owner"],
+  [2043000670, "a removed member fetches a link that the removal did not revoke"],
+])(
+  "recognizes a documented limit in seed %i, where %s",
+  async (seed) => {
+    expect(await runMembership(seed, { ranks: true, steals: true, forges: true })).toBeUndefined();
+  },
+  180_000,
+);
+
 it("delivers an owner's rotation that follows one that the relay never got", async () => {
   const fault = { ranks: true, steals: true, forges: true };
   expect(await runMembership(2040000413, fault)).toBeUndefined();

@@ -4,6 +4,7 @@
  * end all honest ones agree, everything that counts has come out everywhere, and what somebody wrote after all
  * others knew of their removal nowhere. `pnpm simulate --workload membership` runs many seeds.
  */
+import { shownKeys } from "@skein/client/runtime/core/key-record.ts";
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { entriesWithin, type VersionVector } from "@skein/shared/clock/version-vector.ts";
@@ -111,7 +112,12 @@ export class World {
   /** Removals after which somebody who had read of them counted that member in again. */
   readonly overruled = new Set<string>();
   /** Who was let in (again) or given keys, which, and what whoever did so had read by then. */
-  readonly returns: { member: MemberId; keys: ReadonlySet<string>; read: VersionVector }[] = [];
+  readonly returns: {
+    member: MemberId;
+    keys: ReadonlySet<string>;
+    read: VersionVector;
+    link: Link | undefined;
+  }[] = [];
   /** By member, content keys under which somebody honest wrote who knew of their removal, with the entry. */
   readonly secrets = new Map<MemberId, Map<string, Stamp>>();
   /** All that was ever written. */
@@ -122,6 +128,8 @@ export class World {
   readonly idle = new Map<string, MemberId>();
   /** Who was an owner to anybody honest. */
   readonly owners = new Set<MemberId>();
+  /** Certificates, in hexadecimal, that the attacker made while no honest device doubted that it was an owner. */
+  readonly #forgedByOwner = new Set<string>();
   #judged: Membership | undefined;
   /** Found between two looks at everything. */
   #wrong: string | undefined;
@@ -221,7 +229,7 @@ export class World {
     const isThere = !this.relay.withdrawn.has(toHex(link.codeHash));
     const device = await this.newDevice(person, isThere ? link.keys : link.firstKeys);
     person.links.add(link);
-    this.given(person.member, device, host.read);
+    this.given(person.member, device, host.read, link);
     device.coming = () => this.#admit(device, link);
     if (this.fault.onlyAtRelay === true) await device.visitRelay(1);
     else await device.hear(host, 1);
@@ -236,8 +244,15 @@ export class World {
     await device.comeIn([{ kind: "join", publicKey, name: "Ben", signature }], past);
   }
 
-  given(member: MemberId, { keys }: Device, read: VersionVector): void {
-    this.returns.push({ member, keys: new Set(keys.held.contentKeys.map(toHex)), read });
+  given(member: MemberId, { keys }: Device, read: VersionVector, link?: Link): void {
+    this.returns.push({ member, keys: new Set(keys.held.contentKeys.map(toHex)), read, link });
+  }
+
+  forged(certificate: Uint8Array, by: MemberId): void {
+    const views = this.honest.flatMap(({ gate }) => gate.membership.members.get(by) ?? []);
+    if (views.length > 0 && views.every(({ role, hasLeft }) => role === "owner" && !hasLeft)) {
+      this.#forgedByOwner.add(toHex(certificate));
+    }
   }
 
   async run(): Promise<void> {
@@ -382,8 +397,15 @@ export class World {
       ({ keys }) => keys.isInside && keys.held.seeds.role === "owner",
     );
     const isCheater = ({ person }: Device) => person.cheats;
+    // A later removal does not take back the admin key of a certificate that the relay has accepted.
+    const entersWithForged = ({ keys }: Device) =>
+      keys.isInside &&
+      this.#forgedByOwner.has(toHex(shownKeys(keys.held).certificates.at(-1) ?? new Uint8Array()));
     return (
-      (holders.some(isCheater) || this.devices.some((each) => isCheater(each) && isOwner(each))) &&
+      (holders.some(isCheater) ||
+        this.devices.some(
+          (each) => (isCheater(each) && isOwner(each)) || entersWithForged(each),
+        )) &&
       !holders.some((each) => !isCheater(each) && isOwner(each))
     );
   }
@@ -551,11 +573,18 @@ export class World {
     });
   }
 
-  /** Whom two remove at once, one of them may let in again who has not heard of the other (docs/security.md). */
-  #isGivenAnew(member: MemberId, key: string, { id }: Stamp): boolean {
+  /**
+   * Whether the member got the key from a device that had not read the removal, or from a link that the removal did
+   * not revoke (docs/security.md).
+   */
+  #isGivenAnew(member: MemberId, key: string, removal: Stamp): boolean {
+    const { replica, seq } = removal.id;
     return this.returns.some(
-      (each) =>
-        each.member === member && each.keys.has(key) && (each.read.get(id.replica) ?? 0) < id.seq,
+      ({ member: to, keys, read, link }) =>
+        to === member &&
+        keys.has(key) &&
+        ((read.get(replica) ?? 0) < seq ||
+          (link !== undefined && !this.#revokedBy(removal).includes(link))),
     );
   }
 
