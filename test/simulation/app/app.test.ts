@@ -58,6 +58,13 @@ it("shrinks a failure to the steps that cause it", async () => {
 });
 
 const pinned: Record<string, AppOptions> = {
+  "closes the tab of a member who was removed while typing": {
+    ...withSteps(["type", 1398, 20], ["removeMember", 4614, "sync"]),
+    seed: 75,
+    people: 3,
+    diskMsMax: 40,
+    cryptoMsMax: 1,
+  },
   "ends the warning of a disk that was full while the note list was saved": withSteps([
     "fillDisk",
     1,

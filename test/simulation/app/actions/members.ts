@@ -37,10 +37,16 @@ export async function join(inviter: Turn, { name, url }: Invite, role: Role): Pr
 }
 
 export async function leave(turn: Turn, audience: Audience): Promise<void> {
-  const { device } = turn;
+  const { device, model } = turn;
+  // The dialog warns that members who have not received a conversation yet would never get it.
+  const conversations = turn.space(model.workspace).conversations.get();
+  const left = conversations.filter(
+    ({ space }) => audience === model.workspace || space === audience.tag,
+  );
+  skipUnless(left.every(({ awaited }) => awaited.length === 0));
   device.savedKeys = (await copyKeys(turn.sim, device)).spaces;
   await turn.attempt(turn.app.leave(audience.tag));
-  turn.model.rule(turn.did(`leaves ${audience.name}`), audience, turn.person, undefined);
+  model.rule(turn.did(`leaves ${audience.name}`), audience, turn.person, undefined);
 }
 
 /** Only the founder, who is the primary owner, may appoint and remove owners. */

@@ -31,10 +31,11 @@ export function checkConvergence(sim: Simulation, survey: Survey): void {
   }
 }
 
-/** A member who was made a reader keeps the changes that could not be sent, and is told so. */
-function holdsUnsendable({ model }: Simulation, { device, audience }: View): boolean {
+/** A member who was made a reader keeps the changes that others will not get, and is told so. */
+function holdsUnsendable({ model }: Simulation, { device, audience, notes }: View): boolean {
   const isReader = hasRole(model.workspace, device.person, "editor") !== "yes";
-  return isReader && device.app.space(audience.tag)?.sync.get().mayOnlyRead === true;
+  const cannotSend = device.app.space(audience.tag)?.sync.get().mayOnlyRead === true;
+  return isReader && (cannotSend || notes.some(({ isIgnored }) => isIgnored));
 }
 
 const sharedState = ({ channels, messages, notes }: View): string =>

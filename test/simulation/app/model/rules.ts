@@ -28,7 +28,7 @@ export function reads(model: Model, audience: Audience, person: Person): Verdict
 }
 
 /** Whether the author had a role that allows the act. A concurrent change of role makes it a race. */
-export function isAllowed(model: Model, act: Act, audience: Audience, least: Role): Verdict {
+function isAllowed(model: Model, act: Act, audience: Audience, least: Role): Verdict {
   const role = audience.roleOf(act.device.person);
   // A device that was offline gains nothing from not having heard of a demotion.
   if (!role.since(act.follows).some(atLeast(least))) return "no";
@@ -45,7 +45,7 @@ export function isAllowed(model: Model, act: Act, audience: Audience, least: Rol
 export const counts = (model: Model, act: Act, audience: Audience, least: Role): Verdict =>
   all(isAllowed(model, act, audience, least), surelyIf(!act.mayBeLost));
 
-export const channelExists = (model: Model, { created, audience }: Channel): Verdict =>
+const channelExists = (model: Model, { created, audience }: Channel): Verdict =>
   created === undefined ? "yes" : counts(model, created, audience, "editor");
 
 /** Posting, editing, pinning and changing the channel. */
