@@ -7,6 +7,7 @@ import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { headlessLaunchOptions } from "./scripts/chromium.ts";
 import { firefoxLaunchOptions } from "./scripts/firefox.ts";
+import { virtualTests } from "./scripts/test/virtual-tests.ts";
 
 const setupFiles = ["./test/support/property-seed.ts"];
 const seedWanted = process.env["SKEIN_SEED"] ?? "1";
@@ -63,6 +64,15 @@ function nodeProject(name: string, include: string[], testTimeoutMs = 30_000) {
   };
 }
 
+/** Node loads the files itself. Vite turns every import into a getter, which costs a tenth of the time. */
+const withoutVite = { experimental: { viteModuleRunner: false, nodeLoader: false } };
+
+const conformance = nodeProject(
+  "conformance",
+  ["test/{conformance,fuzz,interop}/**/*.test.ts"],
+  90_000,
+).test;
+
 function browserProject(
   name: "chromium" | "firefox",
   launchOptions: NonNullable<PlaywrightProviderOptions["launchOptions"]>,
@@ -107,20 +117,32 @@ export default defineConfig({
     // One more than processors: many tests wait, for a timer or a disk.
     maxWorkers: 3,
     sequence: { sequencer: LongestFirst },
+    tags: [
+      { name: "real-time", description: "Uses real sockets, processes or files" },
+      { name: "slow", description: "Left out of the quick run" },
+    ],
     provide: { propertySeed, editorStories },
     projects: [
       nodeProject("shared", ["shared/src/**/*.test.ts"]),
       nodeProject("server", ["server/src/**/*.test.ts"]),
       nodeProject("client", ["client/src/**/*.test.{ts,tsx}"]),
       nodeProject("house", ["test/house/**/*.test.ts"]),
-      nodeProject("conformance", ["test/{conformance,fuzz,interop}/**/*.test.ts"], 90_000),
+      { test: { ...conformance, exclude: [...conformance.exclude, ...virtualTests] } },
+      {
+        test: {
+          ...conformance,
+          ...withoutVite,
+          name: "conformance-virtual",
+          include: [...virtualTests],
+          setupFiles: [...setupFiles, "./test/support/virtual/vitest-setup.ts"],
+        },
+      },
       // With PostgreSQL, Redis and HAProxy from outside, all started by the tests themselves.
       nodeProject("cluster", ["test/cluster/**/*.test.ts"], 180_000),
       {
         test: {
           ...nodeProject("simulation", ["test/simulation/**/*.test.ts"], 360_000).test,
-          // Loaded by Node itself, as `pnpm simulate` is: vite makes a getter of every import, a tenth of the time here.
-          experimental: { viteModuleRunner: false, nodeLoader: false },
+          ...withoutVite,
         },
       },
       browserProject("chromium", headlessLaunchOptions()),

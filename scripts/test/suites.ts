@@ -1,6 +1,7 @@
 /** The test suites, in the order in which they run. */
 import { check, playwright, type Runner, types, vitest } from "./runners.ts";
 import type { ToolName } from "./tools.ts";
+import { quickVirtualTests } from "./virtual-tests.ts";
 
 export interface Suite {
   readonly name: string;
@@ -36,14 +37,21 @@ export const suites: readonly Suite[] = [
     quick: [
       "command",
       "frames",
-      "offline-chat",
       "replica",
       "vectors-crypto",
       "vectors-pinned",
       "vectors-protocol",
     ].map((name) => `test/conformance/${name}.test.ts`),
     limitMinutes: 36,
-    run: vitest(["conformance"], 6),
+    run: vitest(["conformance"], 5),
+  },
+  {
+    name: "conformance-virtual",
+    quick: quickVirtualTests,
+    limitMinutes: 36,
+    beside: "conformance",
+    // These tests never wait, so more workers than processors would only load the app more often.
+    run: vitest(["conformance-virtual"], 2),
   },
   {
     name: "cluster",

@@ -1,4 +1,8 @@
-/** What a revocation does to the links and spaces that are created before, beside and after it. */
+/**
+ * What a revocation does to the links and spaces that are created before, beside and after it.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
 import { RevocationDelivery } from "@skein/client/runtime/keys/revocation-delivery.ts";

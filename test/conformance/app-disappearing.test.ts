@@ -1,4 +1,8 @@
-/** Messages that disappear, in whole apps: on every device, from every list, and out of the logs. */
+/**
+ * Messages that disappear, in whole apps: on every device, from every list, and out of the logs.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
 import { textQuery } from "@skein/client/model/search/text-query.ts";

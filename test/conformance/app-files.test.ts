@@ -1,4 +1,9 @@
-/** Files in messages, between whole apps: only the browser around them is a stand-in. */
+/**
+ * Files in messages, between whole apps: only the browser around them is a stand-in.
+ * It imports components, which only Vite can load.
+ *
+ * @module-tag real-time
+ */
 import { createHash } from "node:crypto";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";

@@ -1,4 +1,8 @@
-/** What notes said earlier: written, kept and brought back by whole apps. */
+/**
+ * What notes said earlier: written, kept and brought back by whole apps.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { stores } from "@skein/shared/device/stores.ts";

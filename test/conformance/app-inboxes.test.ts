@@ -1,4 +1,8 @@
-/** Receipts in spaces of more than three devices, which address them to authors. */
+/**
+ * Receipts in spaces of more than three devices, which address them to authors.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { inboxNameOf } from "@skein/shared/device/addressed-receipts.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, beforeEach, expect, inject, it, vi } from "vitest";
 import {
   deviceKey,

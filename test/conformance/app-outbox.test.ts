@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { readUnsentMarker } from "@skein/shared/device/unsent-marker.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";

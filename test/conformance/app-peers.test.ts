@@ -1,4 +1,8 @@
-/** Whole apps that reach each other directly, with a relay to begin with, and then without. */
+/**
+ * Whole apps that reach each other directly, with a relay to begin with, and then without.
+ *
+ * @module-tag slow
+ */
 import { webcrypto } from "node:crypto";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";

@@ -1,4 +1,8 @@
-/** Whom a sending device wakes, and with what. The relay's `/push` route is a stand-in that records requests. */
+/**
+ * Whom a sending device wakes, and with what. The relay's `/push` route is a stand-in that records requests.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import {
   deviceKey,

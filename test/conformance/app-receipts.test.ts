@@ -1,3 +1,4 @@
+// @module-tag slow
 import { setImmediate } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";

@@ -1,6 +1,8 @@
 /**
  * Whole apps and snapshots: a space with notes, channels and settings, made into a snapshot by one browser,
  * confirmed by another, and what somebody sees who comes later.
+ *
+ * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";

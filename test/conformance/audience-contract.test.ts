@@ -1,5 +1,9 @@
-/** What every audience must support. Ana acts in each, and is a guest of Gus for the guest copy. */
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+/**
+ * What every audience must support. Ana acts in each, and is a guest of Gus for the guest copy.
+ *
+ * @module-tag slow
+ */
+import { afterAll, aroundAll, beforeAll, describe, expect, it } from "vitest";
 import { copyPastedFiles } from "@skein/client/features/notes/aids/paste-files.ts";
 import { taskFiles } from "@skein/client/features/tasks/task-files.ts";
 import { Element, Text } from "@skein/client/model/content/content.ts";
@@ -19,7 +23,8 @@ import {
   together,
   wordsAlone,
 } from "../support/app-people.ts";
-import { AppWorld } from "../support/app-world.ts";
+import { AppWorld, type RelayHost } from "../support/app-world.ts";
+import { runOnVirtualTime } from "../support/virtual/vitest-run.ts";
 import { untilHas } from "../support/hosting.ts";
 import { untilIdle } from "../support/idle.ts";
 import {
@@ -51,12 +56,15 @@ interface Note extends NotePlace {
   readonly seenAt: NotePlace;
 }
 
-const world = new AppWorld();
-const relay = world.relay();
+let world: AppWorld;
+let relay: RelayHost;
 let ana: Person, phone: Person, ben: Person, gus: Person;
 let spaces: Record<Exclude<Audience, "guest copy"> | "another space", LiveSpace>;
 
+aroundAll(runOnVirtualTime);
 beforeAll(async () => {
+  world = new AppWorld();
+  relay = world.relay();
   [[ana, ben], [gus]] = await Promise.all([together(world, "Ana", "Ben"), together(world, "Gus")]);
   phone = await alsoOn(world, ana);
   const { app } = ana.tab;

@@ -1,4 +1,8 @@
-/** What a member who means harm can do with conversations to those who share a space with them. */
+/**
+ * What a member who means harm can do with conversations to those who share a space with them.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";

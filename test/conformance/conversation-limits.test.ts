@@ -1,4 +1,8 @@
-/** What happens past the limits on received conversations and on spaces per connection. */
+/**
+ * What happens past the limits on received conversations and on spaces per connection.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { PersonalSettings } from "@skein/client/runtime/core/settings.ts";
 import { SpaceRecords } from "@skein/client/runtime/core/space-records.ts";

@@ -1,4 +1,8 @@
-/** Members who left a conversation are added again. */
+/**
+ * Members who left a conversation are added again.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
 import { WaitingOffers } from "@skein/client/runtime/conversations/waiting-offers.ts";

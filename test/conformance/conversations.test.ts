@@ -1,4 +1,8 @@
-/** Conversations that only some members of a space can read, from the founding to the last one who leaves. */
+/**
+ * Conversations that only some members of a space can read, from the founding to the last one who leaves.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";

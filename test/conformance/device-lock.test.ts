@@ -1,4 +1,5 @@
 /** A device with a passphrase: nothing of its person can be read without, and tabs lock and open together. */
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { SealedRow } from "@skein/shared/device/sealed-kv.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
@@ -115,23 +116,14 @@ it("a device that nobody touches locks by itself, in all tabs", async () => {
   const anew = vi.fn<() => void>();
   const other = await browser.tab({ onLocked: anew });
   expect(other.app.lock.state.get().idleMinutes).toBe(15);
-  vi.useFakeTimers({ toFake: ["setInterval"] });
-  try {
-    // The tabs were opened with real timers: what is set again looks by these.
-    await other.app.lock.setIdleMinutes(5);
-    for (let minute = 0; minute < 6; minute++) {
-      world.aheadMs += 60_000;
-      await vi.advanceTimersByTimeAsync(60_000);
-    }
-    expect(anew).not.toHaveBeenCalled();
-    for (const { active } of [tab, other]) active.set(false);
-    world.aheadMs += 6 * 60_000;
-    await vi.advanceTimersByTimeAsync(11_000);
-  } finally {
-    vi.useRealTimers();
-  }
+  await other.app.lock.setIdleMinutes(5);
+  await sleep(6 * 60_000);
+  expect(anew).not.toHaveBeenCalled();
+  for (const { active } of [tab, other]) active.set(false);
+  world.aheadMs += 6 * 60_000;
+  await sleep(11_000);
   await vi.waitFor(() => expect(anew).toHaveBeenCalled(), eventually);
-});
+}, 450_000);
 
 it("a draft that lies beside the database is sealed as well, and is there again", async () => {
   const { browser, tab } = await arrive(world, "Ana");

@@ -1,4 +1,9 @@
-/** Chat in a tab that does not lead, and when another one begins to. */
+/**
+ * Chat in a tab that does not lead, and when another one begins to.
+ * It imports components, which only Vite can load.
+ *
+ * @module-tag real-time
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { ChosenFiles } from "@skein/client/features/files/chosen-files.ts";
 import { saveFile } from "@skein/client/features/files/save-file.ts";

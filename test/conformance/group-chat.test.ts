@@ -1,4 +1,8 @@
-/** Polls, forwarding, saved messages and mentions between whole apps. */
+/**
+ * Polls, forwarding, saved messages and mentions between whole apps.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { bookmarkKey, bookmarkValue } from "@skein/client/model/settings/bookmarks.ts";
 import type { Message, OpenChannel } from "@skein/client/runtime/api/chat.ts";

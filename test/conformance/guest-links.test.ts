@@ -1,4 +1,8 @@
-/** Sharing one note with people outside its space. */
+/**
+ * Sharing one note with people outside its space.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import type { NotePlace } from "@skein/client/runtime/api/note-sharing.ts";

@@ -1,4 +1,8 @@
-/** Conversations that a page lists without opening them behave as open ones do. */
+/**
+ * Conversations that a page lists without opening them behave as open ones do.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import {
   deviceKey,

@@ -1,4 +1,9 @@
-/** Files as real apps write them: imported into a space, then exported from it. */
+/**
+ * Files as real apps write them: imported into a space, then exported from it.
+ * Zip archives are decompressed on the thread pool.
+ *
+ * @module-tag real-time
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { text as readText } from "node:stream/consumers";

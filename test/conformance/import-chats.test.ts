@@ -1,4 +1,8 @@
-/** Chat exports as channels. */
+/**
+ * Chat exports as channels.
+ *
+ * @module-tag slow
+ */
 import { afterEach, assert, beforeEach, expect, it, vi } from "vitest";
 import { findChats, importChats } from "@skein/client/features/import/import-chats.ts";
 import type { SpaceFile } from "@skein/client/model/export/space-file.ts";
@@ -155,43 +159,51 @@ it("keeps Slack's code, bold, blocks and attachment fields", async () => {
 const bodies = (channel: SpaceFile["channels"][number] | undefined) =>
   channel?.messages.map(({ text }) => text.replace(/^.*\n?/u, ""));
 
-it("keeps a Slack channel archived, its pins, and a message that fits whole", async () => {
-  const [{ tab, space }] = await together(world, "Ana");
-  for (const name of ["slack-archived-pinned.zip", "slack-long-message.zip"])
-    await importChats(tab.app, space, await chatsInCase(name), options);
-  const channels = await channelsOf(space);
-  const [fair, minutes] = ["fair", "minutes"].map((name) =>
-    channels.find((each) => each.name === name),
-  );
-  expect([fair?.archived, fair?.messages.map(({ pinned }) => pinned)]).toEqual([
-    true,
-    [undefined, true],
-  ]);
-  expect(bodies(minutes)).toEqual([
-    expect.stringMatching(/^Weed.*with-all-votes lists the votes\.$/u),
-  ]);
-});
+it(
+  "keeps a Slack channel archived, its pins, and a message that fits whole",
+  { tags: "real-time" },
+  async () => {
+    const [{ tab, space }] = await together(world, "Ana");
+    for (const name of ["slack-archived-pinned.zip", "slack-long-message.zip"])
+      await importChats(tab.app, space, await chatsInCase(name), options);
+    const channels = await channelsOf(space);
+    const [fair, minutes] = ["fair", "minutes"].map((name) =>
+      channels.find((each) => each.name === name),
+    );
+    expect([fair?.archived, fair?.messages.map(({ pinned }) => pinned)]).toEqual([
+      true,
+      [undefined, true],
+    ]);
+    expect(bodies(minutes)).toEqual([
+      expect.stringMatching(/^Weed.*with-all-votes lists the votes\.$/u),
+    ]);
+  },
+);
 
-it("adds only the new messages of a later export, whoever imports it", async () => {
-  const [ana, ben] = await together(world, "Ana", "Ben");
-  await importChats(ana.tab.app, ana.space, await chatsInCase("slack-again-1.zip"), options);
-  await untilIdle(ana.browser, ben.browser);
-  await vi.waitFor(
-    async () => expect(bodies((await channelsOf(ben.space))[1])).toHaveLength(2),
-    eventually,
-  );
-  const report = await importChats(
-    ben.tab.app,
-    ben.space,
-    await chatsInCase("slack-again-2.zip"),
-    options,
-  );
-  expect(report).toEqual({ messages: 1, skipped: 2, warnings: [] });
-  expect((await channelsOf(ben.space)).map(bodies)).toEqual([
-    [],
-    ["The hose leaks", "I have tape", "Mended"],
-  ]);
-});
+it(
+  "adds only the new messages of a later export, whoever imports it",
+  { tags: "real-time" },
+  async () => {
+    const [ana, ben] = await together(world, "Ana", "Ben");
+    await importChats(ana.tab.app, ana.space, await chatsInCase("slack-again-1.zip"), options);
+    await untilIdle(ana.browser, ben.browser);
+    await vi.waitFor(
+      async () => expect(bodies((await channelsOf(ben.space))[1])).toHaveLength(2),
+      eventually,
+    );
+    const report = await importChats(
+      ben.tab.app,
+      ben.space,
+      await chatsInCase("slack-again-2.zip"),
+      options,
+    );
+    expect(report).toEqual({ messages: 1, skipped: 2, warnings: [] });
+    expect((await channelsOf(ben.space)).map(bodies)).toEqual([
+      [],
+      ["The hose leaks", "I have tape", "Mended"],
+    ]);
+  },
+);
 
 it("continues a renamed channel and its threads, without repeating edited or deleted messages", async () => {
   const [{ tab, space, browser }] = await together(world, "Ana");

@@ -1,4 +1,8 @@
-/** Notes that come from other programs: folders, archives, and what is wrong with some of them. */
+/**
+ * Notes that come from other programs: folders, archives, and what is wrong with some of them.
+ *
+ * @module-tag slow
+ */
 import { tmpdir } from "node:os";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { downloadZip } from "client-zip";

@@ -1,4 +1,8 @@
-/** What search keeps on the disk, in whole apps: it saves the next search its work, and is never stale. */
+/**
+ * What search keeps on the disk, in whole apps: it saves the next search its work, and is never stale.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import * as Y from "yjs";
 import { SpaceSearch } from "@skein/client/runtime/search/space-search.ts";

@@ -1,8 +1,13 @@
-/** A small space, which has no snapshot, after more key rotations than an invite holds. */
+/**
+ * A small space, which has no snapshot, after more key rotations than an invite holds.
+ *
+ * @module-tag slow
+ */
 import { expect, it, onTestFinished, vi } from "vitest";
 import { createFileDownloader } from "@skein/client/runtime/api/bring-file.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { keysToHand } from "@skein/client/runtime/core/key-record.ts";
+import { compareBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { decodeKeyPage, encodeKeyPage } from "@skein/shared/space/key-pages.ts";
@@ -53,6 +58,15 @@ it("shows the whole history to a newcomer and a recovered device after 200 remov
   // Nobody is online to answer a key request.
   ana.tab.close();
 
+  // Until the log explains the newest key, a device combines it with the last key that the log does
+  // explain. Which combinations it has stored therefore depends on how the log arrived.
+  const hers = core.record.get().contentKeys;
+  const combinations = new Set(
+    hers.slice(0, -1).map((key) => {
+      const parts = [key, ...hers.slice(-1)].sort(compareBytes);
+      return toHex(core.device.suite.hash("skein/joined-content-keys", ...parts));
+    }),
+  );
   const readsAll = async (space: LiveSpace): Promise<void> => {
     const channel = await vi.waitFor(() => openGeneral(space), eventually);
     await vi.waitFor(() => expect(textsIn(channel)).toEqual(said), eventually);
@@ -66,7 +80,9 @@ it("shows the whole history to a newcomer and a recovered device after 200 remov
       });
     expect(await Promise.all(contents)).toEqual(said);
     // Its own invites will carry the newest keys, which open the archive.
-    expect(keysToHand(space.core.record.get())).toEqual(keysToHand(core.record.get()));
+    const record = space.core.record.get();
+    const contentKeys = record.contentKeys.filter((key) => !combinations.has(toHex(key)));
+    expect(keysToHand({ ...record, contentKeys })).toEqual(keysToHand(core.record.get()));
   };
   const cleo = await arrive(world, "Cleo");
   await readsAll(await joined(cleo.tab, link));

@@ -1,4 +1,8 @@
-/** Parting with a space: on all devices of a person, or on one. */
+/**
+ * Parting with a space: on all devices of a person, or on one.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { encodeTruncation } from "@skein/shared/log/truncation.ts";

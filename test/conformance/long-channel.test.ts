@@ -1,4 +1,5 @@
 /** A channel that is far too long to be in memory: what is shown of it moves, and every place can be reached. */
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, expect, test, vi } from "vitest";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
@@ -131,15 +132,10 @@ test("a message is deleted, wherever the channel has gone while that could be un
   const channel = await longChannel();
   const first = (await channel.reachDay(0)) ?? "";
   const name = channel.nameOf(first) ?? "";
-  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"], shouldAdvanceTime: true });
-  try {
-    channel.remove(first);
-    await channel.post("that was nonsense", name);
-    await vi.waitFor(() => expect(texts(channel).at(-2)).toBe(newest), eventually);
-    await vi.advanceTimersByTimeAsync(10_000);
-  } finally {
-    vi.useRealTimers();
-  }
+  channel.remove(first);
+  await channel.post("that was nonsense", name);
+  await vi.waitFor(() => expect(texts(channel).at(-2)).toBe(newest), eventually);
+  await sleep(10_000);
   await channel.reachDay(0);
   await vi.waitFor(() => expect(channel.messages.get()[0]?.isDeleted).toBe(true), eventually);
 });

@@ -1,4 +1,8 @@
-/** Who holds the seed, what needs it, and what a device without it can do to the person's other devices. */
+/**
+ * Who holds the seed, what needs it, and what a device without it can do to the person's other devices.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { outKey } from "@skein/client/runtime/api/devices.ts";
 import { type SpaceRecord, SpaceRecords } from "@skein/client/runtime/core/space-records.ts";

@@ -1,5 +1,10 @@
-/** Owners' deletions and announcement-only channels, as every device enforces them. */
+/**
+ * Owners' deletions and announcement-only channels, as every device enforces them.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { readErasures } from "@skein/shared/read-models/erasing.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { encodeAnnouncement } from "@skein/shared/chat/announcements.ts";
 import { encodeFile } from "@skein/shared/chat/file.ts";
@@ -119,6 +124,9 @@ it("erases a member's message and edits everywhere, snapshots included", async (
   const fromSnapshot = await newcomer(world, "Dan", ana);
   const heads = await fromSnapshot.space.core.device.store.heads(ana.space.tag);
   expect(heads.some(({ from }) => from > 1)).toBe(true);
+  // Cleo never had the message. Its placeholder appears in a channel that is opened after the erasure.
+  const { device, tag } = fromLogs.space.core;
+  await expect.poll(() => readErasures(device.kv, tag), eventually).toHaveLength(1);
   await expectShown([ana, await another(fromLogs), fromSnapshot], ["(removed)", ...filler]);
   expect(fromSnapshot.space.channels.get()).toMatchObject([{ topic: undefined }]);
   expect(fromSnapshot.space.core.rules.recordedFields(ana.channel.id).name).toBe("general");

@@ -1,4 +1,8 @@
-/** Private notes, notes of conversations, and moves between audiences. */
+/**
+ * Private notes, notes of conversations, and moves between audiences.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { progressRows } from "@skein/client/features/devices/revocation-text.ts";
 import { Element, keyOf, plainText } from "@skein/client/model/content/content.ts";

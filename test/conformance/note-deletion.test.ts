@@ -1,4 +1,8 @@
-/** Permanently deleted notes leave devices, search, snapshots, the relay and exports. */
+/**
+ * Permanently deleted notes leave devices, search, snapshots, the relay and exports.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";

@@ -1,4 +1,8 @@
-/** One person on several devices: how a new one is linked, and that all of them have and show the same. */
+/**
+ * One person on several devices: how a new one is linked, and that all of them have and show the same.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import {
   makeDeviceCertificate,

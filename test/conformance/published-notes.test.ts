@@ -1,4 +1,8 @@
-/** A note that is carried to a room on a relay, with unmodified y-websocket clients in the room. */
+/**
+ * A note that is carried to a room on a relay, with unmodified y-websocket clients in the room.
+ *
+ * @module-tag real-time
+ */
 import type { RunningRelay } from "@skein/server/serve.ts";
 import { systemEnv } from "@skein/server/base/system-env.ts";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";

@@ -1,4 +1,8 @@
-/** Members who may only read: how they come in, what they see, and what comes of what they forge. */
+/**
+ * Members who may only read: how they come in, what they see, and what comes of what they forge.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { unsendable } from "@skein/client/features/spaces/unsendable.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { ChannelNews, OpenChannel } from "@skein/client/runtime/api/chat.ts";

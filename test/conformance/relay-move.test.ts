@@ -1,4 +1,8 @@
-/** A space moves to another relay: by an owner's notice, a member's choice, a backup or recovery words. */
+/**
+ * A space moves to another relay: by an owner's notice, a member's choice, a backup or recovery words.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
 import {

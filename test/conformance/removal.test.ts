@@ -1,4 +1,8 @@
-/** What becomes of a space's keys when somebody is removed: for who is there, who is away, and who had to go. */
+/**
+ * What becomes of a space's keys when somebody is removed: for who is there, who is away, and who had to go.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Trouble } from "@skein/client/runtime/api/app.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";

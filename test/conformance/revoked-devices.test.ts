@@ -1,4 +1,8 @@
-/** What revoking a device does in spaces and conversations. The device ignores it throughout. */
+/**
+ * What revoking a device does in spaces and conversations. The device ignores it throughout.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { deviceKey, deviceValue } from "@skein/client/model/settings/notify-settings.ts";
 import { pushKey } from "@skein/client/model/settings/push-preferences.ts";

@@ -1,4 +1,8 @@
-/** Tasks across notes, in whole runtimes. */
+/**
+ * Tasks across notes, in whole runtimes.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import {
   assigneeWarning,
@@ -203,23 +207,27 @@ it.each(["", "---\nby: Ana\n# Added by Skein\n---\n"])(
   },
 );
 
-it("keeps tasks from scripts and synced files assigned after a rename", async () => {
-  const { space, live, joined, write: save, sync, read } = await syncedFolder();
-  const called = async (name: string) => {
-    await runtimeOf(space).app.rename(name);
-    for (const { core } of [live, runtimeOf(joined).space])
-      await expect.poll(() => core.nameOf(live.core.me), eventually).toBe(name);
-  };
-  await called("Ana");
-  await space.createNote("Plan", `${nonBreaking} @Ana`);
-  await space.updateNote("Plan", (text) => `${text}- [ ] Sow @Ana\n`);
-  await sync();
-  save("Plan.md", `${read("Plan.md")}- [ ] Mow @Ana\n`);
-  expect(await sync()).toEqual(["update note: Plan.md"]);
-  await called("Hanna");
-  await space.updateNote("Plan", (text) => text.replace("Sow", "Weed"));
-  await (await view(live)).shows(["Rake @Ana", "Weed @Ana", "Mow @Ana"], "mine");
-});
+it(
+  "keeps tasks from scripts and synced files assigned after a rename",
+  { tags: "real-time" },
+  async () => {
+    const { space, live, joined, write: save, sync, read } = await syncedFolder();
+    const called = async (name: string) => {
+      await runtimeOf(space).app.rename(name);
+      for (const { core } of [live, runtimeOf(joined).space])
+        await expect.poll(() => core.nameOf(live.core.me), eventually).toBe(name);
+    };
+    await called("Ana");
+    await space.createNote("Plan", `${nonBreaking} @Ana`);
+    await space.updateNote("Plan", (text) => `${text}- [ ] Sow @Ana\n`);
+    await sync();
+    save("Plan.md", `${read("Plan.md")}- [ ] Mow @Ana\n`);
+    expect(await sync()).toEqual(["update note: Plan.md"]);
+    await called("Hanna");
+    await space.updateNote("Plan", (text) => text.replace("Sow", "Weed"));
+    await (await view(live)).shows(["Rake @Ana", "Weed @Ana", "Mow @Ana"], "mine");
+  },
+);
 
 it("lists private tasks for their audience, and flags notes with more readers than a message", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");

@@ -1,4 +1,8 @@
-/** Answers, and answers to them, as one thread. */
+/**
+ * Answers, and answers to them, as one thread.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
 import { nameOfStamp } from "@skein/client/runtime/messages/message-views.ts";

@@ -1,4 +1,8 @@
-/** Messages that are deleted or moved before they first leave the device. */
+/**
+ * Messages that are deleted or moved before they first leave the device.
+ *
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { currentId } from "@skein/client/sdk/channels.ts";
 import {

@@ -7,6 +7,7 @@ import {
   createDecipheriv,
   createPrivateKey,
   createPublicKey,
+  createSecretKey,
   diffieHellman,
   hash,
   hkdfSync,
@@ -40,18 +41,14 @@ const privateKeyPrefix: Record<Curve, Buffer> = {
 
 /** Like a `CryptoKey`, it shows no secret when it is cloned or serialised. */
 class Key {
-  readonly #material: KeyObject | Buffer;
+  readonly #material: KeyObject;
 
-  constructor(material: KeyObject | Buffer) {
+  constructor(material: KeyObject) {
     this.#material = material;
   }
 
   get object(): KeyObject {
-    return this.#material as KeyObject;
-  }
-
-  get bytes(): Buffer {
-    return this.#material as Buffer;
+    return this.#material;
   }
 }
 
@@ -78,8 +75,17 @@ function isSigned(key: KeyObject, message: Uint8Array, signature: Uint8Array): b
 
 const bufferOf = (bytes: Uint8Array): ArrayBuffer => new Uint8Array(bytes).buffer;
 
-const privateKey = (pkcs8: Uint8Array): KeyObject =>
-  createPrivateKey({ key: Buffer.from(pkcs8), format: "der", type: "pkcs8" });
+/** Parsing a private key takes longer than using it. */
+const privateKeys = new RecentMap<string, KeyObject>(8_192);
+
+function privateKey(pkcs8: Uint8Array): KeyObject {
+  const key = Buffer.from(pkcs8).toString("hex");
+  const parsed =
+    privateKeys.get(key) ??
+    createPrivateKey({ key, encoding: "hex", format: "der", type: "pkcs8" });
+  privateKeys.set(key, parsed);
+  return parsed;
+}
 
 /** Converts an OpenSSL error to the `DOMException` that WebCrypto would throw. */
 function failingAs<T>(name: string, compute: () => T): T {
@@ -92,24 +98,24 @@ function failingAs<T>(name: string, compute: () => T): T {
 
 function importKey(format: string, bytes: Uint8Array, algorithm: string): Key {
   if (format === "pkcs8") return new Key(privateKey(bytes));
-  if (algorithm === "HKDF") return new Key(Buffer.from(bytes));
+  if (algorithm === "HKDF") return new Key(createSecretKey(bytes));
   const key = { kty: "OKP", crv: algorithm, x: Buffer.from(bytes).toString("base64url") };
   return new Key(failingAs("DataError", () => createPublicKey({ key, format: "jwk" })));
 }
 
 function deriveBits(how: Derivation, key: Key): ArrayBuffer {
-  if (how.name === "HKDF") return hkdfSync("sha256", key.bytes, how.salt, how.info, secretBytes);
+  if (how.name === "HKDF") return hkdfSync("sha256", key.object, how.salt, how.info, secretBytes);
   const pair = { privateKey: key.object, publicKey: how.public.object };
   return bufferOf(failingAs("OperationError", () => diffieHellman(pair)));
 }
 
 function encrypt({ iv, additionalData }: Gcm, key: Key, plain: Uint8Array): ArrayBuffer {
-  const cipher = createCipheriv("aes-256-gcm", key.bytes, iv).setAAD(additionalData);
+  const cipher = createCipheriv("aes-256-gcm", key.object, iv).setAAD(additionalData);
   return bufferOf(Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]));
 }
 
 function decrypt({ iv, additionalData }: Gcm, key: Key, sealed: Uint8Array): ArrayBuffer {
-  const cipher = createDecipheriv("aes-256-gcm", key.bytes, iv).setAAD(additionalData);
+  const cipher = createDecipheriv("aes-256-gcm", key.object, iv).setAAD(additionalData);
   const plain = cipher.setAuthTag(sealed.subarray(-tagBytes)).update(sealed.subarray(0, -tagBytes));
   failingAs("OperationError", () => cipher.final());
   return bufferOf(plain);
@@ -125,7 +131,8 @@ export function virtualSubtle(kernel: Kernel): Record<string, unknown> {
     deriveBits,
     encrypt,
     decrypt,
-    deriveKey: (how: Derivation, key: Key) => new Key(Buffer.from(deriveBits(how, key))),
+    deriveKey: (how: Derivation, key: Key) =>
+      new Key(createSecretKey(new Uint8Array(deriveBits(how, key)))),
     digest: (name: string, bytes: Uint8Array) => bufferOf(hash(name, bytes, "buffer")),
     generateKey(curve: Curve) {
       const secret = kernel.random.bytes(secretBytes);

@@ -9,6 +9,8 @@ export interface KernelOptions {
   readonly startMs?: number;
   /** Cryptographic operations take a random time up to this, and so finish out of order. */
   readonly cryptoMsMax?: number;
+  /** One task in a hundred takes a random time up to this, as on a busy machine. */
+  readonly pauseMsMax?: number;
 }
 
 /** Every task takes some time, so that an endless chain of tasks cannot starve the timers. */
@@ -21,6 +23,7 @@ export class Kernel {
   readonly random: Prng;
   readonly startMs: number;
   cryptoMsMax: number;
+  pauseMsMax: number;
   /** The number of events that have run. */
   eventCount = 0;
   readonly #queue = new EventQueue();
@@ -28,10 +31,11 @@ export class Kernel {
   #elapsedMs = 0;
   #realWork = 0;
 
-  constructor({ seed = 1, startMs = Date.UTC(2025, 5, 2, 12), cryptoMsMax = 0 }: KernelOptions) {
-    this.random = new Prng(seed);
-    this.startMs = startMs;
-    this.cryptoMsMax = cryptoMsMax;
+  constructor(options: KernelOptions) {
+    this.random = new Prng(options.seed ?? 1);
+    this.startMs = options.startMs ?? Date.UTC(2025, 5, 2, 12);
+    this.cryptoMsMax = options.cryptoMsMax ?? 0;
+    this.pauseMsMax = options.pauseMsMax ?? 0;
   }
 
   get elapsedMs(): number {
@@ -90,6 +94,9 @@ export class Kernel {
     if (event === undefined) return false;
     this.#queue.remove(event);
     this.#elapsedMs = Math.max(this.#elapsedMs + taskMs, event.atMs);
+    if (this.pauseMsMax > 0 && this.random.chance(0.01)) {
+      this.#elapsedMs += this.random.between(0, this.pauseMsMax);
+    }
     this.eventCount++;
     try {
       event.run();

@@ -23,7 +23,7 @@ export async function onVirtualTime<T>(
   if (running !== undefined) throw new Error("Virtual time is already running");
   const kernel = (running = new Kernel(options));
   const restores = [
-    replace(globalThis, callbackTimers(kernel)),
+    replace(globalThis, onlyWhileRunning(kernel, callbackTimers(kernel))),
     replace(globalThis, { Date: virtualDate, BroadcastChannel: virtualBroadcastChannel(kernel) }),
     replace(timerPromises, promiseTimers(kernel)),
     replace(AbortSignal, { timeout: (delayMs: number) => timeoutSignal(kernel, delayMs) }),
@@ -55,6 +55,21 @@ export function replace(target: object, values: Record<string, unknown>): () => 
       else Object.defineProperty(target, name, descriptor);
     }
   };
+}
+
+/** A spy can put a replaced timer function back after the run. It then calls the original. */
+function onlyWhileRunning(
+  kernel: Kernel,
+  timers: Record<string, unknown>,
+): Record<string, unknown> {
+  return Object.fromEntries(
+    Object.entries(timers).map(([name, virtual]) => {
+      const original: unknown = Reflect.get(globalThis, name);
+      const call = (...args: unknown[]): unknown =>
+        Reflect.apply((running === kernel ? virtual : original) as () => void, undefined, args);
+      return [name, call];
+    }),
+  );
 }
 
 const virtualDate = new Proxy(Date, {
