@@ -12,7 +12,8 @@ import type { TextQuery } from "../../model/search/text-query.ts";
 import { type Device, schedulerOf } from "./device.ts";
 import { type Observable, Cell, Events } from "../../platform/observable.ts";
 import type { LeaderStatus } from "./status.ts";
-import type { Answer, LeaderRequest, RelayAnswer, RelayQuestion, LeaderCommand } from "./tabs.ts";
+import { type Answer, type LeaderRequest, leaderRequests, type Refusal } from "./leader-requests.ts";
+import type { LeaderCommand } from "./tabs.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 
@@ -21,17 +22,7 @@ const queuedCommandsMax = 64;
 /** Slightly longer than the leader's own timeout for its relay. */
 const answerWithinMs = 12_000;
 
-/**
- * Requests that are resent to a new leader. It may already have received them, so they must be
- * idempotent.
- */
-const idempotentRequests: ReadonlySet<LeaderRequest["kind"]> = new Set([
-  "search",
-  "mentions",
-  "free files",
-]);
-
-const noLeaderAnswer: RelayAnswer = {
+const noLeaderAnswer: Refusal = {
   kind: "refused",
   code: codes.deadline,
   detail: "no tab of this device is connected",
@@ -138,21 +129,24 @@ export class LeaderLink {
     this.#device.tabs.post({ kind: "wish", wish });
   }
 
-  async ask(question: RelayQuestion): Promise<RelayAnswer> {
-    const answer = await this.#ask(question);
-    return answer.kind === "done" || answer.kind === "refused" ? answer : noLeaderAnswer;
+  /** Sends a request (leader-requests.ts). It is refused if no leader answers in time. */
+  async ask<Request extends LeaderRequest>(
+    question: Request,
+  ): Promise<Answer<Request["kind"]> | Refusal> {
+    const answer = await (this.#leader?.ask(question) ?? this.#post(question));
+    return answer as Answer<Request["kind"]> | Refusal;
   }
 
   /**
    * Submits a manual connection code (hand-codes.ts), or requests a new one if `code` is undefined.
    */
   async askByHand(space: SpaceTag, code: string | undefined): Promise<HandAnswer> {
-    const answer = await this.#ask({ kind: "hand", space, code });
+    const answer = await this.ask({ kind: "hand", space, code });
     return answer.kind === "hand" ? answer.answer : { kind: "refused", reason: "failed" };
   }
 
   async search(space: SpaceTag, query: TextQuery): Promise<FoundTexts | undefined> {
-    const answer = await this.#ask({ kind: "search", space, query });
+    const answer = await this.ask({ kind: "search", space, query });
     return answer.kind === "found" ? answer.found : undefined;
   }
 
@@ -161,12 +155,12 @@ export class LeaderLink {
     note: DocumentId,
     title: string,
   ): Promise<FoundMentions | undefined> {
-    const answer = await this.#ask({ kind: "mentions", space, note, title });
+    const answer = await this.ask({ kind: "mentions", space, note, title });
     return answer.kind === "mentioned" ? answer.found : undefined;
   }
 
   async answerAsker(space: SpaceTag, asker: ReplicaId, letsIn: boolean): Promise<boolean> {
-    const answer = await this.#ask({ kind: "answer asker", space, asker, letsIn });
+    const answer = await this.ask({ kind: "answer asker", space, asker, letsIn });
     return answer.kind === "answered asker" && answer.isTold;
   }
 
@@ -174,12 +168,11 @@ export class LeaderLink {
     space: SpaceTag,
     objects: readonly ObjectRef[],
   ): Promise<readonly BlobId[] | undefined> {
-    const answer = await this.#ask({ kind: "free files", space, objects });
+    const answer = await this.ask({ kind: "free files", space, objects });
     return answer.kind === "freed" ? answer.files : undefined;
   }
 
-  #ask(question: LeaderRequest): Promise<Answer> {
-    if (this.#leader !== undefined) return this.#leader.ask(question);
+  #post(question: LeaderRequest): Promise<Answer> {
     const { env, tabs } = this.#device;
     const id = toHex(env.random.bytes(8));
     return new Promise((done) => {
@@ -196,7 +189,7 @@ export class LeaderLink {
         tabs.on("answer", (message) => {
           if (message.id === id) finish(message.answer);
         }),
-        ...(idempotentRequests.has(question.kind) ? [this.onLeader.on(ask)] : []),
+        ...(leaderRequests[question.kind].isIdempotent ? [this.onLeader.on(ask)] : []),
       ];
       ask();
     });

@@ -17,7 +17,7 @@ import { DeviceSettingsRecord } from "./device-settings.ts";
 import { type Device, schedulerOf } from "./device.ts";
 import { lacksOldKeys, shownKeys } from "./key-record.ts";
 import { type SpaceRecord, SpaceRecords } from "./space-records.ts";
-import type { RelayAnswer } from "./tabs.ts";
+import type { RelayAnswer } from "./leader-requests.ts";
 
 export interface Candidate {
   readonly tag: SpaceTag;

@@ -19,7 +19,7 @@ import {
 } from "./relay-admission.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { SpaceRecord } from "./space-records.ts";
-import type { RelayAnswer } from "./tabs.ts";
+import type { RelayAnswer } from "./leader-requests.ts";
 import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
 
 /** @public */

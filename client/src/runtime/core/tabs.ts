@@ -9,13 +9,13 @@ import type { BlobId, DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/i
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { LogHead, StoredRegister } from "@skein/shared/log/store.ts";
 import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
-import type { CarrierState, FoundMentions, Loss } from "../api/notes.ts";
-import type { FoundTexts } from "../api/space.ts";
-import type { HandAnswer } from "../api/sync.ts";
-import type { TextQuery } from "../../model/search/text-query.ts";
-import type { RelayOrigin } from "../../transport/address.ts";
+import type { CarrierState, Loss } from "../api/notes.ts";
+import type { Answer, LeaderRequest } from "./leader-requests.ts";
 import type { ErasedEntry } from "./space-core.ts";
 import type { LeaderStatus } from "./status.ts";
+
+/** @public */
+export type { Answer, RelayAnswer, RelayQuestion } from "./leader-requests.ts";
 
 /** Increment this whenever a message format changes. */
 export const tabsVersion = 14;
@@ -182,62 +182,6 @@ export interface Attention {
   /** The tab is visible, whether or not the user is active. */
   readonly visible: boolean;
 }
-
-export type LeaderRequest =
-  | RelayQuestion
-  /** For a manual direct connection: submits a code, or requests a new one. */
-  | { readonly kind: "hand"; readonly space: SpaceTag; readonly code: string | undefined }
-  /** Full-text search. Only the leader has an index. */
-  | { readonly kind: "search"; readonly space: SpaceTag; readonly query: TextQuery }
-  /** Finds the notes that link to this one or contain its title. */
-  | {
-      readonly kind: "mentions";
-      readonly space: SpaceTag;
-      readonly note: DocumentId;
-      readonly title: string;
-    }
-  /** Accepts or declines a join request. */
-  | {
-      readonly kind: "answer asker";
-      readonly space: SpaceTag;
-      readonly asker: ReplicaId;
-      readonly letsIn: boolean;
-    }
-  /** Deletes the local copies of those files that a relay has. */
-  | {
-      readonly kind: "free files";
-      readonly space: SpaceTag;
-      readonly objects: readonly ObjectRef[];
-    };
-
-export type RelayQuestion =
-  | {
-      readonly kind: "invite";
-      readonly space: SpaceTag;
-      readonly codeHash: Uint8Array;
-      readonly expiresMs: number;
-      readonly uses: number;
-      readonly preview: Uint8Array;
-      readonly keys: Uint8Array;
-    }
-  | { readonly kind: "uninvite"; readonly space: SpaceTag; readonly codeHash: Uint8Array }
-  /** Presents the operator's token to the space's relay. */
-  | { readonly kind: "token"; readonly space: SpaceTag; readonly token: string };
-
-export type Answer =
-  | RelayAnswer
-  | { readonly kind: "hand"; readonly answer: HandAnswer }
-  | { readonly kind: "answered asker"; readonly isTold: boolean }
-  /** Undefined if the search could not run. */
-  | { readonly kind: "found"; readonly found: FoundTexts | undefined }
-  | { readonly kind: "mentioned"; readonly found: FoundMentions | undefined }
-  /** Undefined if no relay has answered. */
-  | { readonly kind: "freed"; readonly files: readonly BlobId[] | undefined };
-
-export type RelayAnswer =
-  /** @property relay the relay that performed the request. */
-  | { readonly kind: "done"; readonly relay: RelayOrigin }
-  | { readonly kind: "refused"; readonly code: number; readonly detail: string };
 
 type Kind = TabMessage["kind"];
 type Of<K extends Kind> = Extract<TabMessage, { kind: K }>;

@@ -1,11 +1,11 @@
 /** Answers the requests that tabs send to the leader, the one tab that owns the network. */
-import type { Answer as LinkAnswer } from "@skein/shared/device/link.ts";
+import type { RelayRequest } from "@skein/shared/device/link.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { HandAnswer } from "../api/sync.ts";
 import type { Device } from "../core/device.ts";
+import type { Answer, LeaderRequest, RelayAnswer, RequestKind } from "../core/leader-requests.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceTokens } from "../core/space-tokens.ts";
-import type { Answer, LeaderRequest } from "../core/tabs.ts";
 import type { JoinRequestInbox } from "../invites/front-desk.ts";
 import { makeCode, takeCode } from "../peers/hand-codes.ts";
 import type { Searches } from "../search/searches.ts";
@@ -26,48 +26,57 @@ interface AnswerSources {
   coreOf(space: SpaceTag): SpaceCore | undefined;
 }
 
-export async function answerTab(sources: AnswerSources, question: LeaderRequest): Promise<Answer> {
-  const { device, network, spaces, searches, tokens, frontDesk } = sources;
-  if (question.kind === "search") {
-    const core = sources.coreOf(question.space);
-    return { kind: "found", found: core && (await searches.find(core, question.query)) };
-  }
-  if (question.kind === "mentions") {
-    const { space, note, title } = question;
-    const core = sources.coreOf(space);
-    const found = core && (await searches.mentions(core, note, title));
-    return { kind: "mentioned", found };
-  }
-  if (question.kind === "free files") {
-    await spaces.whenConnected(question.space);
-    return { kind: "freed", files: await spaces.get(question.space)?.freeFiles(question) };
-  }
-  if (question.kind === "answer asker") {
-    const { space, asker, letsIn } = question;
+type Handlers = {
+  readonly [Kind in RequestKind]: (
+    sources: AnswerSources,
+    request: LeaderRequest<Kind>,
+  ) => Promise<Answer<Kind>>;
+};
+
+const handlers: Handlers = {
+  invite: (sources, { space, codeHash, expiresMs, uses, preview, keys }) =>
+    askRelay(sources, space, { type: "invite", codeHash, expiresMs, uses, preview, keys }),
+  uninvite: (sources, { space, codeHash }) =>
+    askRelay(sources, space, { type: "uninvite", codeHash }),
+  token: ({ tokens }, { space, token }) => tokens.enter(space, token),
+  async hand(sources, { space, code }) {
+    return { kind: "hand", answer: await exchangeCode(sources, space, code) };
+  },
+  async "answer asker"({ frontDesk }, { space, asker, letsIn }) {
     const isTold = await frontDesk.answer(space, asker, letsIn).catch(() => false);
     return { kind: "answered asker", isTold };
-  }
-  if (question.kind === "token") return tokens.enter(question.space, question.token);
-  if (question.kind === "hand") {
-    return { kind: "hand", answer: await exchangeCode(sources, question.space, question.code) };
-  }
-  await spaces.whenConnected(question.space);
-  const relay = network.transport.relayOf(question.space) ?? device.relay;
-  const answer: LinkAnswer = await network.transport.request(
-    question.space,
-    question.kind === "invite"
-      ? {
-          type: "invite",
-          codeHash: question.codeHash,
-          expiresMs: question.expiresMs,
-          uses: question.uses,
-          preview: question.preview,
-          keys: question.keys,
-        }
-      : { type: "uninvite", codeHash: question.codeHash },
-  );
-  if (answer.kind === "refused") return answer;
-  return { kind: "done", relay };
+  },
+  async search(sources, { space, query }) {
+    const core = sources.coreOf(space);
+    return { kind: "found", found: core && (await sources.searches.find(core, query)) };
+  },
+  async mentions(sources, { space, note, title }) {
+    const core = sources.coreOf(space);
+    const found = core && (await sources.searches.mentions(core, note, title));
+    return { kind: "mentioned", found };
+  },
+  async "free files"({ spaces }, { space, objects }) {
+    await spaces.whenConnected(space);
+    return { kind: "freed", files: await spaces.get(space)?.freeFiles({ objects }) };
+  },
+};
+
+export function answerTab<Kind extends RequestKind>(
+  sources: AnswerSources,
+  request: LeaderRequest<Kind>,
+): Promise<Answer<Kind>> {
+  return handlers[request.kind](sources, request);
+}
+
+async function askRelay(
+  { device, network, spaces }: AnswerSources,
+  space: SpaceTag,
+  request: RelayRequest,
+): Promise<RelayAnswer> {
+  await spaces.whenConnected(space);
+  const relay = network.transport.relayOf(space) ?? device.relay;
+  const answer = await network.transport.request(space, request);
+  return answer.kind === "refused" ? answer : { kind: "done", relay };
 }
 
 async function exchangeCode(
