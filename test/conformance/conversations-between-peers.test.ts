@@ -5,7 +5,7 @@ import { decodeHandCode } from "@skein/shared/sync/hand-code.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { sealCode } from "@skein/client/runtime/peers/hand-codes.ts";
-import { CarriedSignals } from "@skein/client/runtime/conversations/carried-signals.ts";
+import { CarriedSignals } from "@skein/client/runtime/peers/carried-signals.ts";
 import { LeaderPresence } from "@skein/client/runtime/peers/leader-presence.ts";
 import {
   another,

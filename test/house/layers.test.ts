@@ -6,9 +6,36 @@ import { layerViolations } from "./layers.ts";
 
 const sources = readSources(join(import.meta.dirname, "../.."));
 
+/** The engine's remaining imports of the app. Delete a line with its import, and add none. */
+const engineExceptions = [
+  // `SpaceCore.rules` is released API, so every space evaluates restrictions and note deletions.
+  "core/channel-rules.ts imports @skein/shared/chat/announcements.ts",
+  "core/channel-rules.ts imports @skein/shared/catalog/note-deletion.ts",
+  "core/channel-rules.ts imports type @skein/shared/catalog/channel-fields.ts",
+  "core/note-deletions.ts imports @skein/shared/catalog/note-deletion.ts",
+  "core/note-deletions.ts imports @skein/shared/note/comments-channel.ts",
+  // The released `Device` has the app's store and read models.
+  "core/device.ts imports type @skein/shared/read-models/device-store.ts",
+  "core/device.ts imports type @skein/shared/read-models/read-models.ts",
+  // The requests between tabs include search.
+  "core/leader-link.ts imports type ../../model/search/text-query.ts",
+  "core/leader-requests.ts imports type ../../model/search/text-query.ts",
+  "leader/answers.ts imports type ../search/searches.ts",
+  // Services of the app that are passed in.
+  "keys/revocations.ts imports type ../conversations/idle-conversations.ts",
+  "leader/carried-signal.ts imports type ../conversations/idle-conversations.ts",
+  "leader/leader-network.ts imports type ../conversations/idle-conversations.ts",
+  "leader/status-publisher.ts imports type ../conversations/idle-watches.ts",
+  "peers/sync-state.ts imports type ../outbox/outbox.ts",
+  "spaces/open-spaces.ts imports type ../conversations/conversations.ts",
+  "spaces/open-spaces.ts imports type ../conversations/idle-conversations.ts",
+  "spaces/space-summary.ts imports type ../conversations/conversations.ts",
+  "spaces/tab-lifecycle.ts imports type ../backup/device-backups.ts",
+].map((line) => `client/src/runtime/${line}: the engine does not know chat or notes`);
+
 it("every import follows the layers", () => {
   expect(sources.has("client/src/main.tsx")).toBe(true);
-  expect(layerViolations(sources)).toEqual([]);
+  expect(layerViolations(sources).toSorted()).toEqual(engineExceptions.toSorted());
 });
 
 it.each([
@@ -28,6 +55,12 @@ it.each([
   ["shared/src/sync/a.ts", 'import "../crdt/op/amendment.ts";', "the engine"],
   ["shared/src/crdt/engine/a.ts", 'import "./automerge-document.ts";', "the engine"],
   ["shared/src/device/a.ts", 'import "@automerge/automerge/slim";', "the engine"],
+  ["client/src/runtime/keys/a.ts", 'await import("../chat/a.ts");', "the engine"],
+  ["client/src/runtime/leader/a.ts", 'import type { A } from "../notes/a.ts";', "the engine"],
+  ["client/src/runtime/core/a.ts", 'import "@skein/shared/read-models/a.ts";', "the engine"],
+  ["client/src/runtime/core/a.ts", 'import { a } from "../api/chat.ts";', "the engine"],
+  ["client/src/runtime/core/a.ts", 'import "../../model/note/a.ts";', "the engine"],
+  ["client/src/platform/a.ts", 'import "react";', "the engine"],
 ])("%s may not contain `%s`", (path, code, reason) => {
   expect(layerViolations(new Map([[path, code]]))).toEqual([expect.stringContaining(reason)]);
 });

@@ -14,7 +14,7 @@ const order: readonly string[] = [
   ...within(
     "client/src/runtime",
     `api crypto core messages search catalog backfill invites relays devices members outbox peers files receipts
-     bridge notes comments history mentions tasks unread push chat moderation erasure conversations keys lock backup export
+     bridge notes comments history comparison mentions tasks unread push chat moderation erasure conversations keys lock backup export
      import audiences spaces leader compose`,
   ),
   ...within("client/src", "node sdk ui"),
@@ -46,9 +46,31 @@ const boundaries: readonly (readonly [from: RegExp, to: RegExp, reason: string])
   ],
 ];
 
+/** The engine's folders in the runtime, and all that they load in the client. */
+const clientEngine: readonly string[] = [
+  ...within("client/src", "platform/ storage/ transport/"),
+  ...within(
+    "client/src/model",
+    `backup/ settings/blocking.ts settings/notify-settings.ts settings/push-preferences.ts
+     text/list-words.ts`,
+  ),
+  ...within(
+    "client/src/runtime",
+    `crypto/ core/ invites/ relays/ devices/ members/ peers/ receipts/ keys/ lock/ spaces/ leader/
+     api/devices.ts api/members.ts api/space-text.ts`,
+  ),
+];
+
 /** A file of `engine` that is not itself in `app` imports nothing of `app`. */
-const engine: readonly RegExp[] = [/^shared\/src\//];
-const app: readonly RegExp[] = [sharedApp];
+const engine: readonly RegExp[] = [/^(shared|client)\/src\//];
+const app: readonly RegExp[] = [
+  sharedApp,
+  new RegExp(`^(?!${clientEngine.join("|")})client/src/`),
+  /^(react|@tiptap\/)/,
+];
+
+/** The engine may name the public types, wherever they are declared in this folder. */
+const publicTypes = "client/src/runtime/api/";
 
 const isIn = (patterns: readonly RegExp[], path: string): boolean =>
   patterns.some((pattern) => pattern.test(path));
@@ -62,21 +84,23 @@ export function layerViolations(sources: Sources): string[] {
     if (testFile.test(path)) return [];
     // imports.ts checks the order of the folders in shared/.
     if (rankOf(path) < 0 && !path.startsWith("shared/")) return [`${path} is in no layer`];
-    return importsOf(text).flatMap(({ specifier }) => {
-      const reason = reasonAgainst(path, specifier);
-      return reason === undefined ? [] : [`${path} imports ${specifier}: ${reason}`];
+    return importsOf(text).flatMap(({ specifier, typeOnly }) => {
+      const reason = reasonAgainst(path, specifier, typeOnly);
+      const what = typeOnly ? `type ${specifier}` : specifier;
+      return reason === undefined ? [] : [`${path} imports ${what}: ${reason}`];
     });
   });
 }
 
-function reasonAgainst(path: string, specifier: string): string | undefined {
+function reasonAgainst(path: string, specifier: string, typeOnly: boolean): string | undefined {
   // The bundler replaces this with a URL string. No code or type is imported.
   if (specifier.endsWith("?worker&url")) return undefined;
   const target = resolve(path, specifier) ?? specifier;
-  if (isIn(engine, path) && !isIn(app, path) && isIn(app, target))
-    return "the engine does not know chat or notes";
   // Imports between packages are checked in imports.ts.
   const isSamePackage = target.split("/")[0] === path.split("/")[0];
   if (isSamePackage && rankOf(target) > rankOf(path)) return "it is in a higher layer";
+  const isPublicType = typeOnly && target.startsWith(publicTypes);
+  if (isIn(engine, path) && !isIn(app, path) && isIn(app, target) && !isPublicType)
+    return "the engine does not know chat or notes";
   return boundaries.find(([from, to]) => from.test(path) && to.test(target))?.[2];
 }

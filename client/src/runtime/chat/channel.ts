@@ -23,7 +23,7 @@ import {
 } from "../api/chat.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import { ChannelPages, firstPage } from "./channel-pages.ts";
-import { ChannelReceipts } from "../receipts/channel-receipts.ts";
+import { ChannelReceipts } from "./channel-receipts.ts";
 import type { Read } from "../messages/channel-reads.ts";
 import { ChannelWindow } from "./channel-window.ts";
 import { ChannelWriter } from "./channel-writer.ts";

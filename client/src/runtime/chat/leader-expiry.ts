@@ -16,11 +16,11 @@ import {
 import { dueRelayErasures, nextExpiryMs } from "@skein/shared/read-models/expiry-rows.ts";
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import type { Sleeper } from "../../transport/alarm.ts";
 import { announceErased } from "../outbox/hollow-entries.ts";
 import { dropKeyIn, mayOrderDrops } from "./body-drops.ts";
 import { forgetEdits } from "./draft.ts";
 import { eraseDeleted } from "./erase-deleted.ts";
+import type { LeaderFeature } from "../core/leader-feature.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** The delay before retrying after a storage or relay failure. */
@@ -41,7 +41,7 @@ export interface LeaderExpiryOptions {
   readonly onDue: () => void;
 }
 
-export class LeaderExpiry implements Sleeper {
+export class LeaderExpiry implements LeaderFeature {
   readonly #options: LeaderExpiryOptions;
   readonly #unsubscribers: readonly (() => void)[];
   #wakeAtMs = 0;

@@ -8,7 +8,7 @@ import type { SpaceRecord } from "../core/space-records.ts";
 import { OpenSpaces, type OpenSpacesOptions } from "../spaces/open-spaces.ts";
 import type { Admit, Entrance } from "../spaces/space-entry.ts";
 import type { LiveSpace } from "./space.ts";
-import type { Deferral, Offer } from "../conversations/judge-offer.ts";
+import type { Deferral, Offer } from "../devices/judge-offer.ts";
 
 /** @public */
 export { loadBeginnings } from "../spaces/space-entry.ts";

@@ -1,86 +1,35 @@
-/**
- * Runs one space in the leader tab, the one tab of a device that syncs. It routes commands from all
- * tabs, and events from the `Replica` (the sync engine), to the space's services.
- */
-import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
+/** Runs one space of the app in the leader tab: the engine, with the features of chat and notes. */
+import { postKind } from "@skein/shared/chat/post.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import type { Answer, RelayRequest, SpaceAccess } from "@skein/shared/device/link.ts";
-import type { Installation } from "@skein/shared/device/snapshot/installation.ts";
-import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
-import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { Split, StoredRegister } from "@skein/shared/log/store.ts";
-import type { Signal } from "@skein/shared/protocol/signal.ts";
-import { readReplicaBase, type Replica, type ReplicaHost } from "@skein/shared/replica.ts";
-import type { Handover } from "@skein/shared/space/handover.ts";
-import type { Listed } from "@skein/shared/sync/comparison.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { Events } from "../../platform/observable.ts";
-import type { Sleeper } from "../../transport/alarm.ts";
-import type { PeerSpace } from "../../transport/peer-mesh.ts";
-import type { Network } from "../api/sync.ts";
-import type { CarriedSignals } from "../conversations/carried-signals.ts";
-import type { AwarenessNews } from "../core/leader-link.ts";
+import { indexEarlierAnswers } from "../chat/earlier-answers.ts";
+import { LeaderExpiry } from "../chat/leader-expiry.ts";
+import { type StateComparison, stateComparisonOf } from "../comparison/state-comparison.ts";
+import type { LeaderFeature } from "../core/leader-feature.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import type { PeerFacts, SpaceStatus } from "../core/status.ts";
 import type { LeaderCommand } from "../core/tabs.ts";
-import type { LeaderKeys } from "../keys/leader-keys.ts";
-import type { Handing } from "../outbox/handing.ts";
-import type { ConnectionWatch } from "../peers/connection-watch.ts";
-import type { LeaderPresence } from "../peers/leader-presence.ts";
-import type { LeaderMarks } from "../receipts/leader-marks.ts";
-import { storePrivateMark } from "../receipts/private-mark.ts";
-import { noticeNameOf } from "../spaces/leader-snapshots.ts";
-import { hasAllOf, isIdle, statusOf } from "../spaces/leader-status.ts";
-import { OwnRegisters } from "../spaces/own-registers.ts";
-import { peerSpaceOf } from "../spaces/peer-space.ts";
-import { replayParked } from "../spaces/replay-parked.ts";
-import { spaceAccess } from "../spaces/space-access.ts";
-import { type LeaderSpaceStart, LeaderSpaceServices } from "./leader-space-services.ts";
-import type { CopyCoordinator } from "../core/copy-coordinator.ts";
+import { runDeletionTask } from "../erasure/deletion-task.ts";
+import { LeaderFiles } from "../files/leader-files.ts";
+import type { EngineStart } from "../leader/engine-services.ts";
+import { type EngineHost, EngineSpace, loadEngineStart } from "../leader/engine-space.ts";
+import { LeaderModeration } from "../moderation/leader-moderation.ts";
+import { Handing } from "../outbox/handing.ts";
+import { LeaderOutbox } from "../outbox/leader-outbox.ts";
+import { maintainOutline } from "../spaces/leader-outline.ts";
+import { LeaderSnapshots } from "./leader-snapshots.ts";
 
-export interface LeaderSpaceHost {
-  /** The space's status may have changed. */
-  onChanged(): void;
-  /** The time of the next `tick` (`wakeAtMs`) may be earlier. Nothing else has changed. */
-  onDue(): void;
-  /** Another tab is now the leader, so this one must release everything. */
-  onDeposed(): void;
-  onAwareness(space: SpaceTag, news: AwarenessNews): void;
-  /** Another device sent a WebRTC signal to set up a direct connection. */
-  onSignal(from: ReplicaId, signal: Signal): void;
-  /**
-   * A device of this space forwarded a WebRTC signal for one of its conversations (private channels
-   * and direct messages, each a nested space).
-   */
-  onCarried(from: ReplicaId, code: Uint8Array): void;
-  /** For a conversation, the enclosing space, while its leader services run. */
+export interface LeaderSpaceHost extends EngineHost {
   outer(): LeaderSpace | undefined;
-  /** Stores a read mark that only the user's own devices see. Resolves once it is on disk. */
-  keepMark(document: DocumentId, vector: VersionVector): Promise<void>;
-  /** The space that a conversation belongs to. */
-  parentOf(core: SpaceCore): SpaceCore | undefined;
-  /** The personal space, which the user's devices share. */
-  personal(): SpaceCore | undefined;
-  /** The keys that authenticate the space at relays have changed. */
   onAccess(space: LeaderSpace): void;
   onFilesLost?(): void;
-  /** Sends a request to the space's relay. */
-  request(request: RelayRequest): Promise<Answer>;
 }
 
-export class LeaderSpace implements ReplicaHost, Sleeper {
-  readonly core: SpaceCore;
-  readonly replica: Replica;
-  readonly presence: LeaderPresence;
-  readonly marks: LeaderMarks;
+export class LeaderSpace extends EngineSpace<LeaderSnapshots> {
   readonly handing: Handing;
-  readonly connections: ConnectionWatch;
-  readonly carried: CarriedSignals;
-  readonly keys: LeaderKeys;
-  readonly onStoredRegister: Events<void>;
-  readonly #host: LeaderSpaceHost;
-  readonly #services: LeaderSpaceServices;
-  readonly #copies: CopyCoordinator | undefined;
+  readonly #states: StateComparison;
+  readonly #files: LeaderFiles;
+  readonly #expiry: LeaderExpiry;
 
   /** Loads the space's stored state and starts its services. */
   static async begin(
@@ -88,234 +37,124 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     leaderEpoch: number,
     host: LeaderSpaceHost,
   ): Promise<LeaderSpace> {
-    await core.ready;
-    await replayParked(core, leaderEpoch, () => host.onDeposed());
-    const base = await readReplicaBase(core.device.store, core.tag, core.replica);
-    core.goesOnIn(base.ownLog);
-    const registers = new OwnRegisters(core);
-    await registers.load(base.registers);
-    const noticeName = await noticeNameOf(core);
-    return new LeaderSpace(host, { core, leaderEpoch, base, registers, noticeName });
+    return new LeaderSpace(host, await loadEngineStart(core, leaderEpoch, host));
   }
 
-  private constructor(host: LeaderSpaceHost, start: LeaderSpaceStart) {
-    this.core = start.core;
-    this.#host = host;
-    const services = new LeaderSpaceServices(this, host, start);
-    this.#services = services;
-    this.replica = services.replica;
-    this.presence = services.presence;
-    this.marks = services.marks;
-    this.handing = services.handing;
-    this.connections = services.connections;
-    this.carried = services.carried;
-    this.keys = services.keys;
-    this.onStoredRegister = services.broadcast.onRegister;
-    this.#copies = this.core.device.platform.newCopyCoordinator?.(this.core, this.replica);
-    services.register(this.#copies ?? {});
-  }
-
-  /** The credentials that open the space at a relay. */
-  access(isPeer = false): Promise<SpaceAccess> {
-    return spaceAccess(this.core, this.replica.exchange, this.keys, isPeer);
-  }
-
-  /** The space's interface for direct connections to other devices. */
-  async peerSpace(): Promise<PeerSpace> {
-    return peerSpaceOf(this.#services, await this.access(true), (session) =>
-      this.#services.met([...session.proven], this.replica.exchange.sessions.size === 1),
+  private constructor(host: LeaderSpaceHost, start: EngineStart) {
+    super(
+      host,
+      start,
+      (options) =>
+        new LeaderSnapshots({
+          ...options,
+          onBackfilled: (entries) => this.#onRestored(entries),
+          beforeInstalling: (vector) => this.#expiry.beforeInstalling(vector),
+        }),
     );
+    const { core, replica, presence, devices, snapshots } = this.services;
+    const sessions = (): Iterable<Session> => replica.exchange.sessions;
+    this.#states = stateComparisonOf({
+      core,
+      version: () => replica.applied.version,
+      present: () => devices.present(),
+      whisper: (to, content) => presence.tell(to, content),
+      onChanged: () => host.onChanged(),
+    });
+    this.#files = new LeaderFiles({
+      core,
+      sessions,
+      isAtRest: () => replica.isAtRest,
+      renewMore: (relay) => snapshots.keeper.renewOffered(relay),
+      onLoss: () => host.onFilesLost?.(),
+      onChanged: () => host.onChanged(),
+    });
+    this.#expiry = new LeaderExpiry({
+      core,
+      beforeGoing: (entries) => this.#files.dropOf(entries),
+      dropFiles: (objects) => this.#files.dropUnnamed(objects),
+      request: (request) => host.request(request),
+      onDue: () => host.onDue(),
+    });
+    this.handing = new Handing(core, sessions);
+    this.services.plugIn(...this.#features());
   }
 
-  /** Whether the peer has listed its logs, and all of its valid entries are applied here. */
-  hasAllOf(session: Session): boolean {
-    return hasAllOf(this.#services, session);
-  }
-
-  /**
-   * Whether all stored entries are applied, and no register write, key change or repair is waiting.
-   */
-  get isIdle(): boolean {
-    return isIdle(this.#services);
-  }
-
-  status(network: Network, peers: PeerFacts): SpaceStatus {
-    // No event follows if an entry's author stays unknown, so ask for another status update.
-    if (this.#services.progress.isIdentifyingAuthors) this.#host.onChanged();
-    return statusOf(this.#services, network, peers);
+  #features(): readonly LeaderFeature[] {
+    const { core, replica, effects, snapshots } = this.services;
+    const { handing } = this;
+    return [
+      // Notes and all other entries wait for the commit.
+      { showsEarly: ({ operations }) => operations.some(({ kind }) => kind === postKind) },
+      {
+        onShown: (from, content) => effects.start(this.#states.hear(from, content), () => {}),
+        status: () => ({ comparison: this.#states.facts }),
+      },
+      snapshots.backfill,
+      this.#files,
+      this.#expiry,
+      handing,
+      new LeaderOutbox({
+        core,
+        replica,
+        handing,
+        effects,
+        onRestored: (entries) => this.#onRestored(entries),
+      }),
+      maintainOutline(core),
+      new LeaderModeration(core, () => replica.exchange.sessions),
+      { close: runDeletionTask(core, "erasing notes", (isClosed) => this.#eraseNotes(isClosed)) },
+      { close: indexEarlierAnswers(core) },
+    ];
   }
 
   /** When this device next renews the leases that keep files and snapshots stored at the relay. */
   leasesDueMs(): Promise<number> {
-    return this.#services.files.renewalDueMs();
+    return this.#files.renewalDueMs();
   }
 
   compareStates(isNew: boolean): void {
-    this.#services.states.compare(isNew);
-  }
-
-  /** Called when a relay accepts this device. `present` lists the replicas connected there. */
-  metAtRelay(present: readonly ReplicaId[]): void {
-    this.#copies?.onWelcome(present);
-    this.#services.met(present, true);
-  }
-
-  /** Call this before the device goes offline, possibly for a long time. */
-  beforeLeaving(): void {
-    this.replica.beforeLeaving();
-  }
-
-  // Commands from any tab
-
-  markRead(document: DocumentId, vector: VersionVector): void {
-    this.#services.effects.start(this.marks.read(document, vector), () => {});
-  }
-
-  /**
-   * On the personal space: stores a read mark for another space's document. Resolves once it is on
-   * disk.
-   */
-  keepMark(document: DocumentId, vector: VersionVector): Promise<void> {
-    return storePrivateMark(this.core, this.marks, document, vector);
-  }
-
-  setName(name: string): void {
-    this.#services.desk.setProfile(name);
-    this.replica.tick();
-    this.#host.onChanged();
-  }
-
-  setPush(preferences: Uint8Array): void {
-    if (!this.#services.desk.setPush(preferences)) return;
-    this.replica.tick();
-    this.#host.onDue();
-  }
-
-  /** Publishes conversation keys for devices that have not joined those conversations yet. */
-  handOver(handovers: readonly Handover[]): void {
-    this.#services.desk.setHandovers(handovers);
-    this.replica.tick();
-    this.#host.onChanged();
-  }
-
-  /** Prioritizes the snapshot parts of a document that the user is waiting for. */
-  want(document: DocumentId): void {
-    this.#services.snapshots.keeper.want(document);
-  }
-
-  /** Starts the repair of a corrupted entry by reading it. The read is expected to fail. */
-  mend(replica: ReplicaId, seq: number): void {
-    this.replica.exchange.read(replica, seq, 1).catch(() => {});
+    this.#states.compare(isNew);
   }
 
   moveFiles(
     wish: Extract<LeaderCommand, { kind: "send files" | "fetch file" | "leave file" }>,
   ): void {
-    const { transfers } = this.#services.files;
-    if (wish.kind === "send files") this.#services.effects.start(transfers.send(), () => {});
+    const { transfers } = this.#files;
+    if (wish.kind === "send files") this.services.effects.start(transfers.send(), () => {});
     else if (wish.kind === "fetch file") transfers.fetch(wish.object);
     else transfers.leave(wish.object);
   }
 
   tryFilesAgain(): void {
-    this.#services.files.transfers.connected();
+    this.#files.transfers.connected();
   }
 
   freeFiles({ objects }: { readonly objects: readonly ObjectRef[] }) {
-    return this.#services.files.free(objects);
+    return this.#files.free(objects);
   }
 
-  compare(): void {
-    this.#services.files.connected();
-    this.replica.exchange.compare();
+  override compare(): void {
+    this.#files.connected();
+    super.compare();
   }
 
-  wakeAtMs(): number {
-    return this.#services.wakeAtMs();
+  /** Announces entries that a feature has added to the read models. */
+  #onRestored(entries: readonly ReadyEntry[]): void {
+    this.onApplied(entries, this.replica.applied);
   }
 
-  tick(): void {
-    this.#services.tick();
-  }
-
-  close(): void {
-    this.#services.close();
-  }
-
-  // ReplicaHost
-
-  onArriving(entry: ReadyEntry): boolean {
-    return this.#services.broadcast.arriving(entry);
-  }
-
-  onApplied(entries: readonly ReadyEntry[], state: AppliedState): void {
-    const { effects, broadcast } = this.#services;
-    effects.start(broadcast.applied(entries, state), () => this.onChanged());
-  }
-
-  onChanged(): void {
-    this.#services.comingIn.tick();
-    this.#services.firstDevices.look();
-    this.#host.onChanged();
-  }
-
-  onRegister(register: StoredRegister): void {
-    const { effects, broadcast, noticeName, snapshots, comingIn, registers } = this.#services;
-    effects.start(broadcast.registered(register), () => {
-      if (register.name === noticeName) snapshots.keeper.onNotice();
-      if (this.core.hasLeft) comingIn.tick();
+  async #eraseNotes(isClosed: () => boolean): Promise<boolean> {
+    const { core, snapshots, replica } = this.services;
+    const { eraseNotes } = await import("../erasure/erase-notes.ts");
+    return eraseNotes({
+      core,
+      files: this.#files,
+      isClosed,
+      sessions: () => (snapshots.backfill.isPending ? [] : replica.exchange.sessions),
+      onErased: () => {
+        this.#expiry.connected();
+        snapshots.notesErased();
+      },
     });
-    effects.start(registers.received(register, this.replica), () => this.#host.onDue());
-  }
-
-  onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void {
-    const { exchange } = this.replica;
-    if (this.#services.passingOn.take(exchange.sessions, session, publicKey, whisper)) return;
-    this.#copies?.onWhisper(publicKey, whisper);
-    this.presence.hear(session, publicKey, whisper);
-  }
-
-  beforeLending(): Promise<void> | undefined {
-    const [handing, telling] = [this.handing.begin(), this.keys.beforeLending()];
-    if (handing === undefined || telling === undefined) return handing ?? telling;
-    return handing.then(() => telling);
-  }
-
-  onOwnStored(): void {
-    this.#services.outbox.onOwnStored();
-    this.#copies?.onOwnStored();
-  }
-
-  onFork(replica: ReplicaId): void {
-    this.#services.damage.sawFork(replica);
-    this.#services.snapshots.keeper.onFork();
-  }
-
-  onSplit(replica: ReplicaId): void {
-    this.core.goesOnIn(this.replica.ownLog);
-    this.#services.snapshots.keeper.onSplit();
-    this.onFork(replica);
-  }
-
-  foundation(split: Split): Installation | undefined {
-    return this.#services.snapshots.keeper.foundation(split);
-  }
-
-  onListed(session: Session, listed: Listed): void {
-    this.#services.snapshots.keeper.onListed(session, listed);
-    this.#services.outbox.onListed(session, listed);
-  }
-
-  onHoles(replica: ReplicaId): void {
-    this.#services.damage.sawHoles(replica);
-    this.#services.outbox.onHoles();
-  }
-
-  onStoreTrouble(error: unknown): void {
-    this.core.device.troubles.storage(`replica ${this.core.tag}`, error);
-  }
-
-  onDeposed(): void {
-    this.#host.onDeposed();
   }
 }

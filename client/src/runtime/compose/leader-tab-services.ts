@@ -17,7 +17,7 @@ import { OwnSpaces } from "../devices/own-spaces.ts";
 import { JoinRequester } from "../invites/asked.ts";
 import { JoinRequestInbox } from "../invites/front-desk.ts";
 import { deliverCarriedSignal } from "../leader/carried-signal.ts";
-import { maintainSummary } from "../leader/idle-summary.ts";
+import { maintainSummary } from "../conversations/idle-summary.ts";
 import { LeaderNetwork } from "../leader/leader-network.ts";
 import { LedSpaces } from "../leader/led-spaces.ts";
 import { StatusPublisher } from "../leader/status-publisher.ts";
@@ -78,6 +78,8 @@ export class LeaderTabServices {
           this.searches.indexWhileIdle(space.core),
         ];
         this.#handing.look();
+        // A tab may have queued files while the database was being read.
+        space.moveFiles({ kind: "send files", space: space.core.tag, files: [] });
         return () => stops.forEach((stop) => stop?.());
       },
     });

@@ -73,7 +73,7 @@ import type { Moderation } from "../api/moderation.ts";
 import type { ConversationRequests } from "../api/conversations.ts";
 import { conversationRequests } from "../conversations/requests.ts";
 import type { KindOfSpace, SpaceDescription } from "../api/space-kind.ts";
-import { descriptionOf, innerSpacesOf } from "../conversations/describe-space.ts";
+import { descriptionOf, innerSpacesOf } from "../members/describe-space.ts";
 import { kindOf } from "../core/space-kind.ts";
 import type { NoteAudience } from "../api/audiences.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
@@ -506,12 +506,12 @@ export class LiveSpace implements Space {
   }
 
   async memberHistory(): Promise<MemberHistory> {
-    const { memberHistory } = await import("../members/member-history.ts");
+    const { memberHistory } = await import("../moderation/member-history.ts");
     return memberHistory(this.core);
   }
 
   async deviceTrace(replica: ReplicaId): Promise<DeviceTrace> {
-    const { deviceTrace } = await import("../members/device-trace.ts");
+    const { deviceTrace } = await import("../moderation/device-trace.ts");
     return deviceTrace(this.core, replica);
   }
 

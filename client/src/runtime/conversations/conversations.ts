@@ -11,7 +11,7 @@ import { Cell, derived, each, type Observable, sameValue } from "../../platform/
 import type { SpaceCore } from "../core/space-core.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import { isDeserted } from "../receipts/deserted.ts";
-import { descriptionOf, isParticipant, othersIn } from "./describe-space.ts";
+import { descriptionOf, isParticipant, othersIn } from "../members/describe-space.ts";
 import { mergeDuplicates } from "./duplicates.ts";
 import { hostsGuests, kindOf } from "../core/space-kind.ts";
 

@@ -28,7 +28,7 @@ import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { isRevokedDevice, isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
-import type { Deferral, Offer } from "./judge-offer.ts";
+import type { Deferral, Offer } from "../devices/judge-offer.ts";
 import { pendingReadmissions, readmissionId } from "./readmissions.ts";
 import { WaitingOffers } from "./waiting-offers.ts";
 import { loggedEpochs } from "../devices/personal-keys.ts";

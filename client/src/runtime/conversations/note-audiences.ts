@@ -7,7 +7,7 @@ import type { NoteAudience } from "../api/audiences.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
-import { isParticipant } from "./describe-space.ts";
+import { isParticipant } from "../members/describe-space.ts";
 
 /**
  * Includes conversations that are hidden because a member is blocked. Conversations with notes are

@@ -7,7 +7,7 @@ import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
-import type { Deferral, Offer } from "./judge-offer.ts";
+import type { Deferral, Offer } from "../devices/judge-offer.ts";
 
 interface Waiting extends Offer {
   readonly deferral?: Deferral;

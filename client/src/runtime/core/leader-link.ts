@@ -12,7 +12,12 @@ import type { TextQuery } from "../../model/search/text-query.ts";
 import { type Device, schedulerOf } from "./device.ts";
 import { type Observable, Cell, Events } from "../../platform/observable.ts";
 import type { LeaderStatus } from "./status.ts";
-import { type Answer, type LeaderRequest, leaderRequests, type Refusal } from "./leader-requests.ts";
+import {
+  type Answer,
+  type LeaderRequest,
+  leaderRequests,
+  type Refusal,
+} from "./leader-requests.ts";
 import type { LeaderCommand } from "./tabs.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";

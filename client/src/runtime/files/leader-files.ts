@@ -22,9 +22,10 @@ import { stores } from "@skein/shared/device/stores.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { blobListMax } from "@skein/shared/log/blob.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { Sleeper } from "../../transport/alarm.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
+import type { LeaderFeature } from "../core/leader-feature.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceStatus } from "../core/status.ts";
 import { setHasRelayBlobs } from "./relay-blobs-flag.ts";
 
 const dayMs = 24 * 3_600_000;
@@ -72,7 +73,7 @@ export interface LeaderFilesOptions {
   readonly onLoss?: () => void;
 }
 
-export class LeaderFiles implements Sleeper {
+export class LeaderFiles implements LeaderFeature {
   readonly shelf: DeviceFileStore;
   readonly transfers: FileTransfers;
   readonly #options: LeaderFilesOptions;
@@ -160,6 +161,14 @@ export class LeaderFiles implements Sleeper {
     this.#renewWithin(restoreAfterMs);
     this.#options.onLoss?.();
     onChanged();
+  }
+
+  onChunkRequested(chunk: BlobId): void {
+    this.transfers.lent(chunk);
+  }
+
+  status(): Partial<SpaceStatus> {
+    return { transfers: this.transfers.facts };
   }
 
   async renewalDueMs(): Promise<number> {

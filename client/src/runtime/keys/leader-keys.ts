@@ -28,7 +28,7 @@ import { LackingKeys } from "./lacking-keys.ts";
 import { answerKeyRequest } from "./pleas.ts";
 import { renewInvites, withdrawInvites, withdrawOwnInvites } from "../invites/renewed-invites.ts";
 import { SignedEpochs } from "./signed-epochs.ts";
-import { DepartedMembers } from "../conversations/gone-outside.ts";
+import { DepartedMembers } from "../members/departed-members.ts";
 import {
   type LeaderKeysOptions,
   turnMs,

@@ -16,7 +16,7 @@ import { changeMember } from "./key-change.ts";
 import { RevocationWatch } from "./revocation-state.ts";
 import { olderDevices } from "./revocation-plan.ts";
 import { spaceTitle } from "../api/space-text.ts";
-import { describeSpace } from "../conversations/describe-space.ts";
+import { describeSpace } from "../members/describe-space.ts";
 
 interface Directory extends SpaceDirectory {
   readonly idle: IdleConversations | undefined;

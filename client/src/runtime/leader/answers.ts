@@ -9,13 +9,18 @@ import type { SpaceTokens } from "../core/space-tokens.ts";
 import type { JoinRequestInbox } from "../invites/front-desk.ts";
 import { makeCode, takeCode } from "../peers/hand-codes.ts";
 import type { Searches } from "../search/searches.ts";
+import type { EngineSpace } from "./engine-space.ts";
 import type { LeaderNetwork } from "./leader-network.ts";
 import type { LedSpaces } from "./led-spaces.ts";
+
+interface FileOwner {
+  freeFiles(request: LeaderRequest<"free files">): Promise<Answer<"free files">["files"]>;
+}
 
 interface AnswerSources {
   readonly device: Device;
   readonly network: LeaderNetwork;
-  readonly spaces: LedSpaces;
+  readonly spaces: LedSpaces<EngineSpace & FileOwner>;
   readonly searches: Searches;
   readonly tokens: SpaceTokens;
   readonly frontDesk: JoinRequestInbox;
@@ -55,9 +60,9 @@ const handlers: Handlers = {
     const found = core && (await sources.searches.mentions(core, note, title));
     return { kind: "mentioned", found };
   },
-  async "free files"({ spaces }, { space, objects }) {
-    await spaces.whenConnected(space);
-    return { kind: "freed", files: await spaces.get(space)?.freeFiles({ objects }) };
+  async "free files"({ spaces }, request) {
+    await spaces.whenConnected(request.space);
+    return { kind: "freed", files: await spaces.get(request.space)?.freeFiles(request) };
   },
 };
 

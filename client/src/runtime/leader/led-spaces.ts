@@ -12,7 +12,7 @@ import type { RelayTransport } from "../../transport/relay-transport.ts";
 import { type Device, schedulerOf } from "../core/device.ts";
 import { shownKeys } from "../core/key-record.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import type { LedSpace } from "./led-space.ts";
+import type { EngineSpace } from "./engine-space.ts";
 
 const pollMs = 50;
 const arrivesWithinMs = 5_000;
@@ -36,7 +36,7 @@ interface Prepared<Space> {
   readonly peerSpace: PeerSpace;
 }
 
-export class LedSpaces<Space extends LedSpace = LedSpace> {
+export class LedSpaces<Space extends EngineSpace = EngineSpace> {
   readonly #spaces = new Map<SpaceTag, Space>();
   readonly all: ReadonlyMap<SpaceTag, Space> = this.#spaces;
   readonly #options: LedSpacesOptions<Space>;
@@ -173,8 +173,7 @@ export class LedSpaces<Space extends LedSpace = LedSpace> {
     const { applied } = space.replica;
     device.tabs.post({ kind: "applied", space: tag, entries: [], state: applied });
     this.#effects.start(core.applied([], applied), () => this.#options.onChanged());
-    // A tab may have appended entries or queued files while the database was being read.
-    space.moveFiles({ kind: "send files", space: tag, files: [] });
+    // A tab may have appended entries while the database was being read.
     this.#effects.start(device.store.writerBase(tag, core.log), ({ head }) => {
       if (head !== undefined) space.replica.ownAppended(head);
     });

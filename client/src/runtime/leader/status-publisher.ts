@@ -81,7 +81,7 @@ export class StatusPublisher {
       const mesh = peers.mesh(tag);
       const direct = [...(mesh?.links() ?? [])].map(([replica]) => replica);
       const network = space.keys.seen(tokens.seen(tag, transport.stateOf(tag)));
-      if (network.kind !== "connected" && network.kind !== "connecting") space.handing.look();
+      if (network.kind !== "connected" && network.kind !== "connecting") space.whileDisconnected();
       const status = space.status(tokens.needsToken(tag) ?? network, {
         direct,
         dropped: mesh?.dropped ?? [],

@@ -5,6 +5,7 @@ import type { Replica } from "@skein/shared/replica.ts";
 import type { Listed } from "@skein/shared/sync/comparison.ts";
 import type { Effects } from "@skein/shared/sync/effects.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
+import type { LeaderFeature } from "../core/leader-feature.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { Handing } from "./handing.ts";
 
@@ -13,28 +14,22 @@ interface LeaderOutboxOptions {
   readonly replica: Replica;
   readonly handing: Handing;
   readonly effects: Effects;
-  readonly onChanged: () => void;
   readonly onRestored: (entries: readonly ReadyEntry[]) => void;
 }
 
-export class LeaderOutbox {
+export class LeaderOutbox implements LeaderFeature {
   readonly #options: LeaderOutboxOptions;
 
   constructor(options: LeaderOutboxOptions) {
     this.#options = options;
   }
 
-  /** Marks entries as sent once a relay or peer with durable storage has them. */
-  onOwnStored(): void {
-    const { core, replica, onChanged } = this.#options;
-    const durable = [...replica.exchange.sessions].filter(
-      (session) => session.keeps && session.isFollowing,
-    );
-    const storedTo = Math.max(0, ...durable.map((session) => session.storedTo(core.log)));
-    core.learnScope(replica.scopeFacts, storedTo);
-    if (durable.length === 0) return;
-    core.sentUpTo({ sentTo: storedTo, storedTo });
-    onChanged();
+  beforeLending(): Promise<void> | undefined {
+    return this.#options.handing.begin();
+  }
+
+  whileDisconnected(): void {
+    this.#options.handing.look();
   }
 
   /** Requests entries that were cancelled here but had already been sent: see hollowing.ts. */

@@ -2,7 +2,6 @@
  * Passes the entries and registers that the leader tab receives for a space to every tab, including
  * itself.
  */
-import { postKind } from "@skein/shared/chat/post.ts";
 import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import { Events } from "../../platform/observable.ts";
@@ -39,13 +38,9 @@ export class LeaderBroadcast {
     return this.#pending;
   }
 
-  /**
-   * Shows chat messages before they are stored on this device. Notes and all other entries wait for
-   * the commit.
-   */
+  /** Shows an entry in every tab before it is stored. False if too many are shown already. */
   arriving(entry: ReadyEntry): boolean {
     const core = this.#core;
-    if (!entry.operations.some(({ kind }) => kind === postKind)) return false;
     if (!core.arriving(entry)) return false;
     core.device.tabs.post({ kind: "arriving", space: core.tag, entry });
     return true;

@@ -5,15 +5,14 @@ import { tooManyLogs } from "@skein/shared/sync/exchange.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { Network } from "../api/sync.ts";
+import type { LeaderFeature } from "../core/leader-feature.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { PeerFacts, SpaceStatus } from "../core/status.ts";
-import type { LeaderFiles } from "../files/leader-files.ts";
 import type { LeaderKeys } from "../keys/leader-keys.ts";
 import type { ConnectionWatch } from "../peers/connection-watch.ts";
 import type { LeaderPresence } from "../peers/leader-presence.ts";
-import type { StateComparison } from "../peers/state-comparison.ts";
 import type { LeaderBroadcast } from "./leader-broadcast.ts";
-import type { LeaderSnapshots } from "./leader-snapshots.ts";
+import type { EngineSnapshots } from "./engine-snapshots.ts";
 import type { LogDamage } from "./log-damage.ts";
 import type { SyncProgress } from "./sync-progress.ts";
 
@@ -31,12 +30,11 @@ interface StatusSources {
   readonly progress: SyncProgress;
   readonly broadcast: LeaderBroadcast;
   readonly damage: LogDamage;
-  readonly snapshots: LeaderSnapshots;
+  readonly snapshots: EngineSnapshots;
   readonly keys: LeaderKeys;
   readonly presence: LeaderPresence;
-  readonly files: LeaderFiles;
   readonly connections: ConnectionWatch;
-  readonly states: StateComparison;
+  readonly features: readonly LeaderFeature[];
 }
 
 export function hasAllOf(space: StatusSources, session: Session): boolean {
@@ -65,7 +63,7 @@ export function statusOf(space: StatusSources, network: Network, peers: PeerFact
   const sessions = [...space.replica.exchange.sessions];
   const { missing, unknownDevices } = space.progress.backlog();
   const logsUsed = logsUsedIn(space, network);
-  return {
+  const status: SpaceStatus = {
     network,
     ...(logsUsed >= logsWarningShare * limits.logsMax && { logsUsed }),
     sent: space.core.sent.get(),
@@ -83,10 +81,12 @@ export function statusOf(space: StatusSources, network: Network, peers: PeerFact
     presence: space.presence.facts(),
     ignored: space.presence.ignored,
     peers,
-    transfers: space.files.transfers.facts,
+    transfers: new Map(),
     connections: space.connections.facts(),
-    comparison: space.states.facts,
+    comparison: undefined,
   };
+  for (const feature of space.features) Object.assign(status, feature.status?.());
+  return status;
 }
 
 /**

@@ -6,7 +6,7 @@ import type { SpaceAccess } from "@skein/shared/device/link.ts";
 import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { Effects } from "@skein/shared/sync/effects.ts";
 import type { PeerSpace } from "../../transport/peer-mesh.ts";
-import type { CarriedSignals } from "../conversations/carried-signals.ts";
+import type { CarriedSignals } from "../peers/carried-signals.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderPresence } from "../peers/leader-presence.ts";
 import type { PresentDevices } from "./present-devices.ts";

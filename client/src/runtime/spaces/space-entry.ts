@@ -7,7 +7,7 @@ import type { OwnIdentity } from "../core/identity.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { newReplica, type SpaceRecord, type SpaceRecords } from "../core/space-records.ts";
-import type { Deferral, Offer } from "../conversations/judge-offer.ts";
+import type { Deferral, Offer } from "../devices/judge-offer.ts";
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { endSendingOwnEntries } from "@skein/shared/device/unsent-marker.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
@@ -77,7 +77,7 @@ export class SpaceEntry {
   }
 
   async takeOffer(offer: Offer): Promise<Deferral | undefined> {
-    const { judgeOffer } = await import("../conversations/judge-offer.ts");
+    const { judgeOffer } = await import("../devices/judge-offer.ts");
     const personal = this.#host.personal.get();
     if (personal === undefined) return "later";
     return judgeOffer(this.#host.device, personal, offer, (entrance) =>

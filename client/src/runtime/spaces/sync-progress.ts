@@ -40,6 +40,18 @@ export class SyncProgress {
     return !this.#replica.isAtRest && this.backlog().unknownDevices > 0;
   }
 
+  /** Marks own entries as sent once a durable relay or peer has them. False if none is connected. */
+  markSent(): boolean {
+    const core = this.#core;
+    const durable = [...this.#replica.exchange.sessions].filter(
+      (session) => session.keeps && session.isFollowing,
+    );
+    const storedTo = Math.max(0, ...durable.map((session) => session.storedTo(core.log)));
+    core.learnScope(this.#replica.scopeFacts, storedTo);
+    if (durable.length > 0) core.sentUpTo({ sentTo: storedTo, storedTo });
+    return durable.length > 0;
+  }
+
   /**
    * Counts entries that are stored but not applied. `missing` includes those encrypted with keys
    * that this device lacks. `unknownDevices` counts logs whose author is unknown. Entries that are

@@ -13,10 +13,10 @@ import type { MessageInfo, Receipt } from "../api/chat.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { awaitingPush } from "./awaiting-push.ts";
-import { isCutOff } from "./cut-off.ts";
+import { awaitingPush } from "../receipts/awaiting-push.ts";
+import { isCutOff } from "../receipts/cut-off.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
-import { isDeserted } from "./deserted.ts";
+import { isDeserted } from "../receipts/deserted.ts";
 
 export interface ChannelReceiptsOptions {
   readonly core: SpaceCore;

@@ -8,7 +8,7 @@ import type { SpaceDescription } from "../api/space-kind.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { kindOf } from "../core/space-kind.ts";
-import { isVerified, namesakesIn } from "../members/safety.ts";
+import { isVerified, namesakesIn } from "./safety.ts";
 
 type Settings = ReadonlyMap<string, string> | undefined;
 

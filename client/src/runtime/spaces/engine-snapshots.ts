@@ -1,14 +1,15 @@
 /**
- * Runs a space's snapshots in the leader tab. It wraps `SnapshotKeeper`
- * (snapshot/coordinator.ts) and supplies what only the app has: CRDT engines that load on
- * demand, whether the user is idle, and an owner's keys.
+ * Runs a space's snapshots in the leader tab. It gives the `SnapshotCoordinator` what only the
+ * runtime has: the members, whether the user is idle, and an owner's keys.
  */
-import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import { readErasures } from "@skein/shared/read-models/erasing.ts";
 import { topicName } from "@skein/shared/device/register-board.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
-import type { KeptReplica } from "@skein/shared/device/snapshot/coordinator.ts";
-import { SnapshotKeeper } from "@skein/shared/read-models/snapshot/keeper.ts";
+import type {
+  KeeperHost,
+  KeeperOptions,
+  KeptReplica,
+  SnapshotCoordinator,
+} from "@skein/shared/device/snapshot/coordinator.ts";
 import { type MemberOf, offersOf } from "@skein/shared/device/snapshot/notice.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { SnapshotStore } from "@skein/shared/device/snapshot/shelf.ts";
@@ -18,25 +19,18 @@ import {
   encodeTruncation,
   truncationLabel,
   type TruncationRow,
+  type TruncationStatement,
   truncationStatement,
 } from "@skein/shared/log/truncation.ts";
-import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
-import { LeaderBackfill } from "../backfill/leader-backfill.ts";
-import { mayOrderDrops } from "../chat/body-drops.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
 import { lacksOldKeys } from "../core/key-record.ts";
-import { authorsIn } from "../messages/channel-amendments.ts";
-import { LeaderHistories } from "../history/leader-pasts.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SnapshotFacts } from "../core/status.ts";
-import { enginesOf } from "../peers/state-comparison.ts";
 import { applyRebase } from "../core/rebased.ts";
 
-/** @public */
-export { enginesOf } from "../peers/state-comparison.ts";
-
-export interface LeaderSnapshotsOptions {
+export interface EngineSnapshotsOptions {
   readonly core: SpaceCore;
   readonly leaderEpoch: number;
   readonly desk: OwnRegisterStore;
@@ -49,22 +43,37 @@ export interface LeaderSnapshotsOptions {
    * Called when this device's log has forked, so that installing a snapshot would lose its entries.
    */
   readonly onOwnAtStake: () => void;
-  /**
-   * Called before a snapshot with that vector is installed. Resolves with a function to call
-   * afterwards.
-   */
-  readonly beforeInstalling: (vector: VersionVector) => Promise<() => Promise<unknown>>;
-  /** Called when disappearing entries that a snapshot covers were added to the read models. */
-  readonly onBackfilled?: (entries: readonly ReadyEntry[]) => void;
   /** Sends a request to every connected relay of the space. */
   readonly request: (request: RelayRequest) => Promise<Answer>;
 }
 
-export class LeaderSnapshots {
-  readonly keeper: SnapshotKeeper;
-  readonly backfill: LeaderBackfill;
-  readonly #options: LeaderSnapshotsOptions;
-  readonly #histories: LeaderHistories;
+type Pruning = Pick<TruncationStatement, "number" | "rows">;
+type ContentHooks =
+  | "engines"
+  | "authorOf"
+  | "isByOwner"
+  | "erasures"
+  | "erasedDocuments"
+  | "beforeInstalling"
+  | "onKept";
+
+/** The part of snapshots that depends on what a space contains. */
+export interface SnapshotContent extends Pick<KeeperHost, ContentHooks> {
+  readonly Coordinator: new (options: KeeperOptions) => SnapshotCoordinator;
+  /** Excludes the entries that relays must keep. Undefined postpones the pruning. */
+  limitPruning(relays: readonly Session[], pruning: Pruning): Promise<Pruning | undefined>;
+  /** Whether content that the installed snapshot omits is still being fetched. */
+  isPending?(): boolean;
+  onArrived?(): void;
+  onChanged?(): void;
+}
+
+export class EngineSnapshots {
+  readonly keeper: SnapshotCoordinator;
+  /** The time from which the user counts as idle. */
+  protected readonly idleAtMs: () => number;
+  readonly #options: EngineSnapshotsOptions;
+  readonly #content: SnapshotContent;
   readonly #unsubscribers: (() => void)[] = [];
   /** The number of snapshot parts that are still to be downloaded. */
   readonly #pendingParts = new Cell(0);
@@ -72,8 +81,9 @@ export class LeaderSnapshots {
   #arrived: SnapshotFacts["arrived"];
   #writtenAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(options: LeaderSnapshotsOptions) {
+  constructor(options: EngineSnapshotsOptions, content: SnapshotContent) {
     this.#options = options;
+    this.#content = content;
     const { core, leaderEpoch, desk, shelf, noticeName, replica, isPartial, onChanged } = options;
     const { device, keyring, gate, board } = core;
     const { env, store, models, onBug } = device;
@@ -81,22 +91,8 @@ export class LeaderSnapshots {
     // A device that lacks old keys can get the content encrypted with them only from a snapshot.
     const isLacking = lacksOldKeys(device.suite, core.record.get());
     const policy = isLacking ? { ...usual, worthEntries: 1 } : usual;
-    const idleAtMs = () => this.#writtenAtMs + policy.idleAfterMs;
-    let afterInstalling: (() => Promise<unknown>) | undefined;
-    this.backfill = new LeaderBackfill({
-      core,
-      exchange: replica.exchange,
-      isSettled: () => this.keeper.phase === "settled",
-      mayOrder: (log) => mayOrderDrops(core, log),
-      onApplied: (entries) => {
-        options.onBackfilled?.(entries);
-        // Make open channels reload, to pick up amendments that were stored before these messages.
-        for (const channel of new Set(entries.flatMap(({ document }) => document ?? [])))
-          core.tellFilled(channel);
-      },
-      onChanged,
-    });
-    this.keeper = new SnapshotKeeper({
+    this.idleAtMs = () => this.#writtenAtMs + policy.idleAfterMs;
+    this.keeper = new content.Coordinator({
       env,
       self: core.replica,
       leaderEpoch,
@@ -114,38 +110,24 @@ export class LeaderSnapshots {
       ownStoredTo: core.sent.get().storedTo,
       policy,
       host: {
-        isIdle: () => env.clock.now() >= idleAtMs(),
+        ...content,
+        isIdle: () => env.clock.now() >= this.idleAtMs(),
         mayWrite: () => core.record.get().seeds.role !== "reader",
         isOwner: () => core.record.get().seeds.role === "owner",
-        memberOf: this.#memberOf,
-        authorOf: (log) => authorsIn(core).memberOf(log),
-        isByOwner: (operation) => core.rules.isByOwner(operation),
-        erasures: () => readErasures(device.kv, core.tag),
-        erasedDocuments: () => core.rules.deletions.erased.get(),
+        memberOf: this.memberOf,
         onOwnAtStake: options.onOwnAtStake,
         onRebased: (rebased) => {
           device.tabs.post({ kind: "rebased", space: core.tag, rebased });
           applyRebase(core, rebased);
         },
-        beforeInstalling: async (vector) => {
-          await this.#storeHistories();
-          afterInstalling = await options.beforeInstalling(vector);
-        },
-        engines: () => enginesOf(core),
         order: (number, snapshot, rows) => this.#orderPruning(number, snapshot, rows),
         onArrived: (author, witnesses) => {
           this.#arrived = { author, witnesses };
-          this.#histories.arrived();
-          this.backfill.restart();
-          afterInstalling?.().catch((error: unknown) =>
-            device.troubles.storage(`expiry ${core.tag}`, error),
-          );
-          afterInstalling = undefined;
+          content.onArrived?.();
           onChanged();
         },
         onFilled: (document) => core.tellFilled(document),
         onComing: (count) => this.#pendingParts.set(count),
-        onKept: (job) => this.#histories.kept(job),
         onTrouble: (trouble) => {
           if (trouble.kind === "disputed") this.#disputed.add(trouble.author);
           onChanged();
@@ -153,21 +135,11 @@ export class LeaderSnapshots {
         onChanged: () => {
           // This device's snapshot register may need publishing.
           replica.tick();
-          this.#histories.look();
+          content.onChanged?.();
           onChanged();
         },
         onBug,
       },
-    });
-    this.#histories = new LeaderHistories({
-      core,
-      desk,
-      idleAtMs,
-      sessions: () => replica.exchange.sessions,
-      object: (ref) => this.keeper.object(ref),
-      memberOf: this.#memberOf,
-      isSettled: () => this.keeper.phase === "settled" && this.#pendingParts.get() === 0,
-      onDue: () => replica.tick(),
     });
     this.#unsubscribers.push(
       core.onWritten.on(() => {
@@ -180,34 +152,16 @@ export class LeaderSnapshots {
     );
   }
 
-  /**
-   * Called after notes were erased, because the history that this device has published may contain
-   * them.
-   */
-  notesErased(): void {
-    this.#histories.kept("renewed");
-  }
-
-  /**
-   * Stores the notes' version histories, which are derived from updates that the snapshot will
-   * replace.
-   */
-  async #storeHistories(): Promise<void> {
-    const { core } = this.#options;
-    try {
-      const { storeAllNoteHistories } = await import("../notes/past.ts");
-      await storeAllNoteHistories(core);
-    } catch (error) {
-      // Install the snapshot anyway: current content matters more than history.
-      core.device.onBug(error);
-    }
+  /** Whether no snapshot is being loaded, and all parts of the last one are stored. */
+  protected get isSettled(): boolean {
+    return this.keeper.phase === "settled" && this.#pendingParts.get() === 0;
   }
 
   get facts(): SnapshotFacts {
-    const offers = offersOf(this.#options.core.board.notices, this.#memberOf);
+    const offers = offersOf(this.#options.core.board.notices, this.memberOf);
     return {
       phase: this.keeper.phase,
-      coming: Math.max(this.#pendingParts.get(), this.backfill.isPending ? 1 : 0),
+      coming: Math.max(this.#pendingParts.get(), this.#content.isPending?.() === true ? 1 : 0),
       arrived: this.#arrived,
       disputed: [...this.#disputed],
       offers: offers.map(({ author, entries, witnesses, refusedBy }) => ({
@@ -223,7 +177,7 @@ export class LeaderSnapshots {
    * Removed members and revoked devices count neither as a snapshot's authors nor as its witnesses,
    * who confirm it.
    */
-  readonly #memberOf: MemberOf = (replica) => {
+  protected readonly memberOf: MemberOf = (replica) => {
     if (isRevokedLog(this.#options.core.membership.get(), replica)) return undefined;
     const { memberByReplica, members } = this.#options.core.membership.get();
     const member = memberByReplica.get(replica);
@@ -232,8 +186,6 @@ export class LeaderSnapshots {
 
   close(): void {
     for (const undo of this.#unsubscribers) undo();
-    this.#histories.close();
-    this.backfill.close();
     this.keeper.close();
   }
 
@@ -249,8 +201,7 @@ export class LeaderSnapshots {
     const relays = [...replica.exchange.sessions].filter(
       (each) => each.withRelay && each.isFollowing,
     );
-    const loaded = await import("../backfill/prune-limit.ts").catch(() => undefined);
-    const limited = await loaded?.limitPruning(core, relays, { number, rows });
+    const limited = await this.#content.limitPruning(relays, { number, rows });
     // A closed session no longer knows what its relay holds.
     if (limited === undefined || relays.some(({ isClosed }) => isClosed)) return false;
     if (limited.rows.length === 0) return true;

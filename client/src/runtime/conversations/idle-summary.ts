@@ -5,21 +5,28 @@
 import { dominates } from "@skein/shared/clock/version-vector.ts";
 import { dueRelayErasures, nextExpiryMs } from "@skein/shared/read-models/expiry-rows.ts";
 import { readAlreadySentRange } from "@skein/shared/device/unsent-marker.ts";
+import type { Replica } from "@skein/shared/replica.ts";
 import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
-import { sameValue } from "../../platform/observable.ts";
-import { DepartedMembers } from "../conversations/gone-outside.ts";
-import type { HandingOver } from "../conversations/handing-over.ts";
-import { IdleContext, isSettled } from "../conversations/idle-context.ts";
-import { type IdleSummary, putSummary, readBacklog } from "../conversations/idle-rows.ts";
+import { type Events, sameValue } from "../../platform/observable.ts";
+import { DepartedMembers } from "../members/departed-members.ts";
+import type { HandingOver } from "./handing-over.ts";
+import { IdleContext, isSettled } from "./idle-context.ts";
+import { type IdleSummary, putSummary, readBacklog } from "./idle-rows.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { hasUnsentPushes } from "../push/sender.ts";
 import { readNotifiedState } from "../unread/told-rows.ts";
 import type { OpenSpace } from "../core/open-space.ts";
-import type { LedSpace } from "./led-space.ts";
 import { addWorkSource, namesWhere } from "../core/pending-work.ts";
-import { pendingReadmissions } from "../conversations/readmissions.ts";
+import { pendingReadmissions } from "./readmissions.ts";
 import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../core/device.ts";
+
+interface LedSpace {
+  readonly replica: Replica;
+  readonly isIdle: boolean;
+  readonly onStoredRegister: Events<void>;
+  leasesDueMs(): Promise<number>;
+}
 
 interface SummaryOptions {
   readonly space: OpenSpace & { readonly isCounted: boolean };

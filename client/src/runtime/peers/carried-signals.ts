@@ -13,7 +13,7 @@ import { Effects } from "@skein/shared/sync/effects.ts";
 import type { HandCode } from "@skein/shared/sync/hand-code.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { Sleeper } from "../../transport/alarm.ts";
-import { openCode, sealCode } from "../peers/hand-codes.ts";
+import { openCode, sealCode } from "./hand-codes.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /**

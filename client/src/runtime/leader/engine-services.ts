@@ -1,6 +1,6 @@
 /**
- * Creates and connects the services that run for one space in the leader tab, the one tab of a
- * device that syncs and applies log entries.
+ * Creates and connects the engine's services for one space in the leader tab: logs, sync, keys,
+ * membership, snapshots, presence and receipts. Everything else plugs in as a feature.
  */
 import { DeviceFileStore, withFileChunks } from "@skein/shared/device/file-shelf.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
@@ -11,12 +11,10 @@ import type { Signal } from "@skein/shared/protocol/signal.ts";
 import { Replica, type ReplicaBase } from "@skein/shared/replica.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import { MessageForwarder } from "@skein/shared/sync/passing-on.ts";
-import { indexEarlierAnswers } from "../chat/earlier-answers.ts";
-import { LeaderExpiry } from "../chat/leader-expiry.ts";
-import { CarriedSignals } from "../conversations/carried-signals.ts";
+import { CarriedSignals } from "../peers/carried-signals.ts";
+import type { LeaderFeature } from "../core/leader-feature.ts";
 import { LeaderServices } from "../core/leader-service.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { LeaderFiles } from "../files/leader-files.ts";
 import { KeyArchive } from "../keys/key-archive.ts";
 import { LeaderKeys } from "../keys/leader-keys.ts";
 import { RevocationDelivery } from "../keys/revocation-delivery.ts";
@@ -25,33 +23,27 @@ import { FirstDevices } from "../members/further-devices.ts";
 import { LeaderRanks } from "../keys/leader-ranks.ts";
 import { LeaderTerms } from "../keys/leader-terms.ts";
 import { SeenEntriesReporter } from "../members/leader-sight.ts";
-import { Handing } from "../outbox/handing.ts";
-import { LeaderOutbox } from "../outbox/leader-outbox.ts";
 import { ConnectionWatch } from "../peers/connection-watch.ts";
 import { LeaderPresence } from "../peers/leader-presence.ts";
-import { type StateComparison, stateComparisonOf } from "../peers/state-comparison.ts";
 import { ReceiptRowWriter } from "../receipts/kept-receipts.ts";
 import { LeaderMarks } from "../receipts/leader-marks.ts";
 import { LeaderReceipts } from "../receipts/leader-receipts.ts";
 import { sealKeyWhisper, shouldAnswerKeyRequest, presentOwners } from "../spaces/key-whispers.ts";
 import { LeaderBroadcast } from "../spaces/leader-broadcast.ts";
-import { LeaderSnapshots } from "../spaces/leader-snapshots.ts";
+import type { EngineSnapshots, EngineSnapshotsOptions } from "../spaces/engine-snapshots.ts";
 import { LogDamage } from "../spaces/log-damage.ts";
 import type { OwnRegisters } from "../spaces/own-registers.ts";
 import { PresentDevices } from "../spaces/present-devices.ts";
 import { SyncProgress } from "../spaces/sync-progress.ts";
-import type { LeaderSpaceHost, LeaderSpace } from "./leader-space.ts";
 import { addWorkSource } from "../core/pending-work.ts";
 import { leaderWork } from "../spaces/sync-work.ts";
-import { LeaderModeration } from "../moderation/leader-moderation.ts";
-import { runDeletionTask } from "../erasure/deletion-task.ts";
-import { maintainOutline } from "../spaces/leader-outline.ts";
 import { ReceiptRouting } from "../receipts/receipt-routing.ts";
+import type { EngineHost, EngineSpace } from "./engine-space.ts";
 
 const noLogs: ReadonlyMap<ReplicaId, EpochId> = new Map();
 
 /** What is read from the database before the services start. */
-export interface LeaderSpaceStart {
+export interface EngineStart {
   readonly core: SpaceCore;
   readonly leaderEpoch: number;
   readonly base: ReplicaBase;
@@ -59,7 +51,9 @@ export interface LeaderSpaceStart {
   readonly noticeName: RegisterName;
 }
 
-export class LeaderSpaceServices extends LeaderServices {
+export class EngineServices<
+  Snapshots extends EngineSnapshots = EngineSnapshots,
+> extends LeaderServices {
   readonly core: SpaceCore;
   readonly replica: Replica;
   readonly effects: Effects;
@@ -72,26 +66,30 @@ export class LeaderSpaceServices extends LeaderServices {
   readonly progress: SyncProgress;
   readonly damage: LogDamage;
   readonly comingIn: DeviceIntroduction;
-  readonly snapshots: LeaderSnapshots;
+  readonly snapshots: Snapshots;
   readonly carried: CarriedSignals;
   readonly presence: LeaderPresence;
   readonly devices: PresentDevices;
   readonly connections: ConnectionWatch;
-  readonly states: StateComparison;
-  readonly files: LeaderFiles;
-  readonly expiry: LeaderExpiry;
   readonly keys: LeaderKeys;
   readonly receipts: LeaderReceipts;
-  readonly handing: Handing;
-  readonly outbox: LeaderOutbox;
   readonly marks: LeaderMarks;
+  readonly features: LeaderFeature[] = [];
+  readonly #featureServices = new LeaderServices();
+  readonly #host: EngineHost;
 
-  constructor(space: LeaderSpace, host: LeaderSpaceHost, start: LeaderSpaceStart) {
+  constructor(
+    space: EngineSpace,
+    host: EngineHost,
+    start: EngineStart,
+    newSnapshots: (options: EngineSnapshotsOptions) => Snapshots,
+  ) {
     super();
     const { core, leaderEpoch, base, registers, noticeName } = start;
     const { desk } = registers;
-    const { device, tag, gate, keyring } = core;
-    const { env, suite, store, onBug } = device;
+    const { device, tag } = core;
+    const { env, onBug } = device;
+    this.#host = host;
     this.core = core;
     this.broadcast = new LeaderBroadcast(core);
     this.noticeName = noticeName;
@@ -105,28 +103,7 @@ export class LeaderSpaceServices extends LeaderServices {
       () => this.replica.isAtRest && this.progress.isLevel,
     );
     const shelf = new SnapshotStore(device.kv, tag);
-    this.replica = new Replica(
-      {
-        env,
-        suite,
-        tag,
-        self: core.replica,
-        store,
-        leaderEpoch,
-        keyring,
-        gate,
-        registers: desk,
-        shelf: withFileChunks(
-          readOnlySnapshotBlobs(shelf),
-          new DeviceFileStore(device.kv, tag),
-          (piece) => this.files.transfers.lent(piece),
-        ),
-        turnToStore: () => device.typing.next(),
-        host: space,
-        onBug,
-      },
-      base,
-    );
+    this.replica = this.#newReplica(space, start, shelf);
     this.progress = new SyncProgress(core, this.replica);
     this.damage = new LogDamage(core, this.replica, () => host.onChanged());
     this.comingIn = new DeviceIntroduction({
@@ -141,7 +118,7 @@ export class LeaderSpaceServices extends LeaderServices {
       },
       onChanged: () => host.onChanged(),
     });
-    this.snapshots = new LeaderSnapshots({
+    this.snapshots = newSnapshots({
       core,
       leaderEpoch,
       desk,
@@ -151,15 +128,83 @@ export class LeaderSpaceServices extends LeaderServices {
       isPartial: base.isPartial,
       onChanged: () => host.onChanged(),
       onOwnAtStake: () => this.damage.sawSnapshotRefused(),
-      onBackfilled: (entries) => space.onApplied(entries, this.replica.applied),
-      beforeInstalling: (vector) => this.expiry.beforeInstalling(vector),
       request: (request) => host.request(request),
     });
-    const onSignal = (from: ReplicaId, signal: Signal) => {
-      if (this.devices.isWelcome(from)) host.onSignal(from, signal);
-    };
-    this.carried = new CarriedSignals({
+    this.carried = this.#newCarriedSignals(host);
+    this.presence = this.#newPresence(host);
+    this.devices = new PresentDevices(core, this.presence);
+    this.connections = new ConnectionWatch({
+      clock: env.clock,
+      self: core.replica,
+      sessions: () => this.replica.exchange.sessions,
+      present: () => this.devices.present(),
+      whisper: (to, content) => this.presence.tell(to, content),
+      onChanged: () => host.onChanged(),
+    });
+    this.keys = this.#newKeys(space, host);
+    this.receipts = new LeaderReceipts({ core, desk, presence: this.presence });
+    this.marks = new LeaderMarks({
       core,
+      desk,
+      readBack: (topic) => registers.readBack(topic, this.replica),
+      withhold: (topic) => registers.withhold(topic, this.replica),
+      onChanged: () => {
+        this.replica.tick();
+        host.onChanged();
+      },
+      keep: (document, vector) => host.keepMark(document, vector),
+    });
+    this.firstDevices.look();
+    this.#registerAll(host, leaderEpoch);
+  }
+
+  /** Features tick after the logs and snapshots, in this order. They close before those. */
+  plugIn(...features: readonly LeaderFeature[]): void {
+    this.features.push(...features);
+    this.#featureServices.register(...features);
+  }
+
+  /** Called when a relay or peer connects. `present` lists the replicas reachable through it. */
+  met(present: readonly ReplicaId[], wasCutOff: boolean): void {
+    this.presence.met(present);
+    for (const feature of this.features) feature.connected?.();
+    this.receipts.met(present, wasCutOff);
+  }
+
+  #newReplica(
+    space: EngineSpace,
+    { core, leaderEpoch, base }: EngineStart,
+    shelf: SnapshotStore,
+  ): Replica {
+    const { device, tag, gate, keyring } = core;
+    const { env, suite, store, onBug } = device;
+    return new Replica(
+      {
+        env,
+        suite,
+        tag,
+        self: core.replica,
+        store,
+        leaderEpoch,
+        keyring,
+        gate,
+        registers: this.desk,
+        shelf: withFileChunks(
+          readOnlySnapshotBlobs(shelf),
+          new DeviceFileStore(device.kv, tag),
+          (chunk) => this.features.forEach((each) => each.onChunkRequested?.(chunk)),
+        ),
+        turnToStore: () => device.typing.next(),
+        host: space,
+        onBug,
+      },
+      base,
+    );
+  }
+
+  #newCarriedSignals(host: EngineHost): CarriedSignals {
+    return new CarriedSignals({
+      core: this.core,
       sessions: () => this.replica.exchange.sessions,
       outer: () => {
         const outer = host.outer();
@@ -171,9 +216,13 @@ export class LeaderSpaceServices extends LeaderServices {
           }
         );
       },
-      onSignal,
+      onSignal: (from, signal) => this.#onSignal(from, signal),
     });
-    this.presence = new LeaderPresence({
+  }
+
+  #newPresence(host: EngineHost): LeaderPresence {
+    const { core } = this;
+    return new LeaderPresence({
       core,
       replica: () => this.replica,
       passingOn: this.passingOn,
@@ -183,10 +232,10 @@ export class LeaderSpaceServices extends LeaderServices {
       },
       onReceipts: (from, parts) => this.receipts.hear(from, parts),
       onDue: () => host.onDue(),
-      onAwareness: (news) => host.onAwareness(tag, news),
+      onAwareness: (news) => host.onAwareness(core.tag, news),
       onSignal: (from, signal) => {
         this.carried.forget(from);
-        onSignal(from, signal);
+        this.#onSignal(from, signal);
       },
       onCarried: (from, code) => host.onCarried(from, code),
       onPlea: (from, plea) => {
@@ -194,40 +243,17 @@ export class LeaderSpaceServices extends LeaderServices {
       },
       onKeys: (from, content) => this.keys.hear(from, content),
       onConnections: (from, content) => this.connections.hear(from, content),
-      onShown: (from, content) => this.effects.start(this.states.hear(from, content), () => {}),
+      onShown: (from, content) => this.features.forEach((each) => each.onShown?.(from, content)),
     });
-    this.devices = new PresentDevices(core, this.presence);
-    this.connections = new ConnectionWatch({
-      clock: env.clock,
-      self: core.replica,
-      sessions: () => this.replica.exchange.sessions,
-      present: () => this.devices.present(),
-      whisper: (to, content) => this.presence.tell(to, content),
-      onChanged: () => host.onChanged(),
-    });
-    this.states = stateComparisonOf({
-      core,
-      version: () => this.replica.applied.version,
-      present: () => this.devices.present(),
-      whisper: (to, content) => this.presence.tell(to, content),
-      onChanged: () => host.onChanged(),
-    });
-    this.files = new LeaderFiles({
-      core,
-      sessions: () => this.replica.exchange.sessions,
-      isAtRest: () => this.replica.isAtRest,
-      renewMore: (relay) => this.snapshots.keeper.renewOffered(relay),
-      onLoss: () => host.onFilesLost?.(),
-      onChanged: () => host.onChanged(),
-    });
-    this.expiry = new LeaderExpiry({
-      core,
-      beforeGoing: (entries) => this.files.dropOf(entries),
-      dropFiles: (objects) => this.files.dropUnnamed(objects),
-      request: (request) => host.request(request),
-      onDue: () => host.onDue(),
-    });
-    this.keys = new LeaderKeys({
+  }
+
+  #onSignal(from: ReplicaId, signal: Signal): void {
+    if (this.devices.isWelcome(from)) this.#host.onSignal(from, signal);
+  }
+
+  #newKeys(space: EngineSpace, host: EngineHost): LeaderKeys {
+    const { core, desk } = this;
+    return new LeaderKeys({
       core,
       parent: host.parentOf(core),
       revocations: new RevocationDelivery({
@@ -255,28 +281,11 @@ export class LeaderSpaceServices extends LeaderServices {
       request: (request) => host.request(request),
       onDue: () => host.onDue(),
     });
-    this.receipts = new LeaderReceipts({ core, desk, presence: this.presence });
-    this.handing = new Handing(core, () => this.replica.exchange.sessions);
-    this.outbox = new LeaderOutbox({
-      core,
-      replica: this.replica,
-      handing: this.handing,
-      effects: this.effects,
-      onChanged: () => host.onChanged(),
-      onRestored: (entries) => space.onApplied(entries, this.replica.applied),
-    });
-    this.marks = new LeaderMarks({
-      core,
-      desk,
-      readBack: (topic) => registers.readBack(topic, this.replica),
-      withhold: (topic) => registers.withhold(topic, this.replica),
-      onChanged: () => {
-        this.replica.tick();
-        host.onChanged();
-      },
-      keep: (document, vector) => host.keepMark(document, vector),
-    });
-    this.firstDevices.look();
+  }
+
+  #registerAll(host: EngineHost, leaderEpoch: number): void {
+    const { core } = this;
+    const { device } = core;
     const { keeper } = this.snapshots;
     this.register(
       new ReceiptRouting(this, () => host.onDue()),
@@ -284,9 +293,7 @@ export class LeaderSpaceServices extends LeaderServices {
       this.presence,
       this.snapshots,
       { wakeAtMs: () => keeper.wakeAtMs(), tick: () => keeper.tick() },
-      this.snapshots.backfill,
-      this.files,
-      this.expiry,
+      this.#featureServices,
       this.keys,
       new KeyArchive(this, () => host.onDue()),
       this.carried,
@@ -299,10 +306,8 @@ export class LeaderSpaceServices extends LeaderServices {
       },
       this.comingIn,
       this.damage,
-      this.handing,
       this.marks,
       new SeenEntriesReporter(core),
-      maintainOutline(core),
       new LeaderTerms(
         core,
         () =>
@@ -310,39 +315,13 @@ export class LeaderSpaceServices extends LeaderServices {
           [...this.replica.exchange.sessions].some((each) => each.withRelay && each.equal),
       ),
       new LeaderRanks(core, () => this.replica.isAtRest && this.progress.isLevel),
-      new LeaderModeration(core, () => this.replica.exchange.sessions),
-      { close: runDeletionTask(core, "erasing notes", (isClosed) => this.#eraseNotes(isClosed)) },
       { close: core.catchUp.lead(this.replica.exchange, () => this.progress.equalsRelay) },
       this.effects,
       new ReceiptRowWriter(core, leaderEpoch),
       { close: addWorkSource(device, () => leaderWork(this)) },
-      { close: indexEarlierAnswers(core) },
       { close: core.onWritten.on(({ head, run }) => this.replica.ownAppended(head, run)) },
       { close: device.platform.page.onHide(() => this.replica.beforeLeaving()) },
       { close: core.membership.subscribe(() => this.firstDevices.look()) },
     );
-  }
-
-  async #eraseNotes(isClosed: () => boolean): Promise<boolean> {
-    const { core, files, snapshots, expiry, replica } = this;
-    const { eraseNotes } = await import("../erasure/erase-notes.ts");
-    return eraseNotes({
-      core,
-      files,
-      isClosed,
-      sessions: () => (snapshots.backfill.isPending ? [] : replica.exchange.sessions),
-      onErased() {
-        expiry.connected();
-        snapshots.notesErased();
-      },
-    });
-  }
-
-  /** Called when a relay or peer connects. `present` lists the replicas reachable through it. */
-  met(present: readonly ReplicaId[], wasCutOff: boolean): void {
-    this.presence.met(present);
-    this.files.connected();
-    this.expiry.connected();
-    this.receipts.met(present, wasCutOff);
   }
 }

@@ -1,0 +1,24 @@
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
+import type { ShownContent } from "@skein/shared/gossip/whisper-content.ts";
+import type { BlobId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { ReplicaHost } from "@skein/shared/replica.ts";
+import type { LeaderService } from "./leader-service.ts";
+import type { SpaceStatus } from "./status.ts";
+
+type ReplicaEvents = Pick<ReplicaHost, "beforeLending" | "onListed" | "onHoles">;
+
+/** A service of the app that plugs into the engine of one space, in the leader tab. */
+export interface LeaderFeature extends LeaderService, Partial<ReplicaEvents> {
+  /** Whether to show an incoming entry before it is stored. */
+  showsEarly?(entry: ReadyEntry): boolean;
+  /** Called when a relay or peer connects. */
+  connected?(): void;
+  /** Called with each status update while no relay is connected or connecting. */
+  whileDisconnected?(): void;
+  /** A peer has requested a chunk of a file. */
+  onChunkRequested?(chunk: BlobId): void;
+  /** Another device has requested or sent the digests of its documents. */
+  onShown?(from: ReplicaId, content: ShownContent): void;
+  /** The feature's part of the status that every tab displays. */
+  status?(): Partial<SpaceStatus>;
+}

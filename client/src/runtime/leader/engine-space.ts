@@ -1,0 +1,303 @@
+/**
+ * Runs the engine of one space in the leader tab, the one tab of a device that syncs. It routes
+ * commands from all tabs, and events from the `Replica`, to the space's services and features.
+ */
+import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
+import type { Answer, RelayRequest, SpaceAccess } from "@skein/shared/device/link.ts";
+import type { Installation } from "@skein/shared/device/snapshot/installation.ts";
+import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
+import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { Split, StoredRegister } from "@skein/shared/log/store.ts";
+import type { Signal } from "@skein/shared/protocol/signal.ts";
+import { readReplicaBase, type Replica, type ReplicaHost } from "@skein/shared/replica.ts";
+import type { Handover } from "@skein/shared/space/handover.ts";
+import type { Listed } from "@skein/shared/sync/comparison.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+import type { Events } from "../../platform/observable.ts";
+import type { Sleeper } from "../../transport/alarm.ts";
+import type { PeerSpace } from "../../transport/peer-mesh.ts";
+import type { Network } from "../api/sync.ts";
+import type { CarriedSignals } from "../peers/carried-signals.ts";
+import type { AwarenessNews } from "../core/leader-link.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { PeerFacts, SpaceStatus } from "../core/status.ts";
+import type { LeaderKeys } from "../keys/leader-keys.ts";
+import type { ConnectionWatch } from "../peers/connection-watch.ts";
+import type { LeaderPresence } from "../peers/leader-presence.ts";
+import type { LeaderMarks } from "../receipts/leader-marks.ts";
+import { storePrivateMark } from "../receipts/private-mark.ts";
+import {
+  type EngineSnapshots,
+  type EngineSnapshotsOptions,
+  noticeNameOf,
+} from "../spaces/engine-snapshots.ts";
+import { hasAllOf, isIdle, statusOf } from "../spaces/leader-status.ts";
+import { OwnRegisters } from "../spaces/own-registers.ts";
+import { peerSpaceOf } from "../spaces/peer-space.ts";
+import { replayParked } from "../spaces/replay-parked.ts";
+import { spaceAccess } from "../spaces/space-access.ts";
+import { type EngineStart, EngineServices } from "./engine-services.ts";
+import type { CopyCoordinator } from "../core/copy-coordinator.ts";
+
+export interface EngineHost {
+  /** The space's status may have changed. */
+  onChanged(): void;
+  /** The time of the next `tick` (`wakeAtMs`) may be earlier. Nothing else has changed. */
+  onDue(): void;
+  /** Another tab is now the leader, so this one must release everything. */
+  onDeposed(): void;
+  onAwareness(space: SpaceTag, news: AwarenessNews): void;
+  /** Another device sent a WebRTC signal to set up a direct connection. */
+  onSignal(from: ReplicaId, signal: Signal): void;
+  /**
+   * A device of this space forwarded a WebRTC signal for one of its conversations (private channels
+   * and direct messages, each a nested space).
+   */
+  onCarried(from: ReplicaId, code: Uint8Array): void;
+  /** For a conversation, the enclosing space, while its leader services run. */
+  outer(): EngineSpace | undefined;
+  /** Stores a read mark that only the user's own devices see. Resolves once it is on disk. */
+  keepMark(document: DocumentId, vector: VersionVector): Promise<void>;
+  /** The space that a conversation belongs to. */
+  parentOf(core: SpaceCore): SpaceCore | undefined;
+  /** The personal space, which the user's devices share. */
+  personal(): SpaceCore | undefined;
+  /** The keys that authenticate the space at relays have changed. */
+  onAccess(space: EngineSpace): void;
+  /** Sends a request to the space's relay. */
+  request(request: RelayRequest): Promise<Answer>;
+}
+
+/** Reads what the engine of a space needs from the database. */
+export async function loadEngineStart(
+  core: SpaceCore,
+  leaderEpoch: number,
+  host: EngineHost,
+): Promise<EngineStart> {
+  await core.ready;
+  await replayParked(core, leaderEpoch, () => host.onDeposed());
+  const base = await readReplicaBase(core.device.store, core.tag, core.replica);
+  core.goesOnIn(base.ownLog);
+  const registers = new OwnRegisters(core);
+  await registers.load(base.registers);
+  const noticeName = await noticeNameOf(core);
+  return { core, leaderEpoch, base, registers, noticeName };
+}
+
+export class EngineSpace<Snapshots extends EngineSnapshots = EngineSnapshots>
+  implements ReplicaHost, Sleeper
+{
+  readonly core: SpaceCore;
+  readonly replica: Replica;
+  readonly presence: LeaderPresence;
+  readonly marks: LeaderMarks;
+  readonly connections: ConnectionWatch;
+  readonly carried: CarriedSignals;
+  readonly keys: LeaderKeys;
+  readonly onStoredRegister: Events<void>;
+  protected readonly services: EngineServices<Snapshots>;
+  readonly #host: EngineHost;
+  readonly #copies: CopyCoordinator | undefined;
+
+  constructor(
+    host: EngineHost,
+    start: EngineStart,
+    newSnapshots: (options: EngineSnapshotsOptions) => Snapshots,
+  ) {
+    this.core = start.core;
+    this.#host = host;
+    const services = new EngineServices(this, host, start, newSnapshots);
+    this.services = services;
+    this.replica = services.replica;
+    this.presence = services.presence;
+    this.marks = services.marks;
+    this.connections = services.connections;
+    this.carried = services.carried;
+    this.keys = services.keys;
+    this.onStoredRegister = services.broadcast.onRegister;
+    this.#copies = this.core.device.platform.newCopyCoordinator?.(this.core, this.replica);
+    services.register(this.#copies ?? {});
+  }
+
+  /** The credentials that open the space at a relay. */
+  access(isPeer = false): Promise<SpaceAccess> {
+    return spaceAccess(this.core, this.replica.exchange, this.keys, isPeer);
+  }
+
+  /** The space's interface for direct connections to other devices. */
+  async peerSpace(): Promise<PeerSpace> {
+    return peerSpaceOf(this.services, await this.access(true), (session) =>
+      this.services.met([...session.proven], this.replica.exchange.sessions.size === 1),
+    );
+  }
+
+  /** Whether the peer has listed its logs, and all of its valid entries are applied here. */
+  hasAllOf(session: Session): boolean {
+    return hasAllOf(this.services, session);
+  }
+
+  /**
+   * Whether all stored entries are applied, and no register write, key change or repair is waiting.
+   */
+  get isIdle(): boolean {
+    return isIdle(this.services);
+  }
+
+  status(network: Network, peers: PeerFacts): SpaceStatus {
+    // No event follows if an entry's author stays unknown, so ask for another status update.
+    if (this.services.progress.isIdentifyingAuthors) this.#host.onChanged();
+    return statusOf(this.services, network, peers);
+  }
+
+  /** Called when a relay accepts this device. `present` lists the replicas connected there. */
+  metAtRelay(present: readonly ReplicaId[]): void {
+    this.#copies?.onWelcome(present);
+    this.services.met(present, true);
+  }
+
+  /** Called with each status update while no relay is connected or connecting. */
+  whileDisconnected(): void {
+    for (const feature of this.services.features) feature.whileDisconnected?.();
+  }
+
+  /** Call this before the device goes offline, possibly for a long time. */
+  beforeLeaving(): void {
+    this.replica.beforeLeaving();
+  }
+
+  // Commands from any tab
+
+  markRead(document: DocumentId, vector: VersionVector): void {
+    this.services.effects.start(this.marks.read(document, vector), () => {});
+  }
+
+  /**
+   * On the personal space: stores a read mark for another space's document. Resolves once it is on
+   * disk.
+   */
+  keepMark(document: DocumentId, vector: VersionVector): Promise<void> {
+    return storePrivateMark(this.core, this.marks, document, vector);
+  }
+
+  setName(name: string): void {
+    this.services.desk.setProfile(name);
+    this.replica.tick();
+    this.#host.onChanged();
+  }
+
+  setPush(preferences: Uint8Array): void {
+    if (!this.services.desk.setPush(preferences)) return;
+    this.replica.tick();
+    this.#host.onDue();
+  }
+
+  /** Publishes conversation keys for devices that have not joined those conversations yet. */
+  handOver(handovers: readonly Handover[]): void {
+    this.services.desk.setHandovers(handovers);
+    this.replica.tick();
+    this.#host.onChanged();
+  }
+
+  /** Prioritizes the snapshot parts of a document that the user is waiting for. */
+  want(document: DocumentId): void {
+    this.services.snapshots.keeper.want(document);
+  }
+
+  /** Starts the repair of a corrupted entry by reading it. The read is expected to fail. */
+  mend(replica: ReplicaId, seq: number): void {
+    this.replica.exchange.read(replica, seq, 1).catch(() => {});
+  }
+
+  compare(): void {
+    this.replica.exchange.compare();
+  }
+
+  wakeAtMs(): number {
+    return this.services.wakeAtMs();
+  }
+
+  tick(): void {
+    this.services.tick();
+  }
+
+  close(): void {
+    this.services.close();
+  }
+
+  // ReplicaHost
+
+  onArriving(entry: ReadyEntry): boolean {
+    const { features, broadcast } = this.services;
+    return features.some((feature) => feature.showsEarly?.(entry)) && broadcast.arriving(entry);
+  }
+
+  onApplied(entries: readonly ReadyEntry[], state: AppliedState): void {
+    const { effects, broadcast } = this.services;
+    effects.start(broadcast.applied(entries, state), () => this.onChanged());
+  }
+
+  onChanged(): void {
+    this.services.comingIn.tick();
+    this.services.firstDevices.look();
+    this.#host.onChanged();
+  }
+
+  onRegister(register: StoredRegister): void {
+    const { effects, broadcast, noticeName, snapshots, comingIn, registers } = this.services;
+    effects.start(broadcast.registered(register), () => {
+      if (register.name === noticeName) snapshots.keeper.onNotice();
+      if (this.core.hasLeft) comingIn.tick();
+    });
+    effects.start(registers.received(register, this.replica), () => this.#host.onDue());
+  }
+
+  onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void {
+    const { exchange } = this.replica;
+    if (this.services.passingOn.take(exchange.sessions, session, publicKey, whisper)) return;
+    this.#copies?.onWhisper(publicKey, whisper);
+    this.presence.hear(session, publicKey, whisper);
+  }
+
+  beforeLending(): Promise<void> | undefined {
+    const waits = [...this.services.features, this.keys].map((each) => each.beforeLending?.());
+    return waits.reduce((all, next) => (all && next ? all.then(() => next) : (all ?? next)));
+  }
+
+  onOwnStored(): void {
+    if (this.services.progress.markSent()) this.#host.onChanged();
+    this.#copies?.onOwnStored();
+  }
+
+  onFork(replica: ReplicaId): void {
+    this.services.damage.sawFork(replica);
+    this.services.snapshots.keeper.onFork();
+  }
+
+  onSplit(replica: ReplicaId): void {
+    this.core.goesOnIn(this.replica.ownLog);
+    this.services.snapshots.keeper.onSplit();
+    this.onFork(replica);
+  }
+
+  foundation(split: Split): Installation | undefined {
+    return this.services.snapshots.keeper.foundation(split);
+  }
+
+  onListed(session: Session, listed: Listed): void {
+    this.services.snapshots.keeper.onListed(session, listed);
+    for (const feature of this.services.features) feature.onListed?.(session, listed);
+  }
+
+  onHoles(replica: ReplicaId): void {
+    this.services.damage.sawHoles(replica);
+    for (const feature of this.services.features) feature.onHoles?.(replica);
+  }
+
+  onStoreTrouble(error: unknown): void {
+    this.core.device.troubles.storage(`replica ${this.core.tag}`, error);
+  }
+
+  onDeposed(): void {
+    this.#host.onDeposed();
+  }
+}
