@@ -18,3 +18,22 @@ it("commits an edit made during a write before the note counts as closed", async
   expect(reopened.doc.getXmlFragment(note.fragment).toJSON()).toBe("sow beans");
   await reopened.close();
 });
+
+it.each(["demoted", "removed"])("offers the unsaved text to a typist who is %s", async (how) => {
+  const world = new AppWorld();
+  onTestFinished(() => world.end());
+  world.relay();
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const { unfinished } = await ben.tab.app.workJournal();
+  const note = await ben.space.openNote(await ben.space.createNote("Plan"));
+  const { me } = ben.space.core;
+  await (how === "demoted" ? ana.space.setRole(me, "reader") : ana.space.removeMember(me));
+  await expect.poll(() => ben.space.core.mayWrite).toBe(false);
+  expect(unfinished.get()).toEqual([]);
+  const paragraph = new Y.XmlElement("paragraph");
+  paragraph.push([new Y.XmlText("sow beans")]);
+  note.doc.getXmlFragment(note.fragment).push([paragraph]);
+  await expect
+    .poll(() => unfinished.get())
+    .toMatchObject([{ message: expect.stringContaining("were not saved"), text: "sow beans" }]);
+});

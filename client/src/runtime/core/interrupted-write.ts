@@ -1,27 +1,29 @@
-/**
- * Warns the user about a write that was lost on leaving the page. WebKit can move a page to the
- * back/forward cache without `beforeunload`, which ends its unfinished writes.
- */
+/** Warns the user about a write that was lost, and keeps its text for them to copy. */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { besideDatabase } from "./beside-database.ts";
 import type { SpaceCore } from "./space-core.ts";
 
+/** Stores the warning in `localStorage` until the user dismisses it (devices/work-journal.ts). */
+export function recordLostWrite(core: SpaceCore, warning: string, text?: string): void {
+  // No tab holds a lock for this id, so the warning is shown at once.
+  const name = `work/${toHex(core.device.env.random.bytes(8))}/0`;
+  besideDatabase(core, name, (marks, key) => marks.setItem(key, warning));
+  if (text !== undefined) {
+    besideDatabase(core, `${name}/text`, (marks, key) => marks.setItem(key, text));
+  }
+}
+
 /**
- * Until the returned function is called, entering that cache stores a warning, and the text, in
- * `localStorage` for the next page (devices/work-journal.ts).
+ * WebKit can move a page to the back/forward cache without `beforeunload`, which ends its unfinished
+ * writes. Until the returned function is called, that records a warning for the next page.
  */
 export function warnIfInterrupted(
   core: SpaceCore,
   warning: () => string,
   text?: () => string,
 ): () => void {
-  const { platform, env } = core.device;
-  const record = (): void => {
-    // No tab holds a lock for this id, so the next page shows the warning at once.
-    const name = `work/${toHex(env.random.bytes(8))}/0`;
-    besideDatabase(core, name, (marks, key) => marks.setItem(key, warning()));
-    if (text) besideDatabase(core, `${name}/text`, (marks, key) => marks.setItem(key, text()));
-  };
+  const { platform } = core.device;
+  const record = (): void => recordLostWrite(core, warning(), text?.());
   let stopWatching: (() => void) | undefined;
   const stop = platform.page.onLeave(() => {
     stopWatching ??= platform.page.suspended?.subscribe(record);

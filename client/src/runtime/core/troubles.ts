@@ -8,7 +8,7 @@ import { NewerRecord } from "@skein/shared/device/records.ts";
 import type { Clock } from "@skein/shared/env.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Trouble } from "../api/app.ts";
-import { Cell, type Observable, sameValue } from "../../platform/observable.ts";
+import { Cell, Events, type Observable, sameValue } from "../../platform/observable.ts";
 
 export class Troubles {
   /** Text that is not committed yet, by the note, draft or message that holds it. */
@@ -18,6 +18,8 @@ export class Troubles {
    * database.
    */
   readonly saving = new Cell(false);
+  /** Fires when this tab has recorded a lost write that it must show at once (interrupted-write.ts). */
+  readonly onLostWrite = new Events<void>();
   readonly #saving = new Set<object>();
   readonly #clock: Clock;
   readonly #cell = new Cell<readonly Trouble[]>([]);

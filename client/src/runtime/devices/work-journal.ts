@@ -12,7 +12,7 @@ import type { UnfinishedWork, Work, WorkJournal } from "../api/work.ts";
 import { besidePlaceOf, keysOf } from "../core/beside-database.ts";
 import type { Device } from "../core/device.ts";
 
-type Host = Pick<Device, "name" | "platform" | "env">;
+type Host = Pick<Device, "name" | "platform" | "env"> & Partial<Pick<Device, "troubles">>;
 
 export async function openWorkJournal(device: Host): Promise<WorkJournal> {
   const tab = toHex(device.env.random.bytes(8));
@@ -36,6 +36,7 @@ class TabJournal implements WorkJournal {
     this.#device = device;
     this.#tab = tab;
     device.platform.page.active.subscribe(() => this.#watchOtherTabs());
+    device.troubles?.onLostWrite.on(() => this.#watchOtherTabs());
     this.#watchOtherTabs();
   }
 

@@ -25,7 +25,7 @@ import { NoteFiles } from "../files/note-files.ts";
 import type { NotePeer, NotePeers } from "./note-peers.ts";
 import { isCutOff } from "../receipts/cut-off.ts";
 import { plainTextOf } from "../../model/content/plain-text.ts";
-import { warnIfInterrupted } from "../core/interrupted-write.ts";
+import { recordLostWrite, warnIfInterrupted } from "../core/interrupted-write.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../core/device.ts";
@@ -288,10 +288,8 @@ export class LiveNote {
       case "persist":
         this.#persisting = this.#persist(effect.operations);
         this.#persisting.catch((error: unknown) => {
-          // The user may have become read-only while typing. The edit is then not saved, which is
-          // not a bug.
           if (this.#options.core.mayWrite) onBug(error);
-          else this.#finishSaving();
+          else this.#warnOfRefusedEdit();
         });
         return;
       case "wake":
@@ -314,9 +312,23 @@ export class LiveNote {
     }
   }
 
+  /** The user became read-only while typing. */
+  #warnOfRefusedEdit(): void {
+    const { core } = this.#options;
+    const warning =
+      "Your last changes to a note were not saved, because you can no longer edit it.";
+    recordLostWrite(core, warning, this.#plainText());
+    core.device.troubles.onLostWrite.emit();
+    this.#finishSaving();
+  }
+
+  #plainText(): string {
+    return plainTextOf(this.#session.doc.getXmlFragment(this.fragment));
+  }
+
   #setSaving(isSaving: boolean): void {
     const { troubles } = this.#options.core.device;
-    const text = (): string => plainTextOf(this.#session.doc.getXmlFragment(this.fragment));
+    const text = (): string => this.#plainText();
     if (isSaving && this.#options.core.mayWrite) {
       troubles.startSaving(this, text);
       this.#cancelWarning ??= warnIfInterrupted(

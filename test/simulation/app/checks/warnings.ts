@@ -32,7 +32,9 @@ export async function checkWarnings(sim: Simulation, survey: Survey): Promise<vo
               ? []
               : [JSON.stringify(trouble)],
           ),
-        ...(await app.workJournal()).unfinished.get().map(({ message }) => message),
+        ...(await app.workJournal()).unfinished
+          .get()
+          .flatMap(({ message, text }) => (hasUnsentLine(sim, device, text) ? [] : [message])),
         ...(app.unsaved.get() ? ["unsaved text"] : []),
       ];
       for (const warning of warnings)
@@ -41,6 +43,12 @@ export async function checkWarnings(sim: Simulation, survey: Survey): Promise<vo
   }
   checkFailedReceipts(sim, survey);
 }
+
+/** A user who becomes a reader while typing is offered the text that was not saved. */
+const hasUnsentLine = ({ model }: Simulation, device: Device, text = ""): boolean =>
+  model.lines.some(
+    ({ token, act, wasSent }) => act.device === device && !wasSent && text.includes(token),
+  );
 
 function hasAccess({ model }: Simulation, { person }: Device, tag: string): boolean {
   const audience = model.audiences.find((each) => each.tag === tag);
