@@ -33,7 +33,6 @@ it.each(["demoted", "removed"])("offers the unsaved text to a typist who is %s",
   const paragraph = new Y.XmlElement("paragraph");
   paragraph.push([new Y.XmlText("sow beans")]);
   note.doc.getXmlFragment(note.fragment).push([paragraph]);
-  await expect
-    .poll(() => unfinished.get())
-    .toMatchObject([{ message: expect.stringContaining("were not saved"), text: "sow beans" }]);
+  await expect.poll(() => unfinished.get()).toMatchObject([{ text: "sow beans" }]);
+  expect(unfinished.get()[0]?.message).toContain("were not saved");
 });
