@@ -79,6 +79,15 @@ describe("a run", { tags: "real-time" }, () => {
     expect(globals()).toEqual(before);
   });
 
+  it("leaves WebCrypto working if a spy is restored after the run", async () => {
+    const digest = () => crypto.subtle.digest("SHA-256", new Uint8Array(1));
+    const expected = await digest();
+    const spy = await onVirtualTime({}, async () => vi.spyOn(crypto.subtle, "digest"));
+    spy.mockRestore();
+    expect(await Promise.race([digest(), sleep(5_000, "stalled")])).toEqual(expected);
+    expect(await onVirtualTime({}, digest)).toEqual(expected);
+  });
+
   it("reports a deadlock, a timer that throws, and real work in a test", async () => {
     await expect(onVirtualTime({}, () => new Promise(() => {}))).rejects.toThrow("Deadlock");
     const throwing = onVirtualTime({}, async () => {

@@ -23,12 +23,12 @@ export async function onVirtualTime<T>(
   if (running !== undefined) throw new Error("Virtual time is already running");
   const kernel = (running = new Kernel(options));
   const restores = [
-    replace(globalThis, onlyWhileRunning(kernel, callbackTimers(kernel))),
+    replaceMethods(globalThis, callbackTimers(kernel)),
     replace(globalThis, { Date: virtualDate, BroadcastChannel: virtualBroadcastChannel(kernel) }),
     replace(timerPromises, promiseTimers(kernel)),
     replace(AbortSignal, { timeout: (delayMs: number) => timeoutSignal(kernel, delayMs) }),
     replace(navigator, { locks: virtualLocks(kernel) }),
-    replace(crypto.subtle, virtualSubtle(kernel)),
+    replaceMethods(crypto.subtle, virtualSubtle(kernel)),
     replace(nodeCrypto, { verify: virtualVerify(kernel) }),
   ];
   syncBuiltinESMExports();
@@ -57,19 +57,26 @@ export function replace(target: object, values: Record<string, unknown>): () => 
   };
 }
 
-/** A spy can put a replaced timer function back after the run. It then calls the original. */
-function onlyWhileRunning(
-  kernel: Kernel,
-  timers: Record<string, unknown>,
-): Record<string, unknown> {
-  return Object.fromEntries(
-    Object.entries(timers).map(([name, virtual]) => {
-      const original: unknown = Reflect.get(globalThis, name);
-      const call = (...args: unknown[]): unknown =>
-        Reflect.apply((running === kernel ? virtual : original) as () => void, undefined, args);
-      return [name, call];
-    }),
-  );
+/** The methods of the running kernel, by the object that they are installed on. */
+const virtualMethods = new Map<object, Record<string, unknown>>();
+
+/**
+ * Like `replace`. Restoring a spy can put a replacement back after its run has ended, so each one
+ * calls the method of the kernel that is running then, or else the original.
+ */
+function replaceMethods(target: object, methods: Record<string, unknown>): () => void {
+  const forwarders = Object.keys(methods).map((name) => {
+    const original: unknown = Reflect.get(target, name);
+    const forward = (...args: unknown[]): unknown =>
+      Reflect.apply((virtualMethods.get(target)?.[name] ?? original) as () => void, target, args);
+    return [name, forward] as const;
+  });
+  const restore = replace(target, Object.fromEntries(forwarders));
+  virtualMethods.set(target, methods);
+  return () => {
+    virtualMethods.delete(target);
+    restore();
+  };
 }
 
 const virtualDate = new Proxy(Date, {
