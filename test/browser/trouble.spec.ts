@@ -8,6 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type BrowserContext, expect, type Page } from "@playwright/test";
 import { type DeviceTab, openTab } from "./harness/device.ts";
+import { stopWorkerThatDelaysUpdate } from "./harness/offline-cache.ts";
 import { arrive } from "./harness/people.ts";
 import { RelayProcess } from "./harness/relay-process.ts";
 import { test } from "./harness/test.ts";
@@ -291,6 +292,7 @@ test("an update waits, the old tabs go on, and a reload brings it with all that 
     await expect(second.message("by an old tab")).toHaveCount(1);
 
     await tab.page.getByRole("status").getByRole("button", { name: "Reload" }).click();
+    await stopWorkerThatDelaysUpdate(tab.page);
     await expect.poll(() => versionOf(tab)).toBe("second");
     for (const text of ["by the first version", "by an old tab"]) {
       await expect(tab.message(text)).toHaveCount(1);

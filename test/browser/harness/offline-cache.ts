@@ -1,4 +1,4 @@
-/** Waits for the service worker to cache the app. */
+/** Waits for the service worker to cache the app, or to be replaced. */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Page } from "@playwright/test";
 
@@ -8,6 +8,7 @@ interface CacheState {
 }
 
 const pollMs = 1_000;
+const activatesWithinMs = 10_000;
 
 /**
  * Resolves when the page can start without a network. The worker stores hundreds of files one by
@@ -27,6 +28,26 @@ export async function untilCached(page: Page, timeoutMs: number): Promise<void> 
     }
     await sleep(pollMs);
   }
+}
+
+/**
+ * Call it after accepting an update. A request at that moment restarts the old worker, and Chromium
+ * then activates the new one only when it stops the old one for being idle. It never does that while
+ * Playwright is attached, so this does it instead.
+ */
+export async function stopWorkerThatDelaysUpdate(page: Page): Promise<void> {
+  const isWaiting = (): Promise<boolean> =>
+    page
+      .evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null)
+      // The page is reloading.
+      .catch(() => false);
+  for (let waitedMs = 0; waitedMs < activatesWithinMs; waitedMs += pollMs) {
+    if (!(await isWaiting())) return;
+    await sleep(pollMs);
+  }
+  const session = await page.context().newCDPSession(page);
+  await session.send("ServiceWorker.enable");
+  await session.send("ServiceWorker.stopAllWorkers");
 }
 
 /** Runs in the page. The worker caches Automerge's WebAssembly last. */
