@@ -7,6 +7,9 @@ import { counts, hasRole } from "../model/rules.ts";
 import { Violation } from "../simulation.ts";
 import { type Feature, mostlyOwners, skipUnless, Turn } from "../turn.ts";
 
+/** The least time that a user needs to open a dialog and confirm it. */
+const dialogMs = 500;
+
 const names = ["Ana", "Ben", "Cleo", "Dan", "Eva"];
 
 export async function invite(turn: Turn, role: Role): Promise<Invite> {
@@ -38,6 +41,7 @@ export async function join(inviter: Turn, { name, url }: Invite, role: Role): Pr
 
 export async function leave(turn: Turn, audience: Audience): Promise<void> {
   const { device, model } = turn;
+  await turn.sim.kernel.sleep(dialogMs);
   // The dialog warns that members who have not received a conversation yet would never get it.
   const conversations = turn.space(model.workspace).conversations.get();
   const left = conversations.filter(
