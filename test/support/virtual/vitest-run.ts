@@ -19,8 +19,11 @@ function vitestTimers(): object {
   return Reflect.get(globalThis, symbol) as object;
 }
 
-/** A callback for `aroundEach` or `aroundAll`. */
-export async function runOnVirtualTime(run: () => Promise<void>): Promise<void> {
+/** A callback for `aroundAll`. */
+export const runOnVirtualTime = (run: () => Promise<void>): Promise<void> =>
+  runWithSeed(inject("propertySeed"), run);
+
+export async function runWithSeed(seed: number, run: () => Promise<void>): Promise<void> {
   let realWork: Error | undefined;
   const watch = createHook({
     trackPromises: false,
@@ -29,7 +32,7 @@ export async function runOnVirtualTime(run: () => Promise<void>): Promise<void> 
       realWork ??= new Error(`This test uses ${type}, so it needs the real-time tag`);
     },
   });
-  await onVirtualTime({ seed: inject("propertySeed"), ...delays }, async () => {
+  await onVirtualTime({ seed, ...delays }, async () => {
     const restore = replace(vitestTimers(), {
       setTimeout,
       clearTimeout,
