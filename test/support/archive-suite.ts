@@ -9,6 +9,7 @@ import { blobs, type TableRow } from "@skein/server/admin/tables.ts";
 import { readConfig } from "@skein/server/base/config.ts";
 import { openLog } from "@skein/server/base/log.ts";
 import type { CopyName } from "@skein/server/blobs/blob-bytes.ts";
+import { SnapshotCoordinator } from "@skein/shared/device/snapshot/coordinator.ts";
 import { type BlobId, blobId, type DocumentId } from "@skein/shared/id/id.ts";
 import { admin, type Settings } from "./admin.ts";
 import {
@@ -165,7 +166,7 @@ export function archiveSuite(newStore: () => Promise<Settings> | Settings): void
   }, 300_000);
 }
 
-/** Posts enough messages for a snapshot, and waits until it is confirmed. Returns their texts. */
+/** Posts messages, and waits until a snapshot of them all is confirmed. Returns their texts. */
 export async function chatUntilPruneOrder(
   world: ArchiveWorld,
   { space, channel }: Talker,
@@ -174,7 +175,14 @@ export async function chatUntilPruneOrder(
   const ordered = async (): Promise<number> => (await world.store.order(space.tag))?.number ?? 0;
   const before = await ordered();
   const texts = Array.from({ length: 25 }, (_, at) => `${prefix}, message ${at}`);
-  for (const text of texts) await channel.post(text);
+  // On a slow machine, a snapshot would otherwise be published before the last message.
+  const busy = vi.spyOn(SnapshotCoordinator.prototype, "isIdle", "get").mockReturnValue(false);
+  try {
+    for (const text of texts) await channel.post(text);
+    await world.settle(space);
+  } finally {
+    busy.mockRestore();
+  }
   await expect.poll(ordered, patiently).toBeGreaterThan(before);
   return texts;
 }
