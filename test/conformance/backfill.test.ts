@@ -1,4 +1,8 @@
-/** Devices that load a snapshot get the disappearing messages that it covers, from a relay on SQLite. */
+/**
+ * Devices that load a snapshot get the disappearing messages that it covers.
+ *
+ * @module-tag slow
+ */
 import { expect, it, onTestFinished, vi } from "vitest";
 import { readBackfillState } from "@skein/client/runtime/backfill/backfill-state.ts";
 import { LogScan } from "@skein/client/runtime/backfill/log-scan.ts";
@@ -63,8 +67,7 @@ async function setLifetime({ space, channel }: Talker, days: number): Promise<vo
 }
 
 /** Ana owns a space whose messages last 90 days. Nobody publishes a snapshot until `publish`. */
-async function setUp() {
-  const world = await ArchiveWorld.start({ SKEIN_DATA: tempFolder() });
+async function setUp(world = ArchiveWorld.inMemory()) {
   world.snapshots = onlyConfirming;
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const words = await ana.tab.app.recoveryWords();
@@ -105,50 +108,57 @@ async function setUp() {
   };
 }
 
-it("recovers messages, files, edits and reactions after pruning, and erases them on deletion and expiry", async () => {
-  const { world, ana, ben, tag, publish, recover, reopen, atRelay } = await setUp();
-  const cem = await world.join("Cem", ana.space);
-  const first = await post(ana, "brief typo");
-  const { chunks } = (await sendFile(ana, "brief.txt")).object;
-  await ana.space.removeMember(cem.space.core.me);
-  await untilNewKeys(ana.space, 2);
-  await post(ana, "brief, deleted before");
-  const later = await post(ana, "brief, deleted after");
-  await world.settle(ana.space, ben.space);
-  const bens = await post(ben, "brief from Ben");
-  await ana.channel.edit(ana.channel.messages.get()[0]?.key ?? "", "brief edit");
-  await ben.channel.react(ben.channel.messages.get()[0]?.key ?? "", "👍", true);
-  await deleteMessage(ana.space, "brief, deleted before");
-  await publish();
-  world.eraseDevices();
-  await world.idle(45);
-  expect(await atRelay({ ...first, seq: first.seq - 1 })).toBe("pruned");
+it(
+  "recovers messages, files, edits and reactions after pruning, and erases them on deletion and expiry",
+  { tags: "real-time" },
+  async () => {
+    const world = await ArchiveWorld.start({ SKEIN_DATA: tempFolder() });
+    const { ana, ben, tag, publish, recover, reopen, atRelay } = await setUp(world);
+    const cem = await world.join("Cem", ana.space);
+    const first = await post(ana, "brief typo");
+    const { chunks } = (await sendFile(ana, "brief.txt")).object;
+    await ana.space.removeMember(cem.space.core.me);
+    await untilNewKeys(ana.space, 2);
+    await post(ana, "brief, deleted before");
+    const later = await post(ana, "brief, deleted after");
+    await world.settle(ana.space, ben.space);
+    const bens = await post(ben, "brief from Ben");
+    await ana.channel.edit(ana.channel.messages.get()[0]?.key ?? "", "brief edit");
+    await ben.channel.react(ben.channel.messages.get()[0]?.key ?? "", "👍", true);
+    await deleteMessage(ana.space, "brief, deleted before");
+    await publish();
+    world.eraseDevices();
+    await world.idle(45);
+    expect(await atRelay({ ...first, seq: first.seq - 1 })).toBe("pruned");
 
-  const space = await recover();
-  await world.settle(space);
-  expect(await briefTexts(space)).toEqual([
-    "brief edit",
-    "brief.txt",
-    "brief, deleted after",
-    "brief from Ben",
-  ]);
-  expect((await openGeneral(space)).messages.get()[0]?.reactions).toMatchObject([{ emoji: "👍" }]);
-  expect(await intactFiles(space)).toEqual(["brief.txt"]);
+    const space = await recover();
+    await world.settle(space);
+    expect(await briefTexts(space)).toEqual([
+      "brief edit",
+      "brief.txt",
+      "brief, deleted after",
+      "brief from Ben",
+    ]);
+    expect((await openGeneral(space)).messages.get()[0]?.reactions).toMatchObject([
+      { emoji: "👍" },
+    ]);
+    expect(await intactFiles(space)).toEqual(["brief.txt"]);
 
-  const { length } = await coveredRows(space);
-  await deleteMessage(space, "brief, deleted after");
-  await expect.poll(() => atRelay(later), patiently).toBe("hollow");
-  expect(await coveredRows(space)).toHaveLength(length - 1);
+    const { length } = await coveredRows(space);
+    await deleteMessage(space, "brief, deleted after");
+    await expect.poll(() => atRelay(later), patiently).toBe("hollow");
+    expect(await coveredRows(space)).toHaveLength(length - 1);
 
-  await world.idle(100);
-  const expired = await reopen();
-  await expect
-    .poll(() => Promise.all([first, bens].map(atRelay)), patiently)
-    .toEqual(["hollow", "hollow"]);
-  expect([await briefTexts(expired), await coveredRows(expired)]).toEqual([[], []]);
-  await world.untilReclaimed(expired);
-  expect(await world.lacking(tag, chunks)).toEqual(chunks);
-});
+    await world.idle(100);
+    const expired = await reopen();
+    await expect
+      .poll(() => Promise.all([first, bens].map(atRelay)), patiently)
+      .toEqual(["hollow", "hollow"]);
+    expect([await briefTexts(expired), await coveredRows(expired)]).toEqual([[], []]);
+    await world.untilReclaimed(expired);
+    expect(await world.lacking(tag, chunks)).toEqual(chunks);
+  },
+);
 
 it("shows nothing that expired while every device was gone, and erases it from the relay", async () => {
   const { world, ana, publish, recover, reopen, atRelay } = await setUp();

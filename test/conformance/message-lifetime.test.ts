@@ -11,7 +11,7 @@ it.each([
   { before: 90, after: 0 },
   { before: 0, after: 90 },
 ])("uses $after days while the stored view says $before", async ({ before, after }) => {
-  const world = await ArchiveWorld.start({});
+  const world = ArchiveWorld.inMemory();
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.space.setStays(ana.channel.id, before);
   await untilIdle(ana.browser, ben.browser);

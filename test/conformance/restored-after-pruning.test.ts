@@ -1,4 +1,8 @@
-/** Old copies of a device that return after the relay has pruned what a newer copy wrote. */
+/**
+ * Old copies of a device that return after the relay has pruned what a newer copy wrote.
+ *
+ * @module-tag slow
+ */
 import { cpSync } from "node:fs";
 import { expect, it, onTestFinished, vi } from "vitest";
 import * as Y from "yjs";
@@ -38,8 +42,7 @@ import { dropConnections } from "../support/dropped-connections.ts";
 import { untilIdle } from "../support/idle.ts";
 import { PeerHub } from "../support/peer-hub.ts";
 
-async function start(peers?: PeerHub): Promise<{ world: ArchiveWorld; ana: Talker; ben: Talker }> {
-  const world = await ArchiveWorld.start({ SKEIN_DATA: tempFolder() });
+async function start(peers?: PeerHub, world = ArchiveWorld.inMemory()) {
   world.peers = peers;
   world.snapshots = eagerSnapshots;
   const [ana] = await talking(world, "Ana");
@@ -77,7 +80,8 @@ const send = (text: string) => async (space: SkeinSpace) =>
 
 /** A folder whose log a copy has continued, before the relay pruned it. */
 async function outdatedFolder() {
-  const { world, ana, ben } = await start();
+  const world = await ArchiveWorld.start({ SKEIN_DATA: tempFolder() });
+  const { ana, ben } = await start(undefined, world);
   const cached = tempFolder();
   const first = await openSkein({ data: cached, name: "CI", relayOnly: true });
   await send("first")(await first.join(await inviteFrom(ana.space)));
@@ -96,55 +100,63 @@ async function outdatedFolder() {
   return { world, ana, ben, cached, network, arrived };
 }
 
-it("sends from copies of a cached folder, whether they write before or after catching up", async () => {
-  const { cached, network, arrived } = await outdatedFolder();
-  const sendOffline = (text: string): Promise<string> => {
+it(
+  "sends from copies of a cached folder, whether they write before or after catching up",
+  { tags: "real-time", timeout: 120_000 },
+  async () => {
+    const { cached, network, arrived } = await outdatedFolder();
+    const sendOffline = (text: string): Promise<string> => {
+      network.isDown = true;
+      return inCopy(
+        cached,
+        async (space) => {
+          const message = await space.send("general", text);
+          network.isDown = false;
+          await space.waitFor(message, "sent");
+        },
+        0,
+      );
+    };
+    await sendOffline("a");
+    await inCopy(cached, send("b"));
+    // The relay's log now goes beyond the snapshot, so this one becomes a branch.
+    await sendOffline("c");
+    await inCopy(cached, send("d"));
+    expect(await arrived()).toEqual(["a", "b", "c", "d"]);
+  },
+);
+
+it(
+  "sends a cached unsent message once, and refuses when that cannot be checked",
+  { tags: "real-time", timeout: 120_000 },
+  async () => {
+    const { world, ana, ben, cached, network, arrived } = await outdatedFolder();
     network.isDown = true;
-    return inCopy(
-      cached,
+    const unsent = await inCopy(cached, (space) => space.send("general", "a"), 0);
+    network.isDown = false;
+    for (const text of "bc") await inCopy(unsent, send(text));
+    expect(await arrived()).toEqual(["a", "b", "c"]);
+
+    ana.browser.closeAll();
+    const witness = await another(ben);
+    world.snapshots = eagerSnapshots;
+    await prune(world, await another(ana), witness);
+    await world.idle(-45);
+    await inCopy(
+      unsent,
       async (space) => {
-        const message = await space.send("general", text);
-        network.isDown = false;
-        await space.waitFor(message, "sent");
+        await expect(space.sync()).rejects.toMatchObject({ code: "refused" });
+        await expect(send("d")(space)).rejects.toThrow("too old to merge");
+        expect((await space.messages("general")).map(({ text }) => text)).toEqual([
+          "first",
+          "a",
+          "d",
+        ]);
       },
       0,
     );
-  };
-  await sendOffline("a");
-  await inCopy(cached, send("b"));
-  // The relay's log now goes beyond the snapshot, so this one becomes a branch.
-  await sendOffline("c");
-  await inCopy(cached, send("d"));
-  expect(await arrived()).toEqual(["a", "b", "c", "d"]);
-}, 120_000);
-
-it("sends a cached unsent message once, and refuses when that cannot be checked", async () => {
-  const { world, ana, ben, cached, network, arrived } = await outdatedFolder();
-  network.isDown = true;
-  const unsent = await inCopy(cached, (space) => space.send("general", "a"), 0);
-  network.isDown = false;
-  for (const text of "bc") await inCopy(unsent, send(text));
-  expect(await arrived()).toEqual(["a", "b", "c"]);
-
-  ana.browser.closeAll();
-  const witness = await another(ben);
-  world.snapshots = eagerSnapshots;
-  await prune(world, await another(ana), witness);
-  await world.idle(-45);
-  await inCopy(
-    unsent,
-    async (space) => {
-      await expect(space.sync()).rejects.toMatchObject({ code: "refused" });
-      await expect(send("d")(space)).rejects.toThrow("too old to merge");
-      expect((await space.messages("general")).map(({ text }) => text)).toEqual([
-        "first",
-        "a",
-        "d",
-      ]);
-    },
-    0,
-  );
-}, 120_000);
+  },
+);
 
 /** The restored profile starts offline. */
 async function backUp({ tab, browser, space: { core } }: Talker): Promise<() => void> {
@@ -379,7 +391,7 @@ it("sends a message once if a directly connected member still has the pruned ent
 }, 120_000);
 
 it("sends settings in the personal space, but none over a later value", async () => {
-  const world = await ArchiveWorld.start({ SKEIN_DATA: tempFolder() });
+  const world = ArchiveWorld.inMemory();
   world.snapshots = eagerSnapshots;
   const [ana] = await talking(world, "Ana");
   world.snapshots = onlyConfirming;

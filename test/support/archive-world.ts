@@ -1,8 +1,8 @@
-/** Whole apps on a real relay and a durable store, with a clock that skips days. */
+/** Whole apps on a relay that prunes, with a clock that skips days. */
 /* oxlint-disable vitest/no-standalone-expect -- tests call these methods */
 import { expect, onTestFinished, vi } from "vitest";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
-import type { RunningRelay } from "@skein/server/serve.ts";
+import type { RelayStore } from "@skein/server/store/store.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { type SnapshotPolicy, snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
@@ -23,35 +23,53 @@ export const eagerSnapshots: SnapshotPolicy = {
 };
 export const onlyConfirming: SnapshotPolicy = { ...eagerSnapshots, publishEntries: 1_000_000 };
 
-export class ArchiveWorld extends AppWorld {
-  store!: Awaited<ReturnType<typeof openRelayStore>>;
-  #relay!: RunningRelay;
-  #settings: Settings = {};
+type DurableStore = Awaited<ReturnType<typeof openRelayStore>>;
+
+export class ArchiveWorld<Store extends RelayStore = RelayStore> extends AppWorld {
+  store!: Store;
+  /** Resolves after the relay's first sweep. */
+  #startRelay!: () => Promise<void>;
+  #stopRelay!: () => Promise<void> | void;
   readonly #browsers: Browser[] = [];
 
-  static async start(settings: Settings): Promise<ArchiveWorld> {
+  /** Runs on virtual time. The relay has no sockets and reclaims no blobs. */
+  static inMemory(): ArchiveWorld {
     const world = new ArchiveWorld();
-    const port = await freePort();
-    world.#settings = settings;
-    world.realRelay = `http://127.0.0.1:${port}`;
-    await world.#startRelay(port);
-    onTestFinished(() => world.#relay.close());
+    const relay = world.relay();
+    world.store = relay.store;
+    world.#startRelay = () => {
+      relay.start();
+      return relay.prune();
+    };
+    world.#stopRelay = () => relay.stop();
     onTestFinished(() => world.end());
     return world;
   }
 
-  /** Resolves after the relay's first sweep. */
-  async #startRelay(port: number): Promise<void> {
-    const store = (this.store = await openRelayStore(this.#settings));
-    // Before the relay binds the method.
-    vi.spyOn(store, "reclaimBlobs");
-    const sweeps = vi.spyOn(store, "dueOrders");
-    this.#relay = await startRelay({
-      ...{ store, env: this.env, registry: store.registry },
-      config: { port, isUnlimited: true },
-      limits: { sweepFirstMs: 1, sweepEveryMs: 100, sweepPauseMs: 1 },
-    });
-    await vi.waitFor(() => expect(sweeps).toHaveResolvedWith([]), patiently);
+  /** Starts a real relay on the durable store that the settings name. */
+  static async start(settings: Settings): Promise<ArchiveWorld<DurableStore>> {
+    const world = new ArchiveWorld<DurableStore>();
+    const port = await freePort();
+    world.realRelay = `http://127.0.0.1:${port}`;
+    world.#startRelay = async () => {
+      const store = (world.store = await openRelayStore(settings));
+      // Before the relay binds the method.
+      vi.spyOn(store, "reclaimBlobs");
+      const sweeps = vi.spyOn(store, "dueOrders");
+      const relay = await startRelay({
+        store,
+        env: world.env,
+        registry: store.registry,
+        config: { port, isUnlimited: true },
+        limits: { sweepFirstMs: 1, sweepEveryMs: 100, sweepPauseMs: 1 },
+      });
+      world.#stopRelay = () => relay.close();
+      await vi.waitFor(() => expect(sweeps).toHaveResolvedWith([]), patiently);
+    };
+    await world.#startRelay();
+    onTestFinished(() => world.#stopRelay());
+    onTestFinished(() => world.end());
+    return world;
   }
 
   override browser(name: string): Browser {
@@ -63,9 +81,9 @@ export class ArchiveWorld extends AppWorld {
   /** Closes every tab, and restarts the relay that many days later. */
   async idle(days: number): Promise<void> {
     for (const browser of this.#browsers) browser.closeAll();
-    await this.#relay.close();
+    await this.#stopRelay();
     this.aheadMs += days * dayMs;
-    await this.#startRelay(this.#relay.port);
+    await this.#startRelay();
   }
 
   eraseDevices(): void {

@@ -85,6 +85,11 @@ export class RelayHost {
     relay?.close();
   }
 
+  /** Prunes every log whose order is due, as a real relay's periodic sweep does. */
+  async prune(): Promise<void> {
+    await this.#relay?.carryOutOrders(1_000);
+  }
+
   /** The relay's end of a new socket. */
   accept(socket: ObjectSocket): Connection | undefined {
     if (this.#relay === undefined) return undefined;
