@@ -70,6 +70,16 @@ const pinned: Record<string, AppOptions> = {
     1,
     0,
   ]),
+  "becomes idle with a message that was saved after its author became a reader": {
+    ...withSteps(["fillDisk", 3572, 3000], ["setRole", 7579, 3000]),
+    seed: 200260,
+    diskMsMax: 40,
+  },
+  "raises no warning when a departure ends while the space is starting": {
+    ...withSteps(["leaveWorkspace", 2903, 100], ["crash", 9480, 700]),
+    seed: 200276,
+    cryptoMsMax: 1,
+  },
 };
 
 it.each(Object.entries(pinned))("%s", async (_name, options) => {

@@ -4,6 +4,7 @@
  */
 import type { SpaceAccess } from "@skein/shared/device/link.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { PeerSpace } from "../../transport/peer-mesh.ts";
@@ -138,7 +139,9 @@ export class LedSpaces<Space extends EngineSpace = EngineSpace> {
         this.#prepare(core),
         (prepared) => this.#start(prepared),
         (error) => {
-          device.troubles.storage(`leading ${tag}`, error);
+          // A departure that ends meanwhile deletes the keys, which is not a storage failure.
+          const isGone = isDeletedLocally(core.record.get()) || !cores.get().includes(core);
+          if (!isGone) device.troubles.storage(`leading ${tag}`, error);
           schedulerOf(device).after(beginAgainMs, () => {
             this.#beginning.delete(tag);
             if (!this.#closed) this.#beginAdded();

@@ -32,28 +32,31 @@ export function tabWork(
   return { pending: [...namesWhere({ saving: device.troubles.saving.get() }), ...ofSpaces] };
 }
 
-/** Data that cannot be sent for lack of a connection is not pending. */
+/** Data that cannot be sent, for lack of a connection or of write keys, is not pending. */
 export function leaderWork({ core, replica, desk, effects }: LedSpace): WorkReport {
   const sessions = [...replica.exchange.sessions];
   const hasRelay = sessions.some(({ withRelay }) => withRelay);
+  const [head, { storedTo }] = [core.head.get(), core.sent.get()];
+  const sendableTo = core.mayOnlyRead ? Math.min(head, storedTo) : head;
   return {
     pending: namesWhere({
       "applying entries": !replica.isAtRest,
       "handling sync events": effects.pending > 0,
       "writing registers": desk.isWriting,
-      "exchanging entries": sessions.some(({ equal }) => !equal),
-      "awaiting acknowledgement": hasRelay && core.sent.get().storedTo < core.head.get(),
-      "uploading files": hasRelay && core.outgoing.get().size > 0,
+      "exchanging entries": sendableTo === head && sessions.some(({ equal }) => !equal),
+      "awaiting acknowledgement": hasRelay && storedTo < sendableTo,
+      "uploading files": hasRelay && !core.mayOnlyRead && core.outgoing.get().size > 0,
     }),
-    replicas: hasRelay ? [versionsOf(core, replica)] : [],
+    replicas: hasRelay ? [versionsOf(core, replica, sendableTo)] : [],
   };
 }
 
 function versionsOf(
   core: SpaceCore,
   { exchange: { holdings }, inbox: { filter } }: Replica,
+  sendableTo: number,
 ): ReplicaReport {
-  const written: Record<string, number> = { [core.log]: core.head.get() };
+  const written: Record<string, number> = { [core.log]: sendableTo };
   const held: Record<string, number> = {};
   for (const [log, { to }] of holdings.logs) held[log] = to;
   for (const { replica, name, number } of holdings.registers) {
