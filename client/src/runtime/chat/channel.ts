@@ -192,10 +192,7 @@ export class LiveChannel implements OpenChannel {
       }),
       core.onMissed.on(() => {
         const reading = this.#amendments.reads.run((read) => this.#readNewest(read));
-        reading.then(
-          () => troubles.storage(`channel ${channel}`, undefined),
-          (error: unknown) => troubles.storage(`channel ${channel}`, error),
-        );
+        void troubles.attempt(`channel ${channel}`, reading);
       }),
       core.onFilled.on((document) => {
         if (document !== channel) return;

@@ -42,12 +42,9 @@ export function openSavedList(app: Owner, tag: SpaceTag): SavedList {
     });
     rows.set((await Promise.all(found)).flat());
   };
-  const soon = schedulerOf(space.core.device).coalesce(rereadMs, () =>
-    read().then(
-      () => troubles.storage("saved messages", undefined),
-      (error: unknown) => troubles.storage("saved messages", error),
-    ),
-  );
+  const soon = schedulerOf(space.core.device).coalesce(rereadMs, async () => {
+    await troubles.attempt("saved messages", read());
+  });
   const ask = (): void => soon.request();
   const undo = [app.bookmarks.subscribe(ask), space.conversations.subscribe(ask)];
   const watch = (home: Home): void => {

@@ -24,7 +24,7 @@ import type { PersonalSettings } from "./settings.ts";
 import type { SpaceRecord } from "./space-records.ts";
 import type { Trait } from "./programs.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { Scheduler } from "../../platform/scheduler.ts";
+import { type RetryingTask, Scheduler } from "../../platform/scheduler.ts";
 
 export interface Device {
   /** The database name, from which lock and channel names are derived. */
@@ -115,3 +115,10 @@ export interface Platform {
   /** The names and versions of the browser and app, for diagnostics. */
   describe(): string;
 }
+
+/** A task that retries after a storage failure, and shows a warning until it succeeds. */
+export const storageTask = (
+  device: Device,
+  source: string,
+  work: () => Promise<unknown>,
+): RetryingTask => schedulerOf(device).retrying(() => device.troubles.attempt(source, work()));

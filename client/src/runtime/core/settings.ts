@@ -6,6 +6,7 @@ import { LwwMap } from "@skein/shared/crdt/op/lww-map.ts";
 import type { Delivered, RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import { encodeSetting, type SetSetting, understandSetting } from "@skein/shared/space/setting.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
+import { storageTask } from "./device.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 export class PersonalSettings {
@@ -30,6 +31,7 @@ export class PersonalSettings {
       const text = new TextDecoder();
       return new Map([...this.#settings.value].map(([key, value]) => [key, text.decode(value)]));
     });
+    const reload = storageTask(core.device, "settings", () => this.load());
     this.#cleanups = [
       core.onApplied.on((entries) => {
         for (const { replica, seq, lamport, document, operations } of entries) {
@@ -40,9 +42,8 @@ export class PersonalSettings {
         }
         if (entries.some(({ document }) => document === core.documents.settings)) this.#changed();
       }),
-      core.onMissed.on(() => {
-        this.load().catch((error: unknown) => core.device.troubles.storage("settings", error));
-      }),
+      core.onMissed.on(reload.request),
+      () => reload.close(),
     ];
     this.ready = this.load();
   }

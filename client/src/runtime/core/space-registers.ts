@@ -11,8 +11,8 @@ import type { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import { SpaceReceipts } from "./space-receipts.ts";
 import type { SpaceCore } from "./space-core.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
-import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "./device.ts";
+import type { CoalescedTask, RetryingTask } from "../../platform/scheduler.ts";
+import { schedulerOf, storageTask } from "./device.ts";
 
 const redrawDelayMs = 50;
 
@@ -40,6 +40,7 @@ export class SpaceRegisters {
    * Batches view updates, since all online devices acknowledge a message within a second or two.
    */
   readonly #redrawReceipts: CoalescedTask;
+  readonly #reread: RetryingTask;
   #knowing: Promise<void> = Promise.resolve();
 
   constructor(core: SpaceCore, members: MembershipGate) {
@@ -48,6 +49,11 @@ export class SpaceRegisters {
       () => this.changed(),
       "showing receipts",
     );
+    this.#reread = storageTask(core.device, `registers ${core.tag}`, async () => {
+      for (const register of await core.device.store.registers(core.tag)) {
+        await this.registered(register);
+      }
+    });
     this.#core = core;
     this.#members = members;
     this.receipts = new SpaceReceipts(core, () => this.#topics.values());
@@ -102,14 +108,7 @@ export class SpaceRegisters {
 
   /** Rereads all stored registers, including any that this tab was not notified of. */
   readRegisters(): void {
-    this.#core.device.store
-      .registers(this.#core.tag)
-      .then(async (registers) => {
-        for (const register of registers) await this.registered(register);
-      })
-      .catch((error: unknown) =>
-        this.#core.device.troubles.storage(`registers ${this.#core.tag}`, error),
-      );
+    this.#reread.request();
   }
 
   async #know(topics: readonly RegisterTopic[]): Promise<void> {
@@ -150,10 +149,9 @@ export class SpaceRegisters {
       );
     // Unread counts depend on the user's own marks.
     await take(true);
-    const { shown, troubles } = this.#core.device;
-    Promise.all([shown, this.#core.preview?.replaced])
+    Promise.all([this.#core.device.shown, this.#core.preview?.replaced])
       .then(() => take(false))
-      .catch((error: unknown) => troubles.storage(`registers ${this.#core.tag}`, error));
+      .catch(this.#reread.request);
   }
 
   /** Read-only devices have no log, so they identify themselves in a register. */

@@ -95,6 +95,26 @@ export class Troubles {
     for (const each of this.#failing.values()) this.raise(each);
   }
 
+  /** Reports the outcome of `work` through `storage`. Resolves with whether it succeeded. */
+  async attempt(source: string, work: Promise<unknown>): Promise<boolean> {
+    try {
+      await work;
+      this.storage(source, undefined);
+      return true;
+    } catch (error) {
+      this.storage(source, error);
+      return false;
+    }
+  }
+
+  /** Ends the problems of a removed space, including failures whose source ends with its tag. */
+  forgetSpace(space: SpaceTag): void {
+    this.over((trouble) => "space" in trouble && trouble.space === space);
+    for (const source of this.#failing.keys()) {
+      if (source.endsWith(space) && !this.#unwritten.has(source)) this.storage(source, undefined);
+    }
+  }
+
   /**
    * @param error why a conversation cannot be opened. Undefined once it opens or is removed from
    * this device.

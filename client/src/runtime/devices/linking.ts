@@ -113,6 +113,7 @@ class LiveLinking implements Linking {
   static async begin(place: LinkingPlace, at: MeetingPlace): Promise<LiveLinking> {
     const linking = new LiveLinking(place, at);
     const { device } = place;
+    device.troubles.storage("linking", undefined);
     linking.#party = await partyOf(place, {
       env: device.env,
       suite: device.suite,
@@ -183,6 +184,7 @@ class LiveLinking implements Linking {
   #updateState(): void {
     const [party, relay] = [this.#party?.state, this.#meeting?.state];
     if (party === undefined) return;
+    if (party.kind === "linked") this.#place.device.troubles.storage("linking", undefined);
     const isOver = party.kind === "linked" || party.kind === "ended";
     if (relay?.kind === "connected") this.#sendOnConnect();
     const needsToken = relay?.kind === "refused" && relay.code === codes.unknownSpace;

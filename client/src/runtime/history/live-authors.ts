@@ -82,15 +82,13 @@ export class LiveAuthors implements LiveAuthorsApi {
    */
   #reloadAuthorship(note: OpenNote): void {
     const { troubles } = this.#core.device;
-    readMovedText(this.#core, note.id).then(
-      (moved) => {
-        if (this.#isClosed) return;
-        this.#authorship.close();
-        this.#authorship = new Authorship(note.doc, moved);
-        this.onKnown.emit();
-      },
-      (error: unknown) => troubles.storage("authors", error),
-    );
+    const reloading = readMovedText(this.#core, note.id).then((moved) => {
+      if (this.#isClosed) return;
+      this.#authorship.close();
+      this.#authorship = new Authorship(note.doc, moved);
+      this.onKnown.emit();
+    });
+    void troubles.attempt("authors", reloading);
   }
 
   /** Returns the same object for all of an author's characters. */
@@ -111,14 +109,10 @@ export class LiveAuthors implements LiveAuthorsApi {
     if (this.#isResolving || unknownClients.length === 0) return;
     this.#isResolving = true;
     const { troubles } = this.#core.device;
-    this.#resolveWriters(unknownClients)
-      .then(
-        () => this.onKnown.emit(),
-        (error: unknown) => troubles.storage("authors", error),
-      )
-      .finally(() => {
-        this.#isResolving = false;
-      });
+    const resolving = this.#resolveWriters(unknownClients).then(() => this.onKnown.emit());
+    void troubles.attempt("authors", resolving).finally(() => {
+      this.#isResolving = false;
+    });
   }
 
   async #resolveWriters(clients: readonly number[]): Promise<void> {

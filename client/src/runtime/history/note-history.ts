@@ -184,10 +184,7 @@ export class NoteHistory implements NoteHistoryApi {
   async #readAgain(): Promise<void> {
     if (this.#isClosed) return;
     const { troubles } = this.#options.core.device;
-    await this.#readNow().then(
-      () => troubles.storage("history", undefined),
-      (error: unknown) => troubles.storage("history", error),
-    );
+    await troubles.attempt("history", this.#readNow());
   }
 
   async #readNow(): Promise<void> {

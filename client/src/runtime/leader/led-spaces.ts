@@ -142,13 +142,15 @@ export class LedSpaces<Space extends EngineSpace = EngineSpace> {
           // A departure that ends meanwhile deletes the keys, which is not a storage failure.
           const isGone = isDeletedLocally(core.record.get()) || !cores.get().includes(core);
           if (!isGone) device.troubles.storage(`leading ${tag}`, error);
-          schedulerOf(device).after(beginAgainMs, () => {
-            this.#beginning.delete(tag);
-            if (!this.#closed) this.#beginAdded();
-          });
+          schedulerOf(device).after(beginAgainMs, () => this.#beginAgain(tag));
         },
       );
     }
+  }
+
+  #beginAgain(tag: SpaceTag): void {
+    this.#beginning.delete(tag);
+    if (!this.#closed) this.#beginAdded();
   }
 
   async #prepare(core: SpaceCore): Promise<Prepared<Space>> {
@@ -169,7 +171,10 @@ export class LedSpaces<Space extends EngineSpace = EngineSpace> {
     const { device, cores, transport, peers } = this.#options;
     const { core } = space;
     const { tag } = core;
-    if (!cores.get().includes(core)) return space.close();
+    if (!cores.get().includes(core)) {
+      space.close();
+      return this.#beginAgain(tag);
+    }
     this.#spaces.set(tag, space);
     this.#stops.set(tag, this.#options.onStarted(space));
     // The previous leader may have died between applying entries and announcing them.

@@ -22,10 +22,7 @@ export function noteTimes(core: SpaceCore): Observable<ReadonlyMap<DocumentId, n
     if (!sameValue(now, times.get())) times.set(now);
   };
   const readNow = () => {
-    read().then(
-      () => device.troubles.storage(`note times ${tag}`, undefined),
-      (error: unknown) => device.troubles.storage(`note times ${tag}`, error),
-    );
+    void device.troubles.attempt(`note times ${tag}`, read());
   };
   const soon = schedulerOf(device).coalesce(readEveryMs, readNow);
   return {

@@ -22,10 +22,7 @@ export class SpaceOutbox {
       schedulerOf(device).track("outbox", this.#watchOutbox()),
     );
     const readOutgoing = () => {
-      core.readOutgoing().then(
-        () => device.troubles.storage(`files ${tag}`, undefined),
-        (error: unknown) => device.troubles.storage(`files ${tag}`, error),
-      );
+      void device.troubles.attempt(`files ${tag}`, core.readOutgoing());
     };
     this.#undo.push(link.onLed(tag, readOutgoing));
     this.items = derived([this.waiting, notes], ({ items }, tree) =>

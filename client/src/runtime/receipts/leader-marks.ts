@@ -79,10 +79,7 @@ export class LeaderMarks {
 
   #applySettingSoon(sharing: Sharing): void {
     const { tag, device } = this.#options.core;
-    this.#applySetting(sharing).then(
-      () => device.troubles.storage(`receipts ${tag}`, undefined),
-      (error: unknown) => device.troubles.storage(`receipts ${tag}`, error),
-    );
+    void device.troubles.attempt(`receipts ${tag}`, this.#applySetting(sharing));
   }
 
   #applySetting(sharing: Sharing): Promise<void> {

@@ -265,7 +265,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
     this.#opening.delete(core.tag);
     this.#summarise();
     space.close();
-    this.#device.troubles.over((trouble) => "space" in trouble && trouble.space === core.tag);
+    this.#device.troubles.forgetSpace(core.tag);
     const { forgetSpace } = await import("./forget-space.ts");
     await forgetSpace(this.#device, core.tag);
   }

@@ -5,7 +5,7 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { after, type Parting } from "@skein/shared/space/parting.ts";
 import { type Observable, until } from "../../platform/observable.ts";
-import type { Device } from "../core/device.ts";
+import { type Device, storageTask } from "../core/device.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { recordAfter, type SpaceRecord, type SpaceRecords } from "../core/space-records.ts";
@@ -62,17 +62,18 @@ export class SpaceExit {
   }
 
   finish(core: SpaceCore): void {
-    import("./leaving.ts")
-      .then(
-        async ({ finishLeaving }) =>
-          (await this.#mayFinish(core)) && finishLeaving(core, this.#host),
-      )
-      .then(async (isGone) => {
-        if (!isGone) return;
-        await this.#host.onRecordsChanged();
-        await this.#host.close(core);
-      })
-      .catch((error: unknown) => this.#host.device.troubles.storage("leaving", error));
+    const { left } = core.record.get();
+    let isGone = false;
+    storageTask(this.#host.device, `leaving ${core.tag}`, async () => {
+      const { finishLeaving } = await import("./leaving.ts");
+      // Before a retry, another tab may have finished, or the user may have changed their mind.
+      const isWanted = core.record.get().left === left && this.#host.cores.get().includes(core);
+      isGone ||=
+        isWanted && (await this.#mayFinish(core)) && (await finishLeaving(core, this.#host));
+      if (!isGone) return;
+      await this.#host.onRecordsChanged();
+      await this.#host.close(core);
+    }).request();
   }
 
   /**

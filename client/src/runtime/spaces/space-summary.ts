@@ -3,6 +3,7 @@ import { derived, type Observable, sameValue } from "../../platform/observable.t
 import type { SpaceSummary } from "../api/app.ts";
 import type { Space } from "../api/space.ts";
 import type { Conversations } from "../conversations/conversations.ts";
+import { storageTask } from "../core/device.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 export function spaceNameOf(core: SpaceCore): Observable<string> {
@@ -14,13 +15,16 @@ export function spaceNameOf(core: SpaceCore): Observable<string> {
  * function.
  */
 export function storeName(core: SpaceCore, current: Observable<string>): () => void {
-  return current.subscribe(() => {
+  const task = storageTask(core.device, `name ${core.tag}`, async () => {
     const name = current.get();
     if (name === core.record.get().name) return;
-    core
-      .changeRecord((record) => ({ ...record, name }))
-      .catch((error: unknown) => core.device.troubles.storage("name", error));
+    await core.changeRecord((record) => ({ ...record, name }));
   });
+  const unsubscribe = current.subscribe(task.request);
+  return () => {
+    unsubscribe();
+    task.close();
+  };
 }
 
 export function summaryOf(

@@ -66,7 +66,8 @@ export class FirstUnread {
     const first = isNone ? this.#firstOf(found) : this.#read(unreadMaxFar).then(firstOf);
     first.then(
       (message) => this.begin(message),
-      (error: unknown) => this.#core.device.troubles.storage(`unread ${this.#channel}`, error),
+      // The next successful count of unread messages ends the warning.
+      (error: unknown) => this.#core.device.troubles.storage("unread", error),
     );
     return [];
   }
