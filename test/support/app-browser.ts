@@ -12,6 +12,7 @@ import type { Marks } from "@skein/client/platform/ports.ts";
 import type { Platform } from "@skein/client/runtime/core/device.ts";
 import type { AppWorld } from "./app-world.ts";
 import { ObjectSocket } from "./object-socket.ts";
+import { releasedAfter } from "./page-locks.ts";
 import type { RelayHost } from "./relay-host.ts";
 
 async function stall(stallsMsMax: number): Promise<void> {
@@ -67,12 +68,13 @@ export class Browser {
     const leaving = new Set<() => void>();
     const number = this.#count++;
     const prefix = `${this.#name}/`;
+    const pageEnded = Promise.withResolvers<void>();
     const platform: Platform = {
       origin: this.#origin,
       replica: options.replica,
       env: this.env ?? this.#world.env,
       crypto: this.#world.crypto,
-      locks: prefixed(navigator.locks, prefix),
+      locks: releasedAfter(pageEnded.promise, prefixed(navigator.locks, prefix)),
       page: {
         visible,
         active,
@@ -138,6 +140,12 @@ export class Browser {
       ...(options.onLocked && { onLocked: options.onLocked }),
     });
     this.#tabs.add(app);
+    const die = (): void => {
+      app.close();
+      this.#tabs.delete(app);
+      // Stalled writes finish first.
+      setTimeout(pageEnded.resolve, 1_000).unref();
+    };
     return {
       app,
       number,
@@ -147,13 +155,9 @@ export class Browser {
       close: () => {
         hiding.forEach((listener) => listener());
         leaving.forEach((listener) => listener());
-        app.close();
-        this.#tabs.delete(app);
+        die();
       },
-      die: () => {
-        app.close();
-        this.#tabs.delete(app);
-      },
+      die,
     };
   }
 

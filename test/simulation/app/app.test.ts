@@ -80,6 +80,10 @@ const pinned: Record<string, AppOptions> = {
     seed: 200276,
     cryptoMsMax: 1,
   },
+  "completes a departure after a crash that held the key lock": {
+    ...withSteps(["leaveWorkspace", 4787, 0], ["crash", 827, 100]),
+    seed: 300058,
+  },
 };
 
 it.each(Object.entries(pinned))("%s", async (_name, options) => {
