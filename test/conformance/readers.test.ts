@@ -26,6 +26,7 @@ import {
   withoutRanks,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
+import { untilIdle } from "../support/idle.ts";
 
 let world: AppWorld;
 let relay: RelayHost;
@@ -263,6 +264,26 @@ it("who was made a reader by an owner who was away is told which of their words 
   await untilTheyAre({ level: "delivered" }, { level: "delivered" }, { level: "delivered" });
   await vi.waitFor(() => expect(textsIn(anas)).toEqual(["Edited", "Not knowing"]), eventually);
   await note.close();
+});
+
+it("tells a new reader that others ignore the channel they created, until it counts", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const isWarned = () => ben.space.sync.get().hasIgnoredChanges === true;
+  ana.browser.online.set(false);
+  await ben.space.createChannel("seeds");
+  await ana.space.setRole(ben.space.core.me, "reader");
+  await untilIdle(ben.browser);
+  ana.browser.online.set(true);
+  await expect.poll(isWarned, eventually).toBe(true);
+  expect(ana.space.channels.get()).toHaveLength(1);
+
+  await ana.space.setRole(ben.space.core.me, "editor");
+  await expect.poll(() => ana.space.channels.get(), eventually).toHaveLength(2);
+  await untilIdle(ana.browser, ben.browser);
+  await ana.space.setRole(ben.space.core.me, "reader");
+  await expect.poll(() => ben.space.core.mayOnlyRead, eventually).toBe(true);
+  await untilIdle(ana.browser, ben.browser);
+  expect(isWarned()).toBe(false);
 });
 
 it("a reader puts the space away without what cannot be sent, but only by saying so", async () => {

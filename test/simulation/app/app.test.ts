@@ -84,6 +84,11 @@ const pinned: Record<string, AppOptions> = {
     ...withSteps(["leaveWorkspace", 4787, 0], ["crash", 827, 100]),
     seed: 300058,
   },
+  "tells a new reader that their channel does not count": {
+    ...withSteps(["goOffline", 4902, 20], ["createChannel", 144, 100], ["setRole", 217, 100]),
+    seed: 300289,
+    diskMsMax: 40,
+  },
 };
 
 it.each(Object.entries(pinned))("%s", async (_name, options) => {

@@ -87,6 +87,8 @@ export interface SyncState {
   readonly filesStand: StallReason | undefined;
   /** Entries are unsent, and no relay accepts them because the user is now a reader. */
   readonly mayOnlyRead: boolean;
+  /** Others ignore entries that were sent, because an owner concurrently made the user a reader. */
+  readonly hasIgnoredChanges?: boolean;
   /** The number of known entries that have not been received or applied yet. */
   readonly missing: number;
   /** The digests match those of the relay, or of every connected peer. */

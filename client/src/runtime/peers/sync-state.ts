@@ -4,15 +4,20 @@ import { derived, type Observable, sameValue } from "../../platform/observable.t
 import type { Waiting } from "../outbox/outbox.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
+import { isCutOff } from "../receipts/cut-off.ts";
 
 export function syncStateOf(
   core: SpaceCore,
   status: Observable<LeaderStatus>,
   outbox: Observable<Pick<Waiting, "silent">>,
 ): Observable<SyncState> {
+  const ignored = derived(
+    [core.sent, core.record, core.membership, core.registersVersion],
+    ({ storedTo }) => isCutOff(core, { replica: core.log, seq: storedTo }),
+  );
   return derived(
-    [status, core.head, core.sent, outbox, core.outgoing, core.record],
-    ({ network: ofDevice, spaces }, head, { storedTo }, { silent }, files) => {
+    [status, core.head, core.sent, outbox, core.outgoing, ignored, core.record],
+    ({ network: ofDevice, spaces }, head, { storedTo }, { silent }, files, hasIgnoredChanges) => {
       const space = spaces.get(core.tag);
       const network = space?.network ?? notYet(ofDevice);
       const sendsFiles = files.size > 0;
@@ -24,6 +29,7 @@ export function syncStateOf(
         sendsFiles,
         filesStand: [...files].map((name) => space?.transfers.get(name)?.stands).find(Boolean),
         mayOnlyRead: unsent > silent && core.mayOnlyRead,
+        ...(hasIgnoredChanges && { hasIgnoredChanges }),
         missing: space?.missing ?? 0,
         equal: space !== undefined && space.equal && unsent === 0 && !sendsFiles,
         devicesOnline: online.length,

@@ -34,8 +34,9 @@ export function checkConvergence(sim: Simulation, survey: Survey): void {
 /** A member who was made a reader keeps the changes that others will not get, and is told so. */
 function holdsUnsendable({ model }: Simulation, { device, audience, notes }: View): boolean {
   const isReader = hasRole(model.workspace, device.person, "editor") !== "yes";
-  const cannotSend = device.app.space(audience.tag)?.sync.get().mayOnlyRead === true;
-  return isReader && (cannotSend || notes.some(({ isIgnored }) => isIgnored));
+  const sync = device.app.space(audience.tag)?.sync.get();
+  const isTold = sync?.mayOnlyRead === true || sync?.hasIgnoredChanges === true;
+  return isReader && (isTold || notes.some(({ isIgnored }) => isIgnored));
 }
 
 const sharedState = ({ channels, messages, notes }: View): string =>
