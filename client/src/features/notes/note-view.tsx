@@ -134,7 +134,7 @@ function close(note: OpenNote): void {
   // Changes that arrive while it stays open must not be marked as read.
   note.cover();
   const closing = isIdle() ? note.close() : until(tasks, isIdle).then(() => note.close());
-  attempt(closing, "Your last change to a note is not saved yet. Retrying.");
+  attempt(closing, "Your last change to a note was not saved.");
 }
 
 interface NoteBarProps {

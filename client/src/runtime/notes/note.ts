@@ -60,6 +60,7 @@ export class LiveNote {
   readonly files: NoteFiles;
 
   readonly #options: LiveNoteOptions;
+  readonly #couldWrite: boolean;
   readonly #authors: NoteAuthors;
   readonly #session: NoteSession<NotePeer>;
   readonly #cursors: Cursors;
@@ -120,6 +121,7 @@ export class LiveNote {
     this.#wake = scheduler.timer();
     this.#markRead = scheduler.timer("marking a note as read");
     this.#options = options;
+    this.#couldWrite = core.mayWrite;
     this.id = document;
     this.files = new NoteFiles(core, document);
     this.#authors = new NoteAuthors(suite, document);
@@ -206,11 +208,11 @@ export class LiveNote {
   }
 
   /**
-   * Whether the session has failed. The next caller that opens the note gets a new one, loaded from
-   * the log.
+   * Whether the session has failed, or was opened with other write access. The next caller that
+   * opens the note gets a new one, loaded from the log.
    */
   get isEnded(): boolean {
-    return this.#ended;
+    return this.#ended || this.#couldWrite !== this.#options.core.mayWrite;
   }
 
   /** The other members who edited the note after `seen`. Empty if the user has never read it. */
@@ -289,7 +291,7 @@ export class LiveNote {
         this.#persisting = this.#persist(effect.operations);
         this.#persisting.catch((error: unknown) => {
           if (this.#options.core.mayWrite) onBug(error);
-          else this.#warnOfRefusedEdit();
+          else this.#endWithRefusedEdit();
         });
         return;
       case "wake":
@@ -312,9 +314,11 @@ export class LiveNote {
     }
   }
 
-  /** The user became read-only while typing. */
-  #warnOfRefusedEdit(): void {
+  /** The user became read-only while typing. Later edits would depend on the lost one. */
+  #endWithRefusedEdit(): void {
     const { core } = this.#options;
+    this.#ended = true;
+    this.readOnly.set(true);
     const warning =
       "Your last changes to a note were not saved, because you can no longer edit it.";
     recordLostWrite(core, warning, this.#plainText());

@@ -135,7 +135,8 @@ export class OpenNotes {
 
   async #begin(document: DocumentId): Promise<LiveNote> {
     const { core, peers, onSeen, onWanted } = this.#options;
-    await this.#closing.get(document);
+    // A failed write is reported to the caller that closed the note.
+    await this.#closing.get(document)?.catch(() => {});
     // Yjs and the encoders for ephemeral messages are loaded with the first note.
     const [{ LiveNote: Note }, { tellCursor }] = await Promise.all([
       import("./note.ts"),
