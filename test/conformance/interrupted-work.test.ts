@@ -112,3 +112,14 @@ it("syncs a space that was put away and brought back while it was starting", asy
   await expect.poll(() => space.sync.get().equal, eventually).toBe(true);
   await untilSays(space, ["Welcome back"]);
 });
+
+it("applies parked operations", async () => {
+  const first = ben.tab;
+  ben = await another(ben);
+  const replay = vi.spyOn(ben.space.core.device.store, "replayParked").mockRejectedValue(failure);
+  first.close();
+  await untilWarnings("storage failed");
+  replay.mockReset();
+  await untilWarnings();
+  expect(replay).toHaveResolvedWith("applied");
+});

@@ -89,6 +89,22 @@ const pinned: Record<string, AppOptions> = {
     seed: 300289,
     diskMsMax: 40,
   },
+  "ends the warning of a disk that was full while files were renewed": {
+    ...withSteps(
+      ["visit", 6200, 20],
+      ["setTopic", 1042, "sync"],
+      ["recoverFromWords", 8425, 0],
+      ["pinMessage", 6894, "sync"],
+      ["visit", 2882, "sync"],
+      ["editMessage", 2564, 700],
+      ["visit", 5004, 20],
+      ["fillDisk", 9028, "sync"],
+      ["deleteNote", 6676, 0],
+      ["recover", 6047, "sync"],
+    ),
+    seed: 301617,
+    cryptoMsMax: 5,
+  },
 };
 
 it.each(Object.entries(pinned))("%s", async (_name, options) => {

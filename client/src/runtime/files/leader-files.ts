@@ -24,6 +24,7 @@ import { blobListMax } from "@skein/shared/log/blob.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import type { LeaderFeature } from "../core/leader-feature.ts";
+import { storageTask } from "../core/device.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceStatus } from "../core/status.ts";
 import { setHasRelayBlobs } from "./relay-blobs-flag.ts";
@@ -101,31 +102,35 @@ export class LeaderFiles implements LeaderFeature {
         // The file came from a peer. Its author now considers it sent and may never upload it to a
         // relay, so make a renewal due.
         if (source?.withRelay === false)
-          this.#inBackground(this.#renewals.update(renewalKeyOf(core), () => 0));
+          this.#inBackground(() => this.#renewals.update(renewalKeyOf(core), () => 0));
         if (way === "in") this.#announceTransfer(object, way);
         else
-          this.#inBackground(
+          this.#inBackground(() =>
             this.shelf.sent(object).then(() => this.#announceTransfer(object, way)),
           );
       },
       onShared: (object) => {
         const atMs = device.env.clock.now();
-        const kept = this.shelf.keep({ object, as: "shared", atMs });
-        this.#inBackground(kept.then(() => this.#announceTransfer(object, "out")));
+        this.#inBackground(async () => {
+          // The file may have been deleted before a retry.
+          if ((await this.shelf.kept(nameOfObject(object))) === undefined) return;
+          await this.shelf.keep({ object, as: "shared", atMs });
+          this.#announceTransfer(object, "out");
+        });
       },
       onChanged,
       onBug: device.onBug,
     });
     const undo = [
-      core.onApplied.on((entries) => this.#inBackground(this.#dropDeleted(entries))),
-      core.onHollow.on(({ objects }) => this.#inBackground(this.#dropGone(objects))),
+      core.onApplied.on((entries) => this.#inBackground(() => this.#dropDeleted(entries))),
+      core.onHollow.on(({ objects }) => this.#inBackground(() => this.#dropGone(objects))),
     ];
     this.#undo = () => undo.forEach((each) => each());
-    this.#inBackground(this.transfers.send());
-    this.#inBackground(this.#deleteAbandoned());
+    this.#inBackground(() => this.transfers.send());
+    this.#inBackground(() => this.#deleteAbandoned());
     if (device.platform.keepsFiles === true) {
       this.#stopKeeping = core.onApplied.on((all) => this.#fetchAll(all.flatMap(objectsIn)));
-      this.#inBackground(this.#fetchMissing());
+      this.#inBackground(() => this.#fetchMissing());
     }
   }
 
@@ -138,7 +143,7 @@ export class LeaderFiles implements LeaderFeature {
       if (!session.withRelay || session.mode !== "write" || this.#checkedRelays.has(session))
         continue;
       this.#checkedRelays.add(session);
-      this.#inBackground(this.#checkForLoss(session));
+      this.#inBackground(() => this.#checkForLoss(session));
     }
   }
 
@@ -190,7 +195,7 @@ export class LeaderFiles implements LeaderFeature {
     const now = this.#options.core.device.env.clock.now();
     if (now < this.#renewAtMs) return;
     this.#renewAtMs = now + checkEveryMs;
-    this.#inBackground(this.#renew());
+    this.#inBackground(() => this.#renew());
   }
 
   close(): void {
@@ -473,18 +478,16 @@ export class LeaderFiles implements LeaderFeature {
     core.device.tabs.post({ kind: "wish", wish: { kind: "send files", space: core.tag, files } });
   }
 
-  /**
-   * Runs work in the background and reports a storage failure. The next leader or the next check
-   * repeats the work.
-   */
-  #inBackground(work: Promise<unknown>): void {
+  /** Runs work in the background, and repeats it after a storage failure. */
+  #inBackground(work: () => Promise<unknown>): void {
     const { device, tag } = this.#options.core;
-    work.then(
-      () => device.troubles.storage(`files ${tag}`, undefined),
-      (error: unknown) => {
-        if (!this.#closed) device.troubles.storage(`files ${tag}`, error);
-      },
-    );
+    storageTask(device, `files ${tag}`, async () => {
+      try {
+        if (!this.#closed) await work();
+      } catch (error) {
+        if (!this.#closed) throw error;
+      }
+    }).request();
   }
 }
 
