@@ -1,5 +1,5 @@
 import { expect } from "@playwright/test";
-import { pairUp } from "./harness/people.ts";
+import { arrive, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
 test("comments are read on a phone too, also one that is longer than the screen", async ({
@@ -21,4 +21,36 @@ test("comments are read on a phone too, also one that is longer than the screen"
   await b.page.getByRole("menuitem", { name: "Comments (1 new)" }).click();
   await expect(b.page.getByRole("list", { name: "Open comments" })).toContainText("look");
   await expect(b.page).toHaveTitle(/^Welcome/);
+});
+
+test("a reader who becomes an editor with the comments open edits and resolves", async ({
+  browser,
+  relay,
+}) => {
+  const { tab: ana } = await arrive(browser, relay, "Ana");
+  await ana.createSpace("Garden");
+  const { tab: ben } = await arrive(browser, relay, "Ben");
+  await ben.join(await ana.invite({ role: "reader" }));
+  const showComments = async ({ page }: typeof ana) => {
+    await page.getByRole("button", { name: "Note options" }).click();
+    await page.getByRole("menuitem", { name: /^Comments/ }).click();
+  };
+  for (const tab of [ana, ben]) {
+    await tab.openNote("Welcome");
+    await showComments(tab);
+  }
+  await ana.page.getByLabel("Comment on the whole note").fill("Add the beans");
+  await ana.page.keyboard.press("Control+Enter");
+  await expect(ben.page.getByRole("list", { name: "Open comments" })).toContainText("the beans");
+
+  await ana.page.getByRole("button", { name: "Members (2)" }).click();
+  await ana.page.getByRole("button", { name: "Options for Ben" }).click();
+  await ana.page.getByRole("menuitem", { name: "Make editor" }).click();
+  await expect(ben.editor).toHaveAttribute("contenteditable", "true");
+  await ben.caretAtEndOf(0);
+  await ben.type("Beans");
+  await expect(ana.editor).toContainText("Beans");
+  await ben.page.getByRole("button", { name: "Resolve", exact: true }).click();
+  await showComments(ana);
+  await expect(ana.page.getByRole("button", { name: "1 comment resolved" })).toBeVisible();
 });

@@ -40,7 +40,9 @@ const close = (comments: NoteComments) => comments.close();
 
 export function CommentsPanel({ note }: { readonly note: DocumentId }) {
   const space = useSpace();
-  const open = useCallback(() => space.openComments(note), [space, note]);
+  const mayWrite = useMayWrite();
+  // oxlint-disable-next-line react/exhaustive-deps -- a reader's document does not save changes
+  const open = useCallback(() => space.openComments(note), [space, note, mayWrite]);
   const comments = useOpen(open, close);
   const mentionable = useMentionable();
   return (
