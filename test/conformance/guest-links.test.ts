@@ -150,6 +150,21 @@ it("a member of a private relay shares a private note with readers, within the q
   await Promise.all([gus, hal].map(untilOut));
 });
 
+it("a link ends when its host becomes a reader with changes that cannot be sent", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const plan = await written(ben, ben.space, "Plan", "Dig");
+  const link = await (await sharingOf(ben, plan)).createLink("reader");
+  const gus = await visit(link);
+  await idle(ana, ben, gus);
+  await ben.tab.app.setOffline(true);
+  await ben.space.createNote("Unsent");
+  await ana.space.setRole(ben.space.core.me, "reader");
+  await idle(ana);
+  await ben.tab.app.setOffline(false);
+  await untilOut(gus);
+  expect(await ana.tab.app.join(link)).toMatchObject({ reason: "unknown or revoked" });
+});
+
 it.each(["leaves", "is removed", "finds the note deleted"])(
   "links end when their host %s",
   async (how) => {

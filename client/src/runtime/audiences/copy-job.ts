@@ -46,8 +46,7 @@ export function startCopyJob({
   const mayRun = (): boolean =>
     isDue &&
     !isStopped &&
-    // A removed member never catches up with `source`, but still has guest links to close.
-    (source.isRemoved.get() || isCurrent(status.get(), source)) &&
+    (neverCatchesUp(source) || isCurrent(status.get(), source)) &&
     isCurrent(status.get(), target) &&
     (isClaimed?.() === true || isElected(status.get(), target));
   const runIfDue = async (): Promise<void> => {
@@ -78,6 +77,10 @@ export function startCopyJob({
     for (const stop of stops) stop();
   };
 }
+
+/** A removed member, or a reader with unsent entries. Both may still have guest links to close. */
+const neverCatchesUp = ({ isRemoved, core }: NoteSpace): boolean =>
+  isRemoved.get() || (core.mayOnlyRead && core.sent.get().storedTo < core.head.get());
 
 const isCurrent = ({ spaces }: LeaderStatus, { tag }: NoteSpace): boolean =>
   spaces.get(tag)?.equal === true;
