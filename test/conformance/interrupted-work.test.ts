@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { LeaderSpace } from "@skein/client/runtime/compose/leader-space.ts";
 import { PersonalSettings } from "@skein/client/runtime/core/settings.ts";
+import { SpaceRecords, spaceRecords } from "@skein/client/runtime/core/space-records.ts";
 import { KvFailure } from "@skein/shared/device/kv.ts";
 import { another, eventually, type Talker, talking } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
@@ -122,4 +123,33 @@ it("applies parked operations", async () => {
   replay.mockReset();
   await untilWarnings();
   expect(replay).toHaveResolvedWith("applied");
+});
+
+it("keeps the private notes if the departure from their space cannot be stored", async () => {
+  const { app } = ben.tab;
+  await app.onlyMe(ben.space.tag);
+  await untilIdle(ben.browser);
+  const records = new SpaceRecords(ben.space.core.device.kv);
+  const { kv } = ben.space.core.device;
+  const write = kv.write.bind(kv);
+  vi.spyOn(kv, "write").mockImplementation((names, durability, body) =>
+    write(names, durability, async (tx) => {
+      const result = await body(tx);
+      if (names.includes("spaces") && (await spaceRecords(kv).read(tx, ben.space.tag))?.left)
+        throw failure;
+      return result;
+    }),
+  );
+  await expect(app.leave(ben.space.tag)).rejects.toBe(failure);
+  expect((await records.all()).map(({ value }) => value.left)).toEqual([
+    undefined,
+    undefined,
+    undefined,
+  ]);
+});
+
+it("lets a view read a space's ownership after its keys are deleted", async () => {
+  await ben.tab.app.leave(ben.space.tag);
+  await expect.poll(() => ben.space.core.record.get().left, eventually).toBe("gone");
+  expect(ben.space.ownership.get()).toMatchObject({ managesOwners: false });
 });

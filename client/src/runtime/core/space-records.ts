@@ -190,6 +190,19 @@ export class SpaceRecords {
     });
   }
 
+  /** Applies departure events in one transaction, and returns the new records. */
+  part(events: ReadonlyMap<SpaceTag, Parting>): Promise<Map<SpaceTag, SpaceRecord>> {
+    return this.#kv.write([stores.spaces], "strict", async (tx) => {
+      const changed = new Map<SpaceTag, SpaceRecord>();
+      for (const [tag, event] of events) {
+        const held = await this.#records.read(tx, tag);
+        if (held !== undefined) changed.set(tag, recordAfter(held, event));
+      }
+      for (const [tag, record] of changed) this.#records.put(tx, tag, record);
+      return changed;
+    });
+  }
+
   /** Undefined if the space is no longer stored. */
   change(
     tag: SpaceTag,

@@ -8,8 +8,10 @@ import { outdatedDevices } from "../core/features.ts";
 import { foundingOf } from "../core/founding.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-export const ownership = (core: SpaceCore, myRole: Observable<Role>): Observable<Ownership> =>
-  derived(
+export const ownership = (core: SpaceCore, myRole: Observable<Role>): Observable<Ownership> => {
+  // Read now, because the record loses its certificates when the user leaves.
+  const founding = foundingOf(core.record.get());
+  return derived(
     [core.membership, myRole, core.registersVersion],
     (membership, role): Ownership => {
       const { ranks, proposals = [], onlyOwnersInvite = false, members } = membership;
@@ -19,7 +21,7 @@ export const ownership = (core: SpaceCore, myRole: Observable<Role>): Observable
         "ranks",
         owners.filter((each) => each.role === "owner"),
       );
-      const isNamed = namesFounder(core.device.suite, foundingOf(core.record.get()));
+      const isNamed = namesFounder(core.device.suite, founding);
       return {
         primary: ranks?.primary,
         managesOwners: role === "owner" && (ranks?.primary ?? core.me) === core.me,
@@ -35,3 +37,4 @@ export const ownership = (core: SpaceCore, myRole: Observable<Role>): Observable
     },
     sameValue,
   );
+};

@@ -8,7 +8,7 @@ import { type Observable, until } from "../../platform/observable.ts";
 import { type Device, storageTask } from "../core/device.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { recordAfter, type SpaceRecord, type SpaceRecords } from "../core/space-records.ts";
+import type { SpaceRecords } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
 
 interface ExitHost {
@@ -43,22 +43,33 @@ export class SpaceExit {
     if (itself === undefined) throw new Error(`The space ${tag} is not open on this device.`);
     const isChanged = after(itself.value, event).left !== itself.value.left;
     const inner = isChanged ? records.filter(({ value }) => value.within === tag) : [];
+    const events = new Map<SpaceTag, Parting>();
     const parting: SpaceCore[] = [];
     for (const { key, value } of [...inner, itself]) {
       // "listed as left" means that the list of spaces that the user's devices share says so. Each
       // conversation has its own entry there, which may not say so yet.
       const its = key !== tag && event === "listed as left" ? "leave" : event;
-      const part = (record: SpaceRecord) => recordAfter(record, its);
-      if (part(value) === value) continue;
+      const next = after(value, its);
+      if (next === value) continue;
+      events.set(key, its);
       const core = await this.#host.opening(key)?.catch(() => undefined);
-      await (core === undefined ? this.#host.records.change(key, part) : core.changeRecord(part));
-      if (core === undefined) this.#host.device.tabs.post({ kind: "records" });
-      else if (part(value).left !== value.left) parting.push(core);
+      if (core !== undefined && next.left !== value.left) parting.push(core);
     }
+    if (events.size > 0) await this.#store(events);
     // Finish only after all records have changed: a conversation that is put away while its space
     // is still here would be restored.
     for (const core of parting) this.finish(core);
     await this.#host.onRecordsChanged();
+  }
+
+  /** All or nothing: otherwise a crash could delete the private notes of a space that stays. */
+  async #store(events: ReadonlyMap<SpaceTag, Parting>): Promise<void> {
+    const { records, cores, device } = this.#host;
+    for (const [tag, record] of await records.part(events)) {
+      const core = cores.get().find((each) => each.tag === tag);
+      core?.record.set(record);
+    }
+    device.tabs.post({ kind: "records" });
   }
 
   finish(core: SpaceCore): void {
