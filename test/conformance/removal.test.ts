@@ -526,6 +526,24 @@ it("nobody comes back by the link by which they came, after they were removed", 
   );
 });
 
+it("refuses a removed member's new invite, also after the space was put away", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const [{ app }, { tag }] = [ben.tab, ben.space];
+  await ana.space.removeMember(idOf(ben));
+  await untilKeys(ana, 2);
+  await vi.waitUntil(() => ben.space.isRemoved.get(), eventually);
+  const link = await inviteFrom(ana.space);
+  expect(await app.join(link)).toMatchObject({ reason: "removed" });
+  await app.putAway(tag);
+  await vi.waitUntil(() => app.space(tag) === undefined, eventually);
+  expect(await app.join(link)).toMatchObject({ reason: "removed" });
+
+  await ana.space.setRole(idOf(ben), "editor");
+  await app.bringBack(tag);
+  await expect.poll(() => app.space(tag)?.sync.get().equal, eventually).toBe(true);
+  await expect.poll(() => app.space(tag)?.myRole.get(), eventually).toBe("editor");
+});
+
 it("a newcomer of whom nobody had heard when keys changed is given the new ones", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await ana.channel.post("Hello");

@@ -52,6 +52,8 @@ export interface InviteRefusal {
     /** `detail` is the name of the host. */
     | "other host unreachable"
     | "too fast"
+    /** Only an owner can restore a removed member. */
+    | "removed"
     | "newer version";
   readonly detail: string;
   /** The relay asked to try again after this time. */

@@ -19,6 +19,11 @@ const adviceByReason: Readonly<Record<InviteRefusal["reason"], Advice>> = {
     title: "This invite is no longer valid",
     advice: "It was revoked or belongs to another relay. Ask for a new one.",
   },
+  removed: {
+    title: "You were removed from this space",
+    advice:
+      "An invite cannot undo that. Ask an owner to choose “Restore access” under Members, then reload and open the space.",
+  },
   "expired or used up": {
     title: "This invite has expired",
     advice: "It reached its time limit or maximum number of uses. Ask for a new one.",

@@ -54,7 +54,7 @@ import { type Device, schedulerOf } from "../core/device.ts";
 import { addressesToHand, keysToHand } from "../core/key-record.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import type { SpaceRecord } from "../core/space-records.ts";
+import { type SpaceRecord, spaceRecords } from "../core/space-records.ts";
 import {
   bringWithin,
   certificatesToBring,
@@ -361,7 +361,12 @@ export async function redeemInvite(
   // No relay served a manual invite, so the members may not use this page's relay.
   const isElsewhere = carried !== undefined && !keys.addresses.includes(relay);
   const theirs = isElsewhere ? relayOrigin(keys.addresses[0] ?? "") : undefined;
-  return entranceOf(device, keys, theirs ?? relay, preview.space);
+  const entrance = await entranceOf(device, keys, theirs ?? relay, preview.space);
+  if ("kind" in entrance) return entrance;
+  // With these keys a removed member would read on without being listed. One who has also left is
+  // not refused, because an invite is their only way back once an owner has restored them.
+  const { removed, left } = (await spaceRecords(device.kv).get(entrance.tag)) ?? {};
+  return removed !== undefined && left !== "gone" ? refusal("removed", "") : entrance;
 }
 
 /** @param relay one that is known to be reachable from this device. */
