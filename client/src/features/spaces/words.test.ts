@@ -89,6 +89,7 @@ describe("a refused link", () => {
       "relay unreachable",
       "other host unreachable",
       "too fast",
+      "removed",
       "newer version",
     ];
     const titles = reasons.map(

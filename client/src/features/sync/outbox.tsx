@@ -43,6 +43,7 @@ export function Outbox() {
   const space = useSpace();
   const outbox = useObservable(space.outbox);
   const { sendsFiles, filesStand, waiting, hasIgnoredChanges } = useObservable(space.sync);
+  const isRemoved = useObservable(space.isRemoved);
   const storage = useObservable(app.storage);
   const caution = storageCaution(storage);
   const titleOf = useTitles(space);
@@ -57,17 +58,18 @@ export function Outbox() {
       <h3 ref={heading} className="panel-heading" tabIndex={-1}>
         Only on this device ({count})
       </h3>
-      {hasIgnoredChanges && (
+      {(hasIgnoredChanges || isRemoved) && (
         <p className="sync-line">
           <Shape of="alert" />
           <span className="sync-words">
-            Others may not see your last changes, because an owner made you a reader before
-            receiving them. They will appear if you become an editor again.
+            {isRemoved
+              ? "Others may not see changes that you made just before you were removed."
+              : "Others may not see your last changes, because an owner made you a reader before receiving them. They will appear if you become an editor again."}
           </span>
         </p>
       )}
       {outbox.length === 0 ? (
-        <p className="panel-quiet" hidden={hasIgnoredChanges}>
+        <p className="panel-quiet" hidden={hasIgnoredChanges || isRemoved}>
           {sendsFiles
             ? "All changes are sent. Some files are still waiting to upload."
             : "Nothing is waiting. All your changes have been sent."}

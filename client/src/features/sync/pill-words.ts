@@ -23,7 +23,7 @@ export function pillState(
     SyncState,
     "network" | "waiting" | "missing" | "equal" | "devicesOnline" | "devicesDirect" | "coming"
   > &
-    Partial<Pick<SyncState, "filesStand" | "mayOnlyRead">>,
+    Partial<Pick<SyncState, "filesStand" | "mayOnlyRead" | "hasIgnoredChanges">>,
   troubles: readonly Trouble[],
   /** The browser's `navigator.onLine` state. */
   online: boolean,
@@ -43,6 +43,7 @@ export function pillState(
     return { kind: "retrying", retryAtMs, waiting };
   }
   if (sync.mayOnlyRead === true) return { kind: "trouble", what: "changes cannot be sent" };
+  if (sync.hasIgnoredChanges === true) return { kind: "trouble", what: "changes not accepted" };
   // A stalled file is an error rather than "syncing", unless it only lacks a connection.
   if (sync.filesStand !== undefined && sync.filesStand !== "offline") {
     return { kind: "trouble", what: "a file cannot be sent" };
