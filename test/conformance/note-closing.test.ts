@@ -3,6 +3,7 @@ import * as Y from "yjs";
 import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
 import { eventually, talking } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
+import { untilIdle } from "../support/idle.ts";
 
 it("commits an edit made during a write before the note counts as closed", async () => {
   const world = new AppWorld();
@@ -47,7 +48,7 @@ describe("after a change of role", () => {
     const world = new AppWorld();
     onTestFinished(() => world.end());
     world.relay();
-    const [ana, { space }] = await talking(world, "Ana", "Ben");
+    const [ana, { space, browser }] = await talking(world, "Ana", "Ben");
     const id = await space.createNote("Plan");
     const open = () => space.openNote(id);
     const become = async (role: "reader" | "editor") => {
@@ -59,6 +60,7 @@ describe("after a change of role", () => {
       type(await open(), "saved");
       const hers = await ana.space.openNote(id);
       await expect.poll(() => textOf(hers), eventually).toBe("saved");
+      await untilIdle(browser);
     };
     return { open, become, expectEditable };
   }

@@ -81,6 +81,7 @@ export class LiveNote {
   #closing: Promise<void> | undefined;
   #cancelWarning: (() => void) | undefined;
   #ended = false;
+  #hasRefusedEdit = false;
 
   static async open(options: LiveNoteOptions): Promise<LiveNote> {
     const { core, document, peers } = options;
@@ -212,7 +213,7 @@ export class LiveNote {
    * opens the note gets a new one, loaded from the log.
    */
   get isEnded(): boolean {
-    return this.#ended || this.#couldWrite !== this.#options.core.mayWrite;
+    return this.#ended || this.#hasRefusedEdit || this.#couldWrite !== this.#options.core.mayWrite;
   }
 
   /** The other members who edited the note after `seen`. Empty if the user has never read it. */
@@ -317,7 +318,7 @@ export class LiveNote {
   /** The user became read-only while typing. Later edits would depend on the lost one. */
   #endWithRefusedEdit(): void {
     const { core } = this.#options;
-    this.#ended = true;
+    this.#hasRefusedEdit = true;
     this.readOnly.set(true);
     const warning =
       "Your last changes to a note were not saved, because you can no longer edit it.";
@@ -333,7 +334,7 @@ export class LiveNote {
   #setSaving(isSaving: boolean): void {
     const { troubles } = this.#options.core.device;
     const text = (): string => this.#plainText();
-    if (isSaving && this.#options.core.mayWrite) {
+    if (isSaving && this.#options.core.mayWrite && !this.#hasRefusedEdit) {
       troubles.startSaving(this, text);
       this.#cancelWarning ??= warnIfInterrupted(
         this.#options.core,
