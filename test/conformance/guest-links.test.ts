@@ -165,6 +165,20 @@ it("a link ends when its host becomes a reader with changes that cannot be sent"
   expect(await ana.tab.app.join(link)).toMatchObject({ reason: "unknown or revoked" });
 });
 
+it("a link ends when its removed host recovers on a device that cannot read the space", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const plan = await written(ben, ben.space, "Plan", "Dig");
+  const link = await (await sharingOf(ben, plan)).createLink("reader");
+  const gus = await visit(link);
+  await idle(ana, ben, gus);
+  await ben.tab.app.setOffline(true);
+  await ana.space.removeMember(ben.space.core.me);
+  await idle(ana);
+  await recoverAt(world, ben.tab, relay);
+  await untilOut(gus);
+  expect(await ana.tab.app.join(link)).toMatchObject({ reason: "unknown or revoked" });
+});
+
 it.each(["leaves", "is removed", "finds the note deleted"])(
   "links end when their host %s",
   async (how) => {

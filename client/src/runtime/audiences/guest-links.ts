@@ -183,7 +183,7 @@ async function acceptLastEntries({ core }: NoteSpace, isOverdue: boolean): Promi
  * Revokes the invites and removes all guests with one key rotation. Returns false if that was
  * already done.
  */
-async function dismissGuests(space: NoteSpace): Promise<boolean> {
+export async function dismissGuests(space: NoteSpace): Promise<boolean> {
   const { core } = space;
   const invites = core.membership.get().invites.filter(({ revoked }) => !revoked);
   for (const { invite: id } of invites) {

@@ -9,7 +9,7 @@ import { type Device, schedulerOf } from "../core/device.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { startCopyJob } from "./copy-job.ts";
-import { closeLink } from "./guest-links.ts";
+import { closeLink, dismissGuests } from "./guest-links.ts";
 import { forwardLateEdits } from "./late-edits.ts";
 import {
   findOriginal,
@@ -73,6 +73,7 @@ export class LeaderCopies {
       if (!this.#isClosed && !this.#running.has(key)) this.#running.set(key, start());
     };
     const spaces = this.#held.all.get();
+    const unrecorded = new Set(spaces.filter(({ core }) => hostsGuests(core)));
     // Every move and link involves a space inside another (`within`), so without one there is
     // nothing to read.
     for (const space of spaces.some(({ within }) => within) ? spaces : []) {
@@ -92,6 +93,7 @@ export class LeaderCopies {
         const target = spaces.find(({ tag }) => tag === link.space);
         if (!target || !hostsGuests(target.core) || target.within !== (space.within ?? space.tag))
           continue;
+        unrecorded.delete(target);
         // A grant names the note and role of a link. Ignore grants by other members: only this user
         // chooses what their guests receive.
         const grant = link.by === core.me ? link.grant : undefined;
@@ -99,6 +101,13 @@ export class LeaderCopies {
           this.#serve(space, target, { ...link, grant }),
         );
       }
+    }
+    for (const target of unrecorded) {
+      const parent = spaces.find(({ tag }) => tag === target.within);
+      if (parent === undefined) continue;
+      ensure(`unrecorded ${parent.core.replica} ${target.core.replica}`, () =>
+        this.#dismissIfRemoved(parent, target),
+      );
     }
     for (const [key, stop] of this.#running) {
       if (!wanted.has(key) && this.#running.delete(key)) stop();
@@ -135,6 +144,27 @@ export class LeaderCopies {
         listingOf({ space: target, note: move.note }).subscribe(onChange),
       ],
       run: () => forwardLateEdits(this.#held, from, target, move).then(() => true),
+    });
+  }
+
+  /**
+   * A removed member's new device cannot read the record of their link, but must still end it. The
+   * copy stays, so that a device with the record can save the guests' work.
+   */
+  #dismissIfRemoved(parent: NoteSpace, target: NoteSpace): Stop {
+    return startCopyJob({
+      status: this.#status,
+      source: parent,
+      target,
+      watch: (onChange) => [
+        parent.isRemoved.subscribe(onChange),
+        target.core.membership.subscribe(onChange),
+      ],
+      run: async () => {
+        const isHosted = target.core.record.get().left === undefined && target.core.mayWrite;
+        if (isHosted && parent.isRemoved.get()) await dismissGuests(target);
+        return true;
+      },
     });
   }
 
