@@ -36,6 +36,7 @@ export async function ask(
   personal: PersonalSettings,
   { link, preview, relay, asking }: FoundInvite,
 ): Promise<"asked" | InviteRefusal> {
+  if (preview.mine !== undefined) return refusal("damaged", "it leads to a space of yours");
   if (asking === undefined) return refusal("damaged", "it does not accept join requests");
   const asked: Asked = {
     state: "new",

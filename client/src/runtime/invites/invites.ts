@@ -54,6 +54,8 @@ import { type Device, schedulerOf } from "../core/device.ts";
 import { addressesToHand, keysToHand } from "../core/key-record.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import type { OwnIdentity } from "../core/identity.ts";
+import type { SpaceDirectory } from "../core/space-directory.ts";
 import { type SpaceRecord, spaceRecords } from "../core/space-records.ts";
 import {
   bringWithin,
@@ -345,6 +347,25 @@ async function readManualInvite(
 export interface Entrance {
   readonly tag: SpaceTag;
   readonly record: Omit<SpaceRecord, "replica">;
+}
+
+/** Adds the invite's space to the device, unless it is there already. */
+export async function acceptInvite(
+  device: Device,
+  held: SpaceDirectory,
+  identity: OwnIdentity,
+  found: FoundInvite,
+): Promise<SpaceTag | InviteRefusal> {
+  if (found.preview.mine !== undefined) return found.preview.mine;
+  if (found.preview.asks)
+    return refusal("unknown or revoked", "this link only allows requesting to join");
+  const entrance = await redeemInvite(device, found);
+  if ("kind" in entrance) return entrance;
+  const { tag } = entrance;
+  if (held.space(tag) !== undefined) return tag;
+  const isJoined = await held.join(tag, entrance.record, identity);
+  if (!isJoined) return refusal("damaged", "it leads to a personal space");
+  return tag;
 }
 
 /** Fetches the keys, which counts as one use. */

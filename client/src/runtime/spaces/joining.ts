@@ -32,26 +32,15 @@ export class Joining {
   async join(link: string): Promise<SpaceTag | InviteRefusal> {
     // This throws without an identity, so it comes before the invite is used up.
     const identity = this.#account.current;
-    const { findInvite, redeemInvite, refusal } = await loadInvites();
+    const { findInvite, acceptInvite } = await loadInvites();
     const found = await findInvite(this.#device, this.#sharedCores, link);
-    if (!("preview" in found)) return found;
-    if (found.preview.mine !== undefined) return found.preview.mine;
-    if (found.preview.asks)
-      return refusal("unknown or revoked", "this link only allows requesting to join");
-    const entrance = await redeemInvite(this.#device, found);
-    if ("kind" in entrance) return entrance;
-    const { tag } = entrance;
-    if (this.#held.space(tag) !== undefined) return tag;
-    const isJoined = await this.#held.join(tag, entrance.record, identity);
-    if (!isJoined) return refusal("damaged", "it leads to a personal space");
-    return tag;
+    return "preview" in found ? acceptInvite(this.#device, this.#held, identity, found) : found;
   }
 
   async ask(link: string): Promise<"asked" | InviteRefusal> {
-    const [{ findInvite, refusal }, { ask }] = await Promise.all([loadInvites(), loadAsked()]);
+    const [{ findInvite }, { ask }] = await Promise.all([loadInvites(), loadAsked()]);
     const found = await findInvite(this.#device, this.#sharedCores, link);
     if (!("preview" in found)) return found;
-    if (found.preview.mine !== undefined) return refusal("damaged", "it leads to a space of yours");
     return ask(this.#device, personalSpace(this.#held)[1], found);
   }
 
