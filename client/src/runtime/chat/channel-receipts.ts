@@ -14,7 +14,7 @@ import { derived, type Observable, sameValue } from "../../platform/observable.t
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { awaitingPush } from "../receipts/awaiting-push.ts";
-import { isCutOff } from "../receipts/cut-off.ts";
+import { isCutOff } from "../core/cut-off.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { isDeserted } from "../receipts/deserted.ts";
 

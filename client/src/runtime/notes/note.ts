@@ -23,7 +23,7 @@ import { Cell, derived, type Observable, sameValue } from "../../platform/observ
 import { noteEntries } from "./note-entries.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import type { NotePeer, NotePeers } from "./note-peers.ts";
-import { isCutOff } from "../receipts/cut-off.ts";
+import { isCutOff } from "../core/cut-off.ts";
 import { plainTextOf } from "../../model/content/plain-text.ts";
 import { recordLostWrite, warnIfInterrupted } from "../core/interrupted-write.ts";
 import type { SpaceCore } from "../core/space-core.ts";

@@ -4,7 +4,7 @@ import { derived, type Observable, sameValue } from "../../platform/observable.t
 import type { Waiting } from "../outbox/outbox.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
-import { isCutOff } from "../receipts/cut-off.ts";
+import { isCutOff } from "../core/cut-off.ts";
 
 export function syncStateOf(
   core: SpaceCore,

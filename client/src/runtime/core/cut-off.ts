@@ -3,7 +3,7 @@
  * (docs/protocol.md, What counts of a log).
  */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 /**
  * Whether one of the user's entries lies beyond the cut (the last log position that the demotion
