@@ -1,10 +1,12 @@
 /** Runs part of a test file on virtual time, including Vitest's polls and time limits. */
-import { createHook } from "node:async_hooks";
+import { AsyncLocalStorage, createHook } from "node:async_hooks";
 import { inject } from "vitest";
 import { onVirtualTime, replace } from "./time.ts";
 
 /** Virtual time does not wait for these, so a test that used them would pass only by chance. */
 const realResources = /^(FSREQ|FILEHANDLE|ZLIB|TCP|PROCESS|WORKER)/;
+/** Tells the work of a test from that of Vitest or an earlier test, which may still be running. */
+const startedBy = new AsyncLocalStorage<unknown>();
 const delays = {
   cryptoMsMax: Number(process.env["SKEIN_TEST_STALLS"] ?? 0) / 20,
   pauseMsMax: Number(process.env["SKEIN_TEST_PAUSES"] ?? 0),
@@ -28,11 +30,11 @@ export async function runWithSeed(seed: number, run: () => Promise<void>): Promi
   const watch = createHook({
     trackPromises: false,
     init(_id, type) {
-      if (!realResources.test(type)) return;
+      if (!realResources.test(type) || startedBy.getStore() !== run) return;
       realWork ??= new Error(`This test uses ${type}, so it needs the real-time tag`);
     },
   });
-  await onVirtualTime({ seed, ...delays }, async () => {
+  await startedBy.run(run, onVirtualTime<void>, { seed, ...delays }, async () => {
     const restore = replace(vitestTimers(), {
       setTimeout,
       clearTimeout,
