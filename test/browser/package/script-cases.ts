@@ -49,6 +49,11 @@ export function scriptCases(installed: Installed): void {
     writeFileSync(join(folder, "bot.mjs"), /```js\n(.*?)```/s.exec(page)?.[1] ?? "");
     const start = () => installed.run(22, "env", "-C", folder, "node", "bot.mjs", link);
     const replies = async () => (await texts()).filter((text) => text.startsWith("Added"));
+    // One wait per reply: on a busy machine, the whole backlog takes longer than one wait allows.
+    const untilReplies = async (count: number) => {
+      for (let seen = 0; seen < count; seen++)
+        await poll(async () => (await replies()).length).toBeGreaterThan(seen);
+    };
     await space.waitFor(await space.send("general", "!todo from before the bot"), "sent");
     const first = start();
     await first.printed(/Listening/);
@@ -57,12 +62,15 @@ export function scriptCases(installed: Installed): void {
     for (const text of numbered("!todo task", 24)) await space.send("general", text);
     for (const signal of ["SIGINT", "SIGKILL"] as const) {
       const [bot, { length }] = [start(), await replies()];
-      await poll(async () => (await replies()).length).toBeGreaterThan(Math.min(length + 3, 23));
+      await bot.printed(/Listening/);
+      await untilReplies(Math.min(length + 4, 24));
       await bot.stop(signal);
     }
     await space.send("general", "!todo ".padEnd(limits.postBytesMax, "x"));
     await space.send("general", "!todo task 24");
     const last = start();
+    await last.printed(/Listening/);
+    await untilReplies(25);
     await poll(replies).toEqual(numbered("Added: task", 25));
     await last.printed(/too long/);
     expect((await space.readNote("Todo")).match(/task \d+/g)).toEqual(numbered("task", 25));
