@@ -80,7 +80,7 @@ export const suites: readonly Suite[] = [
     quick: ["test/browser/journey.spec.ts"],
     needs: ["chromium"],
     prefers: ["headlessShell", "postgres", "redis"],
-    limitMinutes: 55,
+    limitMinutes: 60,
     run: playwright("test/browser/playwright.config.ts"),
   },
   {

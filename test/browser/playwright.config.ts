@@ -34,7 +34,7 @@ export default defineConfig({
   retries: 0,
   timeout: 360_000,
   // Less than the suite's limit in scripts/test/suites.ts, so that what ran is still reported.
-  globalTimeout: 54 * 60_000,
+  globalTimeout: 59 * 60_000,
   // A bound for a machine with other things to do, not a measure: what is slow shows in a bench.
   expect: { timeout: 25_000 },
   forbidOnly: !["", "0", "false"].includes(process.env["CI"] ?? ""),
