@@ -1,4 +1,5 @@
 /** The results of a test run, and how they are printed. */
+import { stripVTControlCharacters } from "node:util";
 
 export interface Result {
   readonly name: string;
@@ -11,7 +12,7 @@ export interface Outcome {
   readonly passed: number;
   readonly failed: number;
   readonly skipped: number;
-  /** One line per failure, repeated in the summary. */
+  /** One entry per failure, repeated in the summary. */
   readonly failures: readonly string[];
 }
 
@@ -19,6 +20,15 @@ export const nothing: Outcome = { passed: 0, failed: 0, skipped: 0, failures: []
 
 export function failure(line: string): Outcome {
   return { passed: 0, failed: 1, skipped: 0, failures: [line] };
+}
+
+/** Adds the start of an error and of its stack, because CI services may keep only a log's end. */
+export function withCause(title: string, error = ""): string {
+  const lines = stripVTControlCharacters(error).match(/\S.*/g) ?? [];
+  const message = lines.filter((line) => !line.startsWith("at "));
+  const frames = lines.filter((line) => line.startsWith("at ") && !line.includes("node_modules"));
+  const shown = [...message.slice(0, 8), ...frames.slice(0, 3)];
+  return [title, ...shown.map((line) => `      ${line.slice(0, 240)}`)].join("\n");
 }
 
 /** Prints the summary and returns the exit code. */

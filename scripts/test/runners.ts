@@ -4,7 +4,7 @@ import { availableParallelism } from "node:os";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { root, toolPath } from "../workspace.ts";
 import { run, runFolder } from "./processes.ts";
-import { failure, nothing, type Outcome, say, sayName } from "./report.ts";
+import { failure, nothing, type Outcome, say, sayName, withCause } from "./report.ts";
 
 /** One execution of a suite. */
 interface SuiteRun {
@@ -104,7 +104,11 @@ interface VitestReport {
     readonly name: string;
     readonly status: string;
     readonly message: string;
-    readonly assertionResults: readonly { readonly status: string; readonly fullName: string }[];
+    readonly assertionResults: readonly {
+      readonly status: string;
+      readonly fullName: string;
+      readonly failureMessages: readonly string[];
+    }[];
   }[];
 }
 
@@ -112,6 +116,7 @@ interface VitestReport {
 export function vitest(projects: readonly string[], workers?: number): Runner {
   return async (suite, isAside) => {
     const file = join(runFolder, `${suite.name}.json`);
+    const errorsFile = join(runFolder, `${suite.name}-errors.json`);
     // Vitest colours its output whenever CI is set, even without a terminal.
     const env = process.stdout.isTTY ? {} : { NO_COLOR: "1" };
     const args = [
@@ -121,12 +126,13 @@ export function vitest(projects: readonly string[], workers?: number): Runner {
       "--passWithNoTests",
       "--reporter=default",
       "--reporter=json",
+      "--reporter=./scripts/test/error-reporter.ts",
       `--outputFile.json=${file}`,
       ...suite.filters,
     ];
     const { code, late, output } = await run(suite, toolPath("vitest"), args, {
       // Its --exclude flag does not reach the projects in vitest.config.ts.
-      env: { ...env, SKEIN_TEST_EXCLUDE: suite.excluded.join(",") },
+      env: { ...env, SKEIN_TEST_EXCLUDE: suite.excluded.join(","), SKEIN_TEST_ERRORS: errorsFile },
       quiet: isAside,
     });
     if (isAside) {
@@ -143,10 +149,21 @@ export function vitest(projects: readonly string[], workers?: number): Runner {
       for (const test of result.assertionResults) {
         if (test.status === "passed") passed++;
         else if (test.status !== "failed") skipped++;
-        else failedHere = failures.push(`${path}: ${test.fullName}`);
+        else
+          failedHere = failures.push(
+            withCause(`${path}: ${test.fullName}`, test.failureMessages[0]),
+          );
       }
       // A file that could not be loaded, or a hook that threw.
-      if (result.status === "failed" && failedHere === 0) failures.push(`${path}: does not run`);
+      if (result.status === "failed" && failedHere === 0) {
+        failures.push(withCause(`${path}: does not run`, result.message));
+      }
+      const unfinished = result.assertionResults.find(({ status }) => status === "pending");
+      if (unfinished !== undefined)
+        failures.push(`${path}: ${unfinished.fullName}: did not finish`);
+    }
+    for (const error of new Set(readReport<string[]>(errorsFile))) {
+      failures.push(withCause(`${suite.name}: unhandled error`, error));
     }
     failures.push(...runFailures(suite, failures.length, code, found, late));
     return { passed, failed: failures.length, skipped, failures };
@@ -164,7 +181,10 @@ interface PlaywrightSuite {
   readonly suites?: readonly PlaywrightSuite[];
   readonly specs: readonly {
     readonly title: string;
-    readonly tests: readonly { readonly status: string }[];
+    readonly tests: readonly {
+      readonly status: string;
+      readonly results: readonly { readonly error?: { readonly stack?: string } }[];
+    }[];
   }[];
 }
 
@@ -197,7 +217,7 @@ function failedSpecs(suite: PlaywrightSuite, path: string): string[] {
   const failed = suite.specs.flatMap((spec) =>
     spec.tests
       .filter(({ status }) => status !== "expected" && status !== "skipped")
-      .map(() => `${here}: ${spec.title}`),
+      .map(({ results }) => withCause(`${here}: ${spec.title}`, results[0]?.error?.stack)),
   );
   return [...failed, ...inner];
 }
