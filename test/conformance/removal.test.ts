@@ -35,6 +35,7 @@ import {
   withoutRanks,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
+import { untilIdle } from "../support/idle.ts";
 
 let world: AppWorld;
 let relay: RelayHost;
@@ -526,7 +527,7 @@ it("nobody comes back by the link by which they came, after they were removed", 
   );
 });
 
-it("refuses a removed member's new invite, also after the space was put away", async () => {
+it("refuses a removed member's new invite only while the device has the space", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const [{ app }, { tag }] = [ben.tab, ben.space];
   await ana.space.removeMember(idOf(ben));
@@ -536,13 +537,55 @@ it("refuses a removed member's new invite, also after the space was put away", a
   expect(await app.join(link)).toMatchObject({ reason: "removed" });
   await app.putAway(tag);
   await vi.waitUntil(() => app.space(tag) === undefined, eventually);
-  expect(await app.join(link)).toMatchObject({ reason: "removed" });
-
-  await ana.space.setRole(idOf(ben), "editor");
-  await app.bringBack(tag);
+  expect(await app.join(link)).toBe(tag);
+  await untilMembers(ana.space, 2);
   await expect.poll(() => app.space(tag)?.sync.get().equal, eventually).toBe(true);
   await expect.poll(() => app.space(tag)?.myRole.get(), eventually).toBe("editor");
 });
+
+/** A long history and a slow disk let Ben read of his removal before he writes his join. */
+async function removedAndLeft(role: "editor" | "reader") {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const [{ app }, { tag }] = [ben.tab, ben.space];
+  const earlierLink = await inviteFrom(ana.space, role);
+  await ana.space.removeMember(idOf(ben));
+  await untilKeys(ana, 2);
+  await vi.waitUntil(() => ben.space.isRemoved.get(), eventually);
+  await app.leave(tag);
+  await vi.waitUntil(() => app.space(tag) === undefined, eventually);
+  for (let count = 0; count < 300; count++) await ana.channel.post("History ".repeat(500));
+  await untilIdle(ana.browser, ben.browser);
+  ben.browser.slowMs = 100;
+  return { ana, ben, earlierLink };
+}
+
+it.each(["editor", "reader"] as const)(
+  "lists a removed member who returns through a new link as %s",
+  async (role) => {
+    const { ana, ben } = await removedAndLeft(role);
+    const again = await joined(ben.tab, await inviteFrom(ana.space, role));
+    await untilMembers(ana.space, 2);
+    await untilIdle(ana.browser, ben.browser);
+    expect([again.myRole.get(), again.isRemoved.get(), keysOf(ana)]).toEqual([role, false, 2]);
+  },
+);
+
+it.each(["editor", "reader"] as const)(
+  "locks out a removed member who opens an earlier %s link",
+  async (role) => {
+    const { ana, ben, earlierLink } = await removedAndLeft(role);
+    const again = await joined(ben.tab, earlierLink);
+    await untilKeys(ana, 3);
+    await expect
+      .poll(() => ben.tab.app.readInvite(earlierLink), eventually)
+      .toMatchObject({ reason: "unknown or revoked" });
+    await ana.channel.post("Without Ben");
+    const channel = await openGeneral(again);
+    await untilIdle(ana.browser, ben.browser);
+    expect(textsIn(channel)).not.toContain("Without Ben");
+    expect([again.isRemoved.get(), keysOf(ana)]).toEqual([true, 3]);
+  },
+);
 
 it("a newcomer of whom nobody had heard when keys changed is given the new ones", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");

@@ -52,7 +52,7 @@ export interface InviteRefusal {
     /** `detail` is the name of the host. */
     | "other host unreachable"
     | "too fast"
-    /** Only an owner can restore a removed member. */
+    /** The user was removed, and this device still has its copy of the space. */
     | "removed"
     | "newer version";
   readonly detail: string;

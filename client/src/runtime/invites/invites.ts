@@ -56,7 +56,7 @@ import type { LeaderLink } from "../core/leader-link.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import type { SpaceDirectory } from "../core/space-directory.ts";
-import { type SpaceRecord, spaceRecords } from "../core/space-records.ts";
+import type { SpaceRecord } from "../core/space-records.ts";
 import {
   bringWithin,
   certificatesToBring,
@@ -362,7 +362,9 @@ export async function acceptInvite(
   const entrance = await redeemInvite(device, found);
   if ("kind" in entrance) return entrance;
   const { tag } = entrance;
-  if (held.space(tag) !== undefined) return tag;
+  const record = held.space(tag)?.core.record.get();
+  // Only a new log can carry a join, and starting one would delete the removed member's copy.
+  if (record !== undefined) return record.removed === undefined ? tag : refusal("removed", "");
   const isJoined = await held.join(tag, entrance.record, identity);
   if (!isJoined) return refusal("damaged", "it leads to a personal space");
   return tag;
@@ -382,12 +384,7 @@ export async function redeemInvite(
   // No relay served a manual invite, so the members may not use this page's relay.
   const isElsewhere = carried !== undefined && !keys.addresses.includes(relay);
   const theirs = isElsewhere ? relayOrigin(keys.addresses[0] ?? "") : undefined;
-  const entrance = await entranceOf(device, keys, theirs ?? relay, preview.space);
-  if ("kind" in entrance) return entrance;
-  // With these keys a removed member would read on without being listed. One who has also left is
-  // not refused, because an invite is their only way back once an owner has restored them.
-  const { removed, left } = (await spaceRecords(device.kv).get(entrance.tag)) ?? {};
-  return removed !== undefined && left !== "gone" ? refusal("removed", "") : entrance;
+  return entranceOf(device, keys, theirs ?? relay, preview.space);
 }
 
 /** @param relay one that is known to be reachable from this device. */

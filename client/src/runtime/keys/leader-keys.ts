@@ -347,9 +347,13 @@ export class LeaderKeys {
 
   async #noteRemoval(): Promise<void> {
     const { core } = this.#options;
-    const me = core.membership.get().members.get(core.me);
+    const { members, memberByReplica } = core.membership.get();
+    const { removed, admission } = core.record.get();
+    // A device with keys from a link must still write its join. That either readmits a removed
+    // member, or tells the owners to rotate the keys.
+    const isJoining = admission.kind === "joiner" && !memberByReplica.has(core.replica);
+    const me = isJoining ? undefined : members.get(core.me);
     const by = me?.hasLeft === true ? me.removedBy : undefined;
-    const { removed } = core.record.get();
     if (removed?.by === by || (by === undefined && !this.#isAtRelay)) return;
     await core.changeRecord((record) => ({ ...record, removed: by && { by } }));
   }
