@@ -21,16 +21,9 @@ const engineExceptions = [
   "core/leader-link.ts imports type ../../model/search/text-query.ts",
   "core/leader-requests.ts imports type ../../model/search/text-query.ts",
   "leader/answers.ts imports type ../search/searches.ts",
-  // Services of the app that are passed in.
-  "keys/revocations.ts imports type ../conversations/idle-conversations.ts",
-  "leader/carried-signal.ts imports type ../conversations/idle-conversations.ts",
-  "leader/leader-network.ts imports type ../conversations/idle-conversations.ts",
-  "leader/status-publisher.ts imports type ../conversations/idle-watches.ts",
-  "peers/sync-state.ts imports type ../outbox/outbox.ts",
+  // The released `OpenSpaces` offers the app's conversations.
   "spaces/open-spaces.ts imports type ../conversations/conversations.ts",
   "spaces/open-spaces.ts imports type ../conversations/idle-conversations.ts",
-  "spaces/space-summary.ts imports type ../conversations/conversations.ts",
-  "spaces/tab-lifecycle.ts imports type ../backup/device-backups.ts",
 ].map((line) => `client/src/runtime/${line}: the engine does not know chat or notes`);
 
 it("every import follows the layers", () => {

@@ -7,7 +7,7 @@ import type { DeviceId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { derived, each, nested, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpacePutAway } from "../api/app.ts";
 import type { DeviceAct, RevocationRow, Revocations, SpaceRevocation } from "../api/revocation.ts";
-import type { IdleConversations } from "../conversations/idle-conversations.ts";
+import type { IdleSpaces } from "../core/idle-spaces.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { personalSpace, type SpaceDirectory } from "../core/space-directory.ts";
 import { OwnRevocations } from "../devices/own-revocations.ts";
@@ -19,7 +19,7 @@ import { spaceTitle } from "../api/space-text.ts";
 import { describeSpace } from "../members/describe-space.ts";
 
 interface Directory extends SpaceDirectory {
-  readonly idle: IdleConversations | undefined;
+  readonly idle: IdleSpaces | undefined;
   readonly away: Observable<readonly SpacePutAway[]>;
 }
 

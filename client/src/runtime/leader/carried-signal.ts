@@ -5,12 +5,12 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { parseWhisper } from "@skein/shared/protocol/whisper.ts";
 import { decodeHandCode } from "@skein/shared/sync/hand-code.ts";
-import type { IdleConversations } from "../conversations/idle-conversations.ts";
+import type { IdleSpaces } from "../core/idle-spaces.ts";
 import type { LedSpaces } from "./led-spaces.ts";
 
 export function deliverCarriedSignal(
   spaces: LedSpaces,
-  idle: IdleConversations | undefined,
+  idle: IdleSpaces | undefined,
   outer: SpaceTag,
   from: ReplicaId,
   bytes: Uint8Array,

@@ -5,7 +5,7 @@ import type { RelayOrigin } from "../../transport/address.ts";
 import { peerSockets } from "../../transport/peer-socket.ts";
 import { PeerTransport } from "../../transport/peer-transport.ts";
 import { RelayTransport, type RelayTransportHost } from "../../transport/relay-transport.ts";
-import type { IdleConversations } from "../conversations/idle-conversations.ts";
+import type { IdleSpaces } from "../core/idle-spaces.ts";
 import type { Device } from "../core/device.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { StunServers } from "../peers/stun-servers.ts";
@@ -13,7 +13,7 @@ import { StunServers } from "../peers/stun-servers.ts";
 interface NetworkOptions {
   readonly device: Device;
   readonly cores: Observable<readonly SpaceCore[]>;
-  readonly idle?: IdleConversations | undefined;
+  readonly idle?: IdleSpaces | undefined;
   readonly offline: boolean;
   readonly relayOnly: boolean;
   readonly durable: boolean;

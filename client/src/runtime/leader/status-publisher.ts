@@ -3,7 +3,6 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
 import { relayName } from "../../transport/address.ts";
 import type { Network } from "../api/sync.ts";
-import type { IdleWatches } from "../conversations/idle-watches.ts";
 import { type Device, schedulerOf } from "../core/device.ts";
 import type { SpaceTokens } from "../core/space-tokens.ts";
 import type { LeaderStatus, SpaceStatus } from "../core/status.ts";
@@ -22,7 +21,7 @@ interface StatusSources {
   readonly tokens: SpaceTokens;
   readonly relays: LeaderRelays;
   readonly frontDesk: JoinRequestInbox;
-  readonly watches: IdleWatches | undefined;
+  readonly watches: { look(status: LeaderStatus): void } | undefined;
 }
 
 export class StatusPublisher {

@@ -1,7 +1,6 @@
 /** Derives a space's sync indicator state from the leader's status and this device's log. */
 import type { Network, SyncState } from "../api/sync.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
-import type { Waiting } from "../outbox/outbox.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { isCutOff } from "../core/cut-off.ts";
@@ -9,7 +8,7 @@ import { isCutOff } from "../core/cut-off.ts";
 export function syncStateOf(
   core: SpaceCore,
   status: Observable<LeaderStatus>,
-  outbox: Observable<Pick<Waiting, "silent">>,
+  outbox: Observable<{ readonly silent: number }>,
 ): Observable<SyncState> {
   const ignored = derived(
     [core.sent, core.record, core.membership, core.registersVersion],

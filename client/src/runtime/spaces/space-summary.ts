@@ -2,7 +2,6 @@
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpaceSummary } from "../api/app.ts";
 import type { Space } from "../api/space.ts";
-import type { Conversations } from "../conversations/conversations.ts";
 import { storageTask } from "../core/device.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
@@ -29,7 +28,7 @@ export function storeName(core: SpaceCore, current: Observable<string>): () => v
 
 export function summaryOf(
   space: Pick<Space, "tag" | "name" | "channels" | "news">,
-  conversations: Conversations,
+  conversations: { readonly unread: Observable<number> },
 ): Observable<SpaceSummary> {
   const { tag } = space;
   return derived(

@@ -1,7 +1,6 @@
 /** Starts and stops a tab's services. Those that the first paint needs are started first. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { DatabaseEnd } from "../../storage/idb-kv.ts";
-import type { DeviceBackups } from "../backup/device-backups.ts";
 import type { DeviceSettingsRecord } from "../core/device-settings.ts";
 import { type Device, schedulerOf } from "../core/device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
@@ -23,7 +22,7 @@ interface TabServices {
   readonly settingsRecord: DeviceSettingsRecord;
   readonly network: NetworkSettings;
   readonly storage: StorageWatch;
-  readonly backups: DeviceBackups;
+  readonly backups: { backedUp(): void };
   readonly role: {
     readonly isLeading: boolean;
     begin(durable: boolean): void;
