@@ -25,6 +25,7 @@ import type { Effects } from "@skein/shared/sync/effects.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
 import { Retry } from "@skein/shared/sync/retry.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
+import { backoffMs } from "../platform/scheduler.ts";
 import { PeerCall } from "./peer-call.ts";
 import type { NewPeerSocket } from "./peer-socket.ts";
 
@@ -81,7 +82,7 @@ const offeredWithinMs = 8_000;
 /** The minimum interval between connection attempts with one peer, since each is costly. */
 const betweenOffersMs = 500;
 /** The first delay between attempts to replace an outdated link. It doubles each time. */
-const betweenRenewalsMs = 2_000;
+const betweenRenewalsMs = { first: 2_000, max: 512_000 };
 /** Limits ICE candidates per peer, because packets are sent to any address that it names. */
 const addresses = { atOnce: 64, perSecond: 1 };
 const droppedMax = 16;
@@ -343,7 +344,7 @@ export class PeerMesh {
   #replace(neighbour: Neighbour, now: number): void {
     const { replica } = neighbour;
     const attempt = this.#newAttempt();
-    neighbour.renewAtMs = now + betweenRenewalsMs * 2 ** Math.min(neighbour.renewals++, 8);
+    neighbour.renewAtMs = now + backoffMs(betweenRenewalsMs, neighbour.renewals++);
     if (this.#self < replica) this.#begin(neighbour, attempt, true);
     else this.#options.space.whisper(replica, { kind: "call", attempt });
   }

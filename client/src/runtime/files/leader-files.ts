@@ -23,6 +23,7 @@ import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { blobListMax } from "@skein/shared/log/blob.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
+import { backoffMs } from "../../platform/scheduler.ts";
 import type { LeaderFeature } from "../core/leader-feature.ts";
 import { storageTask } from "../core/device.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -83,8 +84,8 @@ export class LeaderFiles implements LeaderFeature {
   readonly #checkedRelays = new WeakSet<Session>();
   #stopKeeping: () => void = () => {};
   #renewAtMs = Number.POSITIVE_INFINITY;
-  /** The retry delay after a renewal that may have missed files. */
-  #renewRetryMs = renewAfterMs;
+  /** The number of renewals since connecting that may have missed files. */
+  #partialRenewals = 0;
   #closed = false;
 
   constructor(options: LeaderFilesOptions) {
@@ -137,7 +138,7 @@ export class LeaderFiles implements LeaderFeature {
   /** Called when a relay or peer connects. */
   connected(): void {
     this.transfers.connected();
-    this.#renewRetryMs = renewAfterMs;
+    this.#partialRenewals = 0;
     this.#renewWithin(renewAfterMs);
     for (const session of this.#options.sessions()) {
       if (!session.withRelay || session.mode !== "write" || this.#checkedRelays.has(session))
@@ -399,8 +400,9 @@ export class LeaderFiles implements LeaderFeature {
       await this.#reclaim(relay);
       return;
     }
-    this.#renewWithin(this.#renewRetryMs);
-    this.#renewRetryMs *= 2;
+    this.#renewWithin(
+      backoffMs({ first: renewAfterMs, max: renewEveryMs }, this.#partialRenewals++),
+    );
     // `wakeAtMs` has changed.
     onChanged();
   }
