@@ -89,6 +89,10 @@ const pinned: Record<string, AppOptions> = {
     seed: 300289,
     diskMsMax: 40,
   },
+  "tells a new reader that the note they wrote offline cannot be sent": {
+    ...withSteps(["goOffline", 3218, 3], ["setRole", 8091, "sync"], ["attachToNote", 283, "sync"]),
+    seed: 400204,
+  },
   "ends the warning of a disk that was full while files were renewed": {
     ...withSteps(
       ["visit", 6200, 20],

@@ -32,7 +32,7 @@ export function checkConvergence(sim: Simulation, survey: Survey): void {
 }
 
 /** A member who was made a reader keeps the changes that others will not get, and is told so. */
-function holdsUnsendable({ model }: Simulation, { device, audience, notes }: View): boolean {
+export function holdsUnsendable({ model }: Simulation, { device, audience, notes }: View): boolean {
   const isReader = hasRole(model.workspace, device.person, "editor") !== "yes";
   const sync = device.app.space(audience.tag)?.sync.get();
   const isTold = sync?.mayOnlyRead === true || sync?.hasIgnoredChanges === true;
