@@ -43,6 +43,7 @@ export function revocationStatusText({ state, waitsFor }: RevocationState): stri
     owner: `Waiting for an owner to open Skein: ${names}.`,
     outdated: `Waiting for ${names} to update Skein on every device.`,
     away: "Not on this device. Open the space again to check it.",
+    removed: "You were removed. If an owner restores your access, reload Skein to finish revoking.",
     done: "Revoked. The keys have changed.",
   }[state];
 }

@@ -39,8 +39,9 @@ export interface RevocationState {
    * - `owner`: one of `waitsFor` has to connect and rotate the keys.
    * - `outdated`: all of `waitsFor` have to update a device.
    * - `away`: the space is put away on this device.
+   * - `removed`: the user cannot tell the space until an owner restores their access.
    */
-  readonly state: "sending" | "owner" | "outdated" | "away" | "done";
+  readonly state: "sending" | "owner" | "outdated" | "away" | "removed" | "done";
   readonly waitsFor: readonly { readonly id: MemberId; readonly name: string }[];
 }
 

@@ -37,6 +37,8 @@ export interface LeaderKeysOptions extends LackingKeysOptions {
   readonly onDue: () => void;
   /** Schedules a callback shortly, for environments with simulated time. */
   readonly soon?: (run: () => void) => void;
+  /** Whether the user has revoked this device, which the space may not know yet. */
+  readonly isDeviceRevoked?: () => boolean;
   /** Ticked and closed with the key service. */
   readonly revocations?: RevocationDelivery;
   /**

@@ -93,14 +93,15 @@ export class RelayReentry {
   /** A removed device makes a few requests, in case it was readmitted, and then stops. */
   get #mayRequestKeys(): boolean {
     const record = this.#options.core.record.get();
-    const { removed } = record;
-    return (
-      !isDeletedLocally(record) && (removed === undefined || this.pleas < removedKeyRequestsMax)
-    );
+    if (isDeletedLocally(record)) return false;
+    if (record.removed === undefined) return true;
+    // The owners cannot know of a revocation that a member made while removed.
+    return this.pleas < removedKeyRequestsMax && this.#options.isDeviceRevoked?.() !== true;
   }
 
   async #reenter(taking: Promise<void>): Promise<void> {
     const { core, onAccess } = this.#options;
+    const { pleas } = this;
     await taking;
     if (!this.#isLockedOut || !this.#mayRequestKeys) return;
     if (this.shown !== this.#refused) {
@@ -127,6 +128,10 @@ export class RelayReentry {
       this.pleas = 0;
       return;
     }
+    // Attempts that overlap make one request, or a removed device would use up all of its requests
+    // before an owner could reply. The relay's next refusal schedules the next attempt.
+    if (this.pleas > pleas) return;
+    this.#reenterAtMs = never;
     this.#outdated = this.#isOutdated ? this.shown : "";
     this.pleas++;
     this.plea = await encryptKeyRequest(core);

@@ -6,6 +6,7 @@ import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import { devicesToDeny, protectionFrom } from "@skein/shared/space/denials.ts";
 import type { Epoch, Epochs } from "@skein/shared/space/epochs.ts";
 import type { RevokedDevice } from "@skein/shared/space/membership.ts";
+import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { RevocationState, SpaceRevocation } from "../api/revocation.ts";
 import { hashOf } from "../core/key-record.ts";
@@ -70,6 +71,14 @@ export class RevocationWatch {
     return removed === undefined && (left === undefined || left === "putting away");
   }
 
+  /** Whether restoring the removed user's access would give this device of theirs the keys too. */
+  awaitsReadmission(device: DeviceId): boolean {
+    const { record, membership, me } = this.#core;
+    const { left, removed } = record.get();
+    if (kindOf(this.#core) !== "workspace" || left !== undefined) return false;
+    return removed !== undefined && !isRevokedDevice(membership.get(), me, device);
+  }
+
   /** False if the space was created after that revocation, and nobody can pass on its keys. */
   isAffectedBy(device: DeviceId): boolean {
     const revoked = devicesToDeny(this.#core.membership.get()).find((one) => one.device === device);
@@ -77,6 +86,7 @@ export class RevocationWatch {
   }
 
   ofOwn(device: DeviceId): RevocationState {
+    if (this.awaitsReadmission(device)) return { state: "removed", waitsFor: [] };
     const { membership, me, log, sent } = this.#core;
     const revoked = devicesToDeny(membership.get()).find(
       (each) => each.member === me && each.device === device,

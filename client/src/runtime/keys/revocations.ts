@@ -63,7 +63,8 @@ export class LiveRevocations implements Revocations {
     const own = this.#own;
     const rowsOf = (core: SpaceCore): readonly RevocationRow[] => {
       const watch = RevocationWatch.of(core);
-      if (!watch.isActive || !own.concerning(core).some((one) => one.device === device)) return [];
+      if (!watch.isActive && !watch.awaitsReadmission(device)) return [];
+      if (!own.concerning(core).some((one) => one.device === device)) return [];
       if (!watch.isAffectedBy(device)) return [];
       const description = describeSpace(core);
       const { space, kind } = description;

@@ -264,6 +264,10 @@ export class EngineServices<
         isCurrent: () => this.broadcast.pending === 0,
         onDue: () => host.onDue(),
       }),
+      isDeviceRevoked: () => {
+        const personal = host.personal();
+        return personal !== core && personal?.record.get().removed !== undefined;
+      },
       onAccess: () => host.onAccess(space),
       reconsider: () => this.replica.reconsider(),
       othersFirst: (but) => this.devices.ownersFirst(but),
