@@ -53,19 +53,25 @@ test("who joins by a link to read along finds no place to write, forges nothing,
   await ben.tab.page.close();
   const { page } = ana.tab;
   const letIn = page.getByRole("button", { name: "Restore access for Ben" });
-  const removeAndSay = async (text: string) => {
+  const removeAndSay = async (text: string, hasOpenLink: boolean) => {
     await page.getByRole("button", { name: "Options for Ben" }).click();
     await page.getByRole("menuitem", { name: "Remove from the space" }).click();
+    const dialog = page.getByRole("dialog", { name: "Remove Ben" });
+    await expect(dialog).toBeVisible();
+    await expect(dialog.getByText("Any other working invite link")).toHaveCount(
+      hasOpenLink ? 1 : 0,
+    );
     await page.getByRole("button", { name: "Remove", exact: true }).click();
     await expect(letIn).toBeVisible();
     await ana.tab.say(text);
     await expect(ana.tab.tick(text)).toHaveAccessibleName(/Sent/);
   };
   await page.getByRole("button", { name: "Members (2)" }).click();
-  await removeAndSay("While Ben is away");
+  await removeAndSay("While Ben is away", true);
   const back = await openTab(ben.context, relay.origin);
   const told = back.page.getByText(/removed you from “Garden”/);
   await expect(told).toBeVisible();
+  await expect(back.page.getByText("except in one-to-one conversations")).toBeVisible();
   await back.page.getByRole("link", { name: "general" }).click();
   await expect.poll(() => back.messages()).toEqual(["Who is there?"]);
 
@@ -76,7 +82,7 @@ test("who joins by a link to read along finds no place to write, forges nothing,
   await back.page.reload();
   await expect(back.message("While Ben is away")).toBeVisible();
   await expect(told).toHaveCount(0);
-  await removeAndSay("While Ben is there");
+  await removeAndSay("While Ben is there", false);
   await expect(told).toBeVisible();
   expect(await back.messages()).toEqual(["Who is there?", "While Ben is away"]);
   await ana.tab.tick("Who is there?").click();

@@ -5,12 +5,13 @@ import type { MemberId } from "@skein/shared/id/id.ts";
 import type { MemberRow, Role } from "../../runtime/api/members.ts";
 import { roleWords } from "../common/role-words.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
+import { inviteState } from "../invites/invite-words.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import type { MenuEntry } from "../../ui/menu.tsx";
 import { showNotice } from "../../ui/notices.tsx";
-import { useObservable } from "../../ui/observable.ts";
+import { useNow, useObservable } from "../../ui/observable.ts";
 import { useAction } from "../../ui/use-action.ts";
 import { Switch } from "../../ui/field.tsx";
 import { requireModeration } from "../../runtime/api/moderation.ts";
@@ -106,6 +107,10 @@ export function RemoveMemberDialog({
   const [name] = useState(() => space.members.get().find(({ id }) => id === member)?.name ?? "");
   const { reversible } = useObservable(space.ownership);
   const where = conversation === undefined ? spaceName : conversation.name;
+  const nowMs = useNow(60_000);
+  const hasOpenLinks = useObservable(space.invites).some(
+    (invite) => !invite.asks && inviteState(invite, nowMs) === "open",
+  );
   const [deletes, setDeletes] = useState(false);
   const isLoading = useObservable(space.sync).coming > 0;
   const { busy, failed, run } = useAction(async () => {
@@ -125,6 +130,12 @@ export function RemoveMemberDialog({
           {!deletes && ", and what they wrote stays here"}. The invite links they used will stop
           working.
         </p>
+        {hasOpenLinks && (
+          <p>
+            Any other working invite link would let them read again. Revoke those that they may
+            know, under Invite.
+          </p>
+        )}
         {reversible.includes(member) && (
           <p>
             With a modified app, {name} could undo this removal. If you are worried about that, move

@@ -22,7 +22,7 @@ const adviceByReason: Readonly<Record<InviteRefusal["reason"], Advice>> = {
   removed: {
     title: "You were removed from this space",
     advice:
-      "Ask an owner to choose “Restore access” under Members, then reload. Or leave the space and open a new invite.",
+      "Ask an owner to choose “Restore access” under Members, then reload. Or leave the space, which deletes your private notes, and open a new invite.",
   },
   "expired or used up": {
     title: "This invite has expired",

@@ -121,7 +121,7 @@ export function troubleWords(
           advice:
             kind === "conversation"
               ? "You will receive nothing new. You can read existing messages until you leave, and export them. Unsent changes are listed under Details."
-              : "You will receive nothing new. You can still read and export what is on this device, including the unsent changes listed under Details.",
+              : `You will receive nothing new${kind === "workspace" ? ", except in one-to-one conversations" : ""}. You can still read and export what is on this device, including the unsent changes listed under Details.`,
           weight: "serious",
           action: openSync,
         };
