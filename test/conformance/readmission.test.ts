@@ -17,7 +17,7 @@ afterEach(() => world.end());
 const outlastRequests = () => new Promise((done) => setTimeout(done, 20_000));
 
 async function reload(person: Person) {
-  await person.tab.close();
+  person.tab.close();
   return another(person);
 }
 

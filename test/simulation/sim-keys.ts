@@ -172,6 +172,7 @@ export class SimKeys {
       kind: "shared",
       name: "Garden",
       links: [],
+      admission: { kind: "joiner" },
       relays: [],
       ...held,
     } as unknown as SpaceRecord);
