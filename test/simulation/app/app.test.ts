@@ -93,6 +93,19 @@ const pinned: Record<string, AppOptions> = {
     ...withSteps(["goOffline", 3218, 3], ["setRole", 8091, "sync"], ["attachToNote", 283, "sync"]),
     seed: 400204,
   },
+  "keeps an owner's topic while another owner opens the channel": {
+    ...withSteps(
+      ["attachToNote", 3586, 3],
+      ["setRole", 2939, 100],
+      ["setAnnouncementOnly", 3128, 100],
+      ["recoverFromWords", 3556, "sync"],
+      ["setTopic", 8892, 0],
+      ["setAnnouncementOnly", 9001, 3000],
+    ),
+    seed: 412897,
+    diskMsMax: 40,
+    cryptoMsMax: 1,
+  },
   "ends the warning of a disk that was full while files were renewed": {
     ...withSteps(
       ["visit", 6200, 20],

@@ -90,6 +90,7 @@ export class SpaceCatalog {
   #mayLag = true;
   #catchingUp: Promise<void> | undefined;
   #counter = 0;
+  #restrictedEdit = Promise.resolve();
   #closed = false;
 
   constructor(core: SpaceCore) {
@@ -320,11 +321,13 @@ export class SpaceCatalog {
     return !sameValue(stored && fieldsOf(stored), shown && fieldsOf(shown));
   }
 
-  async restoreChannel(channel: DocumentId): Promise<void> {
-    if (!this.isOverridden(channel)) return;
-    await this.#edit((catalog) =>
-      catalog.restoreChannel(channel, this.#core.rules.recordedFields(channel)),
-    );
+  restoreChannel(channel: DocumentId): Promise<void> {
+    return this.#inTurn(async () => {
+      if (!this.isOverridden(channel)) return;
+      await this.#edit((catalog) =>
+        catalog.restoreChannel(channel, this.#core.rules.recordedFields(channel)),
+      );
+    });
   }
 
   /**
@@ -452,11 +455,18 @@ export class SpaceCatalog {
   ): Promise<void> {
     const { rules, ready } = this.#core;
     await ready;
-    const isRestricted = rules.isAnnouncementOnly(channel);
-    if (isRestricted && !rules.mayModerate)
-      throw new Error("Only owners can change an announcement-only channel.");
-    await this.#edit(gesture);
-    if (isRestricted) await rules.append(() => [encodeChannelFields(channel, fields, "new")]);
+    if (!rules.isAnnouncementOnly(channel)) return this.#edit(gesture);
+    if (!rules.mayModerate) throw new Error("Only owners can change an announcement-only channel.");
+    await this.#inTurn(async () => {
+      await this.#edit(gesture);
+      await rules.append(() => [encodeChannelFields(channel, fields, "new")]);
+    });
+  }
+
+  /** Keeps `restoreChannel` from reverting an owner's edit that is not recorded yet. */
+  #inTurn(work: () => Promise<void>): Promise<void> {
+    this.#restrictedEdit = this.#restrictedEdit.then(work, work);
+    return this.#restrictedEdit;
   }
 
   async #edit(gesture: CatalogEditFn): Promise<void> {
