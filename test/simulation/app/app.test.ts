@@ -93,6 +93,17 @@ const pinned: Record<string, AppOptions> = {
     ...withSteps(["goOffline", 3218, 3], ["setRole", 8091, "sync"], ["attachToNote", 283, "sync"]),
     seed: 400204,
   },
+  "tells a new reader that trashing a note offline cannot be sent": {
+    ...withSteps(
+      ["stopRelay", 1658, 3000],
+      ["goOffline", 2090, 3],
+      ["setRole", 3441, 0],
+      ["recover", 2093, "sync"],
+      ["deleteNote", 1354, 0],
+    ),
+    seed: 412550,
+    cryptoMsMax: 5,
+  },
   "keeps an owner's topic while another owner opens the channel": {
     ...withSteps(
       ["attachToNote", 3586, 3],

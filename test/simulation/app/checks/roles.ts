@@ -3,6 +3,7 @@ import type { Register } from "../model/register.ts";
 import { lineCounts, mayPublish } from "../model/rules.ts";
 import type { Simulation } from "../simulation.ts";
 import type { Survey, View } from "../survey.ts";
+import { holdsUnsendable } from "./convergence.ts";
 
 export function checkRoles(sim: Simulation, survey: Survey): void {
   for (const view of survey.filter(({ isReader }) => isReader)) checkView(sim, view);
@@ -13,6 +14,7 @@ function checkView(sim: Simulation, view: View): void {
   const { device, audience } = view;
   const expectValue = <T>(what: string, subject: string, shown: T, register: Register<T>): void => {
     if (register.final.includes(shown)) return;
+    if (holdsUnsendable(sim, view) && register.refusedFrom(device).includes(shown)) return;
     const values = `${String(shown)}, not ${register.final.map(String).join(" or ")}`;
     sim.fail(
       `${what} is not what the allowed actions made it`,

@@ -31,6 +31,13 @@ export class Register<T> {
     return this.#possible(this.#writes, () => false);
   }
 
+  /** The values that a device wrote without the role for it. */
+  refusedFrom(device: Act["device"]): T[] {
+    return this.#writes
+      .filter(({ act, counts }) => act.device === device && counts() === "no")
+      .map(({ value }) => value);
+  }
+
   /** The values that can apply to `act`: the latest that it saw, and all concurrent ones. */
   during(act: Act): T[] {
     const writes = this.#writes.filter((write) => write.act !== act && !write.act.sees.has(act));
