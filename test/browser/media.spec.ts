@@ -29,6 +29,9 @@ test("a voice message recorded offline on a phone plays and seeks on another dev
   await expect(play).toHaveCount(0);
   await ben.context.setOffline(false);
 
+  const message = ana.tab.page.getByRole("article").filter({ has: play });
+  await expect(message.locator(".file-about")).toHaveText(/^0:\d\d$/);
+  await expect(message.locator(".waveform path")).toHaveAttribute("d", /v31/);
   await play.click();
   const audio = ana.tab.page.locator("audio");
   await expect

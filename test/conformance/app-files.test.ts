@@ -12,6 +12,7 @@ import { DeviceFileStore, type StoredFile } from "@skein/shared/device/file-shel
 import { blobId } from "@skein/shared/id/id.ts";
 import { createFileDownloader } from "@skein/client/runtime/api/bring-file.ts";
 import { ChosenFiles } from "@skein/client/features/files/chosen-files.ts";
+import { listPictures } from "@skein/client/features/files/list-pictures.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import { exportSpace, type ExportTarget } from "@skein/client/runtime/export/export-space.ts";
 import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
@@ -171,6 +172,28 @@ it("goes on where it was when the relay is killed twice and the tab is reloaded"
   expect(given).toBeLessThanOrEqual(pieces + 4);
 });
 
+it("lists pictures across pages of other files, without voice messages", async () => {
+  const [{ space }] = await together(world, "Ana");
+  const channel = await openGeneral(space);
+  const post = async (...names: string[]): Promise<AttachedFile[]> => {
+    const kept = await Promise.all(names.map((name) => chosen(space, name, name)));
+    const files = kept.map((file) => ({
+      ...file,
+      preview: { width: 1, height: 1, object: file.object },
+    }));
+    await send(space, channel, "", files);
+    return files;
+  };
+  await post("a.png", "b.png");
+  for (let count = 0; count < 7; count++)
+    await post(...Array<string>(10).fill("Voice message.m4a"));
+  const [last] = await post("c.png");
+  await vi.waitFor(async () => {
+    const listed = await listPictures([{ space, id: channel.id }], nameOfObject(last!.object));
+    expect(listed.map(({ file }) => file.name)).toEqual(["a.png", "b.png", "c.png"]);
+  }, eventually);
+});
+
 it("is gone from everywhere with its message", async () => {
   const { anas, bens, tag } = await pair();
   const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
@@ -185,6 +208,7 @@ it("is gone from everywhere with its message", async () => {
   expect(listed).toMatchObject([{ authorName: "Ana", file: { name: "letter.txt" } }]);
   expect(await theirs.reach(listed[0]?.message ?? "")).toBe(theirs.messages.get().at(-1)?.key);
   mine.remove(mine.messages.get().at(-1)?.key ?? "");
+  expect((await (await here.files()).list(mine.id)).files).toEqual([]);
   here.removals.finish();
   mine.close();
   await vi.waitFor(() => expect(theirs.messages.get().at(-1)?.isDeleted).toBe(true), eventually);

@@ -205,9 +205,10 @@ export class ChosenFiles {
     signal: AbortSignal,
   ): Promise<void> {
     const nothing = () => {};
-    const drawn = await previewOf(file);
+    const drawn = file instanceof Recording ? file.preview : await previewOf(file);
     signal.throwIfAborted();
-    if (drawn !== undefined) this.#change(id, { picture: URL.createObjectURL(drawn.bytes) });
+    if (drawn !== undefined && !(file instanceof Recording))
+      this.#change(id, { picture: URL.createObjectURL(drawn.bytes) });
     const { width, height } = drawn ?? { width: 0, height: 0 };
     const small = drawn && (await this.#files.keep(drawn.bytes, nothing, signal));
     const preview = small && { width, height, object: small };

@@ -4,7 +4,8 @@ import { IconButton } from "../../ui/button.tsx";
 import { formatBytes, counted } from "../../model/text/list-words.ts";
 import { useObservable } from "../../ui/observable.ts";
 import type { ChosenFile, ChosenFiles } from "./chosen-files.ts";
-import { plainName } from "../../model/files/file-words.ts";
+import { fileLabel } from "../../model/files/file-words.ts";
+import { formatSeconds, isVoice } from "../../model/files/voice.ts";
 import { largeBytes } from "./sizes.ts";
 import "./chosen-list.css";
 
@@ -42,11 +43,11 @@ export function ChosenList({ chosen, isEditing, onRemoved }: ChosenListProps) {
                 <img src={file.picture} alt="" />
               )}
               <p className="chosen-about">
-                <bdi className="truncated">{plainName(file.name)}</bdi>
+                <bdi className="truncated">{fileLabel(file.name)}</bdi>
                 <span className="text-caption">{statusText(file)}</span>
               </p>
               <IconButton
-                label={`Do not send ${plainName(file.name)}`}
+                label={`Do not send ${fileLabel(file.name)}`}
                 onPress={() => {
                   chosen.remove(file.id);
                   onRemoved();
@@ -62,7 +63,9 @@ export function ChosenList({ chosen, isEditing, onRemoved }: ChosenListProps) {
   );
 }
 
-function statusText({ size, state }: ChosenFile): string {
+function statusText({ name, size, state }: ChosenFile): string {
+  const voice = isVoice(name) && state.kind === "ready" && state.file.preview;
+  if (voice) return formatSeconds(voice.width);
   const sizeText = formatBytes(size);
   if (state.kind === "keeping" && state.bytes > 0) {
     return `${sizeText}, preparing: ${Math.floor((100 * state.bytes) / size)} %`;

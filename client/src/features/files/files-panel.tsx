@@ -1,13 +1,13 @@
 /** The side panel with a channel's files, newest first: images in a grid, others in a list. */
 import { useCallback, useEffect, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { messageJumpRequest } from "../common/sought-message.ts";
+import { isPicture } from "../../model/files/voice.ts";
 import { SpaceContext, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
-import { useNarrow } from "../../ui/media.ts";
+import { useJumpToMessage } from "./use-jump-to-message.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { formatDay } from "../../ui/time-words.ts";
 import { FileCard, Picture } from "./message-files.tsx";
@@ -68,11 +68,10 @@ interface FileListsProps {
 
 function FileLists({ channel, onListed }: FileListsProps): React.ReactNode {
   const files = useSpaceFiles(useSpace());
-  const jumpToMessage = useJumpToMessage();
   const { listed, hasMore, more } = useFiles(files, channel);
   useEffect(() => listed && onListed(channel, listed.length), [channel, listed, onListed]);
-  const pictures = listed?.filter(({ file }) => file.preview !== undefined) ?? [];
-  const others = listed?.filter(({ file }) => file.preview === undefined) ?? [];
+  const pictures = listed?.filter(({ file }) => isPicture(file)) ?? [];
+  const others = listed?.filter(({ file }) => !isPicture(file)) ?? [];
   return (
     <>
       {pictures.length > 0 && (
@@ -88,7 +87,7 @@ function FileLists({ channel, onListed }: FileListsProps): React.ReactNode {
                     preview={each.file.preview}
                     isStop
                     isTile
-                    onMessage={() => jumpToMessage(each)}
+                    channel={channel}
                   />
                 )}
               </li>
@@ -118,23 +117,12 @@ function FileLists({ channel, onListed }: FileListsProps): React.ReactNode {
   );
 }
 
-/** Returns a function that jumps to a file's message, even if a note is open instead. */
-function useJumpToMessage(): (listed: ListedFile) => void {
-  const space = useSpace();
-  const { go, setSide } = useAppNavigation();
-  const isNarrow = useNarrow();
-  return ({ channel, message }) => {
-    if (isNarrow) setSide(undefined);
-    messageJumpRequest.set({ channel, message });
-    go({ kind: "channel", space: space.tag, channel });
-  };
-}
-
 function Origin({ listed }: { readonly listed: ListedFile }) {
+  const { tag } = useSpace();
   const nowMs = useNow(60_000);
   const jumpToMessage = useJumpToMessage();
   return (
-    <BareButton className="file-origin" onPress={() => jumpToMessage(listed)}>
+    <BareButton className="file-origin" onPress={() => jumpToMessage(tag, listed)}>
       {formatDay(listed.atMs, nowMs)}, <bdi>{listed.authorName}</bdi>
       <span className="visually-hidden">. Show the message</span>
     </BareButton>

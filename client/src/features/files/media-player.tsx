@@ -1,10 +1,10 @@
 /** Plays an attachment inline once all of it is on this device. */
-import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
-import { plainName } from "../../model/files/file-words.ts";
+import { fileLabel } from "../../model/files/file-words.ts";
 import { hasVideoName, mediaHeadBytes, mediaType } from "../../model/files/media-kind.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
-import { useObservable } from "../../ui/observable.ts";
+import { useDownload } from "./use-download.ts";
 import { playAlone } from "./playback.ts";
 
 interface Media {
@@ -22,10 +22,10 @@ interface MediaPlayerProps {
 export function MediaPlayer({ files, file }: MediaPlayerProps): ReactNode {
   // A reaction or an edit makes a new object for the same file, which must not restart playback.
   const [{ name, object }] = useState(file);
-  const { kind } = useObservable(useMemo(() => files.place(object), [files, object]));
+  const { kind } = useDownload(files, object);
   const [media, setMedia] = useState<Media | "unsupported">();
   useEffect(() => {
-    if (kind !== "here") return kind === "away" ? files.fetch(object) : undefined;
+    if (kind !== "here") return;
     const loading = files
       .open(object, "")
       .then(probe)
@@ -56,7 +56,7 @@ export function MediaPlayer({ files, file }: MediaPlayerProps): ReactNode {
           ref={media === undefined ? permitPlayback : player}
           hidden={media === undefined}
           className={media && "file-player"}
-          aria-label={plainName(name)}
+          aria-label={fileLabel(name)}
           src={media?.src}
           controls
           playsInline

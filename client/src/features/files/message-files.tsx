@@ -1,26 +1,30 @@
 /** The attachments of a message: thumbnails for images, and cards for other files. */
 import { useMemo, useState } from "react";
-import { Download, FileText, Play, CircleStop, RotateCw, X } from "lucide-react";
+import { Download, FileText, Play, CircleStop, X } from "lucide-react";
 import type { AttachedFile, Preview } from "@skein/shared/chat/file.ts";
-import type { Transfer } from "@skein/shared/device/file-transfers.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import { useSpace } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { formatBytes } from "../../model/text/list-words.ts";
 import { Failure } from "../../ui/failure.tsx";
-import { Fleeting } from "../../ui/fleeting.tsx";
+import { derived } from "../../platform/observable.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { plainName, describeTransfer } from "../../model/files/file-words.ts";
+import { fileLabel, plainName, describeTransfer } from "../../model/files/file-words.ts";
 import { previewPixelsMax } from "../../model/files/picture-kind.ts";
 import { saveFile } from "./save-file.ts";
 import { usePicture } from "./use-picture.ts";
 import { useSpaceFiles } from "./use-space-files.ts";
-import { useTryNow } from "./use-try-now.ts";
+import { PictureState, TryNow } from "./picture-state.tsx";
+import { Waveform } from "./waveform.tsx";
+import { formatSeconds, isPicture, isVoice } from "../../model/files/voice.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
 import { hasMediaName } from "../../model/files/media-kind.ts";
 import { MediaPlayer } from "./media-player.tsx";
 import "./message-files.css";
+
+export { PictureState };
 
 const PictureDialog = later(async () => (await import("./picture-dialog.tsx")).PictureDialog);
 
@@ -28,22 +32,45 @@ export interface MessageFilesProps {
   readonly attached: readonly AttachedFile[];
   /** Whether the message is the list's current tab stop. */
   readonly isStop: boolean;
+  /** The channel whose pictures the viewer moves through. Without it, a picture opens alone. */
+  readonly channel?: DocumentId | undefined;
 }
 
-export function MessageFiles({ attached, isStop }: MessageFilesProps) {
+export function MessageFiles({ attached, isStop, channel }: MessageFilesProps) {
   const files = useSpaceFiles(useSpace());
+  const pictures = useMemo(() => attached.filter(isPicture), [attached]);
+  const others = attached.filter((file) => !isPicture(file));
+  const isTile = pictures.length > 1;
+  const sending = useObservable(
+    useMemo(() => {
+      const uploads = pictures.map((file) => files.sending(file));
+      return derived(uploads, (...transfers) => transfers.find(Boolean));
+    }, [files, pictures]),
+  );
   return (
-    <ul className="files" aria-label="Files">
-      {attached.map((file) => (
-        <li key={file.object.chunks[0]}>
-          {file.preview === undefined ? (
-            <FileCard files={files} file={file} isStop={isStop} />
-          ) : (
-            <Picture files={files} file={file} preview={file.preview} isStop={isStop} />
-          )}
-        </li>
-      ))}
-    </ul>
+    <>
+      {pictures.length > 0 && (
+        <ul className={isTile ? "files album" : "files"} aria-label="Pictures">
+          {pictures.map((file) => (
+            <li key={file.object.chunks[0]}>
+              {file.preview && (
+                <Picture {...{ files, file, isStop, isTile, channel }} preview={file.preview} />
+              )}
+            </li>
+          ))}
+        </ul>
+      )}
+      {sending && <PictureState transfer={sending} name="the upload" isStop={isStop} />}
+      {others.length > 0 && (
+        <ul className="files" aria-label="Files">
+          {others.map((file) => (
+            <li key={file.object.chunks[0]}>
+              <FileCard files={files} file={file} isStop={isStop} />
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
   );
 }
 
@@ -68,18 +95,15 @@ function sizeOf({ width, height }: Preview) {
   };
 }
 
-export interface PictureProps extends FileProps {
+export interface PictureProps extends FileProps, Pick<MessageFilesProps, "channel"> {
   readonly preview: Preview;
   /** Whether the image is a fixed-size tile in a grid. */
   readonly isTile?: boolean;
-  /** Jumps to the image's message. Set when the image is shown outside the message. */
-  readonly onMessage?: () => void;
 }
 
 export function Picture(props: PictureProps) {
-  const { files, file, preview, isStop, isTile = false, onMessage } = props;
+  const { files, file, preview, isStop, isTile = false } = props;
   const { place, picture, isNone } = usePicture(files, preview.object, previewPixelsMax);
-  const sending = useObservable(useMemo(() => files.sending(file), [files, file]));
   const [isOpen, setOpen] = useState(false);
   const name = plainName(file.name);
   const coming = place.kind === "away" ? place.transfer : undefined;
@@ -97,14 +121,10 @@ export function Picture(props: PictureProps) {
         {picture !== undefined && <img src={picture} alt="" />}
         {why && <span className="text-caption file-picture-why">{why}</span>}
       </BareButton>
-      {sending && !isTile && <PictureState transfer={sending} name={name} isStop={isStop} />}
       {isOpen && (
         <Failure what="This image" onClose={() => setOpen(false)}>
           <Meanwhile>
-            <PictureDialog
-              {...{ files, file, ...(onMessage && { onMessage }) }}
-              onClose={() => setOpen(false)}
-            />
+            <PictureDialog files={files} file={file} onClose={() => setOpen(false)} />
           </Meanwhile>
         </Failure>
       )}
@@ -112,45 +132,19 @@ export function Picture(props: PictureProps) {
   );
 }
 
-interface StateProps {
-  readonly transfer: Transfer;
-  readonly name: string;
-  readonly isStop: boolean;
-}
-
-export function PictureState(props: StateProps) {
-  return (
-    <p className="text-caption file-picture-state">
-      {describeTransfer(props.transfer)}
-      <TryNow {...props} />
-    </p>
-  );
-}
-
-function TryNow({ transfer, name, isStop }: StateProps) {
-  const tryNow = useTryNow(transfer.stands);
-  return (
-    tryNow && (
-      <Fleeting>
-        <IconButton label={`Retry ${name}`} excludeFromTabOrder={!isStop} onPress={tryNow}>
-          <RotateCw aria-hidden />
-        </IconButton>
-      </Fleeting>
-    )
-  );
-}
-
 export function FileCard({ files, file, isStop }: FileProps) {
   const place = useObservable(useMemo(() => files.place(file.object), [files, file]));
   const sending = useObservable(useMemo(() => files.sending(file), [files, file]));
-  const name = plainName(file.name);
+  const name = fileLabel(file.name);
+  const voice = isVoice(file.name) ? file.preview : undefined;
+  const length = voice ? formatSeconds(voice.width) : formatBytes(file.object.size);
   const coming = place.kind === "away" ? place.transfer : undefined;
   const moving = sending ?? coming;
   const [isPlaying, setPlaying] = useState(false);
   return (
     <>
       <div className="file-card">
-        {hasMediaName(name) ? (
+        {hasMediaName(plainName(file.name)) ? (
           <IconButton
             label={`${isPlaying ? "Stop" : "Play"} ${name}`}
             excludeFromTabOrder={!isStop}
@@ -162,9 +156,14 @@ export function FileCard({ files, file, isStop }: FileProps) {
           <FileText aria-hidden />
         )}
         <p className="file-about">
-          <bdi className="file-name">{name}</bdi>
+          {voice ? (
+            <Waveform files={files} object={voice.object} />
+          ) : (
+            <bdi className="file-name">{name}</bdi>
+          )}
           <span className="text-caption">
-            {moving === undefined ? formatBytes(file.object.size) : describeTransfer(moving)}
+            {voice && moving && `${length} · `}
+            {moving === undefined ? length : describeTransfer(moving)}
           </span>
         </p>
         {moving && <TryNow transfer={moving} name={name} isStop={isStop} />}

@@ -1,91 +1,166 @@
-/** The image viewer, fitted or at actual size. It shows the preview until the download ends. */
-import { Download, ZoomIn, ZoomOut } from "lucide-react";
+/** The full-screen picture viewer. It shows a picture's preview until the download ends. */
+import { type ReactNode, useEffect, useMemo, useState } from "react";
+import { Download, MessageSquare, X, ZoomIn, ZoomOut } from "lucide-react";
+import { Lightbox, type Slide, useController, useEvents } from "yet-another-react-lightbox";
+import Inline from "yet-another-react-lightbox/plugins/inline";
+import Zoom from "yet-another-react-lightbox/plugins/zoom";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
-import { Button } from "../../ui/button.tsx";
-import { formatBytes } from "../../model/text/list-words.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { IconButton } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { Fleeting } from "../../ui/fleeting.tsx";
-import { plainName, describeTransfer } from "../../model/files/file-words.ts";
+import { useNow } from "../../ui/observable.ts";
+import { formatDateTime } from "../../ui/time-words.ts";
+import { plainName } from "../../model/files/file-words.ts";
 import { previewPixelsMax } from "../../model/files/picture-kind.ts";
+import { PictureState } from "./picture-state.tsx";
 import { saveFile } from "./save-file.ts";
+import { useDownload } from "./use-download.ts";
 import { usePicture } from "./use-picture.ts";
-import { useTryNow } from "./use-try-now.ts";
-import { useZoom } from "./use-zoom.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
+import "yet-another-react-lightbox/styles.css";
 import "./picture-dialog.css";
 
-export interface PictureDialogProps {
+interface Viewed {
   readonly files: SpaceFiles;
   readonly file: AttachedFile;
+  readonly authorName?: string;
+  readonly atMs?: number;
+}
+
+interface Actions {
   readonly onMessage?: () => void;
   readonly onClose: () => void;
 }
 
-export function PictureDialog({ files, file, onMessage, onClose }: PictureDialogProps) {
-  const { place, picture, isNone } = usePicture(files, file.object);
-  const small = usePicture(files, (file.preview ?? file).object, previewPixelsMax).picture;
-  const shown = picture ?? small;
-  const name = plainName(file.name);
-  const transfer = place.kind === "away" ? place.transfer : undefined;
-  const tryNow = useTryNow(transfer?.stands);
-  const { frame, image, size, toggle, toggleAt } = useZoom(picture);
+export interface PictureDialogProps extends Viewed, Actions {}
+
+/** The viewer for a single picture. */
+export function PictureDialog({ files, file, ...actions }: PictureDialogProps): ReactNode {
+  const pictures = useMemo(() => [{ files, file }], [files, file]);
+  return <PictureViewer pictures={pictures} index={0} {...actions} />;
+}
+
+interface PictureViewerProps extends Actions {
+  /** Empty while they load. */
+  readonly pictures: readonly Viewed[];
+  readonly index: number;
+  readonly onView?: (index: number) => void;
+}
+
+export function PictureViewer(props: PictureViewerProps): ReactNode {
+  const { pictures, index, onView, ...actions } = props;
+  // `src` only identifies a slide, because `Preview` decrypts and draws it.
+  const slides = useMemo(
+    () =>
+      pictures.map((one) => ({ ...one, ...one.file.preview, src: nameOfObject(one.file.object) })),
+    [pictures],
+  );
+  const current = pictures[index];
   return (
-    <Dialog title={name} size="wide" onClose={onClose}>
-      <div className="dialog-content picture-dialog" data-size={size}>
-        {isNone ? (
-          <p>This file cannot be displayed as an image.</p>
-        ) : (
-          <div
-            ref={frame}
-            className="picture-frame"
-            {...(size === "actual" && {
-              role: "group",
-              "aria-label": "Actual size. Use the arrow keys to pan",
-              tabIndex: 0,
-            })}
-          >
-            {/* Keyboard users zoom with the button below. */}
-            {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions */}
-            {shown !== undefined && <img ref={image} src={shown} alt={name} onClick={toggleAt} />}
-          </div>
-        )}
-        <div className="dialog-actions">
-          <p className="picture-state" aria-live="polite">
-            {transfer === undefined ? formatBytes(file.object.size) : describeTransfer(transfer)}
-          </p>
-          {tryNow && (
-            <Fleeting>
-              <Button onPress={tryNow}>Try now</Button>
-            </Fleeting>
-          )}
-          {size !== "whole" && (
-            <Button
-              icon={size === "actual" ? <ZoomOut aria-hidden /> : <ZoomIn aria-hidden />}
-              onPress={toggle}
-            >
-              {size === "actual" ? "Fit to window" : "Actual size"}
-            </Button>
-          )}
-          {onMessage && (
-            <Button
-              look="quiet"
-              onPress={() => {
-                onClose();
-                onMessage();
-              }}
-            >
-              Show the message
-            </Button>
-          )}
-          <Button
-            icon={<Download aria-hidden />}
-            isDisabled={place.kind !== "here"}
-            onPress={() => saveFile(files, file)}
-          >
-            Save
-          </Button>
-        </div>
-      </div>
+    <Dialog title="Pictures" hidesTitle onClose={actions.onClose}>
+      <Lightbox
+        key={current ? "ready" : "loading"}
+        className="picture-dialog"
+        plugins={[Inline, Zoom]}
+        slides={slides}
+        index={index}
+        carousel={{ finite: true, preload: 1, padding: 0 }}
+        controller={{ closeOnPullDown: true }}
+        zoom={{ maxZoomPixelRatio: 2, scrollToZoom: true, pinchZoomV4: true }}
+        labels={{ "{index} of {total}": "Picture" }}
+        on={{ view: (view) => onView?.(view.index) }}
+        render={{
+          slide: ({ slide, offset }) => (
+            <Preview {...(slide as Slide & Viewed)} isCurrent={offset === 0} />
+          ),
+          controls: () => <Bar current={current} {...actions} />,
+          iconZoomIn: () => <ZoomIn aria-hidden />,
+          iconZoomOut: () => <ZoomOut aria-hidden />,
+        }}
+      />
     </Dialog>
+  );
+}
+
+/** Only the current slide downloads its original. */
+function Preview(props: Viewed & { readonly isCurrent: boolean }): ReactNode {
+  // A reloaded list has new objects for the same file, which must not be decrypted again.
+  const [{ files, file }] = useState(props);
+  const { picture } = usePicture(files, (file.preview ?? file).object, previewPixelsMax);
+  if (props.isCurrent) return <Original files={files} file={file} small={picture} />;
+  return image(file, picture);
+}
+
+function Original({ files, file, small }: Viewed & { small: string | undefined }): ReactNode {
+  const { picture, isNone } = usePicture(files, file.object);
+  return isNone ? <p>This file cannot be displayed as an image.</p> : image(file, picture ?? small);
+}
+
+function image({ name, preview }: AttachedFile, src: string | undefined): ReactNode {
+  const size = { width: preview?.width, height: preview?.height };
+  return (
+    src && (
+      <img
+        className="yarl__slide_image"
+        src={src}
+        alt={plainName(name)}
+        style={size}
+        draggable={false}
+      />
+    )
+  );
+}
+
+function Bar({
+  current,
+  onMessage,
+  onClose,
+}: Actions & { current: Viewed | undefined }): ReactNode {
+  const { focus } = useController();
+  const { subscribe } = useEvents();
+  // An inline lightbox neither takes the focus nor closes by itself.
+  useEffect(() => focus(), [focus]);
+  useEffect(() => subscribe("close", onClose), [subscribe, onClose]);
+  const nowMs = useNow(60_000);
+  return (
+    <div className="picture-bar">
+      <IconButton label="Close" keys="Esc" onPress={onClose}>
+        <X aria-hidden />
+      </IconButton>
+      <p className="file-about" aria-live="polite">
+        <bdi className="truncated">{current ? current.authorName : "Loading…"}</bdi>
+        {current?.atMs !== undefined && (
+          <span className="text-caption">{formatDateTime(current.atMs, nowMs)}</span>
+        )}
+      </p>
+      {onMessage && (
+        <IconButton
+          label="Show the message"
+          onPress={() => {
+            onClose();
+            onMessage();
+          }}
+        >
+          <MessageSquare aria-hidden />
+        </IconButton>
+      )}
+      {current && <Save {...current} />}
+    </div>
+  );
+}
+
+function Save({ files, file }: Viewed): ReactNode {
+  const place = useDownload(files, file.object);
+  return (
+    <>
+      <IconButton label="Save" onPress={() => saveFile(files, file)}>
+        <Download aria-hidden />
+      </IconButton>
+      <div className="picture-state" aria-live="polite">
+        {place.kind === "away" && place.transfer && (
+          <PictureState transfer={place.transfer} name="the download" isStop />
+        )}
+      </div>
+    </>
   );
 }

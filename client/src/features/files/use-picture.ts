@@ -1,7 +1,7 @@
 /** Loads a stored file as an image, if its content (not its name) identifies it as one. */
-import { useEffect, useMemo, useState } from "react";
+import { useEffect, useState } from "react";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import { useObservable } from "../../ui/observable.ts";
+import { useDownload } from "./use-download.ts";
 import { headBytes, pictureKind } from "../../model/files/picture-kind.ts";
 import type { FilePlace, SpaceFiles } from "../../runtime/api/files.ts";
 
@@ -15,10 +15,8 @@ export interface Shown {
 
 /** Starts the download when the component mounts. */
 export function usePicture(files: SpaceFiles, object: ObjectRef, pixelsMax?: number): Shown {
-  const place = useObservable(useMemo(() => files.place(object), [files, object]));
+  const place = useDownload(files, object);
   const [read, setRead] = useState<{ readonly address: string | undefined }>();
-  const isAway = place.kind === "away";
-  useEffect(() => (isAway ? files.fetch(object) : undefined), [files, object, isAway]);
   const isHere = place.kind === "here";
   useEffect(() => {
     if (!isHere) return;

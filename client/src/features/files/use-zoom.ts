@@ -8,7 +8,10 @@ import { flushSync } from "react-dom";
 /** `whole` means no zooming: the image already fits, or only its preview has loaded. */
 type Size = "whole" | "shrunk" | "actual";
 
-/** @param picture the URL of the full image, once it has loaded. */
+/**
+ * @public Only for programs written against earlier releases.
+ * @param picture the URL of the full image, once it has loaded.
+ */
 export function useZoom(picture: string | undefined) {
   const frame = useRef<HTMLDivElement>(null);
   const image = useRef<HTMLImageElement>(null);

@@ -1,6 +1,7 @@
 /** Records a voice message. Closing the dialog, except by Discard, attaches it to the draft. */
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import type { Work } from "../../runtime/api/work.ts";
+import { formatSeconds } from "../../model/files/voice.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { recordingMinutesMax, recordVoice } from "./record-voice.ts";
@@ -56,7 +57,7 @@ export function VoiceDialog(props: VoiceDialogProps): ReactNode {
           <p role="timer">
             {seconds === undefined
               ? "Waiting for the microphone…"
-              : `Recording ${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")} (up to ${recordingMinutesMax} minutes)`}
+              : `Recording ${formatSeconds(seconds)} (up to ${recordingMinutesMax} minutes)`}
           </p>
         ) : (
           <FormError>{problem}</FormError>

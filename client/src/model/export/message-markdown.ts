@@ -1,4 +1,5 @@
 /** Exports a channel as Markdown, with authors, times and links to the exported files. */
+import { isVoice } from "../files/voice.ts";
 import type { Inline } from "../chat/inlines.ts";
 import { type Block, blocksOf } from "../chat/markdown.ts";
 import { markdownOf } from "./note-markdown.ts";
@@ -54,7 +55,7 @@ function fileMarkdown({ name, path, preview }: SavedFile): string {
   if (path === undefined) return markdownOf([paragraph(words(`${name} is missing`, "italic"))]);
   const link = { type: "link", attrs: { href: `../${addressIn(path)}` } };
   const line = markdownOf([paragraph([{ type: "text", text: name, marks: [link] }])]);
-  return preview === undefined ? line : `!${line}`;
+  return preview === undefined || isVoice(name) ? line : `!${line}`;
 }
 
 const heading = (level: number, text: string): SavedNode => ({

@@ -1,6 +1,7 @@
 /** Status messages for file transfers that are running or stalled. */
 import type { StallReason, Transfer } from "@skein/shared/device/file-transfers.ts";
 import { formatBytes } from "../text/list-words.ts";
+import { isVoice } from "./voice.ts";
 
 export function describeTransfer({ way, bytes, size, stands }: Transfer): string {
   if (stands !== undefined) return describeStall(stands, way);
@@ -35,6 +36,9 @@ const controls = /[\p{Cc}\p{Bidi_Control}]/gu;
 
 /** Removes control and bidirectional characters, which could make a file name look like another. */
 export const plainName = (name: string): string => name.replaceAll(controls, "") || "File";
+
+export const fileLabel = (name: string): string =>
+  isVoice(name) ? "Voice message" : plainName(name);
 
 /** @public Former names, for programs written against earlier releases. */
 export { describeTransfer as transferWords, describeStall as standstillWords };

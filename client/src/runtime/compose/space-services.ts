@@ -94,7 +94,7 @@ export class SpaceServices {
     const { catalog, marks } = this;
     this.outbox = this.#register(new SpaceOutbox(core, link, catalog.tree));
     this.faults = sendingFaultsOf(core, link.status);
-    this.files = lazyFiles(core, link);
+    this.files = lazyFiles(core, link, this.removals.hidden);
     this.#register(new RemovalFinisher(core, options.openChannel, this.removals));
     this.reads = this.#register(new ReadReporter(tag, link, marks));
 

@@ -54,8 +54,11 @@ export class SpaceFiles implements SpaceFilesApi {
   readonly #isHere = new Map<BlobId, Cell<boolean | undefined>>();
   /** Files that this tab is showing and that are not downloaded yet. */
   readonly #wanted = new Set<{ readonly object: ObjectRef }>();
+  /** The messages whose deletion can still be undone. */
+  readonly #hidden: Observable<ReadonlySet<string>> | undefined;
 
-  constructor(core: SpaceCore, link: LeaderLink) {
+  constructor(core: SpaceCore, link: LeaderLink, hidden?: Observable<ReadonlySet<string>>) {
+    this.#hidden = hidden;
     this.#core = core;
     this.#link = link;
     this.scheduler = schedulerOf(core.device);
@@ -85,6 +88,7 @@ export class SpaceFiles implements SpaceFilesApi {
     });
     const afterParts = this.scheduler.coalesce(partsEveryMs, changed);
     core.onFilled.on(() => afterParts.request());
+    hidden?.subscribe(changed);
     core.onMissed.on(changed);
     core.rules.version.subscribe(changed);
     core.onHollow.on(({ objects }) => {
@@ -315,8 +319,12 @@ export class SpaceFiles implements SpaceFilesApi {
     this.#cellOf(nameOfObject(object)).set(false);
   }
 
-  list(channel: DocumentId, before?: OrderKey): Promise<FilePage> {
-    return filesIn(this.#core, channel, before);
+  async list(channel: DocumentId, before?: OrderKey): Promise<FilePage> {
+    const page = await filesIn(this.#core, channel, before);
+    return {
+      ...page,
+      files: page.files.filter(({ message }) => !this.#hidden?.get().has(message)),
+    };
   }
 
   here(): Promise<readonly ListedFile[]> {

@@ -1,0 +1,12 @@
+import { useEffect, useMemo } from "react";
+import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import type { FilePlace, SpaceFiles } from "../../runtime/api/files.ts";
+import { useObservable } from "../../ui/observable.ts";
+
+/** Downloads a file if it is not on this device, and returns the progress. */
+export function useDownload(files: SpaceFiles, object: ObjectRef): FilePlace {
+  const place = useObservable(useMemo(() => files.place(object), [files, object]));
+  const isAway = place.kind === "away";
+  useEffect(() => (isAway ? files.fetch(object) : undefined), [files, object, isAway]);
+  return place;
+}
