@@ -1,6 +1,6 @@
 /** Turns a seed into a plain list of steps. Each step has its own dice, so that others can be dropped. */
 import { Prng } from "@skein/shared/simulated/prng.ts";
-import { features } from "./features.ts";
+import { featuresOf } from "./features.ts";
 import type { Action } from "./turn.ts";
 
 /** After the action, the run waits for some milliseconds, or until the devices are idle. */
@@ -24,6 +24,7 @@ const pausesMs = [0, 0, 3, 20, 100, 700, 3_000];
 
 export function optionsOf(seed: number): AppOptions {
   const dice = new Prng(seed);
+  const features = featuresOf(seed);
   const chosen = features.filter(() => dice.chance(featureChance));
   const actions = [...new Map([dice.pick(features), ...chosen].flatMap(Object.entries))];
   const isLarge = dice.chance(0.08);
