@@ -8,10 +8,9 @@ import { formatNames } from "../../model/text/list-words.ts";
 import type { RevocationState } from "../../runtime/api/revocation.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
-import { Dialog } from "../../ui/dialog.tsx";
+import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";
 import { useLate, useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
-import { useAction } from "../../ui/use-action.ts";
 import { useApp } from "../common/app-context.ts";
 import { BarLine } from "../common/bar-line.tsx";
 import { revocationStatusText } from "./revocation-text.ts";
@@ -66,46 +65,40 @@ interface ExcludeProps {
 function ExcludeDialog({ space, members, onClose }: ExcludeProps): ReactNode {
   const app = useApp();
   const kind = useObservable(space.kind);
-  const { busy, failed, run } = useAction(async () => {
+  const exclude = async (): Promise<void> => {
     const revocations = await app.revocations();
     await revocations.excludeOutdated(
       space.tag,
       members.map(({ id }) => id),
     );
-    onClose();
-  });
+  };
   return (
-    <Dialog title="Exclude older devices?" onClose={onClose}>
-      <div className="dialog-content">
-        <p>
-          Older versions of Skein pass keys to revoked devices. To finish the revocation now, change
-          the keys without the older devices of{" "}
-          <bdi>
-            {formatNames(
-              members.map(({ name }) => name),
-              Infinity,
-            )}
-          </bdi>
-          .
-        </p>
-        <p>
-          Those devices stop syncing{" "}
-          {kind === "workspace"
-            ? "this space, and your conversations here that have a pending revocation"
-            : thisSpace(kind)}
-          . They lose nothing, and catch up once they are updated and an owner is online. They
-          cannot show the reason, so ask these people to update first.
-        </p>
-        {failed && (
-          <p className="field-problem">The keys could not be changed. Please try again.</p>
-        )}
-        <div className="dialog-actions">
-          <Button onPress={onClose}>Cancel</Button>
-          <Button look="danger" isBusy={busy} onPress={run}>
-            Exclude
-          </Button>
-        </div>
-      </div>
-    </Dialog>
+    <ConfirmDialog
+      title="Exclude older devices?"
+      action="Exclude"
+      failureText="The keys could not be changed. Please try again."
+      onConfirm={exclude}
+      onClose={onClose}
+    >
+      <p>
+        Older versions of Skein pass keys to revoked devices. To finish the revocation now, change
+        the keys without the older devices of{" "}
+        <bdi>
+          {formatNames(
+            members.map(({ name }) => name),
+            Infinity,
+          )}
+        </bdi>
+        .
+      </p>
+      <p>
+        Those devices stop syncing{" "}
+        {kind === "workspace"
+          ? "this space, and your conversations here that have a pending revocation"
+          : thisSpace(kind)}
+        . They lose nothing, and catch up once they are updated and an owner is online. They cannot
+        show the reason, so ask these people to update first.
+      </p>
+    </ConfirmDialog>
   );
 }

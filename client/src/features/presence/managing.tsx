@@ -8,13 +8,14 @@ import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { inviteState } from "../invites/invite-words.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
-import { Dialog } from "../../ui/dialog.tsx";
+import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";
+import { Disclosure } from "../../ui/disclosure.tsx";
 import type { MenuEntry } from "../../ui/menu.tsx";
 import { showNotice } from "../../ui/notices.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
-import { useAction } from "../../ui/use-action.ts";
 import { Switch } from "../../ui/field.tsx";
 import { requireModeration } from "../../runtime/api/moderation.ts";
+import "./members-panel.css";
 
 const roles: readonly Role[] = ["owner", "editor", "reader"];
 
@@ -62,7 +63,9 @@ export function useManaging({ id, name, role }: MemberRow): readonly (readonly M
 export function RemovedMembers() {
   const space = useSpace();
   const removed = useObservable(space.removedMembers);
-  if (removed.length === 0) return null;
+  const isOwner = useObservable(space.myRole) === "owner";
+  const [chosen, setChosen] = useState<Pick<MemberRow, "id" | "name">>();
+  if (!isOwner || removed.length === 0) return null;
   const restoreAccess = async (id: MemberId, name: string) => {
     await space.setRole(id, "editor");
     showNotice(`${name} is a member again. Access resumes when they next open Skein.`);
@@ -82,13 +85,28 @@ export function RemovedMembers() {
             <Button
               size="small"
               label={`Restore access for ${name}`}
-              onPress={() => attempt(restoreAccess(id, name), notSaved)}
+              onPress={() => setChosen({ id, name })}
             >
               Restore access
             </Button>
           </li>
         ))}
       </ul>
+      {chosen !== undefined && (
+        <ConfirmDialog
+          title={`Restore access for ${chosen.name}?`}
+          action="Restore access"
+          look="primary"
+          onConfirm={() => restoreAccess(chosen.id, chosen.name)}
+          onClose={() => setChosen(undefined)}
+        >
+          <p>
+            <bdi>{chosen.name}</bdi> returns as an editor and can read what was written since the
+            removal. Their own edits from that time, and messages that they see as “Not sent”, will
+            be delivered.
+          </p>
+        </ConfirmDialog>
+      )}
     </section>
   );
 }
@@ -113,41 +131,41 @@ export function RemoveMemberDialog({
   );
   const [deletes, setDeletes] = useState(false);
   const isLoading = useObservable(space.sync).coming > 0;
-  const { busy, failed, run } = useAction(async () => {
+  const remove = async (): Promise<void> => {
     // On a retry, the member may already be removed, with only the messages left to delete.
     if (!space.removedMembers.get().some(({ id }) => id === member))
       await space.removeMember(member);
     if (deletes) await (await requireModeration(space)).deleteMessagesOf(member);
-    onClose();
     showNotice(`${name} was removed.`);
-  });
+  };
   return (
-    <Dialog title={`Remove ${name} from ${where}?`} onClose={onClose}>
-      <div className="dialog-content">
-        <p>
-          {name} will no longer be able to write here, or read what others write once their devices
-          have synced. They keep what they have already received
-          {!deletes && ", and what they wrote stays here"}. The invite links they used will stop
-          working.
+    <ConfirmDialog
+      title={`Remove ${name} from ${where}?`}
+      action={deletes ? "Remove and delete messages" : "Remove"}
+      onConfirm={remove}
+      onClose={onClose}
+    >
+      <p>
+        Once everyone has synced, <bdi>{name}</bdi> cannot write here or read anything new.
+      </p>
+      {hasOpenLinks && (
+        <p className="panel-quiet">
+          Any invite link that still works would let them read again. Revoke those that they may
+          know under Invite, Options.
         </p>
-        {hasOpenLinks && (
-          <p>
-            Any other working invite link would let them read again. Revoke those that they may
-            know, under Invite.
-          </p>
-        )}
-        {reversible.includes(member) && (
-          <p>
-            With a modified app, {name} could undo this removal. If you are worried about that, move
-            to a new {conversation === undefined ? "space" : "channel"}.
-          </p>
-        )}
-        {conversation === undefined && (
-          <p>
-            They will also be removed from this space’s private channels. One-to-one conversations
-            with them can continue.
-          </p>
-        )}
+      )}
+      {reversible.includes(member) && (
+        <p className="panel-quiet">
+          With a modified app, {name} could undo this removal. If you are worried about that, move
+          to a new {conversation === undefined ? "space" : "channel"}.
+        </p>
+      )}
+      <Disclosure label={conversation === undefined ? "Details and options" : "Details"}>
+        <p className="panel-quiet">
+          They keep what they have already received{!deletes && ", and what they wrote stays here"}.
+          {conversation === undefined &&
+            " The invite links they used stop working, and they are removed from this space’s private channels. One-to-one conversations with them can continue."}
+        </p>
         {conversation === undefined && (
           <div className="field">
             <Switch isOn={deletes} onChange={setDeletes}>
@@ -159,14 +177,7 @@ export function RemoveMemberDialog({
             </p>
           </div>
         )}
-        {failed && <p className="field-problem">{notSaved}</p>}
-        <div className="dialog-actions">
-          <Button onPress={onClose}>Cancel</Button>
-          <Button look="danger" isBusy={busy} onPress={run}>
-            Remove
-          </Button>
-        </div>
-      </div>
-    </Dialog>
+      </Disclosure>
+    </ConfirmDialog>
   );
 }

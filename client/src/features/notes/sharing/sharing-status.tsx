@@ -7,7 +7,7 @@ import { usePhone } from "../../../ui/media.ts";
 import { showNotice } from "../../../ui/notices.tsx";
 import { useMaybeObservable, useObservable } from "../../../ui/observable.ts";
 import { useSpace, useAppNavigation } from "../../common/app-context.ts";
-import { useIsGuestSpace } from "../../common/is-guest-space.ts";
+import { useHasLinkEnded, useIsGuestSpace } from "../../common/is-guest-space.ts";
 import { useLinkTarget } from "../../common/use-link-target.ts";
 import { audienceLabel } from "./audience-text.ts";
 import { problemOf, useOutsiders, useSharing } from "./use-sharing.ts";
@@ -44,10 +44,10 @@ function LinkEnded({ note }: NoteProps): ReactNode {
   const hasUnsent = useObservable(useSpace().outbox).length > 0;
   return (
     <div className="note-news">
-      <span>
+      <span role="alert">
         {hasUnsent
           ? "This link ended before your last changes were sent. They are only in this copy."
-          : "This link has ended. You can still read and save this copy."}
+          : "This link has ended. You keep this copy, but any recent edits may not have reached the original."}
       </span>
       <Button size="small" onPress={() => show({ kind: "save note", note, isShown: true })}>
         Save or copy
@@ -58,8 +58,8 @@ function LinkEnded({ note }: NoteProps): ReactNode {
 
 export function MoveNews({ note }: NoteProps): ReactNode {
   const { go } = useAppNavigation();
-  const { within, isRemoved } = useSpace();
-  const isRevoked = useObservable(isRemoved);
+  const { within } = useSpace();
+  const hasEnded = useHasLinkEnded();
   const sharing = useSharing(note);
   const original = useMaybeObservable(sharing?.editedOriginal);
   const target = useLinkTarget(note);
@@ -67,7 +67,7 @@ export function MoveNews({ note }: NoteProps): ReactNode {
     sharing?.settle(answer).catch((error: unknown) => showNotice(problemOf(error)));
   };
   if (useIsGuestSpace()) {
-    if (isRevoked) return <LinkEnded note={note} />;
+    if (hasEnded) return <LinkEnded note={note} />;
     return (
       <p className="note-news">
         {within === undefined

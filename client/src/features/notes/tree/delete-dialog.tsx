@@ -5,16 +5,15 @@ import { lineageOf } from "../../../model/note/derived-ids.ts";
 import { counted } from "../../../model/text/list-words.ts";
 import { allAudiences } from "../../../runtime/api/audiences.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
-import { Button } from "../../../ui/button.tsx";
-import { Dialog } from "../../../ui/dialog.tsx";
+import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
 import { FormError } from "../../../ui/form.tsx";
 import { showNotice } from "../../../ui/notices.tsx";
 import { useObservable, useShown } from "../../../ui/observable.ts";
-import { useAction } from "../../../ui/use-action.ts";
 import { useOpen } from "../../../ui/use-open.ts";
 import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { describeOriginals } from "./originals-text.ts";
 
+const failureText = "That could not be deleted. Please try again.";
 const leaveOpen = (): void => {};
 
 /** Fixed when the dialog opens, so that it never includes what others move to the trash meanwhile. */
@@ -44,51 +43,45 @@ export function DeleteDialog({
   const hasMoved = useObservable(allAudiences(spaceOfNotes(app, space))).some((audience) =>
     audience.space.notes.get().some((row) => !row.trashed && lineages.has(lineageOf(row.id))),
   );
-  const { busy, failed, run } = useAction(async () => {
+  const erase = async (): Promise<void> => {
     await plan?.run();
     // Replaces an offer to undo the move to the trash.
     showNotice("Permanently deleted.");
-    onClose();
-  });
+  };
   return (
-    <Dialog title={title} onClose={onClose}>
-      <div className="dialog-content">
+    <ConfirmDialog
+      title={title}
+      action="Delete permanently"
+      isDisabled={plan === undefined}
+      failureText={failureText}
+      onConfirm={erase}
+      onClose={onClose}
+    >
+      <p>
+        {count > 0 &&
+          `This erases the text, history, comments and files of ${counted(count, "note")} ${kind === "private notes" ? "from all your devices, as they" : "for all members, as their devices"} sync. `}
+        You cannot undo this.
+      </p>
+      {plan?.hadGuests && (
         <p>
-          {count > 0 &&
-            `This erases the text, history, comments and files of ${counted(count, "note")} ${kind === "private notes" ? "from all your devices, as they" : "for all members, as their devices"} sync. `}
-          You cannot undo this.
+          Guests keep what they received through a guest link. It cannot be erased from their
+          devices.
         </p>
-        {plan?.hadGuests && (
-          <p>
-            Guests keep what they received through a guest link. It cannot be erased from their
-            devices.
-          </p>
-        )}
-        {plan && describeOriginals(plan).map((words) => <p key={words}>{words}</p>)}
-        {hasMoved && <p>A note that was moved to another audience stays there.</p>}
-        {isDelayed && (
-          <p>
-            A member’s device has an older version of Skein. Notes are hidden now, but erased only
-            after it updates, or in 30 days.
-          </p>
-        )}
-        <p className="panel-quiet">
-          Earlier exports, backups and copies are not affected. Titles and tags are no longer shown,
-          but stay in the space’s encrypted records. A note that someone restores before this device
-          syncs is kept.
+      )}
+      {plan && describeOriginals(plan).map((words) => <p key={words}>{words}</p>)}
+      {hasMoved && <p>A note that was moved to another audience stays there.</p>}
+      {isDelayed && (
+        <p>
+          A member’s device has an older version of Skein. Notes are hidden now, but erased only
+          after it updates, or in 30 days.
         </p>
-        {(failed || planning.kind === "failed") && (
-          <FormError>That could not be deleted. Please try again.</FormError>
-        )}
-        <div className="dialog-actions">
-          <Button startsFocused onPress={onClose}>
-            Cancel
-          </Button>
-          <Button look="danger" isBusy={busy} isDisabled={plan === undefined} onPress={run}>
-            Delete permanently
-          </Button>
-        </div>
-      </div>
-    </Dialog>
+      )}
+      <p className="panel-quiet">
+        Earlier exports, backups and copies are not affected. Titles and tags are no longer shown,
+        but stay in the space’s encrypted records. A note that someone restores before this device
+        syncs is kept.
+      </p>
+      {planning.kind === "failed" && <FormError>{failureText}</FormError>}
+    </ConfirmDialog>
   );
 }

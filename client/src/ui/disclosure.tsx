@@ -1,0 +1,17 @@
+/** Content that stays hidden until the user presses its label. */
+import type { ReactNode } from "react";
+import "./disclosure.css";
+
+interface DisclosureProps {
+  readonly label: string;
+  readonly children: ReactNode;
+}
+
+export function Disclosure({ label, children }: DisclosureProps): ReactNode {
+  return (
+    <details className="disclosure">
+      <summary className="text-aside">{label}</summary>
+      <div className="stack">{children}</div>
+    </details>
+  );
+}
