@@ -67,6 +67,8 @@ export interface Mention {
   readonly author: MemberId | undefined;
   readonly atMs: number;
   readonly excerpt: string;
+  /** Whether it assigns a task to the user. The excerpt is then the task. */
+  readonly isTask?: boolean;
 }
 
 export interface ConversationRow {
@@ -144,7 +146,7 @@ export interface OpenChannel {
    * returns false if it is too late.
    */
   remove(message: string): () => boolean;
-  /** Adds or removes a reaction. A vote in a poll replaces the previous vote. */
+  /** Adds or removes a reaction. In a poll with one answer, a vote replaces the previous one. */
   react(message: string, emoji: string, given: boolean): Promise<void>;
   pin(message: string, pinned: boolean): Promise<void>;
   /** Moves the window to a key or name. Resolves with the key, or undefined if not stored here. */
@@ -191,6 +193,8 @@ export interface Draft {
    * deleted. Its own `text` is absent until the user changes something.
    */
   readonly edit?: { readonly message: string; readonly text?: string } | undefined;
+  /** Unsent text in the thread panel, by the name of the thread's first message. */
+  readonly threads?: Readonly<Record<string, string>> | undefined;
 }
 
 export type PostResult =
