@@ -27,7 +27,7 @@ export const tasksBench: Bench = {
       await page.keyboard.press("Control+K");
       await page.getByRole("combobox").fill("Bed 100");
       await page.getByRole("option").getByText("Bed 100", { exact: true }).first().click();
-      await page.getByText("Sent: safe to close").waitFor();
+      await page.getByTestId("note-level").getByText("Sent").waitFor();
       say("building the index");
       const note = new URL(page.url()).hash;
       const space = note.replace(/\/n\/.*/, "");

@@ -41,7 +41,7 @@ test("what two copies of one device wrote apart reaches everybody, and both writ
       await tab.say(`copy ${index} goes on`);
       await tab.openNote("Harvest");
       await tab.type(index === 0 ? ", apples" : ", nuts");
-      await expect(tab.noteLevel).toHaveText("Saved on this device");
+      await expect(tab.noteLevel).toHaveText("Saved, waiting to send");
       await tab.openChannel();
     }
     await relay.up();

@@ -68,7 +68,7 @@ test("kill -9 of the browser right after typing keeps what the note says is save
     await tab.keptForOffline();
     await relay.down();
     await tab.type("a first line that is kept");
-    await expect(tab.page.getByTestId("note-level")).toContainText("Saved on this device");
+    await expect(tab.page.getByTestId("note-level")).toContainText("Saved, waiting to send");
     await profile.kill();
     tab = await profile.open(address);
     await expect(tab.editor).toContainText("a first line that is kept");

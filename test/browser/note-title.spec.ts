@@ -9,7 +9,7 @@ test("a typed title counts as unsaved until it is committed", async ({ browser, 
   await page.getByRole("button", { name: "Create space" }).click();
   await tab.editor.click();
   await page.keyboard.type("Seeds");
-  await expect(tab.noteLevel).toHaveText("Sent: safe to close");
+  await expect(tab.noteLevel).toHaveText("Sent");
   const title = page.getByRole("textbox", { name: "Title of the note" });
   // One task, so that the title cannot be saved between typing and looking.
   const stateAfterTyping = (text: string) =>
@@ -26,7 +26,7 @@ test("a typed title counts as unsaved until it is committed", async ({ browser, 
     }, text);
 
   expect(await stateAfterTyping("Spring plan")).toEqual({
-    level: "Saving on this device",
+    level: "Saving",
     asksBeforeClosing: true,
   });
   await expect(tab.noteLevel).not.toHaveText(/Saving/);
@@ -34,13 +34,13 @@ test("a typed title counts as unsaved until it is committed", async ({ browser, 
   await page.reload();
   await expect(title).toHaveValue("Spring plan");
 
-  await expect(tab.noteLevel).toHaveText("Sent: safe to close");
+  await expect(tab.noteLevel).toHaveText("Sent");
   await relay.down();
   try {
     await stateAfterTyping("Summer plan");
-    await expect(tab.noteLevel).toHaveText(/Saved on this device/);
+    await expect(tab.noteLevel).toHaveText(/Saved, waiting to send/);
   } finally {
     await relay.up();
   }
-  await expect(tab.noteLevel).toHaveText("Sent: safe to close");
+  await expect(tab.noteLevel).toHaveText("Sent");
 });

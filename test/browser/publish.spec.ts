@@ -38,7 +38,7 @@ test("a published note is edited with any Yjs editor, until it is published no l
   await ben.tab.openNote("Bees");
 
   await page.getByRole("button", { name: "Note options" }).click();
-  await page.getByRole("menuitem", { name: "Publish for any Yjs editor" }).click();
+  await page.getByRole("menuitem", { name: "Publish to other apps" }).click();
   await expect(page.getByText("not encrypted", { exact: false }).first()).toBeVisible();
   await page.getByRole("button", { name: "Publish without encryption" }).click();
   await expect(page.getByText("kept up to date")).toBeVisible();

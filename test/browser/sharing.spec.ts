@@ -97,7 +97,7 @@ test("a word that is being composed is there once, though somebody makes a headi
   await compose("ni");
   await expect.poll(() => ben.tab.lines()).toEqual(["Say ni"]);
   await ben.tab.editor.press("Control+Alt+1");
-  await expect(ben.tab.noteLevel).toHaveText(/On 1 other device|Seen by Ana/);
+  await expect(ben.tab.noteLevel).toHaveText(/Synced|Seen by Ana/);
   await compose("nihao");
   await input.send("Input.insertText", { text: "你好" });
   for (const { tab } of [ana, ben]) {

@@ -63,7 +63,7 @@ test("pastes and files arrive in a note that was left for another space", async 
   await page.goto(elsewhere);
   await expect(tab.composer).toBeVisible();
   await page.goBack();
-  await expect(tab.noteLevel).toHaveText("Saving on this device");
+  await expect(tab.noteLevel).toHaveText("Saving");
   await choose(page, "Image or file", "four.txt");
   await tab.newNote("Rows");
   expect(await asksBeforeClosing(page)).toBe(true);

@@ -11,12 +11,12 @@ const nameOf = (member: MemberId) => ({ a: "Ana", b: "Ben" })[member as string];
 
 it.each<[NoteLevel["level"], number, MemberId[], string | undefined]>([
   ["none", 0, [], undefined],
-  ["saving", 0, [], "Saving on this device"],
-  ["waiting", 0, [], "Saved on this device"],
-  ["sent", 0, [], "Sent: safe to close"],
+  ["saving", 0, [], "Saving"],
+  ["waiting", 0, [], "Saved, waiting to send"],
+  ["sent", 0, [], "Sent"],
   ["does not count", 0, [], "Others may not see your last changes: you now have read-only access"],
-  ["delivered", 1, [], "On 1 other device"],
-  ["delivered", 2, [], "On 2 other devices"],
+  ["delivered", 1, [], "Synced"],
+  ["delivered", 2, [], "Synced"],
   ["read", 2, [ana, ben], "Seen by Ana and Ben"],
   ["read", 2, [gone], "Seen by a former member"],
 ])("a change that is %s (%i, %j) reads %s", (level, otherDevices, seenBy, words) => {

@@ -1,7 +1,7 @@
 /** The sync status of the user's latest edit, as shown in the note's header. */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { NoteLevel } from "../../runtime/api/notes.ts";
-import { counted, formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import type { SteadyRules } from "../common/steady.ts";
 import type { Glyph } from "../../ui/shape.tsx";
 
@@ -12,25 +12,26 @@ export interface NoteStatusLabel {
 
 /** Returns undefined if the user has not edited the note. */
 export function noteStatusLabel(
-  { level, otherDevices, seenBy }: NoteLevel,
+  { level, seenBy }: NoteLevel,
   nameOf: (member: MemberId) => string | undefined,
 ): NoteStatusLabel | undefined {
   switch (level) {
     case "none":
       return undefined;
     case "saving":
-      return { glyph: "saving", words: "Saving on this device" };
+      return { glyph: "saving", words: "Saving" };
     case "waiting":
-      return { glyph: "clock", words: "Saved on this device" };
+      return { glyph: "clock", words: "Saved, waiting to send" };
     case "sent":
-      return { glyph: "tick", words: "Sent: safe to close" };
+      return { glyph: "tick", words: "Sent" };
     case "does not count":
       return {
         glyph: "alert",
         words: "Others may not see your last changes: you now have read-only access",
       };
     case "delivered":
-      return { glyph: "double tick", words: `On ${counted(otherDevices, "other device")}` };
+      // Not "Delivered": the only recipient so far may be another of the user's own devices.
+      return { glyph: "double tick", words: "Synced" };
     case "read": {
       const names = seenBy.map((member) => nameOf(member) ?? "a former member");
       return { glyph: "read", words: `Seen by ${formatNames(names)}` };
