@@ -65,6 +65,19 @@ const pinned: Record<string, AppOptions> = {
     diskMsMax: 40,
     cryptoMsMax: 1,
   },
+  "warns before leaving that a blocked member has not received a conversation": {
+    ...withSteps(
+      ["goOffline", 1363, 20],
+      ["setRole", 5326, 3000],
+      ["goOffline", 5497, 100],
+      ["setBlocked", 6920, "sync"],
+      ["leaveWorkspace", 7170, 700],
+    ),
+    seed: 414547,
+    people: 3,
+    diskMsMax: 40,
+    cryptoMsMax: 1,
+  },
   "ends the warning of a disk that was full while the note list was saved": withSteps([
     "fillDisk",
     1,

@@ -23,8 +23,8 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
   const members = useObservable(space.members);
   const isLoading = useMaybeObservable(space.isLoaded) === false;
   const role = useObservable(space.myRole);
-  const awaited = pendingMembersWarning(useObservable(space.conversations), members);
   const inner = useObservable(space.innerSpaces);
+  const awaited = pendingMembersWarning(inner, members);
   const hasPrivate = inner.some(({ kind }) => kind === "private notes");
   const blocked = inner.filter(({ isBlocked }) => isBlocked).length;
   const ending = useObservable(space.ending);

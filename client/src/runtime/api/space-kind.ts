@@ -30,6 +30,8 @@ export interface SpaceDescription {
   readonly others: readonly SpaceReader[];
   /** Names of those who left a conversation. They can read on until its keys change. */
   readonly former: readonly string[];
+  /** Those of `others` who have not received it yet, and depend on this user for its keys. */
+  readonly awaited: readonly MemberId[];
   /** A conversation that lists omit because the user blocked a member. Its members still read it. */
   readonly isBlocked: boolean;
 }

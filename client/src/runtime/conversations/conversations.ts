@@ -251,8 +251,8 @@ export function conversationOf(
 ): Observable<ConversationRow | undefined> {
   const description = descriptionOf(core, settings);
   return derived(
-    [description, core.record, core.membership, channel, own, hasContent, core.registersVersion],
-    ({ kind, name, isDirect, others, isBlocked }, record, { members }, its, mine, isBegun) => {
+    [description, core.record, channel, own, hasContent, core.membership, core.registersVersion],
+    ({ kind, name, isDirect, others, awaited, isBlocked }, record, its, mine, isBegun) => {
       if (kind !== "conversation" || isBlocked || !isParticipant(core)) return undefined;
       const isFounder = record.admission.kind === "founder";
       // Hide a direct conversation that someone else started until it has a message. With
@@ -260,10 +260,6 @@ export function conversationOf(
       const isUsed = isBegun || its.stays !== undefined;
       if (isDirect && !isUsed && !isFounder && record.isAskedFor !== true) return undefined;
       const { here, gone, left } = othersIn(core);
-      const isAwaited = (id: MemberId): boolean => {
-        const { replicas = [], namedBy } = members.get(id) ?? {};
-        return replicas.length === 0 && (isFounder || namedBy === core.me);
-      };
       return {
         space: core.tag,
         channel: core.documents.general,
@@ -272,7 +268,7 @@ export function conversationOf(
         topic: its.topic,
         others,
         gone: left,
-        awaited: isBegun ? here.filter(isAwaited) : [],
+        awaited: isBegun ? awaited : [],
         stays: its.stays,
         isDeserted: isDeserted(core),
         ...(isDirect && {

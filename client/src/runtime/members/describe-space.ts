@@ -16,7 +16,7 @@ export function describeSpace(core: SpaceCore, settings?: Settings): SpaceDescri
   const [kind, record, membership] = [kindOf(core), core.record.get(), core.membership.get()];
   const common = { space: core.tag, kind, name: membership.spaceName ?? record.name };
   if (kind !== "conversation")
-    return { ...common, isDirect: false, others: [], former: [], isBlocked: false };
+    return { ...common, isDirect: false, others: [], former: [], awaited: [], isBlocked: false };
   const isDirect = record.kind === "direct";
   const { here, gone, left } = othersIn(core);
   const alike = namesakesIn(core);
@@ -39,6 +39,10 @@ export function describeSpace(core: SpaceCore, settings?: Settings): SpaceDescri
     isDirect,
     others,
     former: left.map((id) => core.nameOf(id)),
+    awaited: here.filter((id) => {
+      const { replicas = [], namedBy } = membership.members.get(id) ?? {};
+      return replicas.length === 0 && (record.admission.kind === "founder" || namedBy === core.me);
+    }),
     isBlocked: isBlockedConversation(core.device.privacy.blocks.get(), {
       tag: core.tag,
       isDirect,
@@ -82,6 +86,7 @@ const describeRow = (outer: SpaceCore, row: ConversationRow): SpaceDescription =
   isDirect: row.kind === "direct",
   others: row.others,
   former: row.gone.map((id) => outer.nameOf(id)),
+  awaited: row.awaited,
   isBlocked: false,
 });
 

@@ -43,7 +43,7 @@ export async function leave(turn: Turn, audience: Audience): Promise<void> {
   const { device, model } = turn;
   await turn.sim.kernel.sleep(dialogMs);
   // The dialog warns that members who have not received a conversation yet would never get it.
-  const conversations = turn.space(model.workspace).conversations.get();
+  const conversations = turn.space(model.workspace).innerSpaces.get();
   const left = conversations.filter(
     ({ space }) => audience === model.workspace || space === audience.tag,
   );
