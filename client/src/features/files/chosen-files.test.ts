@@ -29,7 +29,7 @@ it("what is too large, or too much for one message, is refused before it is read
   const slice = vi.spyOn(film, "slice");
   chosen.add([film], 100 * million);
   expect(chosen.problem.get()).toBe(
-    "“film.mp4” is just over 100 MB; the maximum file size is 100 MB. You can raise the limit in Settings, under Devices and recovery.",
+    "“film.mp4” is just over 100 MB; the maximum file size is 100 MB. You can raise the limit in Settings, under Devices and recovery, Advanced.",
   );
   expect([slice.mock.calls, chosen.all.get()]).toEqual([[], []]);
   chosen.add([fileOf("one", 200 * million), fileOf("two", 200 * million)], 250 * million);

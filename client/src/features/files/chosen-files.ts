@@ -158,7 +158,7 @@ export class ChosenFiles {
     if (size > bytesMax) {
       const more =
         bytesMax < greatest
-          ? " You can raise the limit in Settings, under Devices and recovery."
+          ? " You can raise the limit in Settings, under Devices and recovery, Advanced."
           : "";
       return `“${name}” is ${formatBytesOverLimit(size, bytesMax)}; the maximum file size is ${formatBytes(bytesMax)}.${more}`;
     }
