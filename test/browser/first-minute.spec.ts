@@ -32,6 +32,7 @@ test("links that are damaged, foreign, revoked, expired or used up explain thems
     .getByRole("button", { name: /^Invite/ })
     .first()
     .click();
+  await page.getByRole("button", { name: "Options", exact: true }).click();
   // The list stands oldest first; what is open can be revoked.
   await page.getByRole("button", { name: "Revoke this invite" }).last().click();
   await expect(page.getByRole("region", { name: "Existing invites" })).toContainText(/revoked/i);
@@ -125,7 +126,7 @@ test("an opened link leaves the address bar before anything is asked of the netw
   const ben = new DeviceTab(page);
   await expect(page.getByRole("heading", { name: "You’re invited" })).toBeVisible();
   expect(page.url()).toBe(`${relay.origin}/`);
-  await ben.introduce("Ben");
+  await page.getByLabel("Your name").fill("Ben");
   await page.getByRole("button", { name: "Join Garden" }).click();
   await expect(ben.syncPill).toBeVisible();
   const secret = link.slice(-22);

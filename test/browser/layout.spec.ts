@@ -82,7 +82,7 @@ test("controls line up, and panels do not cover or outlive their subject", async
     await b.page.keyboard.press("Escape");
   }
 
-  await b.page.getByRole("link", { name: "Channels" }).tap();
+  await b.page.getByRole("link", { name: "Chats" }).tap();
   await alsoOn(browser, ben);
   await b.openSettings("Devices and recovery");
   const tabs = b.page.getByRole("tab");

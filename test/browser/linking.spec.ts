@@ -32,7 +32,7 @@ test("a second device is linked by a code, has the whole history, and ticks are 
   // Whoever only looks at a link has neither used it up nor left it lying about.
   await expect(second.page.getByRole("button", { name: "Link this device" })).toBeVisible();
   expect(second.page.url()).not.toContain("link");
-  await expect(ana.tab.page.getByLabel("Twelve words")).toBeVisible();
+  await expect(ana.tab.page.getByLabel("QR code that links the other device")).toBeVisible();
   await second.page.getByRole("button", { name: "Link this device" }).click();
   expect(await digits(second.page)).toBe(await digits(ana.tab.page));
   expect(await faultsOf(second.page)).toEqual([]);
@@ -44,7 +44,7 @@ test("a second device is linked by a code, has the whole history, and ticks are 
   await second.openChannel();
   await expect(second.message("I bring a ladder")).toBeVisible();
   await expect(second.tick("The plums are ripe")).toHaveAccessibleName(/Read by everyone/);
-  await expect(second.syncPill).toContainText("Up to date");
+  await expect(second.syncPill).toHaveAttribute("data-state", "equal");
 
   const further = ben.tab.page.getByText("Ana is using a new device.");
   await expect(further).toBeVisible();

@@ -110,7 +110,7 @@ async function walk(
   const { page } = ana;
   const keyboard = page.keyboard;
   const lists = page.getByRole("navigation", { name: "Space sections" });
-  const goTo = async (list: "Notes" | "Channels" | "Members") => {
+  const goTo = async (list: "Notes" | "Chats" | "Members") => {
     if (onPhone) await lists.getByRole("link", { name: list }).click();
   };
   await expect(ana.editor.getByRole("checkbox").first()).toBeAttached();
@@ -134,7 +134,7 @@ async function walk(
     await page.getByRole("button", { name: `Close ${part.toLowerCase()}` }).click();
   }
   await page.getByRole("button", { name: "Note options" }).click();
-  await page.getByRole("menuitem", { name: "Publish for any Yjs editor" }).click();
+  await page.getByRole("menuitem", { name: "Publish to other apps" }).click();
   await expect(page.getByRole("button", { name: "Publish without encryption" })).toBeVisible();
   await screen.check("what publishing means");
   await keyboard.press("Enter");
@@ -173,13 +173,13 @@ async function walk(
 
   await ben.openChannel();
   await ben.say("Shall we plant the plums on Saturday? https://example.org/plums");
-  if (onPhone) await expect(lists.getByRole("link", { name: /Channels.*1 unread/ })).toBeVisible();
-  await goTo("Channels");
+  if (onPhone) await expect(lists.getByRole("link", { name: /Chats.*1 unread/ })).toBeVisible();
+  await goTo("Chats");
   await screen.check("the list of channels, one unread");
   await page.getByRole("link", { name: /^Unread/ }).click();
   await expect(page.getByRole("button", { name: /general.*1 message by Ben/ })).toBeVisible();
   await screen.check("what is unread");
-  await goTo("Channels");
+  await goTo("Chats");
   await ana.openChannel();
   await ana.say("Yes, and the pears, too.");
   await expect(ana.tick("pears")).toHaveAccessibleName(/Read by everyone/);
@@ -221,6 +221,7 @@ async function walk(
   await screen.check("a safety number");
   await keyboard.press("Escape");
   await page.getByRole("button", { name: "Close members" }).click();
+  await goTo("Chats");
   await ana.openOutbox();
   const verify = page.getByRole("button", { name: "Verify convergence" });
   await screen.check("the sync panel");
@@ -259,6 +260,7 @@ async function walk(
   await screen.check("words that were found");
   await page.getByRole("combobox").fill("invite");
   await keyboard.press("Enter");
+  await page.getByRole("button", { name: "Options", exact: true }).click();
   await screen.check("inviting");
   await page.getByRole("button", { name: "Create link" }).click();
   await expect(page.getByLabel("Invite link")).toBeVisible();
@@ -267,7 +269,7 @@ async function walk(
 
   await ben.openNote("Welcome");
   await ben.type("Gloves");
-  await expect(ben.noteLevel).toHaveText("On 1 other device");
+  await expect(ben.noteLevel).toHaveText("Synced");
   await goTo("Notes");
   await wayBack(ana, ben, screen);
   if (onPhone) await page.getByRole("button", { name: "Back to notes" }).click();
@@ -477,7 +479,7 @@ async function zoomedIn(tab: DeviceTab): Promise<void> {
   await page.getByRole("button", { name: "Close message info" }).press("Enter");
   await tab.message("second").focus();
   await page.setViewportSize({ width: 320, height: 180 });
-  const back = page.getByRole("button", { name: "Back to channels" });
+  const back = page.getByRole("button", { name: "Back to chats" });
   await expect(back).toBeInViewport(whole);
   // What is open is not drawn anew in the other frame: also when a phone is turned, people stay where they are.
   await expect(tab.message("second")).toBeFocused();
@@ -663,7 +665,7 @@ if (["1", "true"].includes(process.env["SKEIN_SCREENSHOTS"] ?? "")) {
         await ben.tab.composer.pressSequentially("I’ll bring");
         await expect(page.getByText(/Ben is typing/)).toBeVisible();
       }
-      await expect(ana.tab.syncPill).toHaveText(/Up to date with 1 device/);
+      await expect(ana.tab.syncPill).toHaveAttribute("data-state", "equal");
       for (const colorScheme of ["light", "dark"] as const) {
         await page.emulateMedia({ colorScheme });
         await page.screenshot({ path: join(folder, `${place}-${colorScheme}.png`) });

@@ -25,7 +25,7 @@ test("both go on writing while the relay is down, across a reload, and converge 
   await ben.tab.openNote("Harvest");
   await expect.poll(() => ben.tab.lines()).toEqual(["Plums"]);
   await ben.tab.openChannel();
-  await expect(ana.tab.noteLevel).toHaveText(/On 1 other device|Seen by Ben/);
+  await expect(ana.tab.noteLevel).toHaveText(/Synced|Seen by Ben/);
   await Promise.all([ana.tab.keptForOffline(), ben.tab.keptForOffline()]);
 
   await relay.down();
@@ -37,10 +37,10 @@ test("both go on writing while the relay is down, across a reload, and converge 
   await expect(ben.tab.syncPill).toHaveText(/Reconnecting.*1 change saved on this device/);
   await ana.tab.openNote("Harvest");
   await ana.tab.type(", apples");
-  await expect(ana.tab.noteLevel).toHaveText("Saved on this device");
+  await expect(ana.tab.noteLevel).toHaveText("Saved, waiting to send");
   await ben.tab.openNote("Harvest");
   await ben.tab.type(", nuts");
-  await expect(ben.tab.noteLevel).toHaveText("Saved on this device");
+  await expect(ben.tab.noteLevel).toHaveText("Saved, waiting to send");
 
   // The service worker brings the app, the device brings the rest.
   for (const { tab } of [ana, ben]) await tab.page.reload();
@@ -65,7 +65,7 @@ test("both go on writing while the relay is down, across a reload, and converge 
   ] as const) {
     for (const words of theirs) await expect(tab.message(words)).toBeVisible(reconnected);
     await expect(tab.outbox).toContainText("Only on this device (0)");
-    await expect(tab.syncPill).toHaveText(/Up to date with 1 device/);
+    await expect(tab.syncPill).toHaveAttribute("data-state", "equal");
     await tab.openNote("Harvest");
   }
   await expect.poll(() => ana.tab.lines()).toEqual(await settled(ben.tab, /^Plums.*apples/));
@@ -155,7 +155,7 @@ test("who joins while nobody can be reached is told so, and can write already", 
   await expect(waiting).toBeVisible();
   await ben.tab.newNote("From Ben");
   await ben.tab.type("Is anybody there?");
-  await expect(ben.tab.noteLevel).toHaveText("Saved on this device");
+  await expect(ben.tab.noteLevel).toHaveText("Saved, waiting to send");
 
   await relay.up();
   const again = await openTab(ana.context, relay.origin);

@@ -76,7 +76,7 @@ test("three people go on writing and chatting when the relay is killed", async (
     await tab.page.waitForTimeout(1_500);
   }
   await expect(ana.tick("Is anybody there?")).toHaveAccessibleName(/read/i);
-  await expect(ana.syncPill).toContainText("Up to date with 2 devices");
+  await expect(ana.page.getByText("Up to date with 2 devices")).toBeVisible();
 
   await ana.newNote("Seeds");
   await ana.type("Beans and ");

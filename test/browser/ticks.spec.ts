@@ -65,6 +65,9 @@ test("ticks and message info tell each step when it is true, and not before", as
 
   // Who misses a message is offered notifications, and is told of the next one.
   const offer = ana.tab.page.getByRole("button", { name: "Notify me" });
+  await ana.tab.page.evaluate(() => localStorage.removeItem("skein.notify-offered"));
+  await ana.tab.page.reload();
+  await expect(ana.tab.message("three")).toBeVisible();
   const anas = await attentionOf(ana.tab);
   await expect(offer).toBeHidden();
   await anas.away();

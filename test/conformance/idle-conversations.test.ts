@@ -240,6 +240,18 @@ it("still hands its keys to a member who has been away", async () => {
     .toMatchObject([{ name: "pears" }, { name: "plums" }]);
 });
 
+it("the chat list sorts and previews it without opening it or storing its text", async () => {
+  const { ana, tag } = await alone();
+  const { page: listed } = await ana.tab.app.openChatList(ana.space.tag);
+  const previews = () => listed.get()?.rows.map(({ last }) => last?.text);
+  await expect.poll(previews, eventually).toEqual(["Ripe", undefined]);
+  expect(opened(ana)).toEqual([]);
+  const summaries = await readSummaries(ana.space.core.device.kv);
+  expect(JSON.stringify(summaries.get(tag))).not.toContain("Ripe");
+  await write(ana, tag, "Picked");
+  await expect.poll(previews, eventually).toEqual(["Picked", undefined]);
+});
+
 it("opens when a message is due to disappear", async () => {
   const { ana, tag } = await alone(1);
   const summary = (await readSummaries(ana.space.core.device.kv)).get(tag);

@@ -31,13 +31,19 @@ export interface OnboardingProps {
 }
 
 export function Onboarding({ link, onLinkDone }: OnboardingProps) {
-  const me = useObservable(useApp().me);
+  const { app, go } = useAppNavigation();
+  const me = useObservable(app.me);
+  const [isJoining, setJoining] = useState(false);
   const [isLinking, setLinking] = useState(false);
   const [hasSkipped, setSkipped] = useState(false);
   const [wasNew] = useState(me === undefined);
   const isLinked = wasNew && me?.isFurther === true;
   const device = link !== undefined && linksDevice(link) ? link : undefined;
   const invite = device === undefined ? link : undefined;
+  const endJoining = (): void => {
+    onLinkDone();
+    setJoining(false);
+  };
   const step = () => {
     if (!isLinked && (device !== undefined || (isLinking && me === undefined))) {
       return (
@@ -53,14 +59,28 @@ export function Onboarding({ link, onLinkDone }: OnboardingProps) {
         </>
       );
     }
-    if (me === undefined) {
-      return <NameStep invited={invite !== undefined} onLink={() => setLinking(true)} />;
+    // This step also asks a new user's name, and stays mounted while that is saved.
+    if (invite !== undefined || isJoining) {
+      return (
+        <>
+          <h1 className="first-title">{isJoining ? "Join a space" : "You’re invited"}</h1>
+          <JoinForm
+            link={invite}
+            startsFocused={invite === undefined}
+            onJoined={(_, place) => {
+              endJoining();
+              go(place, { replace: true });
+            }}
+            onCancel={endJoining}
+          />
+        </>
+      );
     }
-    // A user who opened an invite on a newly linked device goes straight to joining.
-    return me.isFurther && !hasSkipped && invite === undefined ? (
+    if (me === undefined) return <NameStep />;
+    return me.isFurther && !hasSkipped ? (
       <Arriving onSkip={() => setSkipped(true)} />
     ) : (
-      <SpaceStep name={me.name} link={invite} onLinkDone={onLinkDone} />
+      <SpaceStep name={me.name} onJoin={() => setJoining(true)} onLinkDone={onLinkDone} />
     );
   };
   return (
@@ -69,29 +89,27 @@ export function Onboarding({ link, onLinkDone }: OnboardingProps) {
       <div className="first-inner">
         <Mark size={44} />
         <Meanwhile>{step()}</Meanwhile>
+        {me === undefined && !isLinking && device === undefined && (
+          <Button look="quiet" wide onPress={() => setLinking(true)}>
+            I use Skein on another device
+          </Button>
+        )}
         {me === undefined && !isLinking && <InstallHint link={link} />}
       </div>
     </main>
   );
 }
 
-interface NameStepProps {
-  readonly invited: boolean;
-  readonly onLink: () => void;
-}
-
-function NameStep({ invited, onLink }: NameStepProps) {
+function NameStep() {
   const app = useApp();
   const [name, setName] = useState("");
   const trimmed = name.trim();
   const { busy, failed, run } = useAction(() => app.introduce(trimmed));
   return (
     <>
-      <h1 className="first-title">{invited ? "You’re invited" : "Welcome to Skein"}</h1>
+      <h1 className="first-title">Welcome to Skein</h1>
       <p className="first-lead">
-        {invited
-          ? "Enter your name so that others know who is joining."
-          : "Notes and chat that live on your devices, work offline, and that no server can read."}
+        Notes and chat that live on your devices, work offline, and that no server can read.
       </p>
       <Form
         className="first-form"
@@ -119,39 +137,23 @@ function NameStep({ invited, onLink }: NameStepProps) {
         </Button>
       </Form>
       <p className="first-fine">No account, no e-mail address, no password.</p>
-      <Button look="quiet" wide onPress={onLink}>
-        I use Skein on another device
-      </Button>
     </>
   );
 }
 
-interface SpaceStepProps extends OnboardingProps {
+interface SpaceStepProps extends Pick<OnboardingProps, "onLinkDone"> {
+  readonly onJoin: () => void;
   readonly name: string;
 }
 
-function SpaceStep({ name, link, onLinkDone }: SpaceStepProps) {
+function SpaceStep({ name, onJoin, onLinkDone }: SpaceStepProps) {
   const { app, go } = useAppNavigation();
   const away = useObservable(app.away);
-  const [isJoining, setJoining] = useState(link !== undefined);
   const open = (space: SpaceTag) => {
     onLinkDone();
     go({ kind: "space", space, list: undefined }, { replace: true });
   };
-  return isJoining ? (
-    <>
-      <h1 className="first-title">Join a space</h1>
-      <JoinForm
-        link={link}
-        onJoined={open}
-        startsFocused={link === undefined}
-        onCancel={() => {
-          onLinkDone();
-          setJoining(false);
-        }}
-      />
-    </>
-  ) : (
+  return (
     <>
       <h1 className="first-title">
         Hello, <bdi>{name}</bdi>
@@ -173,7 +175,7 @@ function SpaceStep({ name, link, onLinkDone }: SpaceStepProps) {
       <div className="first-or">
         <span>or</span>
       </div>
-      <Button wide onPress={() => setJoining(true)}>
+      <Button wide onPress={onJoin}>
         Join with a link
       </Button>
       <OwnJoinRequests />

@@ -1,5 +1,5 @@
 /**
- * The left sidebar: the space switcher, the lists of notes, channels and members, and the sync
+ * The left sidebar: the space switcher, the lists of channels, notes and members, and the sync
  * status.
  */
 import type { ReactNode } from "react";
@@ -48,15 +48,15 @@ export function SidebarContent({ place }: { readonly place: Place }) {
               <TasksLink place={place} />
               <SavedLink place={place} />
             </div>
-            <NotesList place={place} />
             <ChannelsList place={place} />
             <DirectList place={place} />
+            <NotesList place={place} />
           </>
         )}
         <MembersList />
-        <InviteButton />
       </div>
       <div className="sidebar-foot">
+        <InviteButton />
         <MeButton />
         <SyncPill />
       </div>

@@ -6,7 +6,11 @@ export function SkipLinks({ hasChannels }: { readonly hasChannels: boolean }): R
   return (
     <>
       <Skip to="main">Skip to content</Skip>
-      {hasChannels && <Skip to='[aria-label="Channels"] .row-link'>Skip to channels</Skip>}
+      {hasChannels && (
+        <Skip to='[aria-label="Channels"] :is(.list-toggle[aria-expanded="false"], .row-link)'>
+          Skip to channels
+        </Skip>
+      )}
     </>
   );
 }

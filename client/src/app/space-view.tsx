@@ -3,7 +3,6 @@ import { useEffect, type ReactNode } from "react";
 import { FileText, MessageSquare, Settings, Users } from "lucide-react";
 import type { Space } from "../runtime/api/space.ts";
 import { ChannelView } from "../features/chat/channel-view.tsx";
-import { NoteView } from "../features/notes/note-view.tsx";
 import { MembersList } from "../features/presence/members-list.tsx";
 import { SyncPill } from "../features/sync/sync-pill.tsx";
 import {
@@ -20,8 +19,6 @@ import { later, Meanwhile } from "../ui/later.tsx";
 import { useNarrow, usePhone } from "../ui/media.ts";
 import { useMaybeObservable, useObservable } from "../ui/observable.ts";
 import { loadPopovers } from "../ui/menu.tsx";
-import { ChannelsList } from "../features/channels/channels-list.tsx";
-import { DirectList } from "../features/channels/direct-list.tsx";
 import { Home } from "../features/spaces/home.tsx";
 import { InviteButton } from "../features/invites/invite-button.tsx";
 import { NotesList } from "../features/notes/tree/notes-list.tsx";
@@ -38,6 +35,10 @@ import { SavedLink } from "../features/chat/saved-link.tsx";
 import { audienceWith } from "../runtime/api/audiences.ts";
 import "./space-view.css";
 
+const loadNote = () => import("../features/notes/note-view.tsx");
+const NoteView = later(async () => (await loadNote()).NoteView);
+const loadChats = () => import("../features/channels/chat-list.tsx");
+const ChatList = later(async () => (await loadChats()).ChatList);
 const loadSide = () => import("./side-content.tsx");
 const SideContent = later(async () => (await loadSide()).SideContent);
 const SideSheet = later(async () => (await loadSide()).SideSheet);
@@ -73,7 +74,9 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
   useFocusOf(open, place);
   useEffect(() => {
     // Preload these in case the network goes away. A failure is reported only on use.
-    void app.shown.then(() => Promise.allSettled([loadSide(), loadPopovers()]));
+    void app.shown.then(() =>
+      Promise.allSettled([loadNote(), loadChats(), loadSide(), loadPopovers()]),
+    );
   }, [app]);
   return (
     <SpaceContext value={space}>
@@ -138,7 +141,9 @@ function Content({ open, place }: Pick<SpaceViewProps, "open" | "place">) {
       return (
         <Failure key={open.tag + place.note} what="This note">
           <SpaceContext value={open}>
-            <NoteView id={place.note} />
+            <Meanwhile>
+              <NoteView id={place.note} />
+            </Meanwhile>
           </SpaceContext>
         </Failure>
       );
@@ -214,21 +219,27 @@ const tabs: readonly {
   readonly label: string;
   readonly icon: ReactNode;
 }[] = [
+  { list: "channels", label: "Chats", icon: <MessageSquare aria-hidden /> },
   { list: "notes", label: "Notes", icon: <FileText aria-hidden /> },
-  { list: "channels", label: "Channels", icon: <MessageSquare aria-hidden /> },
   { list: "members", label: "Members", icon: <Users aria-hidden /> },
 ];
 
 function PhoneList({ place }: { readonly place: Extract<Place, { kind: "space" }> }) {
-  const list = place.list ?? "notes";
+  const list = place.list ?? "channels";
   return (
     <div className="phone-list">
       {list === "notes" && <TasksLink place={place} />}
       {list === "notes" && <NotesList place={place} heading />}
-      {list === "channels" && <UnreadLink place={place} />}
-      {list === "channels" && <SavedLink place={place} />}
-      {list === "channels" && <ChannelsList place={place} heading />}
-      {list === "channels" && <DirectList place={place} />}
+      {list === "channels" && (
+        <Failure what="This list">
+          <Meanwhile>
+            <ChatList place={place}>
+              <UnreadLink place={place} />
+              <SavedLink place={place} />
+            </ChatList>
+          </Meanwhile>
+        </Failure>
+      )}
       {list === "members" && <MembersList heading />}
       <InviteButton />
     </div>
@@ -240,7 +251,7 @@ function PhoneBar({ slim }: { readonly slim: boolean }) {
   const { app, show } = useAppNavigation();
   const me = useObservable(app.me);
   return (
-    <header className="phone-bar" data-region="bar">
+    <header className={slim ? "phone-bar phone-bar-slim" : "phone-bar"} data-region="bar">
       {!slim && (
         <div className="phone-bar-line">
           <SpaceSwitcher />
@@ -270,9 +281,9 @@ function PhoneTabs({ place }: Pick<SpaceViewProps, "place">) {
         ? "channels"
         : place.list === "archive" || place.list === "unread" || place.list === "saved"
           ? "channels"
-          : place.list === undefined || place.list === "trash" || place.list === "tasks"
+          : place.list === "trash" || place.list === "tasks"
             ? "notes"
-            : place.list;
+            : (place.list ?? "channels");
   return (
     <nav className="phone-tabs" data-region="tabs" aria-label="Space sections">
       {tabs.map(({ list, label, icon }) => (

@@ -7,9 +7,10 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 export const placeKeysOf = (space: SpaceTag) => ({
   lastPlace: `skein.place.${space}`,
   openFolders: `skein.folders.${space}`,
+  collapsedSections: `skein.sections.${space}`,
 });
 
 export const justReadKey = "skein.just-read";
 
 export const isPlaceKey = (key: string): boolean =>
-  key === justReadKey || /^skein\.(place|folders)\./.test(key);
+  key === justReadKey || /^skein\.(place|folders|sections)\./.test(key);

@@ -21,6 +21,8 @@ export function waitUpTo(timeout: number): void {
   expect = playwrightExpect.configure({ timeout });
 }
 
+const usedLinks = new Set<string>();
+
 export class DeviceTab {
   readonly page: Page;
   #isTouch: boolean | undefined;
@@ -31,8 +33,10 @@ export class DeviceTab {
 
   // First minute
 
+  /** Also declines the offer of notifications, which would move the page under a test. */
   async introduce(name: string): Promise<void> {
     await this.page.getByLabel("Your name").fill(name);
+    await this.page.evaluate(() => localStorage.setItem("skein.notify-offered", "1"));
     await this.page.getByRole("button", { name: "Continue" }).click();
     // Who leaves before it is kept is asked again.
     await expect(this.page.getByLabel("Your name")).toBeHidden();
@@ -56,10 +60,19 @@ export class DeviceTab {
       .first()
       .click();
     const dialog = this.page.getByRole("dialog");
-    if (uses !== undefined) await dialog.getByLabel("Can be used").selectOption(uses);
-    if (role !== undefined) await dialog.getByLabel("Role").selectOption(role);
-    await dialog.getByRole("button", { name: "Create link" }).click();
-    const link = await dialog.getByLabel("Invite link").inputValue();
+    const field = dialog.getByLabel("Invite link");
+    const create = dialog.getByRole("button", { name: "Create link" });
+    // Earlier releases start with the options. This one starts with a link, which it may reuse.
+    await field.or(create).waitFor();
+    let link = (await field.isVisible()) ? await field.inputValue() : undefined;
+    if (link === undefined || usedLinks.has(link) || (uses ?? role) !== undefined) {
+      if (link !== undefined) await dialog.getByRole("button", { name: "Options" }).click();
+      if (uses !== undefined) await dialog.getByLabel("Can be used").selectOption(uses);
+      if (role !== undefined) await dialog.getByLabel("Role").selectOption(role);
+      await create.click();
+      link = await field.inputValue();
+    }
+    usedLinks.add(link);
     await this.page.keyboard.press("Escape");
     await expect(dialog).toBeHidden();
     return link;
@@ -74,7 +87,7 @@ export class DeviceTab {
       .or(this.page.getByRole("button", { name: "View invite" }))
       .first()
       .click();
-    await this.page.getByRole("button", { name: /^Join/ }).click();
+    await this.page.getByRole("button", { name: /^Join|^Open the note/ }).click();
   }
 
   async openSettings(section: string): Promise<void> {
@@ -279,14 +292,6 @@ export class DeviceTab {
   /** Waits until the service worker has all that a start without network needs. */
   keptForOffline(): Promise<void> {
     return untilCached(this.page, timeoutMs);
-  }
-
-  get pill(): Locator {
-    return this.page
-      .getByRole("button", {
-        name: /device|Connect|Offline|Reconnecting|Syncing|Needs attention/,
-      })
-      .last();
   }
 }
 

@@ -28,8 +28,11 @@ export const isLockedFor = ({ myRole }: Space, { isAnnouncementOnly }: ChannelRo
 export interface ChannelActions {
   readonly describe: () => void;
   readonly pin: () => void;
-  /** Undefined for the general channel, which cannot be archived, and for an archived channel. */
-  readonly archive: (() => void) | undefined;
+  /**
+   * Asks first if it applies to everyone. Undefined for the general channel, which cannot be
+   * archived, and for an archived channel.
+   */
+  readonly archive: ((isConfirmed?: boolean) => void) | undefined;
   readonly bringBack: () => void;
   /** Hides it for this user. Undefined for *general*, and conversations (left for good). */
   readonly leave: (() => void) | undefined;
@@ -71,7 +74,9 @@ export function channelActions(
     archive:
       isGeneral || archived || !mayMove
         ? undefined
-        : () => {
+        : (isConfirmed) => {
+            if (within === undefined && isConfirmed !== true)
+              return show({ kind: "archive channel", channel: id, isCurrent });
             setArchived(true);
             toList();
             showNotice(

@@ -2,7 +2,7 @@
 import { BellOff, Hash, Lock, Pin, Users } from "lucide-react";
 import { memo, type ReactNode } from "react";
 import type { ChannelRow, ConversationRow } from "../../runtime/api/chat.ts";
-import { useApp, useSpace, useAppNavigation } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { levelKey, levelOf } from "../../model/settings/notify-settings.ts";
@@ -11,11 +11,17 @@ import { ChannelOptions } from "./channel-menu.tsx";
 import { pathOf, type Place } from "../../model/places/place.ts";
 import { Unread } from "../unread/unread.tsx";
 
-export function ConversationIcon({ row }: { readonly row: ConversationRow }) {
+export function ConversationIcon({
+  row,
+  size = 20,
+}: {
+  readonly row: ConversationRow;
+  readonly size?: 20 | 36;
+}) {
   const [first, ...more] = row.others;
   if (row.kind === "private") return <Lock className="bar-icon" aria-hidden />;
   if (first === undefined || more.length > 0) return <Users className="bar-icon" aria-hidden />;
-  return <Avatar id={first.id} name={first.name} size={20} />;
+  return <Avatar id={first.id} name={first.name} size={size} />;
 }
 
 /** Uses only the summary row, so that rendering does not load the conversation. */
@@ -27,12 +33,10 @@ export function ConversationItem({
   readonly place: Place;
 }) {
   const { space: tag, channel: id } = row;
-  const notify = levelOf(useObservable(useApp().setting(levelKey(tag, id))));
   return (
-    <Row
+    <ChatItem
       tag={tag}
       id={id}
-      notify={notify}
       shown={row}
       conversation={row}
       isCurrent={(row.parts ?? [row]).some(({ channel }) => isAt(place, channel))}
@@ -49,11 +53,10 @@ export function ChannelItem({
 }) {
   const space = useSpace();
   const conversation = useObservable(space.conversation);
-  const { id, notify } = channel;
+  const { id } = channel;
   return (
-    <Row
+    <ChatItem
       id={id}
-      notify={notify}
       conversation={conversation}
       tag={space.tag}
       shown={channel}
@@ -65,14 +68,22 @@ export function ChannelItem({
 const isAt = (place: Place, id: ChannelRow["id"]): boolean =>
   place.kind === "channel" && place.channel === id;
 
-interface RowProps extends ChannelTarget, Pick<ChannelRow, "notify"> {
+interface ChatItemProps extends ChannelTarget {
   readonly shown: Pick<ChannelRow, "name" | "unread" | "wanted" | "pinned">;
   readonly conversation: ConversationRow | undefined;
+  /** The last message and its time, on phones. */
+  readonly preview?: ReactNode;
 }
 
-const Row = memo(function Row({ shown, conversation, notify, ...target }: RowProps): ReactNode {
+export const ChatItem = memo(function ChatItem({
+  shown,
+  conversation,
+  preview,
+  ...target
+}: ChatItemProps): ReactNode {
   const ways = useAppNavigation();
   const { tag, id, isCurrent } = target;
+  const notify = levelOf(useObservable(ways.app.setting(levelKey(tag, id))));
   const { name, unread, wanted, pinned } = shown;
   const act = (gesture: "describe" | "archive"): void => {
     const space = ways.app.space(tag);
@@ -93,7 +104,7 @@ const Row = memo(function Row({ shown, conversation, notify, ...target }: RowPro
         {conversation === undefined ? (
           <Hash aria-hidden />
         ) : (
-          <ConversationIcon row={conversation} />
+          <ConversationIcon row={conversation} size={preview ? 36 : 20} />
         )}
         <bdi className={`row-label${wanted > 0 ? " row-unread" : ""}`}>{name}</bdi>
         {conversation?.kind === "private" && <span className="visually-hidden">, private</span>}
@@ -101,6 +112,7 @@ const Row = memo(function Row({ shown, conversation, notify, ...target }: RowPro
         {pinned && <span className="visually-hidden">, pinned</span>}
         {notify === "none" && <BellOff className="row-sign" aria-hidden />}
         {notify === "none" && <span className="visually-hidden">, muted</span>}
+        {preview}
         <Unread count={unread} isQuiet={wanted === 0} />
       </a>
       <ChannelOptions {...target} called={conversation === undefined ? `#${name}` : name} inRow />

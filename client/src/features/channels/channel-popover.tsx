@@ -119,8 +119,12 @@ function Entries({
         mayMove && !archived
           ? [
               pinned
-                ? entry("Unpin", <PinOff aria-hidden />, pin)
-                : entry("Pin to the top", <Pin aria-hidden />, pin),
+                ? entry(conversation ? "Unpin" : "Unpin for everyone", <PinOff aria-hidden />, pin)
+                : entry(
+                    conversation ? "Pin to the top" : "Pin for everyone",
+                    <Pin aria-hidden />,
+                    pin,
+                  ),
             ]
           : [],
         // Archived channels keep these entries, because members can still post there.
@@ -129,7 +133,15 @@ function Entries({
           ...(archived && mayMove
             ? [entry("Restore", <ArchiveRestore aria-hidden />, bringBack)]
             : []),
-          ...(archive ? [entry("Archive", <Archive aria-hidden />, archive)] : []),
+          ...(archive
+            ? [
+                entry(
+                  conversation ? "Archive for me" : "Archive for everyone",
+                  <Archive aria-hidden />,
+                  archive,
+                ),
+              ]
+            : []),
           ...(leave ? [entry("Leave", <LogOut aria-hidden />, leave)] : []),
           ...(conversation === undefined
             ? []

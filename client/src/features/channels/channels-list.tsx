@@ -1,4 +1,5 @@
 /** The list of a space's channels, with unread counts. */
+import type { ReactNode } from "react";
 import { Archive, Plus } from "lucide-react";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { IconButton } from "../../ui/button.tsx";
@@ -8,6 +9,7 @@ import { isArchivedOrLeft } from "../common/away.ts";
 import { ChannelItem, ConversationItem } from "./channel-item.tsx";
 import { pathOf } from "../../model/places/place.ts";
 import { Unread } from "../unread/unread.tsx";
+import { ListTitle } from "../common/list-title.tsx";
 import type { ListProps } from "../common/list-props.ts";
 
 export function ChannelsList({ place, heading = false }: ListProps) {
@@ -15,7 +17,6 @@ export function ChannelsList({ place, heading = false }: ListProps) {
   const { show } = useAppNavigation();
   const channels = useObservable(space.channels);
   const conversations = useObservable(space.conversations).filter((row) => !row.isDuplicate);
-  const archived = [...channels, ...conversations].filter(isArchivedOrLeft);
   const listed = [
     ...channels.map((channel) => ({
       ...channel,
@@ -29,11 +30,12 @@ export function ChannelsList({ place, heading = false }: ListProps) {
       })),
   ];
   const mayWrite = useMayWrite();
-  const Title = heading ? "h1" : "h2";
   return (
-    <section aria-label="Channels">
+    <section aria-label="Channels" className="chat-section">
       <div className="list-head">
-        <Title className="list-title">Channels</Title>
+        <ListTitle section="channels" heading={heading}>
+          Channels
+        </ListTitle>
         {mayWrite && (
           <IconButton label="New channel" onPress={() => show({ kind: "new channel" })}>
             <Plus aria-hidden />
@@ -45,24 +47,32 @@ export function ChannelsList({ place, heading = false }: ListProps) {
           .filter((each) => !isArchivedOrLeft(each))
           .toSorted((a, b) => Number(b.pinned) - Number(a.pinned))
           .map(({ item }) => item)}
-        {archived.length > 0 && (
-          <li className="row">
-            <a
-              className="row-link"
-              href={`#${pathOf({ kind: "space", space: space.tag, list: "archive" })}`}
-              {...(place.kind === "space" &&
-                place.list === "archive" && { "aria-current": "page" as const })}
-            >
-              <Archive aria-hidden />
-              <span className="row-label">Archived</span>
-              <Unread
-                count={archived.reduce((sum, { unread }) => sum + unread, 0)}
-                isQuiet={archived.every(({ wanted }) => wanted === 0)}
-              />
-            </a>
-          </li>
-        )}
+        <ArchivedChats place={place} />
       </ul>
     </section>
+  );
+}
+
+export function ArchivedChats({ place }: ListProps): ReactNode {
+  const space = useSpace();
+  const conversations = useObservable(space.conversations).filter((row) => !row.isDuplicate);
+  const archived = [...useObservable(space.channels), ...conversations].filter(isArchivedOrLeft);
+  if (archived.length === 0) return null;
+  return (
+    <li className="row">
+      <a
+        className="row-link"
+        href={`#${pathOf({ kind: "space", space: space.tag, list: "archive" })}`}
+        {...(place.kind === "space" &&
+          place.list === "archive" && { "aria-current": "page" as const })}
+      >
+        <Archive aria-hidden />
+        <span className="row-label">Archived</span>
+        <Unread
+          count={archived.reduce((sum, { unread }) => sum + unread, 0)}
+          isQuiet={archived.every(({ wanted }) => wanted === 0)}
+        />
+      </a>
+    </li>
   );
 }

@@ -2,6 +2,7 @@
 import { Plus } from "lucide-react";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { IconButton } from "../../ui/button.tsx";
+import { ListTitle } from "../common/list-title.tsx";
 import { useMembers } from "../common/members.ts";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import { ConversationItem } from "./channel-item.tsx";
@@ -21,14 +22,14 @@ export function DirectList({ place }: { readonly place: Place }) {
   const isRemoved = useObservable(space.isRemoved);
   if ((isAlone || isRemoved) && rows.length === 0) return null;
   return (
-    <section aria-label="Direct messages">
+    <section aria-label="Direct messages" className="chat-section">
       {space.requests && senders.length > 0 && (
         <Meanwhile>
           <RequestList requests={space.requests} />
         </Meanwhile>
       )}
       <div className="list-head">
-        <h2 className="list-title">Direct messages</h2>
+        <ListTitle section="direct">Direct messages</ListTitle>
         {!isRemoved && (
           <IconButton
             label="New conversation"

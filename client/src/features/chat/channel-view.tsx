@@ -22,6 +22,7 @@ import { RetentionHint } from "./channel-stays.tsx";
 import { Composer } from "./composer.tsx";
 import { MessageList, type MessageJump } from "./message-list.tsx";
 import { MentionContext, useMentionable } from "./message-words.tsx";
+import { mayOfferNotifications } from "../common/notify-moment.ts";
 import { openChannels } from "../common/open-channels.ts";
 import { takeAhead } from "./opened-ahead.ts";
 import { placeIn } from "../common/reading-place.ts";
@@ -122,7 +123,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
         {phone && (
           <BareButton
             className="icon-button bar-back"
-            aria-label="Back to channels"
+            aria-label="Back to chats"
             onPress={() =>
               go({ kind: "space", space: space.within ?? space.tag, list: "channels" })
             }
@@ -361,7 +362,10 @@ const Conversation = memo(function Conversation({
               channel={channel}
               name={name}
               asked={asked}
-              onSent={() => setSent((count) => count + 1)}
+              onSent={() => {
+                setSent((count) => count + 1);
+                mayOfferNotifications.set(true);
+              }}
             />
           ) : mayPost ? (
             <Meanwhile>

@@ -5,32 +5,30 @@
  */
 import { useEffect, useRef, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { parseUrl } from "../../platform/parse-url.ts";
+import type { Place } from "../../model/places/place.ts";
+import { usePhone } from "../../ui/media.ts";
 import { retryWhileBusy } from "../../runtime/api/invite-retry.ts";
 import type { InvitePreview, InviteRefusal } from "../../runtime/api/invites.ts";
 import { useAppNavigation } from "../common/app-context.ts";
-import { Avatar } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
-import { hueSeed } from "../../ui/hue.ts";
-import { useNow } from "../../ui/observable.ts";
-import { formatInviteExpiry } from "../../ui/time-words.ts";
 import { OwnJoinRequests } from "./asked.tsx";
+import { JoinPreview } from "./join-preview.tsx";
 import { JoinWait } from "./join-wait.tsx";
 import { refusalWords } from "../../runtime/api/refusal-words.ts";
-import { roleWords } from "../common/role-words.ts";
 import { Form } from "../../ui/form.tsx";
 import "./join-form.css";
 
 type Step =
   | { readonly kind: "link"; readonly refusal?: InviteRefusal }
   | { readonly kind: "reading" }
-  | { readonly kind: "preview"; readonly preview: InvitePreview; readonly busy: boolean };
+  | { readonly kind: "preview"; readonly preview: InvitePreview };
 
 export interface JoinFormProps {
   /** The link that the user opened, if any. It is checked immediately. */
   readonly link: string | undefined;
-  readonly onJoined: (space: SpaceTag) => void;
+  /** `place` is where the new member should start. */
+  readonly onJoined: (space: SpaceTag, place: Place) => void;
   readonly onCancel: (() => void) | undefined;
   readonly startsFocused?: boolean;
 }
@@ -42,6 +40,7 @@ export function JoinForm({
   startsFocused = false,
 }: JoinFormProps) {
   const { app, show } = useAppNavigation();
+  const isPhone = usePhone();
   const [link, setLink] = useState(opened ?? "");
   const [step, setStep] = useState<Step>({ kind: opened === undefined ? "link" : "reading" });
   const [waitMs, setWaitMs] = useState<number>();
@@ -62,7 +61,7 @@ export function JoinForm({
       .then((result) => {
         if (retrying.signal.aborted) return;
         if (result.kind === "refusal") setStep({ kind: "link", refusal: result });
-        else setStep({ kind: "preview", preview: result, busy: false });
+        else setStep({ kind: "preview", preview: result });
       })
       .catch(() => {});
   };
@@ -76,11 +75,21 @@ export function JoinForm({
   }, [opened, app]);
 
   if (step.kind === "preview") {
-    const { preview, busy } = step;
+    const { preview } = step;
+    const enter = (space: SpaceTag): void => {
+      const channel = app
+        .space(space)
+        ?.channels.get()
+        .find(({ general }) => general)?.id;
+      const opensChat = channel && !preview.isNote && (isPhone || opened !== undefined);
+      onJoined(
+        space,
+        opensChat ? { kind: "channel", space, channel } : { kind: "space", space, list: undefined },
+      );
+    };
     return (
-      <Preview
+      <JoinPreview
         preview={preview}
-        busy={busy}
         waitMs={waitMs}
         onBack={() => {
           attempt.current?.abort();
@@ -88,10 +97,9 @@ export function JoinForm({
         }}
         onJoin={() => {
           if (preview.mine !== undefined) {
-            onJoined(preview.mine);
+            enter(preview.mine);
             return;
           }
-          setStep({ ...step, busy: true });
           const retrying = begin();
           const refuse = (refusal: InviteRefusal): void => {
             if (!retrying.signal.aborted) setStep({ kind: "link", refusal });
@@ -111,7 +119,7 @@ export function JoinForm({
             .catch(unreadable)
             .then((result) => {
               if (typeof result !== "string") return refuse(result);
-              onJoined(result);
+              enter(result);
               // An inviter who used a connection code instead of a relay is waiting for a reply
               // code.
               if (preview.relay === undefined) show({ kind: "by hand", space: result, code: link });
@@ -171,75 +179,4 @@ export function JoinForm({
 
 function unreadable(): InviteRefusal {
   return { kind: "refusal", reason: "relay unreachable", detail: "" };
-}
-
-interface PreviewProps {
-  readonly preview: InvitePreview;
-  readonly busy: boolean;
-  readonly waitMs: number | undefined;
-  readonly onBack: () => void;
-  readonly onJoin: () => void;
-}
-
-function Preview({ preview, busy, waitMs, onBack, onJoin }: PreviewProps) {
-  const nowMs = useNow(30_000);
-  const isMine = preview.mine !== undefined;
-  const isReader = preview.role === "reader";
-  return (
-    <div className="stack-loose">
-      <div className="join-preview">
-        <Avatar id={hueSeed(preview.space)} name={preview.space} size={56} />
-        <div>
-          <p className="join-space">
-            <bdi>{preview.space}</bdi>
-          </p>
-          <p className="join-by">
-            {isMine ? (
-              "You are already in this space."
-            ) : (
-              <>
-                <bdi>{preview.inviter}</bdi> {preview.asks ? "lets you ask to join" : "invites you"}{" "}
-                {isReader ? "as reader" : `as ${roleWords(preview.role).toLowerCase()}`}.
-              </>
-            )}
-          </p>
-        </div>
-      </div>
-      <p className="join-fine">
-        {preview.relay === undefined ? (
-          "Directly, without a relay"
-        ) : (
-          <>
-            Through the relay <bdi>{hostOf(preview.relay)}</bdi>
-          </>
-        )}
-        {preview.expiresMs !== undefined && `; ${formatInviteExpiry(preview.expiresMs, nowMs)}`}.{" "}
-        {preview.asks && !isMine && "Owners will see your name and can approve your request. "}
-        {isReader
-          ? "You will have read-only access. Members see your name."
-          : "Members see your name and what you write here."}
-      </p>
-      {waitMs !== undefined && <JoinWait waitMs={waitMs} />}
-      <div className="dialog-actions">
-        <Button look="quiet" onPress={onBack} isDisabled={busy && waitMs === undefined}>
-          Back
-        </Button>
-        <Button look="primary" onPress={onJoin} isBusy={busy} startsFocused>
-          {isMine
-            ? "Open"
-            : preview.asks
-              ? busy
-                ? "Asking …"
-                : "Ask to join"
-              : busy
-                ? "Joining …"
-                : `Join ${preview.space}`}
-        </Button>
-      </div>
-    </div>
-  );
-}
-
-function hostOf(relay: string): string {
-  return parseUrl(relay)?.host || relay;
 }

@@ -1,13 +1,17 @@
 /** The short member list in the sidebar. The full list is in members-panel.tsx. */
 import { useAppNavigation } from "../common/app-context.ts";
+import { ListTitle } from "../common/list-title.tsx";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { type ShownMember, useMembers } from "../common/members.ts";
+import { later, Meanwhile } from "../../ui/later.tsx";
 import { useNow } from "../../ui/observable.ts";
 import { JoinRequestsRow } from "./askers-row.tsx";
 import { presenceText } from "./presence-words.ts";
 import { disambiguatedName } from "../../runtime/api/members.ts";
 import "./members-list.css";
+
+const RemovedMembers = later(async () => (await import("./managing.tsx")).RemovedMembers);
 
 /** The maximum number of members in the sidebar. The panel shows the rest. */
 const listedMax = 8;
@@ -18,7 +22,6 @@ export function MembersList({ heading = false }: { readonly heading?: boolean })
   const members = inOrder(useMembers());
   const nowMs = useNow(30_000);
   const listed = heading ? members : members.slice(0, listedMax);
-  const Title = heading ? "h1" : "h2";
   const programs = listed.filter(({ isProgram }) => isProgram);
   const row = (member: ShownMember) => (
     <li key={member.id} className="row">
@@ -34,7 +37,9 @@ export function MembersList({ heading = false }: { readonly heading?: boolean })
   return (
     <section aria-label="Members">
       <div className="list-head">
-        <Title className="list-title">Members</Title>
+        <ListTitle section="members" heading={heading}>
+          Members
+        </ListTitle>
       </div>
       <ul>
         <JoinRequestsRow />
@@ -55,6 +60,11 @@ export function MembersList({ heading = false }: { readonly heading?: boolean })
           </li>
         )}
       </ul>
+      {heading && (
+        <Meanwhile>
+          <RemovedMembers />
+        </Meanwhile>
+      )}
     </section>
   );
 }

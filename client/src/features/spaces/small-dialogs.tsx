@@ -35,15 +35,15 @@ export function NewSpaceDialog({ onClose }: CloseProps) {
 export function JoinDialog({ onClose, link }: CloseProps & { readonly link: string | undefined }) {
   const { go } = useAppNavigation();
   return (
-    <Dialog title="Join a space" onClose={onClose}>
+    <Dialog title={link === undefined ? "Join a space" : "You’re invited"} onClose={onClose}>
       <div className="dialog-content">
         <JoinForm
           link={link}
           startsFocused={link === undefined}
           onCancel={onClose}
-          onJoined={(space: SpaceTag) => {
+          onJoined={(_, place) => {
             onClose();
-            go({ kind: "space", space, list: undefined });
+            go(place);
           }}
         />
       </div>

@@ -3,7 +3,7 @@ import { useEffect, useState, type ReactNode } from "react";
 import { MonitorSmartphone, X } from "lucide-react";
 import type { Trouble } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
-import { Cell } from "../../platform/observable.ts";
+import { mayOfferNotifications } from "../common/notify-moment.ts";
 import { useApp, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { isElsewhere } from "../../ui/attention.ts";
@@ -54,7 +54,7 @@ export function ProblemsBar({
       <Meanwhile>
         <UnfinishedWorkLines />
       </Meanwhile>
-      <MissedLine />
+      <NotifyLine />
       <Meanwhile>
         <DataLossWarning />
         {logsUsed !== undefined && <DeviceLimitWarning used={logsUsed} />}
@@ -135,18 +135,16 @@ const RevocationLine = later<{ readonly space: Space }>(() =>
     () => () => null,
   ),
 );
-const hasMissed = new Cell(false);
 
-/**
- * Offers notifications after a missed message. It appears while the user is away, so the layout
- * does not shift while they work.
- */
-function MissedLine() {
+function NotifyLine() {
   const unread = useShown(useApp().spaces, (all) => all.reduce((sum, one) => sum + one.unread, 0));
+  const isMentioned = useShown(useSpace().news, (all) =>
+    all.some((one) => one.mentions.length > 0),
+  );
   useEffect(() => {
-    if (unread > 0 && isElsewhere()) hasMissed.set(true);
-  }, [unread]);
-  if (!useObservable(hasMissed)) return null;
+    if (isMentioned || (unread > 0 && isElsewhere())) mayOfferNotifications.set(true);
+  }, [unread, isMentioned]);
+  if (!useObservable(mayOfferNotifications)) return null;
   return (
     <Meanwhile>
       <NotifyOffer />
@@ -238,7 +236,12 @@ export function ProblemList({ hasDetails, children }: ProblemListProps) {
   const close = (key: string) => setClosed(new Set([...closed, key]));
 
   const newestByKind = new Map<string, Trouble>();
-  for (const trouble of troubles) newestByKind.set(trouble.kind, trouble);
+  for (const trouble of troubles) {
+    // The end of a guest link is announced above its note.
+    const isRemoval = trouble.kind === "access ended" && trouble.why === "removed";
+    if (isRemoval && app.space(trouble.space)?.guestNote?.get() !== undefined) continue;
+    newestByKind.set(trouble.kind, trouble);
+  }
   // A fork that the user must repair takes priority over newer forks.
   const stranded = troubles.find(
     (each) =>

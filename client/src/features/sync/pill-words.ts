@@ -1,5 +1,5 @@
 /**
- * Derives the state and text of the sync pill, the status indicator that is always on screen. This
+ * Derives the state and text of the sync pill, the indicator in the sidebar or top bar. This
  * is the only place that chooses between the states.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
@@ -77,6 +77,16 @@ export function pillText(state: PillState, nowMs: number): string {
       return "Connected, nobody else online";
   }
 }
+
+/** The text for everyday screens. The sync panel shows `pillText`, which counts devices. */
+export const pillLabel = (state: PillState, nowMs: number): string =>
+  state.kind === "equal" || state.kind === "alone" ? "Up to date" : pillText(state, nowMs);
+
+/** Whether nothing is wrong or held up. Every start begins by connecting. */
+export const isCalm = (state: PillState): boolean =>
+  state.kind === "retrying"
+    ? state.waiting === 0
+    : state.kind !== "trouble" && state.kind !== "offline";
 
 /** Returns a second line if the main text does not mention the unsent changes. */
 export function pillAside(state: PillState): string | undefined {

@@ -21,6 +21,8 @@ import { nameOfDevice } from "./connection-graph.ts";
 import { ConnectionPicture } from "./connection-picture.tsx";
 import { Outbox } from "./outbox.tsx";
 import { PanelHead } from "../common/panel-head.tsx";
+import { pillText } from "./pill-words.ts";
+import { usePill } from "./use-pill.ts";
 import "./sync-panel.css";
 
 const StateComparison = later(async () => (await import("./state-comparison.tsx")).StateComparison);
@@ -30,6 +32,7 @@ export function SyncPanel() {
     <>
       <PanelHead title="Sync" />
       <div className="panel-body">
+        <Summary />
         <Connection />
         <Outbox />
         <Devices />
@@ -39,6 +42,12 @@ export function SyncPanel() {
       </div>
     </>
   );
+}
+
+function Summary() {
+  const state = usePill();
+  const isSettled = state.kind === "equal" || state.kind === "alone";
+  return <p className="panel-quiet">{isSettled ? pillText(state, 0) : "Not up to date yet"}</p>;
 }
 
 export function Devices() {

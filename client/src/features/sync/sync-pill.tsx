@@ -1,12 +1,14 @@
-/** The one-line sync status that is always on screen. Pressing it opens the sync panel. */
+/** The one-line sync status. Pressing it opens the sync panel. */
 import { useEffect, useRef } from "react";
 import { clock } from "../../platform/clock.ts";
 import { announce } from "../../ui/announce.tsx";
 import { useAppNavigation } from "../common/app-context.ts";
+import { useHasLinkEnded } from "../common/is-guest-space.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
+import { usePhone } from "../../ui/media.ts";
 import { useNow } from "../../ui/observable.ts";
 import { Shape, type ShapeName } from "../../ui/shape.tsx";
-import { pillAside, pillText, type PillState } from "./pill-words.ts";
+import { isCalm, pillAside, pillLabel, type PillState } from "./pill-words.ts";
 import { usePill } from "./use-pill.ts";
 import "./sync-pill.css";
 
@@ -20,21 +22,27 @@ const shapes: Readonly<Record<PillState["kind"], ShapeName>> = {
 };
 
 export function SyncPill() {
+  return useHasLinkEnded() ? null : <Pill />;
+}
+
+function Pill() {
   const { app, side, setSide } = useAppNavigation();
   const state = usePill();
   const nowMs = useNow(state.kind === "retrying" ? 500 : 60_000);
   const aside = pillAside(state);
+  const isIcon = usePhone() && isCalm(state);
   const isOpen = side?.kind === "sync";
   // Announce only when the kind of state changes, not on every second of a countdown.
   const { kind } = state;
-  const spoken = useRef(kind);
+  const topic = kind === "alone" ? "equal" : kind;
+  const spoken = useRef(topic);
   useEffect(() => {
-    if (spoken.current === kind) return;
-    spoken.current = kind;
-    announce(`Sync: ${pillText(state, clock.now())}`);
-  }, [kind, state]);
+    if (spoken.current === topic) return;
+    spoken.current = topic;
+    announce(`Sync: ${pillLabel(state, clock.now())}`);
+  }, [topic, state]);
   return (
-    <div className={`pill pill-${kind}`}>
+    <div className={`pill pill-${kind}${isIcon ? " pill-calm" : ""}`}>
       <BareButton
         className="pill-button"
         data-testid="sync-pill"
@@ -43,12 +51,12 @@ export function SyncPill() {
         onPress={() => setSide(isOpen ? undefined : { kind: "sync" })}
       >
         <Shape of={shapes[state.kind]} />
-        <span className="pill-words">
-          {pillText(state, nowMs)}
+        <span className={isIcon ? "visually-hidden" : "pill-words"}>
+          {pillLabel(state, nowMs)}
           {aside !== undefined && <span className="pill-aside">{aside}</span>}
         </span>
       </BareButton>
-      {state.kind === "retrying" && state.retryAtMs !== undefined && (
+      {!isIcon && state.kind === "retrying" && state.retryAtMs !== undefined && (
         <BareButton className="pill-now" onPress={() => app.connectNow()}>
           Now
           <span className="visually-hidden">, connect without waiting</span>

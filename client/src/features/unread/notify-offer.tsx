@@ -1,5 +1,5 @@
 /**
- * Offers to turn on notifications after the user missed a message. It appears once per device, and
+ * Offers to turn on notifications after a first message or mention. It appears once per device, and
  * only if permission is undecided. The browser's prompt follows if the user accepts.
  */
 import { useEffect } from "react";
@@ -51,9 +51,7 @@ export function NotifyOffer() {
   return (
     <BarLine>
       <Bell size={16} aria-hidden />
-      <span className="trouble-words">
-        <b>You received a message while you were away.</b> Turn on notifications?
-      </span>
+      <span className="trouble-words">Get notified of new messages?</span>
       <Button size="small" onPress={() => attempt(switchOn(), "That could not be saved.")}>
         Notify me
       </Button>

@@ -12,6 +12,8 @@ export interface InvitePreview {
   readonly mine: SpaceTag | undefined;
   /** An owner must approve each person who uses the link. */
   readonly asks: boolean;
+  /** It is a guest link, and `space` is the title of its note. */
+  readonly isNote?: true;
   /** Undefined for a manual invite, which is completed by exchanging codes and needs no relay. */
   readonly relay: string | undefined;
 }
@@ -82,6 +84,8 @@ export interface InviteRow {
   readonly usesAllowed: number | undefined;
   readonly usesMade: number;
   readonly revoked: boolean;
+  /** Set if a member was removed after the invite was created. It cannot readmit them. */
+  readonly predatesRemoval?: boolean;
   readonly asks: boolean;
   /** Available only on the device that created the invite, because the secret is not synced. */
   readonly url: string | undefined;

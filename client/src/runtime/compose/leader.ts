@@ -27,6 +27,7 @@ export { LeaderPush } from "../push/leader-push.ts";
 export { LeaderCopies } from "../audiences/leader-copies.ts";
 export { dismissGuestsOf } from "../audiences/guest-links.ts";
 // Every tab loads this file after the first paint.
+export { LiveChatList } from "../conversations/chat-list.ts";
 export { IdleConversations } from "../conversations/idle-conversations.ts";
 
 export interface LeaderOptions {

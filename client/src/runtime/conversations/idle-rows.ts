@@ -21,9 +21,11 @@ import type { ListedConversation } from "./conversations.ts";
  * The schema version. Raise it when the fields change, or the rules that produce them. Other
  * versions are ignored.
  */
-const form = 4;
+const form = 5;
 
 export interface IdleSummary extends ListedConversation, Pick<SpaceWatch, "replica" | "digests"> {
+  /** The time of its last message, or 0. The chat list sorts by it. */
+  readonly lastAtMs: number;
   /** Including those who have left. */
   readonly members: readonly MemberId[];
   /** The outside state that the summary depends on, serialized by `IdleContext`. */

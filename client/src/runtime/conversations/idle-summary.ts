@@ -9,6 +9,7 @@ import type { Replica } from "@skein/shared/replica.ts";
 import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
 import { type Events, sameValue } from "../../platform/observable.ts";
 import { DepartedMembers } from "../members/departed-members.ts";
+import { readLastMessage } from "../messages/last-message.ts";
 import type { HandingOver } from "./handing-over.ts";
 import { IdleContext, isSettled } from "./idle-context.ts";
 import { type IdleSummary, putSummary, readBacklog } from "./idle-rows.ts";
@@ -108,6 +109,7 @@ async function summarize(
   await space.catalog.untilCurrent();
   const handover = await handing.handoverOf(parent.core, core);
   const wakeAtMs = await nextWorkMs(options);
+  const last = await readLastMessage(core, core.documents.general);
   const row = space.conversationAlone.get();
   if (row === undefined || wakeAtMs <= core.device.env.clock.now() || !isIdle(options))
     return undefined;
@@ -116,6 +118,7 @@ async function summarize(
     row,
     news: space.news.get(),
     sinceMs: core.record.get().sinceMs,
+    lastAtMs: last?.atMs ?? 0,
     replica: core.replica,
     digests: { logs: holdings.logDigest(), registers: holdings.registerDigest() },
     members: [...core.membership.get().members.keys()],

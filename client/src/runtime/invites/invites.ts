@@ -63,6 +63,7 @@ import {
   rememberedToken,
   showToken,
 } from "../core/relay-admission.ts";
+import { hostsGuests } from "../core/space-kind.ts";
 import { shownMs } from "../core/shown-ms.ts";
 
 /** The relay's maximum lifetime, less a day for clock skew. */
@@ -70,6 +71,9 @@ const relayLifeMsMax = limits.inviteLifeMsMax - 86_400_000;
 /** A reachable relay replies well within this time. */
 const fetchWithinMs = 10_000;
 const waitMs = { unstated: 10_000, max: 300_000, spread: 2_000 };
+
+/** Follows the name in a guest link's preview. Earlier versions display it as nothing. */
+const noteMark = "\u2063";
 
 const onlyOwners = "only owners can invite to this space";
 
@@ -235,8 +239,9 @@ export async function sealInvite(
   const desk = made.asks === true ? newDesk(env.random) : undefined;
   const agreement = desk && (await suite.agreementPairFromSeed(desk.agreementSeed));
   const { publicKey } = await suite.signingPairFromSeed(inviteSeed);
+  const name = core.membership.get().spaceName ?? core.record.get().name;
   const preview = await sealPreview(suite, env.random, token, {
-    spaceName: core.membership.get().spaceName ?? core.record.get().name,
+    spaceName: hostsGuests(core) ? name + noteMark : name,
     inviterName: core.identity().name,
     role,
     expiresMs,
@@ -432,6 +437,7 @@ const previewOf = (
 ): InvitePreview => ({
   kind: "invite",
   space: spaceName,
+  ...(spaceName.endsWith(noteMark) && { space: spaceName.slice(0, -1), isNote: true }),
   inviter: inviterName,
   role,
   expiresMs: expiresMs && shownMs(expiresMs),

@@ -29,6 +29,7 @@ import { NotesMore } from "./notes-more.tsx";
 import { openFolders, setOpen } from "./open-folders.ts";
 import { pathOf, type Place } from "../../../model/places/place.ts";
 import type { ListProps } from "../../common/list-props.ts";
+import { ListTitle } from "../../common/list-title.tsx";
 import { labelSuffix } from "../../../model/note/note-labels.ts";
 import { hasGuests, noteAudiences } from "../../../runtime/api/audiences.ts";
 import { newNoteFor } from "../../common/fresh-note.ts";
@@ -116,10 +117,10 @@ function Section({ place, heading = false, audience, continues = false }: Sectio
       )}
       {!continues && (
         <div className="list-head">
-          <Title className="list-title truncated">
+          <ListTitle section="notes" heading={heading}>
             {audience !== undefined && <Lock size={12} aria-hidden />}{" "}
             <bdi>{audience ?? "Notes"}</bdi>
-          </Title>
+          </ListTitle>
           <span>
             <NotesMore />
             {audience === undefined && (

@@ -1,0 +1,25 @@
+/** The line that summarises a chat's last message. */
+import { messagePlainText } from "../../model/chat/markdown.ts";
+import { fileLabel } from "../../model/files/file-words.ts";
+import { isPicture } from "../../model/files/voice.ts";
+import type { Message } from "../../runtime/api/chat.ts";
+
+/** More than fits on a line. Screen readers read all of it. */
+const charactersMax = 100;
+
+export function previewText({
+  text,
+  poll,
+  files,
+}: Pick<Message, "text" | "poll" | "files">): string {
+  const line = poll ? `Poll: ${poll.question}` : messagePlainText(text) || filesText(files);
+  return Array.from(line).slice(0, charactersMax).join("");
+}
+
+function filesText(files: Message["files"]): string {
+  const arePhotos = files.every(isPicture);
+  if (files.length > 1) return `${files.length} ${arePhotos ? "photos" : "files"}`;
+  const [file] = files;
+  if (file === undefined) return "";
+  return arePhotos ? "Photo" : fileLabel(file.name);
+}
