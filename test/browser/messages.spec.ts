@@ -98,19 +98,20 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await expect(
     b.page.getByRole("button", { name: "Image plums.png" }).locator("img"),
   ).toBeVisible();
-  // It fits into the window; in its actual size the arrow keys move it, and a click makes it fit again.
-  await b.page.getByRole("button", { name: "Image plums.png" }).click();
-  const viewer = b.page.getByRole("dialog", { name: "plums.png" });
-  const [large, actual] = [viewer.getByRole("img"), viewer.getByRole("group")];
-  await viewer.getByRole("button", { name: "Actual size" }).waitFor();
-  await expect(viewer).toBeInViewport({ ratio: 1 });
-  await viewer.getByRole("button", { name: "Actual size" }).press("Enter");
-  await expect(large).toHaveJSProperty("clientHeight", a.page.viewportSize()?.height);
+  // The picture fits the window. After zooming in, the arrow keys pan it.
+  const thumbnail = b.page.getByRole("button", { name: "Image plums.png" });
+  await thumbnail.press("Enter");
+  const viewer = b.page.getByRole("dialog", { name: "Pictures" });
+  const large = viewer.getByRole("img", { name: "plums.png" });
+  await expect(viewer).toContainText("Ana");
+  await expect(large).toHaveJSProperty("naturalHeight", a.page.viewportSize()?.height);
+  await viewer.getByRole("button", { name: "Zoom in" }).press("Enter");
   await b.page.keyboard.press("ArrowDown");
-  await expect(actual).not.toHaveJSProperty("scrollTop", 0);
-  await actual.click();
+  await expect(large.locator("..")).toHaveAttribute("style", /scale\(2\).*translateY\(-/);
+  await b.page.keyboard.press("-");
   await expect(large).toBeInViewport({ ratio: 1 });
   await b.page.keyboard.press("Escape");
+  await expect(thumbnail).toBeFocused();
   const [saved] = await Promise.all([
     b.page.waitForEvent("download"),
     b.page.getByRole("button", { name: "Save letter.txt" }).click(),

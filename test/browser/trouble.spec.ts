@@ -73,7 +73,7 @@ test("a full disk is said, keeps what was written, and goes on by itself with ro
   await expect(tab.syncPill).toContainText("Needs attention: storage full");
   await tab.say("without room");
   const last = "without room";
-  await expect(tab.tick(last)).toHaveAccessibleName(/Saving on this device/);
+  await expect(tab.tick(last)).toHaveAccessibleName(/^Saving\./);
   await expect(tab.composer).toHaveValue("");
   const question = tab.page.waitForEvent("dialog");
   await tab.page.close({ runBeforeUnload: true });
@@ -245,9 +245,7 @@ test("a newer version's database asks the older tab to reload, and an older app 
   await expect(tab.message("written by the older version")).toBeVisible();
   // What is written now has nowhere to go, and says so for as long as it stands there.
   await tab.say("after the newer version came");
-  await expect(tab.tick("after the newer version came")).toHaveAccessibleName(
-    /Saving on this device/,
-  );
+  await expect(tab.tick("after the newer version came")).toHaveAccessibleName(/^Saving\./);
   await expect(tab.syncPill).toContainText("Needs attention: update needed");
 
   await tab.page.getByRole("status").getByRole("button", { name: "Reload" }).click();

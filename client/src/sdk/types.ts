@@ -232,6 +232,8 @@ export interface Message extends MessageRef {
   /** A vote is a reaction with an option's emoji. */
   readonly poll?: {
     readonly question: string;
+    readonly allowsSeveral?: boolean;
+    readonly isClosed?: boolean;
     readonly options: readonly { readonly emoji: string; readonly text: string }[];
   };
   /** Absent without reactions. */

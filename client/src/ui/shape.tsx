@@ -31,10 +31,11 @@ const drawings: Readonly<Record<ShapeName, React.ReactNode>> = {
     </g>
   ),
   read: (
-    <g {...outline} strokeWidth={2.1}>
-      <path d="m1.2 8.6 3 3 5.8-6.8" />
-      <path d="m7.4 11.2.5.4 5.8-6.8" />
-    </g>
+    <path
+      fill="currentColor"
+      fillRule="evenodd"
+      d="M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2ZM4.7 8.5l1-1L7.2 9l3.1-3.6 1.1 1-4.1 4.7Z"
+    />
   ),
   alert: (
     <g {...outline}>

@@ -1,7 +1,7 @@
 /** A poll is a chat message in a fixed layout, and a vote is a reaction with a number emoji. */
 import { keyOfId } from "../crdt/crdt.ts";
 import {
-  type AmendedMessage,
+  AmendedMessage,
   type Authors,
   bareEmoji,
   type Reaction,
@@ -9,44 +9,65 @@ import {
 } from "../crdt/op/amendment.ts";
 import type { MemberId } from "../id/id.ts";
 
-export interface Poll {
+export interface PollMode {
+  readonly allowsSeveral?: boolean;
+  readonly isClosed?: boolean;
+}
+
+export interface Poll extends PollMode {
   readonly question: string;
   readonly options: readonly { readonly emoji: string; readonly text: string }[];
 }
 
 const heading = "📊 ";
-/** Distinguishes a poll from a typed ranking, and explains voting in older versions. */
-const footer = "Poll: react with a number to vote.";
+/** The last line distinguishes a poll from a typed ranking, and explains it in older versions. */
+function footerOf({ allowsSeveral, isClosed }: PollMode): string {
+  if (isClosed)
+    return `Poll closed${allowsSeveral ? " (several answers)" : ""}: new votes do not count.`;
+  return `Poll: react with ${allowsSeveral ? "one or more numbers" : "a number"} to vote.`;
+}
+const modesByFooter: ReadonlyMap<string, PollMode> = new Map(
+  [{}, { allowsSeveral: true }, { isClosed: true }, { allowsSeveral: true, isClosed: true }].map(
+    (mode) => [footerOf(mode), mode],
+  ),
+);
 const numbers = ["1️⃣", "2️⃣", "3️⃣", "4️⃣", "5️⃣", "6️⃣", "7️⃣", "8️⃣", "9️⃣", "🔟"];
 
 export const pollOptionsMax: number = numbers.length;
 
 const oneLine = (text: string): string => text.replaceAll(/\s+/gu, " ").trim();
 
-export const pollText = (question: string, options: readonly string[]): string =>
+export const pollText = (
+  question: string,
+  options: readonly string[],
+  mode: PollMode = {},
+): string =>
   [
     heading + oneLine(question),
     ...options.map((option, at) => `${numbers[at]} ${oneLine(option)}`),
-    footer,
+    footerOf(mode),
   ].join("\n");
 
 /** Undefined if the text is an ordinary message. */
 export function pollOf(text: string): Poll | undefined {
   if (!text.startsWith(heading)) return undefined;
   const [question = "", ...lines] = text.slice(heading.length).trimEnd().split("\n");
-  if (lines.pop() !== footer) return undefined;
+  const mode = modesByFooter.get(lines.pop() ?? "");
+  if (mode === undefined) return undefined;
   const options = lines.flatMap((line, at) => {
     const emoji = numbers[at];
     return emoji && line.startsWith(`${emoji} `)
       ? { emoji, text: line.slice(emoji.length + 1) }
       : [];
   });
-  return options.length >= 2 && options.length === lines.length ? { question, options } : undefined;
+  return options.length >= 2 && options.length === lines.length
+    ? { question, options, ...mode }
+    : undefined;
 }
 
 /** Removes the footer, also from a poll that was copied under a header. */
 export function withoutPollFooter(text: string): string {
-  const end = text.lastIndexOf(`\n${footer}`);
+  const end = text.lastIndexOf("\nPoll");
   if (end === -1) return text;
   const lines = text.split("\n");
   const at = lines.findLastIndex(
@@ -57,25 +78,40 @@ export function withoutPollFooter(text: string): string {
 }
 
 /** The inverse of `withoutPollFooter`. */
-export const withPollFooter = (text: string): string => `${text}\n${footer}`;
+export const withPollFooter = (text: string, mode: PollMode = {}): string =>
+  `${text}\n${footerOf(mode)}`;
 
 export const isVote = (poll: Poll | undefined, emoji: string): boolean =>
   poll?.options.some((option) => bareEmoji(option.emoji) === bareEmoji(emoji)) === true;
 
-const pollIn = ({ versions }: AmendedMessage): Poll | undefined =>
+export const pollIn = ({ versions }: AmendedMessage): Poll | undefined =>
   pollOf(versions.at(-1)?.text ?? "");
 
-/** The reactions that giving or removing `emoji` replaces: for a vote, all options. */
+/** The reactions that giving or removing `emoji` replaces: for a single vote, all options. */
 export function alternativesTo(amended: AmendedMessage, emoji: string): readonly string[] {
   const poll = pollIn(amended);
-  return poll && isVote(poll, emoji) ? poll.options.map((option) => option.emoji) : [emoji];
+  return poll && !poll.allowsSeveral && isVote(poll, emoji)
+    ? poll.options.map((option) => option.emoji)
+    : [emoji];
 }
 
-/** A message's reactions, with only the last vote of each member. */
-export function countedReactions(amended: AmendedMessage, authors: Authors): readonly Reaction[] {
+/** Drops the votes and withdrawals that follow the edit that closed the poll. */
+function asClosed(amended: AmendedMessage, poll: Poll, authors: Authors): AmendedMessage {
+  const closedAt = amended.amendments.findLastIndex(
+    (each) => each.op.kind === "edit" && amended.mayChange(each) && !authors.isRefused?.(each),
+  );
+  const inTime = amended.amendments.filter(
+    ({ op }, at) => at < closedAt || !("emoji" in op && isVote(poll, op.emoji)),
+  );
+  return new AmendedMessage(amended.message, inTime, authors);
+}
+
+/** A message's reactions, without late votes and those that a member's last vote replaces. */
+export function countedReactions(message: AmendedMessage, authors: Authors): readonly Reaction[] {
+  const poll = message.amendments.length > 0 ? pollIn(message) : undefined;
+  const amended = poll?.isClosed ? asClosed(message, poll, authors) : message;
   const { reactions } = amended;
-  const poll = reactions.length > 1 ? pollIn(amended) : undefined;
-  if (poll === undefined) return reactions;
+  if (poll === undefined || poll.allowsSeveral) return reactions;
   const votes = reactions.filter(({ emoji }) => isVote(poll, emoji));
   const counts = (member: MemberId, emoji: string): boolean => {
     const own = votes.filter(({ members }) => members.includes(member));

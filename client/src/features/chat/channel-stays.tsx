@@ -17,8 +17,8 @@ export function useChannelRetention(channel: DocumentId): ChannelStays | undefin
 /** Stands in for a missing parent message, which may have expired or not have synced yet. */
 export function MissingMessageText({ channel }: { readonly channel: DocumentId }) {
   return useChannelRetention(channel) === undefined
-    ? "A message that is not on this device"
-    : "A message that has disappeared, or is not on this device";
+    ? "A message that has not arrived yet"
+    : "A message that has disappeared, or has not arrived yet";
 }
 
 export function RetentionLine({ stays: { days, setBy } }: { readonly stays: ChannelStays }) {

@@ -296,7 +296,7 @@ it("words that are added to a file say that they are only here, and can be taken
   await pressAt("letter.txt", "e");
   await userEvent.keyboard("For Ben{Enter}");
   await expect
-    .element(message("For Ben").getByText("only on this device", { exact: true }), eventually)
+    .element(message("For Ben").getByText("waiting to be sent", { exact: true }), eventually)
     .toBeVisible();
   await pressAt("For Ben", "e");
   await edited.clear();

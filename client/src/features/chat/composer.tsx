@@ -10,7 +10,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { OpenChannel, PostResult } from "../../runtime/api/chat.ts";
 import { Cell } from "../../platform/observable.ts";
 import { firstEdit } from "../common/first-edit.ts";
-import { useApp, useSpace } from "../common/app-context.ts";
+import { useApp, useAppNavigation, useSpace } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { IconButton } from "../../ui/button.tsx";
@@ -41,8 +41,9 @@ import {
   titlesOf,
   toTypedNoteLinks,
 } from "../../runtime/api/note-links.ts";
-import { mayEdit, useConversing } from "../common/writing.ts";
+import { ConversingContext, mayEdit } from "../common/writing.ts";
 import { useStrayKeys } from "./stray-keys.ts";
+import type { Drafting } from "./thread-draft.ts";
 import { ComposerContextBar } from "./writing-about.tsx";
 import { editableText } from "../../model/chat/member-mentions.ts";
 import { linkableNotes } from "../../runtime/api/audiences.ts";
@@ -60,25 +61,33 @@ function setWaiting(channel: DocumentId, isWaiting: boolean): void {
   waitingForFiles.set(new Set(isWaiting ? [...others, channel] : others));
 }
 
+/** A channel has one list of attachments. It is in the composer that last added to it. */
+const attachingThread = new Cell<Drafting | undefined>(undefined);
+
 export interface ComposerProps {
   readonly channel: OpenChannel;
   readonly name: string;
   /** Incremented whenever the user starts a reply or an edit, to focus the field. */
   readonly asked: number;
   readonly onSent: () => void;
+  /** In the thread panel, the draft to use instead of the channel's. */
+  readonly thread?: Drafting;
 }
 
 /** The parent must remount this component (with a new `key`) for each edited message. */
-export function Composer({ channel, name, asked, onSent }: ComposerProps) {
+export function Composer({ channel, name, asked, onSent, thread }: ComposerProps) {
   const app = useApp();
   const space = useSpace();
   const { names, roster } = useContext(MentionContext);
+  const { setSide } = useAppNavigation();
   const listId = useId();
-  const { write } = useConversing();
-  const draft = useObservable(channel.draft);
+  const problemId = useId();
+  const conversing = useContext(ConversingContext);
+  const drafting = thread ?? channel;
+  const draft = useObservable(drafting.draft);
   const about = useObservable(channel.draftAbout);
   const { edit: edited, answers: parentMessage } = draft;
-  const isAbout = edited !== undefined || parentMessage !== undefined;
+  const isAbout = edited !== undefined || (parentMessage !== undefined && !thread);
   const { notes, tree } = linkableNotes(space, spaceOfNotes(app, space));
   const [before, setBefore] = useState<string>();
   // An edit started in another tab can arrive before its message has loaded.
@@ -94,13 +103,17 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   const isBusy = useRef(false);
   const field = useRef<HTMLTextAreaElement>(null);
   const picker = useRef<HTMLInputElement>(null);
-  const chosenFiles = useObservable(chosenIn(channel.id));
+  const ownsFiles = useObservable(attachingThread) === thread;
+  const chosenFiles = useMaybeObservable(ownsFiles ? chosenIn(channel.id) : undefined);
+  useEffect(() => thread && (() => attachingThread.set(undefined)), [thread]);
   // An edit can change the text but not the attachments.
   const attached = edited === undefined ? chosenFiles : undefined;
   const hasFiles = (useMaybeObservable(attached?.all)?.length ?? 0) > 0;
   const isEmpty = text.trim() === "" && !(edited ? about?.files.length : hasFiles);
-  const attachFiles = (files: Iterable<File>) =>
+  const attachFiles = (files: Iterable<File>) => {
+    attachingThread.set(thread);
     attempt(chooseFiles(app, space, channel.id, files), "The file could not be read.");
+  };
   const focusField = () => {
     if (hasMouse()) field.current?.focus();
   };
@@ -123,7 +136,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
 
   const change = (next: string) => {
     setProblem(undefined);
-    channel.changeDraft(edited ? { edit: { ...edited, text: next } } : { text: next });
+    drafting.changeDraft(edited ? { edit: { ...edited, text: next } } : { text: next });
     if (next !== "") channel.typing();
   };
 
@@ -214,12 +227,13 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
         if (result.kind === "posted" && edited !== undefined) return leave();
         if (result.kind === "posted") {
           // Keep any text that was typed, or reply that was started, while sending.
-          const now = channel.draft.get();
-          channel.changeDraft({
+          const now = drafting.draft.get();
+          drafting.changeDraft({
             text: typedAfter(text, now.text),
             answers: now.answers === parentMessage ? undefined : now.answers,
           });
           setProblem(undefined);
+          if (hasFiles) attachingThread.set(undefined);
           onSent();
           firstEdit(app);
         } else {
@@ -252,9 +266,13 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
       leave();
       return true;
     }
-    if (key !== "ArrowUp" || text !== "" || isAbout) return false;
+    if (key === "Escape" && thread) {
+      setSide(undefined);
+      return true;
+    }
+    if (key !== "ArrowUp" || text !== "" || isAbout || thread) return false;
     const last = () => channel.messages.get().findLast(mayEdit);
-    const editLast = (message = last()) => message && write("edit", message);
+    const editLast = (message = last()) => message && conversing?.write("edit", message);
     if (channel.hasNewer.get()) {
       attempt(
         channel.toNewest().then(() => editLast()),
@@ -275,11 +293,11 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
       }}
     >
       {problem !== undefined && (
-        <p className="composer-problem" id="composer-problem" role="alert">
+        <p className="composer-problem" id={problemId} role="alert">
           {problem}
         </p>
       )}
-      {isWaiting && <WaitingForFiles />}
+      {isWaiting && ownsFiles && <WaitingForFiles />}
       {isAbout && (
         <ComposerContextBar
           channel={channel.id}
@@ -336,16 +354,22 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
           className="composer-field"
           rows={1}
           dir="auto"
-          aria-label={edited === undefined ? `Message to ${name}` : "Edited message"}
+          aria-label={
+            thread
+              ? "Reply in thread"
+              : edited === undefined
+                ? `Message to ${name}`
+                : "Edited message"
+          }
           aria-autocomplete="list"
           {...(completion !== undefined && {
             "aria-controls": listId,
             "aria-activedescendant": nameId(listId, chosen),
           })}
-          placeholder={`Message ${space.within === undefined ? "#" : ""}${name}`}
+          placeholder={thread ? "Reply" : `Message ${space.within === undefined ? "#" : ""}${name}`}
           value={text}
           aria-invalid={problem !== undefined}
-          {...(problem !== undefined && { "aria-describedby": "composer-problem" })}
+          {...(problem !== undefined && { "aria-describedby": problemId })}
           onChange={({ target }) => {
             change(target.value);
             complete(target.selectionStart, target.value);
@@ -374,9 +398,11 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
         </div>
         {edited === undefined && text === "" && (
           <>
-            <IconButton label="Create poll" onPress={() => setPolling(true)}>
-              <ChartBar aria-hidden />
-            </IconButton>
+            {!thread && (
+              <IconButton label="Create poll" onPress={() => setPolling(true)}>
+                <ChartBar aria-hidden />
+              </IconButton>
+            )}
             <IconButton label="Record voice" onPress={() => setRecording(true)}>
               <Mic aria-hidden />
             </IconButton>
@@ -385,7 +411,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
         <BareButton
           type="submit"
           className="composer-send"
-          aria-label={edited === undefined ? "Send" : "Save"}
+          aria-label={thread ? "Send reply" : edited === undefined ? "Send" : "Save"}
           isDisabled={isEmpty}
           // Keep the focus in the field, so that the on-screen keyboard stays open.
           onMouseDown={(event) => event.preventDefault()}

@@ -1,6 +1,6 @@
 /** Chooses where to forward a message. A private or disappearing message needs a separate confirmation. */
 import { type ReactNode, useEffect, useRef, useState } from "react";
-import { plainName } from "../../model/files/file-words.ts";
+import { fileLabel } from "../../model/files/file-words.ts";
 import { forward } from "../../runtime/api/forward.ts";
 import { Choice, Switch } from "../../ui/field.tsx";
 import { Form, FormError } from "../../ui/form.tsx";
@@ -71,7 +71,7 @@ function ForwardForm({ place, from, message, onClose }: MessageFormProps): React
       <p className="panel-quiet shared-content" dir="auto">
         <bdi className="row-author">{message.authorName}</bdi>
         {"\n"}
-        {[excerpt(message.text), ...message.files.map(({ name }) => plainName(name))]
+        {[excerpt(message.text), ...message.files.map(({ name }) => fileLabel(name))]
           .join("\n")
           .trim()}
       </p>

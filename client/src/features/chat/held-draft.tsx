@@ -13,7 +13,7 @@ import "./held-draft.css";
 
 export function HeldDraft({ channel }: { readonly channel: OpenChannel }): ReactNode {
   const space = useSpace();
-  const { text, answers, edit } = useObservable(channel.draft);
+  const { text, answers, edit, threads } = useObservable(channel.draft);
   const files = useObservable(chosenIn(channel.id));
   useEffect(() => {
     attempt(followChosen(space, channel.id), unreadableAttachmentsText);
@@ -33,6 +33,11 @@ export function HeldDraft({ channel }: { readonly channel: OpenChannel }): React
         label="Unsaved edit"
         text={edit?.text ?? ""}
         onDiscard={() => discard({ edit: undefined }, { edit })}
+      />
+      <HeldText
+        label="Unsent replies"
+        text={Object.values(threads ?? {}).join("\n\n")}
+        onDiscard={() => discard({ threads: undefined }, { threads })}
       />
       {files && <ChosenList chosen={files} isEditing={false} onRemoved={() => {}} />}
     </div>

@@ -28,5 +28,7 @@ export async function goWhenOpen(
 ): Promise<void> {
   if (await poll(() => app.space(place.space)?.conversation.get())) go(place);
   else if (app.space(place.space) === undefined)
-    showNotice("That message is in a space or conversation that is not on this device.");
+    showNotice(
+      "That message is in a space or conversation that you have not joined, or that has not arrived yet.",
+    );
 }

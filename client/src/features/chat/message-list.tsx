@@ -144,6 +144,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   }, [part, channel, toBottom]);
 
   const lastKey = messages.at(-1)?.key;
+  const newestOwnKey = hasNewer ? undefined : messages.findLast(({ isMine }) => isMine)?.key;
   const previousLast = useRef({ messages, hasNewer });
   useLayoutEffect(() => {
     const previous = previousLast.current;
@@ -413,6 +414,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
                     isStop={row.key === activeKey}
                     isSought={row.key === sought?.message}
                     isFirstUnread={row.key === firstUnread}
+                    isNewestOwn={row.key === newestOwnKey}
                     watch={watch}
                     onFocus={setActive}
                   />
@@ -465,10 +467,7 @@ function Beginning({
         )}
       </p>
       {others !== undefined && (
-        <p>
-          Only you{others.length > 0 && <bdi> and {formatNames(others)}</bdi>} can read it, on your
-          own devices.
-        </p>
+        <p>Only you{others.length > 0 && <bdi> and {formatNames(others)}</bdi>} can read it.</p>
       )}
       <p>
         {empty &&
@@ -484,8 +483,8 @@ function OlderComing({ empty }: { readonly empty: boolean }) {
   return (
     <div className="log-beginning">
       <p>
-        {empty ? "Messages are" : "Older messages are"} still syncing to this device. Stay connected
-        to receive them.
+        {empty ? "Messages are" : "Older messages are"} still arriving. Stay connected to receive
+        them.
       </p>
     </div>
   );

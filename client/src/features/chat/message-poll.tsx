@@ -1,7 +1,8 @@
 /** A poll with its results. Pressing an option votes for it, and pressing it again withdraws the vote. */
-import type { ReactNode } from "react";
-import { Circle, CircleCheck } from "lucide-react";
-import type { Poll } from "@skein/shared/chat/poll.ts";
+import { type ReactNode, useContext } from "react";
+import { Circle, CircleCheck, Square, SquareCheck } from "lucide-react";
+import { type Poll, withPollFooter } from "@skein/shared/chat/poll.ts";
+import { editableText } from "../../model/chat/member-mentions.ts";
 import { pollResults } from "../../model/chat/poll-results.ts";
 import { counted, formatNames } from "../../model/text/list-words.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
@@ -9,7 +10,9 @@ import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { useAppNavigation } from "../common/app-context.ts";
 import { useMayWrite } from "../common/may-write.ts";
-import { MessageText } from "./message-words.tsx";
+import { useMayPost } from "../common/moderating.tsx";
+import { mayChange } from "../common/writing.ts";
+import { MentionContext, MessageText } from "./message-words.tsx";
 import "./message-poll.css";
 
 interface MessagePollProps {
@@ -22,7 +25,15 @@ interface MessagePollProps {
 
 export function MessagePoll({ id, channel, message, poll, isStop }: MessagePollProps): ReactNode {
   const { setSide } = useAppNavigation();
-  const mayVote = useMayWrite() && !message.pending;
+  const mayVote = useMayWrite() && !message.pending && !poll.isClosed;
+  const mayClose = useMayPost(channel.id) && mayChange(message);
+  const { roster } = useContext(MentionContext);
+  const setClosed = async (isClosed: boolean): Promise<void> => {
+    const text = withPollFooter(editableText(message, roster), { ...poll, isClosed });
+    const { kind } = await channel.edit(message.key, text);
+    if (kind !== "posted") throw new Error(`The edit of a poll ended as "${kind}".`);
+  };
+  const [Chosen, Unchosen] = poll.allowsSeveral ? [SquareCheck, Square] : [CircleCheck, Circle];
   const options = pollResults({ ...message, poll });
   const total = options.reduce((sum, { names }) => sum + names.length, 0);
   const heading = message.text.slice(0, message.text.indexOf("\n"));
@@ -45,12 +56,15 @@ export function MessagePoll({ id, channel, message, poll, isStop }: MessagePollP
             attempt(channel.react(message.key, emoji, !isMine), "The vote could not be saved.")
           }
         >
-          {isMine ? <CircleCheck aria-hidden /> : <Circle aria-hidden />}
+          {isMine ? <Chosen aria-hidden /> : poll.isClosed ? <span /> : <Unchosen aria-hidden />}
           <bdi>{text}</bdi> {names.length}
           <span className="poll-bar" style={{ width: `${(100 * names.length) / (total || 1)}%` }} />
         </BareButton>
       ))}
       <p className="message-marks">
+        <span>
+          {poll.isClosed ? "Poll closed" : poll.allowsSeveral ? "Choose one or more" : "Choose one"}
+        </span>
         <BareButton
           className="message-edited"
           excludeFromTabOrder={!isStop}
@@ -59,6 +73,15 @@ export function MessagePoll({ id, channel, message, poll, isStop }: MessagePollP
           {counted(total, "vote")}
           <span className="visually-hidden">. Who voted</span>
         </BareButton>
+        {mayClose && (
+          <BareButton
+            className="message-edited message-stop"
+            excludeFromTabOrder={!isStop}
+            onPress={() => attempt(setClosed(!poll.isClosed), "The poll could not be changed.")}
+          >
+            {poll.isClosed ? "Reopen poll" : "Close poll"}
+          </BareButton>
+        )}
       </p>
     </div>
   );

@@ -1,7 +1,7 @@
 /** The one-line quote of the parent message above a reply. Pressing it jumps to the parent. */
 import type { ReactNode } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { plainName } from "../../model/files/file-words.ts";
+import { fileLabel } from "../../model/files/file-words.ts";
 import type { Message, Quote } from "../../runtime/api/chat.ts";
 import { MissingMessageText } from "./channel-stays.tsx";
 import { messagePlainText } from "../../model/chat/markdown.ts";
@@ -52,7 +52,7 @@ function quotedText({ state, text }: Quote, channel: DocumentId): ReactNode {
 }
 
 export const textOrFileNames = ({ text, files }: Pick<Message, "text" | "files">): string =>
-  text || files.map(({ name }) => plainName(name)).join(", ");
+  text || files.map(({ name }) => fileLabel(name)).join(", ");
 
 /** Returns the start of a message as one line of plain text. */
 export const excerpt = (text: string): string =>

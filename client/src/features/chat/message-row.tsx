@@ -14,7 +14,6 @@ import { Shape } from "../../ui/shape.tsx";
 import { clockTime } from "../../ui/time-words.ts";
 import { Disappears } from "./channel-stays.tsx";
 import { MessageActions } from "./message-actions.tsx";
-import { MessagePoll } from "./message-poll.tsx";
 import { MessageQuote, textOrFileNames } from "./message-quote.tsx";
 import { MessageReactions } from "./message-reactions.tsx";
 import { MentionContext, MessageText } from "./message-words.tsx";
@@ -24,6 +23,7 @@ import { tickOf } from "../common/tick.ts";
 import { deletedText, UnlessBlocked } from "../common/moderating.tsx";
 import "./message-row.css";
 
+const MessagePoll = later(async () => (await import("./message-poll.tsx")).MessagePoll);
 const MessageFiles = later(async () => (await import("../files/message-files.tsx")).MessageFiles);
 
 export interface MessageRowProps {
@@ -35,6 +35,8 @@ export interface MessageRowProps {
   /** Whether the user just jumped to this message, which highlights it. */
   readonly isSought: boolean;
   readonly isFirstUnread: boolean;
+  /** Whether this is the user's newest message, whose tick has words. */
+  readonly isNewestOwn?: boolean;
   readonly watch: ReadWatch;
   readonly onFocus: (key: string) => void;
 }
@@ -46,6 +48,7 @@ export const MessageRow = memo(function MessageRow({
   isStop,
   isSought,
   isFirstUnread,
+  isNewestOwn = false,
   watch,
   onFocus,
 }: MessageRowProps) {
@@ -163,13 +166,17 @@ export const MessageRow = memo(function MessageRow({
             {isMine && <ChangeWaiting channel={channel} message={key} />}
           </p>
         ) : poll ? (
-          <MessagePoll
-            id={textId}
-            channel={channel}
-            message={message}
-            poll={poll}
-            isStop={isStop}
-          />
+          <Failure what="The poll">
+            <Meanwhile fallback={<MessageText id={textId} text={message.text} />}>
+              <MessagePoll
+                id={textId}
+                channel={channel}
+                message={message}
+                poll={poll}
+                isStop={isStop}
+              />
+            </Meanwhile>
+          </Failure>
         ) : (
           message.text !== "" && (
             <MessageText id={textId} text={message.text} mentions={message.mentions} />
@@ -178,15 +185,19 @@ export const MessageRow = memo(function MessageRow({
         {message.files.length > 0 && (
           <Failure what="The attachments">
             <Meanwhile fallback={<div className="message-files-coming" />}>
-              <MessageFiles attached={message.files} isStop={isStop} />
+              <MessageFiles
+                channel={message.isBlocked || message.isRefused ? undefined : channel.id}
+                attached={message.files}
+                isStop={isStop}
+              />
             </Meanwhile>
           </Failure>
         )}
         {isMine && message.files.length > 0 && (
           <FilesWaiting channel={channel} message={message} isStop={isStop} />
         )}
-        {/* An edit that adds text to a files-only message has no earlier version, so it needs its own indicator. */}
-        {isMine && message.files.length > 0 && message.earlier.length === 0 && (
+        {/* Closing a poll or adding text to a files-only message leaves no earlier version, so it needs its own indicator. */}
+        {isMine && (poll || message.files.length > 0) && message.earlier.length === 0 && (
           <ChangeWaiting channel={channel} message={key} />
         )}
         {(message.earlier.length > 0 || message.isPinned || message.answered > 0) && (
@@ -231,7 +242,9 @@ export const MessageRow = memo(function MessageRow({
           <MessageReactions channel={channel} message={{ ...message, reactions }} isStop={isStop} />
         )}
       </UnlessBlocked>
-      {isMine && <TickButton channel={channel} message={key} isStop={isStop} />}
+      {isMine && (
+        <TickButton channel={channel} message={key} isStop={isStop} hasWords={isNewestOwn} />
+      )}
       {(isHoveredOrFocused || isOpen) && !message.isDeleted && !message.pending && (
         <MessageActions channel={channel} message={message} onOpenChange={setOpen} />
       )}
@@ -246,13 +259,14 @@ interface TickButtonProps {
   readonly channel: OpenChannel;
   readonly message: string;
   readonly isStop: boolean;
+  readonly hasWords: boolean;
 }
 
 /**
  * Shows that an edit or deletion has not left this device. The delivery tick covers only the
  * original message and never regresses.
  */
-function ChangeWaiting({ channel, message }: Omit<TickButtonProps, "isStop">) {
+function ChangeWaiting({ channel, message }: Pick<TickButtonProps, "channel" | "message">) {
   const { waitsFor } = useReceipt(channel, message);
   return waitsFor === "change" ? <OnlyHere /> : null;
 }
@@ -289,26 +303,32 @@ function OnlyHere() {
   return (
     <span className="message-waiting">
       <Shape of="clock" />
-      only on this device
+      waiting to be sent
     </span>
   );
 }
 
-function TickButton({ channel, message, isStop }: TickButtonProps) {
+export function TickButton({
+  channel,
+  message,
+  isStop,
+  hasWords,
+}: TickButtonProps): React.ReactNode {
   const { setSide } = useAppNavigation();
   const receipt = useReceipt(channel, message);
   if (receipt.isUnknown) return null;
   const { glyph, label, sentence } = tickOf(receipt);
+  const isLabelled = hasWords || glyph === "alert";
   return (
     <BareButton
-      className={`tick tick-${glyph.replace(" ", "-")}`}
+      className={`tick tick-${glyph.replace(" ", "-")}${isLabelled ? " tick-labelled" : ""}`}
       excludeFromTabOrder={!isStop}
       // Hidden text would be laid out for every own message and be copied, so use aria-label.
       aria-label={`${sentence.replace(/\.$/, "")}. Message info`}
       tip={{ words: sentence }}
       onPress={() => setSide({ kind: "message", message })}
     >
-      {label !== undefined && (
+      {isLabelled && (
         <span className="tick-label" aria-hidden="true">
           {label}
         </span>

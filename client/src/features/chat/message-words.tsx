@@ -18,7 +18,19 @@ import type { Roster } from "../../model/chat/roster.ts";
 import { pathOf, placeOf } from "../../model/places/place.ts";
 import { parseUrl } from "../../platform/parse-url.ts";
 import { useRoster } from "../common/use-roster.ts";
+import { later, Meanwhile } from "../../ui/later.tsx";
 import "./message-words.css";
+
+/** The text stays plain if the module cannot be loaded. */
+const LinkedText = later<{ readonly text: string }>(() =>
+  import("./linked-text.tsx").then(
+    (part) => part.LinkedText,
+    () =>
+      ({ text }) =>
+        text,
+  ),
+);
+const mayHaveLinks = /\S@|#\S|(?:\d\W{0,2}){8}/;
 
 /** The members that messages can mention. Stable until one joins, leaves or is renamed. */
 export interface Mentionable {
@@ -129,7 +141,12 @@ function Inlines({ content }: { readonly content: readonly Inline[] }) {
 function InlineOf({ inline }: { readonly inline: Inline }) {
   switch (inline.kind) {
     case "text":
-      return inline.text;
+      if (!mayHaveLinks.test(inline.text)) return inline.text;
+      return (
+        <Meanwhile fallback={inline.text}>
+          <LinkedText text={inline.text} />
+        </Meanwhile>
+      );
     case "code":
       return <code dir="ltr">{inline.text}</code>;
     case "strong":

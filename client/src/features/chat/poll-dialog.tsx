@@ -4,7 +4,7 @@ import { pollOptionsMax, pollText } from "@skein/shared/chat/poll.ts";
 import type { OpenChannel } from "../../runtime/api/chat.ts";
 import { SubmitAction } from "../../ui/dialog-actions.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { TextField } from "../../ui/field.tsx";
+import { Switch, TextField } from "../../ui/field.tsx";
 import { Form, FormError } from "../../ui/form.tsx";
 
 interface PollDialogProps {
@@ -16,6 +16,7 @@ interface PollDialogProps {
 export function PollDialog({ channel, onSent, onClose }: PollDialogProps): ReactNode {
   const [question, setQuestion] = useState("");
   const [fields, setFields] = useState<readonly string[]>(["", ""]);
+  const [allowsSeveral, setAllowsSeveral] = useState(false);
   const [problem, setProblem] = useState<string>();
   const change = (at: number, text: string): void => {
     const next = fields.with(at, text);
@@ -28,7 +29,7 @@ export function PollDialog({ channel, onSent, onClose }: PollDialogProps): React
     if (options.length < 2) return setProblem("Enter at least two options.");
     if (new Set(options).size < options.length) return setProblem("Two options are the same.");
     const result = await channel.post(
-      pollText(question, options).toWellFormed(),
+      pollText(question, options, { allowsSeveral }).toWellFormed(),
       channel.draft.get().answers,
     );
     if (result.kind !== "posted") return setProblem("The poll could not be saved.");
@@ -41,7 +42,7 @@ export function PollDialog({ channel, onSent, onClose }: PollDialogProps): React
       <Form className="dialog-content" onSubmit={() => void send()}>
         <TextField
           label="Question"
-          hint="Each person has one vote and can change it. Votes show names."
+          hint="Votes show names, and can change until you close the poll."
           value={question}
           onChange={setQuestion}
           maxLength={300}
@@ -58,6 +59,9 @@ export function PollDialog({ channel, onSent, onClose }: PollDialogProps): React
             spellCheck
           />
         ))}
+        <Switch isOn={allowsSeveral} onChange={setAllowsSeveral}>
+          Allow several answers
+        </Switch>
         <FormError>{problem}</FormError>
         <SubmitAction>Post poll</SubmitAction>
       </Form>

@@ -13,8 +13,10 @@ export function useStrayKeys(field: RefObject<HTMLElement | null>): void {
     const press = (event: KeyboardEvent) => {
       const { target } = event;
       if (!(target instanceof Element) || isTyping(target) || isInOverlay(target)) return;
+      // A thread's composer is outside the conversation, and leaves these keys to the channel's.
+      const conversation = field.current?.closest(".conversation");
       const isNowhere = target === document.body || target.matches('main, [role="log"]');
-      if (!isNowhere && field.current?.closest(".conversation")?.contains(target) !== true) return;
+      if (!conversation || !(isNowhere || conversation.contains(target))) return;
       const isPasting = hasMod(event) && letterOf(event) === "v";
       if (!isPasting && !(isWriting(event) && (isNowhere || wasFocusedByPointer()))) return;
       field.current?.focus({ preventScroll: true });

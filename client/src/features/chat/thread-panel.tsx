@@ -1,16 +1,16 @@
-/** The side panel with a message and all its replies, each linked to its place in the channel. */
-import { memo, useCallback } from "react";
+/** The side panel with a message, all its replies and a field to add one. */
+import { memo, useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { CornerDownLeft, Reply } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { reactionsBesideVotes, textWithResults } from "../../model/chat/poll-results.ts";
 import { MessageFiles } from "../files/message-files.tsx";
-import type { Message, OpenThread } from "../../runtime/api/chat.ts";
+import type { Message, OpenChannel, OpenThread } from "../../runtime/api/chat.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { deletedText, UnlessBlocked, useMayPost } from "../common/moderating.tsx";
 import { useNarrow } from "../../ui/media.ts";
-import { useNow, useObservable } from "../../ui/observable.ts";
+import { useNow, useObservable, useShown } from "../../ui/observable.ts";
 import { formatDateTime } from "../../ui/time-words.ts";
 import { useOpen } from "../../ui/use-open.ts";
 import { Meanwhile } from "../../ui/later.tsx";
@@ -19,6 +19,11 @@ import { MentionContext, MessageText, useMentionable } from "./message-words.tsx
 import { messageJumpRequest } from "../common/sought-message.ts";
 import { replyRequest } from "../common/writing.ts";
 import { PanelHead } from "../common/panel-head.tsx";
+import { openChannels } from "../common/open-channels.ts";
+import { RetentionHint } from "./channel-stays.tsx";
+import { Composer } from "./composer.tsx";
+import { TickButton } from "./message-row.tsx";
+import { threadDraft } from "./thread-draft.ts";
 import "./thread-panel.css";
 
 export interface ThreadPanelProps {
@@ -38,13 +43,13 @@ export function ThreadPanel({ channel, message }: ThreadPanelProps) {
   return (
     <MentionContext value={mentionable}>
       <PanelHead title="Thread" />
-      <div className="panel-body">
+      <div className="panel-body thread-body">
         {thread.kind === "failed" && (
           <p className="panel-quiet">The thread could not be loaded. Close it and try again.</p>
         )}
         {thread.kind === "open" &&
           (thread.value === notFound ? (
-            <p className="panel-quiet">That message is not on this device.</p>
+            <p className="panel-quiet">That message has disappeared, or has not arrived yet.</p>
           ) : (
             <Messages channel={channel} thread={thread.value} chosen={message} />
           ))}
@@ -70,10 +75,25 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
   const space = useSpace();
   const { go, setSide } = useAppNavigation();
   const isNarrow = useNarrow();
-  const mayPost = useMayPost(channel);
+  const isDeserted = useShown(space.conversation, (row) => row?.isDeserted === true);
+  const mayPost = useMayPost(channel) && !isDeserted;
   const messages = useObservable(thread.messages);
   const isCut = useObservable(thread.isCut);
   const [first] = messages;
+  // Fixed, so that the draft stays if the first message disappears.
+  const [root] = useState(() => (first && thread.nameOf(first.key)) ?? chosen);
+  // Undefined while the panel is beside something else, such as a note.
+  const shown = useObservable(openChannels).find(
+    (open) => (open.partOf?.(root) ?? open).id === channel,
+  );
+  const drafting = useMemo(() => shown && threadDraft(shown, root), [shown, root]);
+  const newestOwn = messages.findLast(({ isMine }) => isMine);
+  const list = useRef<HTMLOListElement>(null);
+  const isReplyAwaited = useRef(false);
+  useEffect(() => {
+    if (isReplyAwaited.current) list.current?.lastElementChild?.scrollIntoView();
+    isReplyAwaited.current = false;
+  }, [newestOwn?.key]);
   const goToChannel = useCallback(() => {
     go({ kind: "channel", space: space.tag, channel });
     // On narrow screens the panel covers the channel.
@@ -88,26 +108,41 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
     [thread, channel, goToChannel],
   );
   const reply = () => {
-    const name = first && thread.nameOf(first.key);
-    if (name === undefined) return;
     // Refer to the parent by name, because it may be outside the channel's loaded range.
-    replyRequest.set({ channel, name });
+    replyRequest.set({ channel, name: root });
     goToChannel();
   };
   return (
     <>
-      <ol className="thread" aria-label="Thread messages">
+      <ol ref={list} className="thread" aria-label="Thread messages">
         {messages.map((message) => (
           <ThreadMessage
             key={message.key}
+            channel={channel}
             message={message}
             isChosen={thread.nameOf(message.key) === chosen}
             onSeek={seek}
-          />
+          >
+            {shown && message === newestOwn && (
+              <ThreadTick channel={shown} name={thread.nameOf(message.key)} />
+            )}
+          </ThreadMessage>
         ))}
       </ol>
       {isCut && <p className="panel-quiet">There may be more replies in the channel.</p>}
-      {mayPost && first?.isDeleted === false && (
+      {mayPost && shown && drafting && (
+        <div className="thread-foot">
+          <RetentionHint channel={shown.id} />
+          <Composer
+            channel={shown}
+            thread={drafting}
+            name="thread"
+            asked={0}
+            onSent={() => (isReplyAwaited.current = true)}
+          />
+        </div>
+      )}
+      {mayPost && !shown && first?.isDeleted === false && (
         <Button icon={<Reply aria-hidden />} onPress={reply}>
           Reply
         </Button>
@@ -116,7 +151,20 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
   );
 }
 
+interface ThreadTickProps {
+  readonly channel: OpenChannel;
+  readonly name: string | undefined;
+}
+
+/** Only the channel's loaded messages have receipts, under the channel's own keys. */
+function ThreadTick({ channel, name }: ThreadTickProps): React.ReactNode {
+  const row = useObservable(channel.messages).findLast(({ key }) => channel.nameOf(key) === name);
+  return row && <TickButton channel={channel} message={row.key} isStop hasWords />;
+}
+
 interface ThreadMessageProps {
+  readonly channel: DocumentId;
+  readonly children: React.ReactNode;
   readonly message: Message;
   readonly isChosen: boolean;
   readonly onSeek: (key: string) => void;
@@ -127,9 +175,11 @@ function bringIntoView(element: HTMLElement | null): void {
 }
 
 const ThreadMessage = memo(function ThreadMessage({
+  channel,
   message,
   isChosen,
   onSeek,
+  children,
 }: ThreadMessageProps) {
   const nowMs = useNow(30_000);
   const { author, authorName, atMs, isDeleted, files } = message;
@@ -157,7 +207,11 @@ const ThreadMessage = memo(function ThreadMessage({
           )}
           {files.length > 0 && (
             <Meanwhile>
-              <MessageFiles attached={files} isStop />
+              <MessageFiles
+                channel={message.isBlocked || message.isRefused ? undefined : channel}
+                attached={files}
+                isStop
+              />
             </Meanwhile>
           )}
         </UnlessBlocked>
@@ -170,6 +224,7 @@ const ThreadMessage = memo(function ThreadMessage({
             {reactions.length > reactionsMax && ` and ${reactions.length - reactionsMax} more`}
           </p>
         )}
+        {children}
       </div>
       <IconButton
         label={`Go to this message from ${authorName}`}

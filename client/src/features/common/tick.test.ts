@@ -13,20 +13,20 @@ const receipt = (level: Receipt["level"], delivered = 0, read = 0, of = 5): Rece
 
 describe("the tick of a message", () => {
   it.each([
-    [receipt("saving"), "saving", undefined, "Saving on this device"],
-    [receipt("waiting"), "clock", undefined, "Waiting, only on this device"],
-    [receipt("sent"), "tick", undefined, "Sent: safe to close"],
-    [receipt("sent", 3), "tick", "3/5", "Delivered to 3 of 5"],
-    [receipt("sent", 3, 1), "tick", "3/5", "Delivered to 3 of 5, read by 1 of 5"],
-    [receipt("delivered", 5), "double tick", undefined, "Delivered to everyone"],
+    [receipt("saving"), "saving", "Saving", "Saving"],
+    [receipt("waiting"), "clock", "Waiting", "Waiting to be sent"],
+    [receipt("sent"), "tick", "Sent", "Sent"],
+    [receipt("sent", 3), "tick", "Delivered 3/5", "Delivered to 3 of 5"],
+    [receipt("sent", 3, 1), "tick", "Delivered 3/5", "Delivered to 3 of 5, read by 1 of 5"],
+    [receipt("delivered", 5), "double tick", "Delivered", "Delivered to everyone"],
     [
       receipt("delivered", 5, 2),
       "double tick",
-      "read 2/5",
+      "Read 2/5",
       "Delivered to everyone, read by 2 of 5",
     ],
     [receipt("read", 5, 5), "read", "Read", "Read by everyone who shares receipts"],
-    [receipt("delivered", 1, 0, 1), "double tick", undefined, "Delivered to everyone"],
+    [receipt("delivered", 1, 0, 1), "double tick", "Delivered", "Delivered to everyone"],
     [receipt("read", 1, 1, 1), "read", "Read", "Read by everyone who shares receipts"],
   ])("%j is %s", (of, glyph, label, sentence) => {
     expect(tickOf(of)).toEqual({ glyph, label, sentence });
@@ -62,7 +62,7 @@ describe("the tick of a message", () => {
 
   it("counts readers among those who tell it", () => {
     const some = { ...receipt("delivered", 5, 2), sharing: 3 };
-    expect(tickOf(some)).toMatchObject({ label: "read 2/3", glyph: "double tick" });
+    expect(tickOf(some)).toMatchObject({ label: "Read 2/3", glyph: "double tick" });
     expect(tickOf({ ...receipt("read", 5, 3), sharing: 3 }).glyph).toBe("read");
   });
 

@@ -11,8 +11,8 @@ export type { Glyph } from "../../ui/shape.tsx";
 
 export interface Tick {
   readonly glyph: Glyph;
-  /** The text beside the glyph, such as "3/5", "read 2/5" or "Read". */
-  readonly label: string | undefined;
+  /** The text beside the glyph, such as "Sent" or "Read 2/5". */
+  readonly label: string;
   /** For tooltips and screen readers. */
   readonly sentence: string;
 }
@@ -32,18 +32,17 @@ function tickOfMessage({ level, delivered, read, of, sharing, reason, waitsFor }
     };
   }
   if (level === "saving") {
-    return { glyph: "saving", label: undefined, sentence: "Saving on this device" };
+    return { glyph: "saving", label: "Saving", sentence: "Saving" };
   }
   if (level === "waiting") {
     const sentence =
-      waitsFor === "file"
-        ? "Waiting: its file has not been uploaded yet"
-        : "Waiting, only on this device";
-    return { glyph: "clock", label: undefined, sentence };
+      waitsFor === "file" ? "Waiting: its file has not been uploaded yet" : "Waiting to be sent";
+    return { glyph: "clock", label: "Waiting", sentence };
   }
   if (level === "read") {
     return { glyph: "read", label: "Read", sentence: "Read by everyone who shares receipts" };
   }
+  const partly = `Delivered ${delivered}/${of}`;
   const readPart = read > 0 ? `, read by ${read} of ${sharing}` : "";
   if (level === "delivered") {
     // More recipients may be discovered later. The double tick stays, but the sentence gives the
@@ -51,16 +50,16 @@ function tickOfMessage({ level, delivered, read, of, sharing, reason, waitsFor }
     const recipients = delivered < of ? `${delivered} of ${of}` : "everyone";
     return {
       glyph: "double tick",
-      label: read > 0 ? `read ${read}/${sharing}` : undefined,
+      label: read > 0 ? `Read ${read}/${sharing}` : delivered < of ? partly : "Delivered",
       sentence: `Delivered to ${recipients}${readPart}`,
     };
   }
   if (delivered > 0) {
     return {
       glyph: "tick",
-      label: `${delivered}/${of}`,
+      label: partly,
       sentence: `Delivered to ${delivered} of ${of}${readPart}`,
     };
   }
-  return { glyph: "tick", label: undefined, sentence: waitsFor ? "Sent" : "Sent: safe to close" };
+  return { glyph: "tick", label: "Sent", sentence: "Sent" };
 }

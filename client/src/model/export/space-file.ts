@@ -93,6 +93,9 @@ export interface SavedMessage {
   readonly answers?: number;
   /** If true, `text` is a question followed by numbered options. */
   readonly poll?: boolean;
+  /** These two describe a poll. */
+  readonly allowsSeveral?: boolean;
+  readonly isClosed?: boolean;
   readonly edited?: boolean;
   readonly pinned?: boolean;
   readonly reactions?: readonly { readonly emoji: string; readonly by: readonly string[] }[];

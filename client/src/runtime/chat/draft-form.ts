@@ -7,9 +7,9 @@ import type { Draft } from "../api/chat.ts";
 const marker = "\0";
 const form = 1;
 
-export function encodeDraft({ text, answers, edit }: Draft): string {
-  const isPlain = answers === undefined && edit === undefined && !text.startsWith(marker);
-  return isPlain ? text : `${marker}${JSON.stringify({ form, text, answers, edit })}`;
+export function encodeDraft({ text, answers, edit, threads }: Draft): string {
+  const isPlain = (answers ?? edit ?? threads) === undefined && !text.startsWith(marker);
+  return isPlain ? text : `${marker}${JSON.stringify({ form, text, answers, edit, threads })}`;
 }
 
 /** A draft in a newer format decodes as empty. */
@@ -18,7 +18,7 @@ export function decodeDraft(stored: string): Draft {
   try {
     const read = JSON.parse(stored.slice(marker.length)) as Draft & { readonly form: number };
     return read.form === form
-      ? { text: read.text, answers: read.answers, edit: read.edit }
+      ? { text: read.text, answers: read.answers, edit: read.edit, threads: read.threads }
       : { text: "" };
   } catch {
     // Older versions stored any text verbatim, even with a leading marker.

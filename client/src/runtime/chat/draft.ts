@@ -51,6 +51,9 @@ export function isEditOf(
 /** The draft is stored after typing pauses for this long. */
 const saveAfterMs = 300;
 
+const filledFields = ({ text, threads = {} }: Draft): number =>
+  [text, ...Object.values(threads)].filter(Boolean).length;
+
 const draftsBySpace = new WeakMap<SpaceCore, Map<DocumentId, StoredDraft>>();
 
 export class StoredDraft {
@@ -64,6 +67,8 @@ export class StoredDraft {
   #writing = 0;
   /** This tab was active at the last change, so its draft is the newest of all tabs. */
   #isTyped = false;
+  /** The last change emptied one field, as sending does. Another field may still have text. */
+  #isCleared = false;
   readonly #save: Timer;
 
   /** One instance per channel and tab, since a message may commit after its channel closed. */
@@ -96,7 +101,10 @@ export class StoredDraft {
   change(change: Partial<Draft>): void {
     this.#save.start(saveAfterMs, () => this.keep());
     this.#isTyped = this.#core.device.platform.page.active.get();
-    this.#text.set(encodeDraft({ ...this.now.get(), ...change }));
+    const before = this.now.get();
+    const after = { ...before, ...change };
+    this.#isCleared = before.threads !== undefined && filledFields(after) < filledFields(before);
+    this.#text.set(encodeDraft(after));
   }
 
   /** Ends the edit because its message is gone. A newer draft from another tab is preserved. */
@@ -143,19 +151,20 @@ export class StoredDraft {
   }
 
   get #isBeingSent(): boolean {
-    return this.#text.get() === "" && this.#core.pending > 0;
+    return (this.#text.get() === "" || this.#isCleared) && this.#core.pending > 0;
   }
 
   #write(): void {
     const { device, tag } = this.#core;
     const [before, text] = [this.#stored, this.#text.get()];
+    const isCleared = text === "" || this.#isCleared;
     this.#stored = text;
     this.#writing++;
     device.troubles.pendingText.set(this, () => this.now.get().edit?.text ?? this.now.get().text);
     // A message that waited for its files can be sent while the user types in another tab. Do not
     // overwrite that tab's draft.
     const isBehind =
-      before !== undefined && !device.platform.page.active.get() && (text === "" || !this.#isTyped);
+      before !== undefined && !device.platform.page.active.get() && (isCleared || !this.#isTyped);
     const writing = isBehind
       ? device.models.changeDraft(tag, this.#channel, (stored) =>
           stored === before ? text : stored,
@@ -166,7 +175,7 @@ export class StoredDraft {
         () => {
           device.troubles.writing("drafts", undefined);
           // Another tab may still show the sent text, and pressing Enter there would send it again.
-          if (text === "") device.tabs.post({ kind: "draft", space: tag, channel: this.#channel });
+          if (isCleared) device.tabs.post({ kind: "draft", space: tag, channel: this.#channel });
           if (this.#writing > 1) return;
           forgetBeside(this.#core, this.#channel);
           device.troubles.pendingText.delete(this);

@@ -57,6 +57,8 @@ export async function savedMessages(
       author: savedName(core, core.memberOf(core.signerOf(message.id.replica))),
       text: exportedText,
       ...(poll && { poll: true }),
+      ...(poll?.allowsSeveral && { allowsSeveral: true }),
+      ...(poll?.isClosed && { isClosed: true }),
       ...(files.length > 0 && { files }),
       ...(answers !== undefined && { answers }),
       ...(edited && { edited }),

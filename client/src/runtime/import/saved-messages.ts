@@ -138,7 +138,7 @@ async function operationsOf(
   const { attached, missing } = await filesOf(message, keep);
   const name = namesAuthors && message.author !== "" ? `${message.author}:` : "";
   const moved = remapNoteLinks(message.text, notes);
-  const text = message.poll === true && name === "" ? withPollFooter(moved) : moved;
+  const text = message.poll === true && name === "" ? withPollFooter(moved, message) : moved;
   const body = [...(text === "" ? [] : [text]), ...missing].join("\n");
   const standsIn = body === "" && name === "";
   const names = namesOf(attached);

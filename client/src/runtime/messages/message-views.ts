@@ -4,7 +4,7 @@
  */
 import { compareStamps, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type FileOperation, authoredText } from "@skein/shared/chat/file.ts";
-import { countedReactions, isVote, pollOf } from "@skein/shared/chat/poll.ts";
+import { countedReactions, isVote, pollIn } from "@skein/shared/chat/poll.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
@@ -144,6 +144,8 @@ export class MessageViews {
     const refusedEdit =
       core.memberOf(message.id.replica) === core.me ? amended.refusedEdit : undefined;
     const refusedPin = this.#amendments.refusedPin(message);
+    // Closing a poll changes only its hidden last line, which does not show as an edit.
+    const shownPoll = pollIn(amended) && textToShow(core, versions.at(-1)?.text ?? "").text;
     return {
       ...(refusedEdit !== undefined && { refusedEdit: textToShow(core, refusedEdit).text }),
       ...(refusedPin !== undefined && { refusedPin }),
@@ -154,7 +156,8 @@ export class MessageViews {
         .map((version) => ({
           text: textToShow(core, version.text).text,
           timeMs: shownMs(version.timeMs),
-        })),
+        }))
+        .filter(({ text }) => text !== shownPoll),
       reactions: this.#reactions(amended),
       answers,
       answered: this.#amendments.answersTo(message),
@@ -170,7 +173,7 @@ export class MessageViews {
   #reactions(amended: AmendedMessage): Reaction[] {
     const core = this.#core;
     return countedReactions(amended, authorsIn(core)).flatMap(({ emoji, members }) => {
-      const shown = isVote(pollOf(amended.versions.at(-1)?.text ?? ""), emoji)
+      const shown = isVote(pollIn(amended), emoji)
         ? members
         : members.filter((member) => !core.rules.isBlocked(member));
       const names = shown.map((member) => core.nameOf(member) || "somebody");
