@@ -30,6 +30,8 @@ import {
 } from "../features/spaces/small-dialogs.tsx";
 import { MessageTaskDialog } from "../features/tasks/message-task-dialog.tsx";
 import { ForwardDialog } from "../features/chat/forward-dialog.tsx";
+import { MemberCard } from "../features/presence/member-card.tsx";
+import { SpaceProfileDialog } from "../features/spaces/space-profile-dialog.tsx";
 
 const StorageDialog = later(
   async () => (await import("../features/files/storage-dialog.tsx")).StorageDialog,
@@ -102,6 +104,10 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
       return <ForwardDialog place={overlay} onClose={onClose} />;
     case "message task":
       return <MessageTaskDialog place={overlay} onClose={onClose} />;
+    case "member":
+      return <MemberCard id={overlay.member} onClose={onClose} />;
+    case "space profile":
+      return <SpaceProfileDialog onClose={onClose} />;
     case "member history":
       return <MemberHistoryDialog onClose={onClose} />;
     case "settings":

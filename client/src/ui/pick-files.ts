@@ -1,7 +1,12 @@
 /** Opens the browser's picker. `onPicked` is not called if nothing is chosen. */
-export function pickFiles(isFolder: boolean, onPicked: (files: File[]) => unknown): void {
+export function pickFiles(
+  isFolder: boolean,
+  onPicked: (files: File[]) => unknown,
+  options?: Pick<HTMLInputElement, "accept" | "multiple">,
+): void {
   const field = document.createElement("input");
   Object.assign(field, { type: "file", multiple: true, webkitdirectory: isFolder, hidden: true });
+  Object.assign(field, options);
   field.addEventListener("cancel", () => field.remove());
   field.addEventListener("change", () => {
     field.remove();

@@ -37,6 +37,7 @@ export type RegisterTopic =
   | { readonly kind: "clock" }
   | { readonly kind: "read"; readonly document: DocumentId }
   | { readonly kind: "profile" }
+  | { readonly kind: "photo" }
   | { readonly kind: "receipts" }
   | { readonly kind: "snapshot" }
   /** Note history, shared for devices that join later. */
@@ -95,6 +96,8 @@ export class RegisterValues {
   hasVoice: (replica: ReplicaId) => boolean = () => true;
   /** Web Push preferences, still encoded and padded. */
   readonly pushes = new Map<ReplicaId, { readonly number: number; readonly plain: Uint8Array }>();
+  /** Profile photos, likewise. */
+  readonly photos: RegisterValues["pushes"] = new Map();
   readonly features = new Map<ReplicaId, HeldItems>();
 
   readonly #keyring: Keyring;
@@ -267,9 +270,10 @@ export class RegisterValues {
       this.#histories.set(replica, { number, ...handedOn });
       return true;
     }
-    if (topic.kind === "push") {
-      if ((this.pushes.get(replica)?.number ?? -1) >= number) return false;
-      this.pushes.set(replica, { number, plain });
+    if (topic.kind === "push" || topic.kind === "photo") {
+      const held = topic.kind === "push" ? this.pushes : this.photos;
+      if ((held.get(replica)?.number ?? -1) >= number) return false;
+      held.set(replica, { number, plain });
       return true;
     }
     if (topic.kind === "features") {

@@ -215,10 +215,7 @@ export class OwnRegisterStore {
   }
 
   setProfile(name: string): void {
-    const state = this.#stateOf({ kind: "profile" });
-    if (state.value === name) return;
-    state.value = name;
-    state.dirty = true;
+    this.#set({ kind: "profile" }, name);
   }
 
   /** Stops sending read marks until `setSharing`, without withdrawing published ones. */
@@ -260,25 +257,26 @@ export class OwnRegisterStore {
   }
 
   setHandovers(handovers: Handovers): void {
-    const state = this.#stateOf({ kind: "handovers" });
-    if (isSame(state.value, handovers)) return;
-    state.value = handovers;
-    state.dirty = true;
+    this.#set({ kind: "handovers" }, handovers);
   }
 
   /** False if nothing changes. @param preferences text without zero bytes, which mean padding. */
   setPush(preferences: Uint8Array): boolean {
-    const state = this.#stateOf({ kind: "push" });
-    if (isSame(state.value, preferences)) return false;
-    state.value = preferences;
-    state.dirty = true;
-    return true;
+    return this.#set({ kind: "push" }, preferences);
+  }
+
+  /** Like `setPush`. Call `readBack` first. */
+  setPhoto(photo: Uint8Array): boolean {
+    return this.#set({ kind: "photo" }, photo);
   }
 
   /** False if nothing changes. */
   setItems(kind: "features", items: readonly Uint8Array[]): boolean {
-    const state = this.#stateOf({ kind });
-    const value = encodeItems(items);
+    return this.#set({ kind }, encodeItems(items));
+  }
+
+  #set(topic: RegisterTopic, value: Value): boolean {
+    const state = this.#stateOf(topic);
     if (isSame(state.value, value)) return false;
     state.value = value;
     state.dirty = true;
@@ -291,10 +289,7 @@ export class OwnRegisterStore {
   }
 
   setKeyPage(page: number, value: Uint8Array): void {
-    const state = this.#stateOf({ kind: "keys", page });
-    if (isSame(state.value, value)) return;
-    state.value = value;
-    state.dirty = true;
+    this.#set({ kind: "keys", page }, value);
   }
 
   /** A read-only member's identity. After `readBack`, undefined means none was published. */
@@ -323,10 +318,7 @@ export class OwnRegisterStore {
   }
 
   setHandedOn(handedOn: SharedHistoryRef): void {
-    const state = this.#stateOf({ kind: "past" });
-    if (isSame(state.value, handedOn)) return;
-    state.value = handedOn;
-    state.dirty = true;
+    this.#set({ kind: "past" }, handedOn);
   }
 
   /** Increases when a clock or read mark changes. */

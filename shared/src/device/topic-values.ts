@@ -70,6 +70,7 @@ export function firstValue({ kind }: RegisterTopic): Value {
       return [];
     case "introduction":
     case "keys":
+    case "photo":
     case "push":
       return new Uint8Array(0);
     case "features":
@@ -101,6 +102,7 @@ export function decodeValue({ kind }: RegisterTopic, plain: Uint8Array): Value |
       return decodeSharedHistoryRef(plain);
     case "handovers":
       return decodeHandovers(plain);
+    case "photo":
     case "push":
       return plain.filter((byte) => byte !== 0);
     case "features": {

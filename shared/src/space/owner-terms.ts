@@ -17,6 +17,8 @@ interface Derived {
 const entryOf = ({ id }: Stamp): string => keyOfId({ ...id, index: 0 });
 
 export class OwnerTerms {
+  /** Every operation that names the space, whoever wrote it. */
+  readonly renames = new Map<string, Stamp & { readonly name: string }>();
   /** The log positions that each membership entry names, by entry and operation index. */
   readonly #cuts = new Map<string, Map<number, readonly SeenLog[]>>();
   readonly #revocations = new Map<string, RevocationCopy>();
@@ -33,6 +35,13 @@ export class OwnerTerms {
       const read = understandMembership(operation);
       if (read.kind !== "known") continue;
       const { op } = read;
+      const { id, lamport } = operation;
+      if (op.kind === "name")
+        this.renames.set(`${this.#signerOf(id.replica)} ${lamport} ${id.index}`, {
+          id,
+          lamport,
+          name: op.spaceName,
+        });
       if (op.kind === "revokeDevice") {
         this.#revocations.set(keyOfId(operation.id), { ...op, id: operation.id });
         this.#derived = new WeakMap();

@@ -49,6 +49,10 @@ export function BlockedMembers(): ReactNode {
   return (
     <section className="panel-section" aria-label="Blocked by you">
       <h3 className="panel-heading">Blocked by you</h3>
+      <p className="panel-quiet">
+        While you block a member here, nobody here sees what you have open, your typing or your
+        cursor.
+      </p>
       <ul className="members stack">
         {members.map((member) => (
           <li key={member.id} className="member">

@@ -5,23 +5,21 @@ import type { MemberRow } from "../../runtime/api/members.ts";
 import { InviteButton } from "../invites/invite-button.tsx";
 import { roleWords } from "../common/role-words.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
-import { attempt } from "../../ui/attempt.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { useMayWrite } from "../common/may-write.ts";
-import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
+import { useNow, useObservable } from "../../ui/observable.ts";
 import { namesakeWarning } from "../safety/safety-words.ts";
 import { RemovedMembers } from "./managing.tsx";
 import { MemberMenu } from "./member-menu.tsx";
 import { inOrder } from "./members-list.tsx";
-import { connectionPathText, presenceText } from "./presence-words.ts";
+import { presenceText } from "./presence-words.ts";
 import { PrimaryOwner } from "./primary-owner.tsx";
 import { PanelHead } from "../common/panel-head.tsx";
 import { BlockedMembers } from "./blocking.tsx";
 import { ExcludedDevices } from "./excluded-devices.tsx";
-import { useBlocked } from "../common/moderating.tsx";
-import { useIsGuestSpace } from "../common/is-guest-space.ts";
+import { useDirectMessage } from "./use-direct-message.ts";
 import { hasGuests } from "../../runtime/api/audiences.ts";
 import "./members-panel.css";
 
@@ -74,8 +72,6 @@ export function MembersPanel() {
                 in <bdi>{where}</bdi>
               </>
             )}
-            {!member.isMe && withComma(connectionPathText(member.devices))}
-            {member.devices.length > 1 && `, ${member.devices.length} devices`}
           </span>
         </div>
         {!member.isMe && <DirectMessageButton member={member} />}
@@ -160,28 +156,11 @@ function OnlyThese({ row }: { readonly row: ConversationRow }) {
 }
 
 function DirectMessageButton({ member: { id, name } }: { readonly member: MemberRow }) {
-  const { app, go } = useAppNavigation();
-  const space = useSpace();
-  const isRemoved = useMaybeObservable(app.space(space.within ?? space.tag)?.isRemoved);
-  const isBlocked = useBlocked(space).has(id);
-  if (useIsGuestSpace() || isRemoved === true || isBlocked) return null;
-  const talk = async () => {
-    const others = [id];
-    const tag = await app.converse(space.within ?? space.tag, { kind: "direct", others });
-    const channel = app
-      .space(tag)
-      ?.channels.get()
-      .find(({ general }) => general)?.id;
-    if (channel !== undefined) go({ kind: "channel", space: tag, channel });
-  };
+  const open = useDirectMessage(id);
+  if (open === undefined) return null;
   return (
-    <IconButton
-      label={`Send ${name} a direct message`}
-      onPress={() => attempt(talk(), "The conversation could not be opened. Please try again.")}
-    >
+    <IconButton label={`Send ${name} a direct message`} onPress={open}>
       <MessageSquare aria-hidden />
     </IconButton>
   );
 }
-
-const withComma = (text: string): string => (text === "" ? "" : `, ${text}`);

@@ -1,5 +1,10 @@
 import { expect, it } from "vitest";
-import { syncLagText, connectionPathText, presenceText } from "./presence-words.ts";
+import {
+  syncLagText,
+  connectionPathText,
+  devicePresenceText,
+  presenceText,
+} from "./presence-words.ts";
 
 const now = 1_000_000_000;
 const seen = (via: string | undefined) => ({ atMs: now - 121_000, via });
@@ -9,10 +14,17 @@ it.each([
   ["Online", { presence: "online", lastSeen: undefined, isMe: false }],
   ["Away", { presence: "away", lastSeen: undefined, isMe: false }],
   ["Last seen 2 min ago", { presence: "offline", lastSeen: seen(undefined), isMe: false }],
-  ["Last seen 2 min ago via Ana", { presence: "offline", lastSeen: seen("Ana"), isMe: false }],
+  ["Last seen 2 min ago", { presence: "offline", lastSeen: seen("Ana"), isMe: false }],
   ["Offline", { presence: "offline", lastSeen: undefined, isMe: false }],
 ] as const)("a member is %s", (words, member) => {
   expect(presenceText(member, now)).toBe(words);
+});
+
+it("names the member who last heard from a device", () => {
+  expect(devicePresenceText({ presence: "offline", lastSeen: seen("Ana") }, now)).toBe(
+    "Last seen 2 min ago via Ana",
+  );
+  expect(devicePresenceText({ presence: "online", lastSeen: seen("Ana") }, now)).toBe("Online");
 });
 
 it("tells how somebody is reached, each way once", () => {

@@ -11,8 +11,17 @@ export function presenceText(
   if (presence === "online") return "Online";
   if (presence === "away") return "Away";
   if (lastSeen === undefined) return "Offline";
-  const via = lastSeen.via === undefined ? "" : ` via ${lastSeen.via}`;
-  return `Last seen ${formatTimeAgo(lastSeen.atMs, nowMs)}${via}`;
+  return `Last seen ${formatTimeAgo(lastSeen.atMs, nowMs)}`;
+}
+
+/** For the sync panel. It also names the member who last heard from an offline device. */
+export function devicePresenceText(
+  device: Pick<DeviceRow, "presence" | "lastSeen">,
+  nowMs: number,
+): string {
+  const text = presenceText({ ...device, isMe: false }, nowMs);
+  const via = device.presence === "offline" ? device.lastSeen?.via : undefined;
+  return via === undefined ? text : `${text} via ${via}`;
 }
 
 /** Lowercases the first character for use inside a sentence. Names in the text keep their case. */

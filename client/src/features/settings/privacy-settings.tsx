@@ -1,4 +1,5 @@
-/** Read receipts, direct connections, spell checking and the device lock. */
+/** Read receipts, presence, direct connections, spell checking and the device lock. */
+import { hideLocationKey } from "../../model/settings/blocking.ts";
 import { LockSettings } from "../lock/lock-settings.tsx";
 import { useApp } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -12,9 +13,27 @@ export function PrivacySettings() {
   const app = useApp();
   const relayOnly = useObservable(app.relayOnly);
   const isChecking = useObservable(checksSpelling);
+  const isHidden = useObservable(app.setting(hideLocationKey));
   return (
     <>
       <ReadReceipts />
+      <div className="field">
+        <Switch
+          isOn={!isHidden}
+          onChange={(on) =>
+            attempt(
+              app.setSetting(hideLocationKey, on ? "" : "1"),
+              "The setting could not be saved.",
+            )
+          }
+        >
+          Show which channel or note I have open
+        </Switch>
+        <p className="field-hint">
+          This includes your typing and your cursor, but not read receipts. In a space with someone
+          you have blocked, it is hidden from everyone.
+        </p>
+      </div>
       <PhotoLocation />
       <div className="field">
         <Switch

@@ -7,6 +7,7 @@ import {
   FolderInput,
   Link2,
   LogOut,
+  Pencil,
   Plus,
   Users,
 } from "lucide-react";
@@ -15,7 +16,7 @@ import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { hueClass, hueSeed } from "../../ui/hue.ts";
-import { initials } from "../../ui/initials.ts";
+import { PictureOrInitials } from "../../ui/avatar.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { Menu, type MenuEntry } from "../../ui/menu.tsx";
 import { showNotice } from "../../ui/notices.tsx";
@@ -32,7 +33,7 @@ export function SpaceSwitcher() {
   const entries = spaces.map((entry): MenuEntry => ({
     id: entry.tag,
     label: entry.name,
-    icon: <SpaceSign name={entry.name} />,
+    icon: <SpaceSign tag={entry.tag} name={entry.name} />,
     isCurrent: entry.tag === space.tag,
     aside:
       entry.tag === space.tag ? (
@@ -53,7 +54,7 @@ export function SpaceSwitcher() {
     entries.push({
       id: removedSpace.tag,
       label: removedSpace.name,
-      icon: <SpaceSign name={removedSpace.name} />,
+      icon: <SpaceSign tag={removedSpace.tag} name={removedSpace.name} />,
       aside: "not on this device",
       onAction: () => attempt(bringBack(removedSpace), "It could not be opened. Please try again."),
     });
@@ -99,6 +100,12 @@ export function SpaceSwitcher() {
     });
   }
   if (role === "owner") {
+    more.splice(2, 0, {
+      id: "profile",
+      label: "Name and picture",
+      icon: <Pencil aria-hidden />,
+      onAction: () => show({ kind: "space profile" }),
+    });
     more.push({
       id: "history",
       label: "Member history",
@@ -109,7 +116,7 @@ export function SpaceSwitcher() {
   return (
     <Menu label="Spaces" groups={[entries, more]}>
       <BareButton className="switcher">
-        <SpaceSign name={name} />
+        <SpaceSign tag={space.tag} name={name} />
         <bdi className="row-label">{name}</bdi>
         {unreadElsewhere && (
           <>
@@ -124,10 +131,10 @@ export function SpaceSwitcher() {
   );
 }
 
-function SpaceSign({ name }: { readonly name: string }) {
+export function SpaceSign({ tag, name }: { readonly tag: string; readonly name: string }) {
   return (
     <span className={`space-sign ${hueClass(hueSeed(name))}`} aria-hidden="true">
-      {initials(name)}
+      <PictureOrInitials id={tag} name={name} />
     </span>
   );
 }

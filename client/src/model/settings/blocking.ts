@@ -11,6 +11,9 @@ const earlierMax = 1_800;
 /** Each blocked member's setting. */
 export type Blocks = ReadonlyMap<MemberId, string>;
 
+/** Set to `1`, this hides the open channel or note from everyone, as if all were blocked. */
+export const hideLocationKey = "hide-location";
+
 export const blockKey = (member: MemberId): string => keyPrefix + member;
 
 const shortTag = (tag: SpaceTag): string => tag.slice(0, 8);

@@ -26,6 +26,7 @@ import type { MessagePlace } from "../../model/settings/bookmarks.ts";
 import type { Revocations } from "./revocation.ts";
 import type { DeletionPlan, NotePlace, NoteSharing } from "./note-sharing.ts";
 import type { FileCopyProblems } from "./files.ts";
+import type { Profiles } from "./profiles.ts";
 
 /** The root object of a tab. It is created once from IndexedDB, before the first paint. */
 export interface App {
@@ -54,6 +55,7 @@ export interface App {
 
   introduce(name: string): Promise<void>;
   rename(name: string): Promise<void>;
+  profiles?(): Promise<Profiles>;
   /**
    * Links two devices to one user. `carried` is the link or the twelve words that the other device
    * shows; without it, this device shows them. On a device with no user yet, it also accepts

@@ -1,4 +1,5 @@
 /** The views' interface to one space: its state and its commands. */
+import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Place, TagChange } from "@skein/shared/catalog/catalog.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
@@ -50,9 +51,18 @@ export interface SpaceEnding {
   readonly atMs: number;
 }
 
+export interface SpaceRename extends Stamp {
+  readonly by: MemberId;
+  readonly name: string;
+  /** By the owner's clock. Undefined until the entry after the rename has arrived. */
+  readonly atMs: number | undefined;
+}
+
 export interface Space {
   readonly tag: SpaceTag;
   readonly name: Observable<string>;
+  /** Oldest first. Empty unless this is a workspace. */
+  readonly renames?: Observable<readonly SpaceRename[]>;
   readonly notes: Observable<readonly NoteRow[]>;
   readonly noteSort: Observable<NoteSort>;
   /** Each note's last edit time, in epoch milliseconds. Loaded only while it has a subscriber. */
@@ -184,6 +194,8 @@ export interface Space {
   archiveChannel(channel: DocumentId, archived: boolean): Promise<void>;
   /** Pins a channel to the top of the list, with the same scope as `archiveChannel`. */
   pinChannel(channel: DocumentId, pinned: boolean): Promise<void>;
+  /** Owners only, for all members. The first channel cannot move. */
+  moveChannel?(channel: DocumentId, place: Place): Promise<void>;
   /** Sets the retention of future messages for all members, in days. 0 keeps them forever. */
   setStays(channel: DocumentId, days: number): Promise<void>;
   moderation?(): Promise<Moderation>;

@@ -290,6 +290,18 @@ export class SpaceCatalog {
     );
   }
 
+  async moveChannel(channel: DocumentId, place: Place): Promise<void> {
+    await this.#core.ready;
+    if (!this.#core.rules.mayModerate) throw new Error("Only owners can order channels.");
+    // The edit chooses the order key, which an announcement channel also records.
+    const fields = { order: "" };
+    return this.#editChannel(channel, fields, (catalog, timeMs) => {
+      const edit = catalog.moveChannel(channel, place, timeMs);
+      fields.order = channelIn(catalog.view, channel)?.order ?? "";
+      return edit;
+    });
+  }
+
   /** Sets the lifetime of future messages in days. 0 means unlimited. */
   setStays(channel: DocumentId, days: number): Promise<void> {
     const stays = { days, setBy: this.#core.me, setMs: this.#core.device.env.clock.now() };

@@ -55,6 +55,7 @@ import { bookmarksIn, type MessagePlace } from "../../model/settings/bookmarks.t
 import type { Admit } from "../spaces/space-entry.ts";
 import type { DeletionPlan, NotePlace, NoteSharing } from "../api/note-sharing.ts";
 import type { FileCopyProblems } from "../api/files.ts";
+import type { Profiles } from "../api/profiles.ts";
 
 const writtenWithinMs = 3_000;
 
@@ -191,6 +192,10 @@ export class LiveApp implements App {
 
   link(carried?: string, options?: LinkOptions): Promise<Linking | LinkingRefusal | "restored"> {
     return this.#services.account.link(carried, options);
+  }
+
+  async profiles(): Promise<Profiles> {
+    return (await import("../profiles/profiles.ts")).profilesOf(this.#services.held);
   }
 
   async rename(name: string): Promise<void> {

@@ -22,6 +22,7 @@ import { LeaderNetwork } from "../leader/leader-network.ts";
 import { LedSpaces } from "../leader/led-spaces.ts";
 import { StatusPublisher } from "../leader/status-publisher.ts";
 import { TabAttention } from "../leader/tab-attention.ts";
+import { publishPhoto } from "../profiles/publish-photo.ts";
 import { LeaderRelays } from "../relays/leader-relays.ts";
 import { Searches } from "../search/searches.ts";
 import { LeaderSpace, type LeaderSpaceHost } from "./leader-space.ts";
@@ -75,6 +76,7 @@ export class LeaderTabServices {
         const stops = [
           this.alarm.add(space),
           this.#maintainSummary(space),
+          publishPhoto(space.core, ownSpaces.personal, (photo) => space.setPhoto(photo)),
           this.searches.indexWhileIdle(space.core),
         ];
         this.#handing.look();

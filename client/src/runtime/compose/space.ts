@@ -25,7 +25,7 @@ import type {
 } from "../api/members.ts";
 import type { NoteRow, OpenNote, NoteActivity, NoteMentions } from "../api/notes.ts";
 import type { SpaceRelay } from "../api/relay.ts";
-import type { FoundTexts, Space, SpaceEnding } from "../api/space.ts";
+import type { FoundTexts, Space, SpaceEnding, SpaceRename } from "../api/space.ts";
 import type {
   Comparison,
   DeviceConnections,
@@ -80,6 +80,7 @@ import type { OpenNotes } from "../notes/open-notes.ts";
 import { audiencesOf, guestNoteOf } from "../conversations/note-audiences.ts";
 import type { NoteGuestLink } from "../api/note-sharing.ts";
 import { SpaceGuestLinks } from "../audiences/space-guest-links.ts";
+import { renamesOf } from "../profiles/renames.ts";
 
 export class LiveSpace implements Space {
   readonly tag: SpaceTag;
@@ -127,6 +128,7 @@ export class LiveSpace implements Space {
   readonly invites: Observable<readonly InviteRow[]>;
   readonly askers: Observable<readonly AskerRow[]>;
   readonly ending: Observable<SpaceEnding | undefined>;
+  readonly renames: Observable<readonly SpaceRename[]>;
   readonly summary: Observable<SpaceSummary>;
   readonly sharesReads: Observable<boolean>;
   readonly core: SpaceCore;
@@ -170,6 +172,7 @@ export class LiveSpace implements Space {
     this.inner = services.inner;
     this.removals = services.removals;
     this.name = services.name;
+    this.renames = renamesOf(core);
     this.notes = services.catalog.notes;
     this.tree = services.catalog.tree;
     this.favourites = services.preferences.favourites;
@@ -389,6 +392,10 @@ export class LiveSpace implements Space {
 
   pinChannel(channel: DocumentId, pinned: boolean): Promise<void> {
     return this.#services.channelSettings.pinChannel(channel, pinned);
+  }
+
+  moveChannel(channel: DocumentId, place: Place): Promise<void> {
+    return this.catalog.moveChannel(channel, place);
   }
 
   openChannel(channel: DocumentId): Promise<LiveChannel> {

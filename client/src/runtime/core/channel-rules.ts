@@ -8,11 +8,12 @@ import {
   type Restriction,
   restrictionsIn,
 } from "@skein/shared/chat/announcements.ts";
-import { keyOfId, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";
+import { compareStamps, keyOfId, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { ChannelFields } from "@skein/shared/catalog/channel-fields.ts";
 import { noteDeletionOf } from "@skein/shared/catalog/note-deletion.ts";
 import { OwnerTerms } from "@skein/shared/space/owner-terms.ts";
+import { understandSetting } from "@skein/shared/space/setting.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
 import { NoteDeletions } from "./note-deletions.ts";
 import type { SpaceCore } from "./space-core.ts";
@@ -24,6 +25,8 @@ const appliedMsMax = 10_000;
 export class ChannelRules {
   /** Changes when an answer may change for a reason other than the membership. */
   readonly version = new Cell(0);
+  /** The last value that an owner gave each of the space's settings, as text. */
+  readonly ownerSettings = new Cell<ReadonlyMap<string, string>>(new Map());
   readonly deletions: NoteDeletions;
   readonly close: () => void;
   readonly #core: SpaceCore;
@@ -77,6 +80,11 @@ export class ChannelRules {
       this.#core.record.get().kind === "shared" &&
       this.#terms.isByOwner(this.#core.membership.get(), operation)
     );
+  }
+
+  /** The names that owners have given the space since its creation, in any order. */
+  get renames(): (Stamp & { readonly name: string })[] {
+    return [...this.#terms.renames.values()].filter((each) => this.isByOwner(each));
   }
 
   /** Changes when `isByOwner` may answer differently. It is the same after a restart. */
@@ -152,9 +160,13 @@ export class ChannelRules {
       [...this.#settings.values()].flatMap((each) => noteDeletionOf(each) ?? []),
       (each) => this.#terms.hadOwnerRole(this.#core.membership.get(), each),
     );
-    const restrictions = restrictionsIn(
-      [...this.#settings.values()].filter((each) => this.isByOwner(each)),
-    );
+    const byOwners = [...this.#settings.values()].filter((each) => this.isByOwner(each));
+    const settings = new Map<string, string>();
+    for (const read of byOwners.sort(compareStamps).map(understandSetting)) {
+      if (read.kind === "known") settings.set(read.op.key, new TextDecoder().decode(read.op.value));
+    }
+    if (!sameValue(settings, this.ownerSettings.get())) this.ownerSettings.set(settings);
+    const restrictions = restrictionsIn(byOwners);
     if (sameValue(restrictions, this.#restrictions)) return;
     this.#restrictions = restrictions;
     this.#changed();

@@ -10,7 +10,7 @@ import { Cell, derived, type Observable, sameValue } from "../../platform/observ
 import type { PersonalSettings } from "./settings.ts";
 import type { SpaceCore } from "./space-core.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
-import { type Blocks, blocksIn } from "../../model/settings/blocking.ts";
+import { type Blocks, blocksIn, hideLocationKey } from "../../model/settings/blocking.ts";
 
 const sharingOff = "off";
 /** A timeout, so that an entry that can never be applied does not block syncing. */
@@ -52,6 +52,11 @@ export class ReadPrivacy {
   /** Known to all of the user's devices and to no other member. */
   get blockSecret(): string {
     return this.#core?.tag ?? "";
+  }
+
+  /** Whether the user lets others see what they have open. False until the settings are loaded. */
+  get showsLocation(): boolean {
+    return this.#isRead && !this.#settings?.written(hideLocationKey)?.value;
   }
 
   belongs(conversation: SpaceTag, within: SpaceTag): void {

@@ -185,6 +185,11 @@ export class EngineSpace<Snapshots extends EngineSnapshots = EngineSnapshots>
     this.#host.onChanged();
   }
 
+  async setPhoto(photo: Uint8Array): Promise<void> {
+    await this.services.registers.readBack({ kind: "photo" }, this.replica);
+    if (this.services.desk.setPhoto(photo)) this.#host.onDue();
+  }
+
   setPush(preferences: Uint8Array): void {
     if (!this.services.desk.setPush(preferences)) return;
     this.replica.tick();

@@ -5,6 +5,7 @@ import { cursorAddresses, cursorReaders } from "./cursor-readers.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import type { PresenceFact } from "../core/status.ts";
+import { sharesLocation } from "../peers/location-privacy.ts";
 
 /** A generous limit: a name and two positions take a few hundred bytes. */
 const cursorBytesMax = 8_192;
@@ -18,7 +19,7 @@ export function tellCursor(
 ): void {
   const { device, tag: space, replica: from, nonce } = core;
   device.tabs.post({ kind: "awareness", space, document, from, nonce, update });
-  if (update.length > cursorBytesMax) return;
+  if (update.length > cursorBytesMax || !sharesLocation(core)) return;
   const plain = encodeWhisperContent({ kind: "awareness", document, update });
   for (const to of cursorAddresses(cursorReaders(document, presence), presence)) {
     core

@@ -41,6 +41,9 @@ import type { SpaceCore } from "../core/space-core.ts";
 import type { IgnoredBecause, PresenceFact } from "../core/status.ts";
 import type { Attention } from "../core/tabs.ts";
 import type { AwarenessNews } from "../core/leader-link.ts";
+import { derived, type Observable } from "../../platform/observable.ts";
+import { sharesLocation } from "./location-privacy.ts";
+import { kindOf } from "../core/space-kind.ts";
 
 /** @public */
 export type { AwarenessNews } from "../core/leader-link.ts";
@@ -109,12 +112,13 @@ export class LeaderPresence {
    * received.
    */
   readonly #unanswered = new WeakMap<Session, number>();
-  readonly #unsubscribe: () => void;
+  readonly #sharesLocation: Observable<boolean>;
+  readonly #cleanups: readonly (() => void)[];
   #ignored: ReadonlyMap<IgnoredBecause, number> = new Map();
   #farewell: Uint8Array | undefined;
 
   constructor(options: LeaderPresenceOptions) {
-    const { device, replica } = options.core;
+    const { device, replica, membership } = options.core;
     this.#options = options;
     this.#effects = new Effects(device.onBug);
     this.#gossiper = new Gossiper({
@@ -123,7 +127,14 @@ export class LeaderPresence {
       replicasMax: limits.logsMax,
       random: device.env.random,
     });
-    this.#unsubscribe = options.core.membership.subscribe(() => this.#retryUnknownSenders());
+    const { version, blocks } = device.privacy;
+    this.#sharesLocation = derived([version, blocks, membership], () =>
+      sharesLocation(options.core),
+    );
+    this.#cleanups = [
+      membership.subscribe(() => this.#retryUnknownSenders()),
+      this.#sharesLocation.subscribe(() => this.#update()),
+    ];
   }
 
   /** The presence of all other devices. */
@@ -281,7 +292,7 @@ export class LeaderPresence {
   }
 
   close(): void {
-    this.#unsubscribe();
+    for (const cleanup of this.#cleanups) cleanup();
     this.#effects.close();
   }
 
@@ -319,11 +330,14 @@ export class LeaderPresence {
       .map(({ attention }) => attention)
       .sort((a, b) => rankOf(b) - rankOf(a));
     const best = all[0];
-    return {
-      status: all.some(({ active }) => active) ? "online" : "away",
-      where: best?.where,
-      typing: best?.typing ?? false,
-    };
+    const status = all.some(({ active }) => active) ? "online" : "away";
+    const { core } = this.#options;
+    if (this.#sharesLocation.get())
+      return { status, where: best?.where, typing: best?.typing ?? false };
+    // A placeholder tells the user's other devices not to notify. In a conversation or a guest copy,
+    // it would identify the document.
+    const hasPlaceholder = best?.where !== undefined && kindOf(core) === "workspace";
+    return { status, where: hasPlaceholder ? core.documents.settings : undefined, typing: false };
   }
 
   #publishPresence(content: RumourContent): void {

@@ -1,0 +1,8 @@
+import type { App } from "../../runtime/api/app.ts";
+import type { Profiles } from "../../runtime/api/profiles.ts";
+import { laterOf } from "../../ui/later.tsx";
+
+export const useProfiles = laterOf(
+  (app: App): Promise<Profiles> =>
+    app.profiles?.() ?? Promise.reject(new Error("This app does not support profiles.")),
+);

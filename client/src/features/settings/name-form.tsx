@@ -1,0 +1,42 @@
+/** Edits the name of the user or of a space. */
+import { type ReactNode, useState } from "react";
+import { Button } from "../../ui/button.tsx";
+import { TextField } from "../../ui/field.tsx";
+import { Form } from "../../ui/form.tsx";
+import { showNotice } from "../../ui/notices.tsx";
+
+interface NameFormProps {
+  readonly label: string;
+  readonly hint: string;
+  readonly autoComplete: "nickname" | "off";
+  readonly current: string;
+  readonly onSave: (name: string) => Promise<void>;
+}
+
+export function NameForm({ current, onSave, ...field }: NameFormProps): ReactNode {
+  const [name, setName] = useState(current);
+  const trimmed = name.trim();
+  const changed = trimmed !== "" && trimmed !== current;
+  const save = (): void => {
+    if (!changed) return;
+    onSave(trimmed).then(
+      () => showNotice("Name updated."),
+      () => showNotice("The name could not be saved. Please try again."),
+    );
+  };
+  return (
+    <Form onSubmit={save}>
+      <TextField
+        {...field}
+        value={name}
+        onChange={setName}
+        maxLength={60}
+        after={
+          <Button submits look={changed ? "primary" : "plain"} isDisabled={!changed}>
+            Save
+          </Button>
+        }
+      />
+    </Form>
+  );
+}
