@@ -12,6 +12,7 @@ import { DescribeChannelDialog, NewChannelDialog } from "../features/channels/ch
 import { DayDialog } from "../features/channels/day-dialog.tsx";
 import { ConverseDialog, LeaveDialog } from "../features/channels/conversation-dialogs.tsx";
 import { FindDialog } from "../features/find/find-dialog.tsx";
+import { ArchiveDialog } from "../features/channels/archive-dialog.tsx";
 import { InviteDialog } from "../features/invites/invite-dialog.tsx";
 import { InstallDialog } from "../features/devices/install-dialog.tsx";
 import { SettingsDialog } from "../features/settings/settings-dialog.tsx";
@@ -35,6 +36,10 @@ import { SpaceProfileDialog } from "../features/spaces/space-profile-dialog.tsx"
 
 const StorageDialog = later(
   async () => (await import("../features/files/storage-dialog.tsx")).StorageDialog,
+);
+
+const ChannelPictures = later(
+  async () => (await import("../features/files/channel-pictures.tsx")).ChannelPictures,
 );
 
 const RelayStorageDialog = later(
@@ -118,6 +123,8 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
           onShortcuts={() => show({ kind: "shortcuts" })}
         />
       );
+    case "pictures":
+      return <ChannelPictures {...overlay} onClose={onClose} />;
     case "storage":
       return <StorageDialog onClose={onClose} />;
     case "relay storage":
@@ -170,6 +177,8 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
       return <NoteIconDialog note={overlay.note} onClose={onClose} />;
     case "channel":
       return <DescribeChannelDialog channel={overlay.channel} onClose={onClose} />;
+    case "archive channel":
+      return <ArchiveDialog {...overlay} onClose={onClose} />;
     case "stays":
       return <RetentionDialog channel={overlay.channel} onClose={onClose} />;
     case "converse":

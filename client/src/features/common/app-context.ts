@@ -1,6 +1,6 @@
 /** React contexts for every view: the app, the current space, navigation, dialogs and panels. */
 import { createContext, useContext } from "react";
-import type { DeviceId, DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { BlobId, DeviceId, DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { OwnDevice } from "../../runtime/api/devices.ts";
 import type { Space } from "../../runtime/api/space.ts";
@@ -18,6 +18,13 @@ export type Overlay =
   | ({ readonly kind: "forward" | "message task" } & MessagePlace)
   | { readonly kind: "settings"; readonly section?: SettingsSection }
   | { readonly kind: "storage" }
+  /** The viewer for a channel's pictures, starting at `picture`. */
+  | {
+      readonly kind: "pictures";
+      readonly space: SpaceTag;
+      readonly channel: DocumentId;
+      readonly picture: BlobId;
+    }
   /** `space` is the open conversation's space, if there is one. */
   | { readonly kind: "relay storage"; readonly space: SpaceTag }
   /** Exports the space, or one of its conversations. */
@@ -47,6 +54,7 @@ export type Overlay =
   | { readonly kind: "relay"; readonly space: SpaceTag; readonly relay?: string }
   | { readonly kind: "passphrase" }
   | { readonly kind: "new channel" }
+  | { readonly kind: "archive channel"; readonly channel: DocumentId; readonly isCurrent: boolean }
   | {
       readonly kind: "new folder";
       readonly parent: DocumentId | undefined;

@@ -98,7 +98,7 @@ export function MembersPanel() {
           </section>
         )}
         {kind === "workspace" && <PrimaryOwner />}
-        {role === "owner" && showsRoles && <RemovedMembers />}
+        {showsRoles && <RemovedMembers />}
         <ExcludedDevices />
         <BlockedMembers />
         {role === "owner" && members.length > 1 && (

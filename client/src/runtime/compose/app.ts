@@ -21,6 +21,7 @@ import type {
   Trouble,
 } from "../api/app.ts";
 import type { NewConversation, SavedList } from "../api/chat.ts";
+import type { ChatList } from "../api/chat-list.ts";
 import type {
   LockedDoor,
   OwnDevice,
@@ -227,6 +228,11 @@ export class LiveApp implements App {
 
   setting(key: string): Observable<string | undefined> {
     return nested(this.#services.held.personal, (personal) => personal?.get(key));
+  }
+
+  async openChatList(space: SpaceTag): Promise<ChatList> {
+    const { LiveChatList } = await import("./leader.ts");
+    return new LiveChatList(this.#services.held, space);
   }
 
   async openSaved(space: SpaceTag): Promise<SavedList> {
