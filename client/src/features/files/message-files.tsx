@@ -2,8 +2,9 @@
 import { useMemo, useState } from "react";
 import { Download, FileText, Play, CircleStop, X } from "lucide-react";
 import type { AttachedFile, Preview } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { useSpace } from "../common/app-context.ts";
+import { useAppNavigation, useSpace } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { formatBytes } from "../../model/text/list-words.ts";
@@ -102,7 +103,9 @@ export interface PictureProps extends FileProps, Pick<MessageFilesProps, "channe
 }
 
 export function Picture(props: PictureProps) {
-  const { files, file, preview, isStop, isTile = false } = props;
+  const { files, file, preview, isStop, isTile = false, channel } = props;
+  const { show } = useAppNavigation();
+  const space = useSpace().tag;
   const { place, picture, isNone } = usePicture(files, preview.object, previewPixelsMax);
   const [isOpen, setOpen] = useState(false);
   const name = plainName(file.name);
@@ -116,7 +119,11 @@ export function Picture(props: PictureProps) {
         aria-label={why ? `Image ${name}. ${why}` : `Image ${name}`}
         excludeFromTabOrder={!isStop}
         {...(!isTile && { style: sizeOf(preview) })}
-        onPress={() => setOpen(true)}
+        onPress={() =>
+          channel === undefined
+            ? setOpen(true)
+            : show({ kind: "pictures", space, channel, picture: nameOfObject(file.object) })
+        }
       >
         {picture !== undefined && <img src={picture} alt="" />}
         {why && <span className="text-caption file-picture-why">{why}</span>}
