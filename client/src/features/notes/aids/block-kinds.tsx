@@ -23,7 +23,7 @@ import {
 } from "lucide-react";
 import { calloutKinds, calloutName } from "../../../model/note/callout.ts";
 import { chooseFiles } from "../editor/choose-files.ts";
-import { addLineAfterTable } from "../../../model/note/table.ts";
+import { insertTable } from "../editor/insert-table.ts";
 import { insertFormula } from "../source/source-rules.ts";
 import { addFootnote, editProperties } from "../source/source-commands.ts";
 
@@ -106,10 +106,7 @@ export const blockKinds: readonly BlockKind[] = [
     words: "grid rows columns",
     icon: <Table aria-hidden />,
     typed: "| a | b |",
-    put: (editor) => {
-      const table = editor.chain().insertTable({ rows: 3, cols: 3, withHeaderRow: true });
-      table.command(({ tr }) => addLineAfterTable(tr)).run();
-    },
+    put: insertTable,
   },
   {
     name: "Toggle",

@@ -9,17 +9,18 @@ import {
   Heading1,
   Heading2,
   Heading3,
+  ImagePlus,
   Italic,
   Link2,
   List,
   ListChecks,
   ListOrdered,
   Palette,
-  Paperclip,
   Redo2,
   Search,
   SquareCode,
   Strikethrough,
+  Table,
   TableOfContents,
   TextQuote,
   Underline,
@@ -27,10 +28,12 @@ import {
 } from "lucide-react";
 import { IconButton } from "../../../ui/button.tsx";
 import { later, Meanwhile } from "../../../ui/later.tsx";
+import { usePhone } from "../../../ui/media.ts";
 import { Panel } from "../../../ui/menu.tsx";
 import { mod } from "../../../ui/keys.ts";
 import { Toolbar } from "../../../ui/toolbar.tsx";
 import { chooseFiles } from "./choose-files.ts";
+import { insertTable } from "./insert-table.ts";
 import { useEditorState } from "./use-editor-state.ts";
 
 interface Tool {
@@ -111,6 +114,14 @@ const tools: readonly (readonly Tool[])[] = [
       isOn: (editor) => editor.isActive("taskList"),
       run: (editor) => editor.chain().focus().toggleTaskList().run(),
     },
+  ],
+  [
+    {
+      label: "Table",
+      icon: <Table aria-hidden />,
+      isOn: (editor) => editor.isActive("table"),
+      run: (editor) => (editor.isActive("table") ? editor.commands.focus() : insertTable(editor)),
+    },
     {
       label: "Quote",
       keys: mod("Shift B"),
@@ -150,6 +161,7 @@ export interface ToolsProps {
 }
 
 export function Tools({ editor, readOnly, linking, onLinking, onFind }: ToolsProps) {
+  const isPhone = usePhone();
   const on = useEditorState(
     editor,
     () => ({
@@ -185,6 +197,71 @@ export function Tools({ editor, readOnly, linking, onLinking, onFind }: ToolsPro
       </Toolbar>
     );
   }
+  const colours = (
+    <Panel
+      label="Colours"
+      content={(close) => (
+        <Meanwhile>
+          <ColourPanel editor={editor} onLeave={close} />
+        </Meanwhile>
+      )}
+    >
+      <IconButton label="Colours">
+        <Palette aria-hidden />
+      </IconButton>
+    </Panel>
+  );
+  const [headings, marks, lists, blocks] = tools.map((group, index) => (
+    <div key={group[0]?.label} className="tools-group">
+      {group.map((tool, position) => (
+        <IconButton
+          key={tool.label}
+          label={tool.label}
+          isPressed={on.tools[index]?.[position] ?? false}
+          onPress={() => tool.run(editor)}
+          {...(tool.keys !== undefined && { keys: tool.keys })}
+        >
+          {tool.icon}
+        </IconButton>
+      ))}
+      {group.some(({ label }) => label === "Bold") && colours}
+    </div>
+  ));
+  const inserts = (
+    <div key="inserts" className="tools-group">
+      <IconButton label="Image or file" onPress={() => chooseFiles(editor)}>
+        <ImagePlus aria-hidden />
+      </IconButton>
+      <IconButton
+        label="Link"
+        keys={mod("Alt K")}
+        isPressed={on.link}
+        onPress={() => onLinking(true)}
+      >
+        <Link2 aria-hidden />
+      </IconButton>
+    </div>
+  );
+  const history = (
+    <div key="history" className="tools-group">
+      <IconButton
+        label="Undo"
+        keys={mod("Z")}
+        isDisabled={!on.undo}
+        onPress={() => editor.chain().focus().undo().run()}
+      >
+        <Undo2 aria-hidden />
+      </IconButton>
+      <IconButton
+        label="Redo"
+        keys={mod("Shift Z")}
+        isDisabled={!on.redo}
+        onPress={() => editor.chain().focus().redo().run()}
+      >
+        <Redo2 aria-hidden />
+      </IconButton>
+    </div>
+  );
   return (
     <Toolbar className="tools" label="Formatting">
       {matchMedia("(any-pointer: coarse)").matches && (
@@ -194,64 +271,9 @@ export function Tools({ editor, readOnly, linking, onLinking, onFind }: ToolsPro
           </Meanwhile>
         </div>
       )}
-      {tools.map((group, index) => (
-        <div key={group[0]?.label} className="tools-group">
-          {group.map((tool, position) => (
-            <IconButton
-              key={tool.label}
-              label={tool.label}
-              isPressed={on.tools[index]?.[position] ?? false}
-              onPress={() => tool.run(editor)}
-              {...(tool.keys !== undefined && { keys: tool.keys })}
-            >
-              {tool.icon}
-            </IconButton>
-          ))}
-        </div>
-      ))}
-      <div className="tools-group">
-        <Panel
-          label="Colours"
-          content={(close) => (
-            <Meanwhile>
-              <ColourPanel editor={editor} onLeave={close} />
-            </Meanwhile>
-          )}
-        >
-          <IconButton label="Colours">
-            <Palette aria-hidden />
-          </IconButton>
-        </Panel>
-        <IconButton
-          label="Link"
-          keys={mod("Alt K")}
-          isPressed={on.link}
-          onPress={() => onLinking(true)}
-        >
-          <Link2 aria-hidden />
-        </IconButton>
-        <IconButton label="Image or file" onPress={() => chooseFiles(editor)}>
-          <Paperclip aria-hidden />
-        </IconButton>
-      </div>
-      <div className="tools-group">
-        <IconButton
-          label="Undo"
-          keys={mod("Z")}
-          isDisabled={!on.undo}
-          onPress={() => editor.chain().focus().undo().run()}
-        >
-          <Undo2 aria-hidden />
-        </IconButton>
-        <IconButton
-          label="Redo"
-          keys={mod("Shift Z")}
-          isDisabled={!on.redo}
-          onPress={() => editor.chain().focus().redo().run()}
-        >
-          <Redo2 aria-hidden />
-        </IconButton>
-      </div>
+      {isPhone
+        ? [lists, inserts, history, blocks, marks, headings]
+        : [headings, marks, lists, blocks, inserts, history]}
       {reading}
       {linking && (
         <Meanwhile>
