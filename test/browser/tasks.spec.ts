@@ -41,6 +41,13 @@ test("tasks are assigned, dated, listed, ticked and made from messages", async (
   await list.getByRole("button", { name: "Mine" }).click();
   await expect(list.getByRole("checkbox")).toHaveCount(1);
 
+  await list.getByRole("checkbox", { name: "Sow leeks" }).check();
+  await list.getByRole("button", { name: "Show finished" }).click();
+  await expect(list.getByRole("list", { name: "Finished" })).toContainText("5 Mar 2020");
+  await ben.tab.page.getByRole("link", { name: /^Unread/ }).click();
+  await list.getByRole("button", { name: /Ana assigned you a task in Spring.*Sow leeks/ }).click();
+  await expect(ben.tab.editor.locator("[data-date='due 5 Mar 2020']")).toBeVisible();
+
   await ana.tab.type("\nBins 🔁 every week 📅 2020-01-01");
   await editor.getByRole("checkbox").last().click();
   await expect(editor.locator("li p").last()).toHaveText("Bins 🔁 every week 📅 2020-01-08");
@@ -67,4 +74,6 @@ test("tasks are assigned, dated, listed, ticked and made from messages", async (
   await expect(message).toBeVisible();
   await ana.tab.openNote("To do");
   await expect(ana.tab.editor.locator("li .note-file")).toContainText(/lease\.txt.*5 bytes/);
+  await page.getByRole("button", { name: "Table", exact: true }).click();
+  await expect(editor.getByRole("row")).toHaveCount(3);
 });

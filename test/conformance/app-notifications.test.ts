@@ -8,6 +8,8 @@ import {
   levelValue,
   quietKey,
 } from "@skein/client/model/settings/notify-settings.ts";
+import { announceTask } from "@skein/client/runtime/api/announce-task.ts";
+import { untilIdle } from "../support/idle.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { eventually, openGeneral, type Person, spaceOf, together } from "../support/app-people.ts";
 import { AppWorld, type Tab } from "../support/app-world.ts";
@@ -319,6 +321,36 @@ it("a notification of a comment leads to the comment, and a mention in one is co
   await ben.space.trashNote(note, true);
   await expect.poll(() => ana.browser.tray.count, eventually).toBe(0);
   comments.close();
+});
+
+it("an assigned task notifies only its assignee, if they can read it and have not blocked the assigner", async () => {
+  const people = await together(world, "Ana", "Ben", "Cy");
+  const [ana, ben, cy] = people;
+  for (const person of people) await wantNotifications(person);
+  const assign = async (space: Person["space"], text: string, ...assignees: Person[]) => {
+    await announceTask(
+      space,
+      await space.createNote("Plans"),
+      text,
+      assignees.map((each) => each.space.core.me),
+    );
+    await untilIdle(...people.map(({ browser }) => browser));
+  };
+  await assign(ana.space, "Ask @Cy for seeds @Ana @Ben 📅 2027-01-01", ana, ben);
+  await assign(spaceOf(ana.tab, await ana.tab.app.onlyMe(ana.space.tag)), "Secret @Ben", ben);
+  await (await cy.space.moderation()).setBlocked(ben.space.core.me, true);
+  await assign(ben.space, "Dig @Cy", cy);
+  const excerpt = "Ask Cy for seeds due 1 Jan 2027";
+  expect(people.map(({ browser }) => browser.tray.heard)).toEqual([
+    [],
+    [`Ana assigned you a task in Plans: ${excerpt}`],
+    [],
+  ]);
+  expect(people.map(({ space }) => space.news.get())).toMatchObject([
+    [],
+    [{ mentions: [{ excerpt, isTask: true }] }],
+    [],
+  ]);
 });
 
 it("nothing of a space that was left stays on the screen", async () => {

@@ -17,6 +17,8 @@ import type { PushDevice, PushPort } from "@skein/client/platform/push-port.ts";
 import { recipientsIn } from "@skein/client/runtime/push/recipients.ts";
 import { hasUnsentPushes } from "@skein/client/runtime/push/sender.ts";
 import { fromBase64Url } from "@skein/shared/bytes/base64url.ts";
+import { announceTask } from "@skein/client/runtime/api/announce-task.ts";
+import { assignmentText } from "@skein/client/model/chat/assignment.ts";
 import { openPreview } from "@skein/shared/chat/push-preview.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { PushRequest, WebPushSubscription } from "@skein/shared/protocol/push.ts";
@@ -368,4 +370,15 @@ it("lets a closed phone drop the pushes of a member who was blocked on another d
     await say(isBlocked ? "blocked" : "unblocked");
   }
   expect(pushed).toEqual(["Ana in #general|unblocked"]);
+});
+
+it("pushes an assigned task only to its assignee", async () => {
+  await closePhone();
+  const note = await ana.space.createNote("Plans");
+  const comments = await ana.space.openComments(note);
+  await comments.channel.post(assignmentText(["Cy"], "Dig"));
+  comments.close();
+  await announceTask(ana.space, note, "Sow @Ben", [ben.space.core.me]);
+  await untilIdle(ana.browser);
+  expect(pushed).toEqual(["Ana assigned you a task in Plans|Sow"]);
 });

@@ -16,6 +16,7 @@ import { readMarkdown } from "@skein/client/model/export/read-markdown.ts";
 import { contentOf, type SavedNode } from "@skein/client/model/export/space-file.ts";
 import { chosenVault } from "@skein/client/model/import/vault-file.ts";
 import { taskText } from "@skein/client/model/tasks/task.ts";
+import { writeWelcome } from "@skein/client/features/spaces/welcome-note.ts";
 import { noteAudiences } from "@skein/client/runtime/api/audiences.ts";
 import { rosterOf } from "@skein/client/runtime/api/roster.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
@@ -72,7 +73,7 @@ async function view(space: LiveSpace) {
       expect(shown.map(({ task }) => taskText(task))).toEqual(texts);
       expect(list.get().state).toBe("current");
     }, eventually);
-  return { rows, shows };
+  return { rows, shows, finished: () => list.get().finished };
 }
 
 it("lists everyone's tasks or mine by date, and ticks the chosen one beside a concurrent edit", async () => {
@@ -272,4 +273,26 @@ it("lists private tasks for their audience, and flags notes with more readers th
   await sharing.createLink("reader");
   sharing.close();
   await expect.poll(() => hasOutsideReaders(target), eventually).toBe(true);
+});
+
+it("lists a Welcome note's real tasks, open or finished, without its tutorial items", async () => {
+  const [{ space }] = await together(world, "Ana");
+  const note = await space.openNote(await space.createNote("Welcome"));
+  writeWelcome(note.doc, note.fragment);
+  await note.close();
+  await write(
+    space,
+    "- [ ] Say hello in the channel general\n- [x] Say hello in the general channel",
+  );
+  const tasks = await space.tasks();
+  await tasks.add(note.id, taskLine("Pay dues", "", "2027-01-01", rosterOf(space)));
+  const { rows, shows, finished } = await view(space);
+  await shows(["Pay dues"]);
+  await tasks.change(note.id, rows()[0]!.task, { isDone: true });
+  await shows([]);
+  expect(finished().map(({ task }) => [taskText(task), task.due])).toEqual([
+    ["Pay dues", "2027-01-01"],
+  ]);
+  await space.trashNote(note.id, true);
+  await expect.poll(finished, eventually).toEqual([]);
 });

@@ -1,5 +1,6 @@
 /** The content of a new space's welcome note, as editor nodes. */
 import * as Y from "yjs";
+import { tutorialItems } from "../../model/tasks/tutorial.ts";
 
 /** A node's name, its attributes, and its text or children. */
 type Node = readonly [name: string, attributes: Attributes, inside: string | readonly Node[]];
@@ -20,17 +21,13 @@ const bullets = (...items: string[]): Node => [
 
 const welcome: readonly Node[] = [
   paragraph(
-    "This space holds notes and channels for you and the people you invite. Nobody else can read them, not even the relay that carries them.",
+    "This space holds notes and channels for you and the people you invite. Nobody else can read them, not even the server that carries them.",
   ),
   paragraph(
     "Everything you write is saved on this device first, and syncs with the others as soon as you are connected. The status at the bottom of the sidebar shows whether you are up to date.",
   ),
   heading("Get started"),
-  tasks(
-    "Invite someone with the button in the sidebar",
-    "Say hello in the general channel",
-    "Go offline and keep writing: nothing gets lost",
-  ),
+  tasks(...tutorialItems),
   heading("While you write"),
   bullets(
     "Start a line with # for a heading, - for a list, [ ] for a task, > for a quote",

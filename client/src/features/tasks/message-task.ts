@@ -87,12 +87,16 @@ export function assigneeWarning(text: string, { space }: TaskTarget, roster: Ros
     : `${formatNames(names)} cannot read that note, and will not see the task.`;
 }
 
-/** `href` is the message's URL. `due` is the due date, or empty. */
+/** `href` is the message's URL and `due` is the due date. Either can be empty. */
 export function taskLine(text: string, href: string, due: string, roster: Roster): Content {
-  const runs = [
-    { text: `${text.trim().toWellFormed()} (`, marks: {} },
-    { text: "message", marks: { link: { href } } },
-    { text: due === "" ? ")" : `) ${dueText(due)}`, marks: {} },
-  ];
+  const [task, date] = [text.trim().toWellFormed(), due && ` ${dueText(due)}`];
+  const runs =
+    href === ""
+      ? [{ text: task + date, marks: {} }]
+      : [
+          { text: `${task} (`, marks: {} },
+          { text: "message", marks: { link: { href } } },
+          { text: `)${date}`, marks: {} },
+        ];
   return bindAssignees([new Text(runs)], roster, true);
 }

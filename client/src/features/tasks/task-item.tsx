@@ -3,6 +3,7 @@ import { type ReactNode, useId, useState } from "react";
 import type { Roster } from "../../model/chat/roster.ts";
 import { noteLabel } from "../../model/note/note-labels.ts";
 import { pathOf, placeOf } from "../../model/places/place.ts";
+import { readableDay, withReadableDates } from "../../model/tasks/due-date.ts";
 import type { TaskPart } from "../../model/tasks/task.ts";
 import { safeAddress } from "../../model/text/linkify.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -20,8 +21,6 @@ interface TaskItemProps {
   readonly onDate: () => void;
 }
 
-const dayFormat = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeZone: "UTC" });
-
 export function TaskItem({ row, roster, isDone, onTick, onDate }: TaskItemProps): ReactNode {
   const { audience, note, task } = row;
   const { space } = audience;
@@ -29,9 +28,7 @@ export function TaskItem({ row, roster, isDone, onTick, onDate }: TaskItemProps)
   const textId = useId();
   const isReader = useObservable(space.myRole) === "reader";
   const [saving, setSaving] = useState<boolean>();
-  const date = task.due
-    ? dayFormat.format(new Date(task.due))
-    : task.hasInvalidDate && "Unclear date";
+  const date = task.due ? readableDay(task.due) : task.hasInvalidDate && "Unclear date";
   return (
     <li className="task">
       <label className="task-box">
@@ -84,7 +81,7 @@ function Part({ part, roster }: { readonly part: TaskPart; readonly roster: Rost
   const name = member && roster.get(member)?.label;
   if (name) return <bdi className="mention">@{name}</bdi>;
   const address = href && safeAddress(href);
-  if (!address) return text;
+  if (!address) return part.isLiteral ? text : withReadableDates(text);
   // Only the fragment counts: the app may have had another address when the link was made.
   const place = placeOf(address.split("#")[1] ?? "");
   return place.kind === "start" ? (

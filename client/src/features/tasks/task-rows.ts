@@ -18,6 +18,7 @@ export interface TaskRow {
 
 export interface TaskRows {
   readonly rows: readonly TaskRow[];
+  readonly finished: readonly TaskRow[];
   readonly state: TaskList["state"];
 }
 
@@ -28,14 +29,16 @@ export async function taskRows(audiences: readonly NoteAudience[]): Promise<Obse
     const isAlone = derived([audience.space.members], (all) => all.every(({ isMe }) => isMe));
     return derived([tasks.list, isAlone], (list, isPrivate) => ({ ...list, audience, isPrivate }));
   });
-  return derived((await Promise.all(opening)).flat(), (...lists) => ({
-    rows: lists.flatMap(({ byNote, audience, isPrivate }) =>
-      [...byNote].flatMap(([note, tasks]) =>
-        tasks.map((task) => ({ key: `${note} ${task.id}`, audience, note, task, isPrivate })),
-      ),
-    ),
-    state: lists.find(({ state }) => state !== "current")?.state ?? "current",
-  }));
+  return derived((await Promise.all(opening)).flat(), (...lists) => {
+    const rowsOf = (part: "byNote" | "finishedByNote"): TaskRow[] =>
+      lists.flatMap(({ [part]: byNote = [], audience, isPrivate }) =>
+        [...byNote].flatMap(([note, tasks]) =>
+          tasks.map((task) => ({ key: `${note} ${task.id}`, audience, note, task, isPrivate })),
+        ),
+      );
+    const state = lists.find((list) => list.state !== "current")?.state ?? "current";
+    return { rows: rowsOf("byNote"), finished: rowsOf("finishedByNote"), state };
+  });
 }
 
 /** Whether the task is the user's. One in a private note always is, whoever it mentions. */
@@ -49,6 +52,10 @@ export const byDate = (a: TaskRow, b: TaskRow): number =>
   compare(a.task.due ?? "none", b.task.due ?? "none") ||
   compare(a.note, b.note) ||
   a.task.position - b.task.position;
+
+/** Orders finished tasks, which record no time of completion. Those without a date come last. */
+export const latestFirst = (a: TaskRow, b: TaskRow): number =>
+  compare(b.task.due ?? "", a.task.due ?? "") || byDate(b, a);
 
 export function headingOf(due: string | undefined, nowMs: number): string {
   if (due === undefined) return "No date";

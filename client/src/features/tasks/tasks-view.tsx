@@ -1,6 +1,6 @@
-/** The page of open tasks from all notes that this user can read. */
+/** The page of tasks from all notes that this user can read. */
 import { Fragment, type ReactNode, useCallback, useMemo, useState } from "react";
-import { ListChecks } from "lucide-react";
+import { ListChecks, Plus } from "lucide-react";
 import { unknownRuleWarning } from "../../model/tasks/task.ts";
 import { Cell } from "../../platform/observable.ts";
 import { allAudiences, noteAudiences } from "../../runtime/api/audiences.ts";
@@ -15,10 +15,11 @@ import { useOpen } from "../../ui/use-open.ts";
 import { useSpace } from "../common/app-context.ts";
 import { useRoster } from "../common/use-roster.ts";
 import { TaskItem } from "./task-item.tsx";
-import { byDate, headingOf, isMine, type TaskRow, taskRows } from "./task-rows.ts";
+import { byDate, headingOf, isMine, latestFirst, type TaskRow, taskRows } from "./task-rows.ts";
 import "./tasks-view.css";
 
 const DueDialog = later(async () => (await import("../notes/aids/due-dialog.tsx")).DueDialog);
+const AddTaskDialog = later(async () => (await import("./task-form.tsx")).AddTaskDialog);
 
 const firstRows = 30;
 const moreRows = 200;
@@ -48,33 +49,41 @@ export function TasksView(): ReactNode {
     useCallback(() => taskRows(audiences), [audiences]),
     leaveOpen,
   );
-  const { rows: open, state = "reading" } =
-    useMaybeObservable(opening.kind === "open" ? opening.value : undefined) ?? {};
+  const {
+    rows: open,
+    finished,
+    state = "reading",
+  } = useMaybeObservable(opening.kind === "open" ? opening.value : undefined) ?? {};
   const roster = useRoster();
   const onlyMine = useObservable(showsMine);
   const nowMs = useNow(60_000);
   const isLate = useLate();
   const [countMax, setCountMax] = useState(firstRows);
   const [dated, setDated] = useState<TaskRow>();
-  /** Tasks that were ticked here stay on the page, so that a mistake can be undone. */
-  const [ticked, setTicked] = useState<readonly TaskRow[]>([]);
-  const { rows, done } = useMemo(() => {
-    const finished = ticked.filter(({ key, audience, note }) => {
-      const tree = audience.space.tree.get();
-      return tree.get(note) && tree.isListed(note) && !open?.some((row) => row.key === key);
-    });
-    const all = [...(open ?? []), ...finished].filter((row) => !onlyMine || isMine(row, roster));
-    return { rows: all.sort(byDate), done: finished };
-  }, [open, ticked, onlyMine, roster]);
+  const [isAdding, setAdding] = useState(false);
+  const [showsFinished, setShowsFinished] = useState(false);
+  /** Tasks that were ticked or unticked here stay on the page, so that a mistake can be undone. */
+  const [ticked, setTicked] = useState<readonly string[]>([]);
+  const rows = useMemo(() => {
+    const [listed = [], others = []] = showsFinished ? [finished, open] : [open, finished];
+    return [...listed, ...others.filter(({ key }) => ticked.includes(key))]
+      .filter((row) => !onlyMine || isMine(row, roster))
+      .sort(showsFinished ? latestFirst : byDate);
+  }, [open, finished, showsFinished, ticked, onlyMine, roster]);
   if (opening.kind === "failed") throw opening.error;
 
   const tick = async (row: TaskRow, isDone: boolean): Promise<void> => {
-    const others = (all: readonly TaskRow[]): TaskRow[] => all.filter(({ key }) => key !== row.key);
-    setTicked((all) => [...others(all), row]);
-    if (!(await save(row, { isDone }))) setTicked(others);
-    else if (isDone && row.task.hasUnknownRule) showNotice(unknownRuleWarning);
+    setTicked((keys) => [...keys, row.key]);
+    if ((await save(row, { isDone })) && isDone && row.task.hasUnknownRule)
+      showNotice(unknownRuleWarning);
   };
-  const groups = Map.groupBy(rows.slice(0, countMax), ({ task }) => headingOf(task.due, nowMs));
+  const showFinished = (isOn: boolean): void => {
+    setShowsFinished(isOn);
+    setTicked([]);
+  };
+  const groups = Map.groupBy(rows.slice(0, countMax), ({ task }) =>
+    showsFinished ? "Finished" : headingOf(task.due, nowMs),
+  );
   return (
     <>
       <header className="bar">
@@ -93,14 +102,22 @@ export function TasksView(): ReactNode {
         </div>
       </header>
       <div className="tasks" data-state={state}>
+        <div className="tasks-actions">
+          <Button icon={<Plus aria-hidden />} onPress={() => setAdding(true)}>
+            Add task
+          </Button>
+          <Button look="quiet" onPress={() => showFinished(!showsFinished)}>
+            {showsFinished ? "Show open" : "Show finished"}
+          </Button>
+        </div>
         <output className="text-caption">{isLate && stateMessages[state]}</output>
         {hasBlocked && (
           <p className="text-caption">Tasks in conversations hidden by blocking are not listed.</p>
         )}
         {rows.length === 0 && state === "current" && (
           <p className="panel-quiet">
-            {onlyMine ? "No open tasks are assigned to you." : "No open tasks."} In a note, type [ ]
-            to start a task, @ to assign it and /due to give it a date.
+            No {showsFinished ? "finished" : "open"} tasks{onlyMine && " are assigned to you"}. In a
+            note, type [ ] to start a task, @ to assign it and /due to give it a date.
           </p>
         )}
         {Array.from(groups, ([heading, group]) => (
@@ -112,7 +129,7 @@ export function TasksView(): ReactNode {
                   key={row.key}
                   row={row}
                   roster={roster}
-                  isDone={done.includes(row)}
+                  isDone={finished?.includes(row) === true}
                   onTick={(isDone) => tick(row, isDone).catch(() => showNotice(failed))}
                   onDate={() => setDated(row)}
                 />
@@ -126,6 +143,17 @@ export function TasksView(): ReactNode {
           </Button>
         )}
       </div>
+      {isAdding && (
+        <Meanwhile>
+          <AddTaskDialog
+            onClose={() => setAdding(false)}
+            onCreated={(isOwn) => {
+              showFinished(false);
+              if (!isOwn) showsMine.set(false);
+            }}
+          />
+        </Meanwhile>
+      )}
       {dated && (
         <Meanwhile>
           <DueDialog

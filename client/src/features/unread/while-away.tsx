@@ -34,10 +34,11 @@ export function WhileAway() {
   const conversations = useObservable(space.conversations);
   const conversationOf = ({ conversation }: Place) =>
     conversations.find((row) => row.space === conversation);
+  const noteTitle = ({ channel, conversation }: Place): string =>
+    (app.space(conversation ?? space.tag) ?? space).noteCommentedIn(channel)?.title || "Untitled";
   const channelName = (place: Place) => {
     const { channel, conversation, note } = place;
-    if (note !== undefined)
-      return `comments on ${(app.space(conversation ?? space.tag) ?? space).noteCommentedIn(channel)?.title || "Untitled"}`;
+    if (note !== undefined) return `comments on ${noteTitle(place)}`;
     return conversation === undefined
       ? `#${channels.find(({ id }) => id === channel)?.name ?? ""}`
       : (conversationOf(place)?.name ?? "");
@@ -57,23 +58,30 @@ export function WhileAway() {
             Mentions of you
           </h2>
           <ul>
-            {mentions.slice(0, mentionsMax).map(({ message, author, atMs, excerpt, of }) => (
-              <Line
-                key={`${of.channel} ${message}`}
-                sign={<Avatar id={author} name={memberName(author, of)} size={24} />}
-                of={of}
-                message={message}
-              >
-                <span className="text-aside">
-                  <bdi className="away-name">{memberName(author, of)}</bdi>{" "}
-                  <bdi>
-                    {mentionLocationText(channelName(of), of.note ? undefined : conversationOf(of))}
-                  </bdi>
-                  , {formatTimeAgo(atMs, nowMs)}
-                </span>
-                <bdi className="away-excerpt">{excerpt}</bdi>
-              </Line>
-            ))}
+            {mentions
+              .slice(0, mentionsMax)
+              .map(({ message, author, atMs, excerpt, isTask, of }) => (
+                <Line
+                  key={`${of.channel} ${message}`}
+                  sign={<Avatar id={author} name={memberName(author, of)} size={24} />}
+                  of={of}
+                  message={message}
+                >
+                  <span className="text-aside">
+                    <bdi className="away-name">{memberName(author, of)}</bdi>{" "}
+                    <bdi>
+                      {isTask && of.note
+                        ? `assigned you a task in ${noteTitle(of)}`
+                        : mentionLocationText(
+                            channelName(of),
+                            of.note ? undefined : conversationOf(of),
+                          )}
+                    </bdi>
+                    , {formatTimeAgo(atMs, nowMs)}
+                  </span>
+                  <bdi className="away-excerpt">{excerpt}</bdi>
+                </Line>
+              ))}
           </ul>
           {mentions.length > mentionsMax && (
             <p className="text-aside">

@@ -4,6 +4,7 @@
  * allows that.
  */
 import { counted, formatNames } from "../text/list-words.ts";
+import { assignedTask } from "./assignment.ts";
 import { messagePlainText } from "./markdown.ts";
 
 export interface Notified {
@@ -41,7 +42,13 @@ export function notificationText(about: Notified): {
   const isOfTwo = about.isDirect === true && about.isGroup !== true;
   const newest = messages.at(-1);
   const author = newest?.author || "Somebody";
-  const text = showsText && newest ? lineOf(newest.text) : "";
+  const text = showsText && newest ? lineOf(assignedTask(newest.text) ?? newest.text) : "";
+  const areTasks = messages.every((each) => each.author === author && assignedTask(each.text));
+  if (about.note !== undefined && newest !== undefined && areTasks) {
+    const tasks = messages.length === 1 ? "a task" : counted(messages.length, "task");
+    const note = about.space === undefined ? about.note : `${about.note}, ${about.space}`;
+    return { title: `${author} assigned you ${tasks} in ${note}`, body: text };
+  }
   if (count <= 1) {
     if (isOfTwo) return { title: author, body: text };
     const does = newest?.namesMe === true ? `${author} mentioned you` : author;

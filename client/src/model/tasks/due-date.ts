@@ -69,6 +69,33 @@ function datesIn(text: string, kind: keyof typeof markers): TaskDate[] {
 /** Part of a sentence, as in "Rent is due 2027-01-05". Other dates are fields. */
 export const isInSentence = ({ before }: TaskDate): boolean => /^\w+\s+$/u.test(before);
 
+/** A valid field without a time or repeater, so that its day says everything. */
+export const isPlainField = (field: TaskDate): boolean =>
+  field.day !== undefined && !isInSentence(field) && !/\d/u.test(field.after);
+
+/** "5 Mar 2027". */
+export const readableDay = (day: string): string =>
+  new Date(day).toUTCString().slice(5, 16).replace(/^0/u, "");
+
+const fieldLabels = [
+  ["due", "due"],
+  ["scheduled", "scheduled"],
+  ["start", "starts"],
+] as const;
+
+/** The text to show in place of each date field, such as "due 5 Mar 2027". */
+export const readableDates = (text: string): TextEdit[] =>
+  fieldLabels.flatMap(([kind, label]) =>
+    datesIn(text, kind)
+      .filter(isPlainField)
+      .map(({ from, to, day = "" }) => ({ from, to, text: `${label} ${readableDay(day)}` })),
+  );
+
+export const withReadableDates = (text: string): string =>
+  readableDates(text)
+    .sort((a, b) => b.from - a.from)
+    .reduce((shown, edit) => shown.slice(0, edit.from) + edit.text + shown.slice(edit.to), text);
+
 /**
  * Returns the effective date: the last field, or else the first date in a sentence. Concurrent
  * changes leave several in a row, so this returns them all, earliest first. Valid dates take

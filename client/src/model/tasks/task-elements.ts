@@ -1,11 +1,12 @@
 /** Reads and changes the tasks in a note's Yjs document. */
 import type * as Y from "yjs";
 import { attributeOf, idOf, isElement, isTask } from "@skein/shared/note/elements.ts";
-import { countingDates, dueEdits, isInSentence } from "./due-date.ts";
+import { countingDates, dueEdits, isPlainField } from "./due-date.ts";
 import { nextOccurrence } from "./next-occurrence.ts";
 import { repeatRuleIn } from "./repeat-rule.ts";
 import { editText, overlap, paragraphsOf, proseOf, segmentsOf } from "./task-text.ts";
 import { type Task, taskText } from "./task.ts";
+import { isTutorialItem } from "./tutorial.ts";
 
 const depthMax = 60;
 const anyDay = "2000-01-01";
@@ -45,7 +46,7 @@ export function copyKey(task: Y.XmlElement): string | undefined {
   return repeatRuleIn(proseOf(segments)) && JSON.stringify(segments.map(({ part }) => part));
 }
 
-/** Lists the open tasks, skipping empty ones and duplicate copies. */
+/** Lists the open tasks, skipping empty ones, tutorial items and duplicate copies. */
 export function openTasksIn(content: Y.XmlFragment): Task[] {
   const listed = new Map<Y.XmlFragment, Set<string>>();
   return placedTasks(content).flatMap(({ element, list, isCancelled }, position) => {
@@ -56,9 +57,19 @@ export function openTasksIn(content: Y.XmlFragment): Task[] {
       if (keys.has(key) && isBare(element)) return [];
       listed.set(list, keys.add(key));
     }
-    const task = { ...readTask(element), position };
-    return taskText(task) === "" && task.due === undefined ? [] : task;
+    return listedTask(element, position);
   });
+}
+
+export const finishedTasksIn = (content: Y.XmlFragment): Task[] =>
+  placedTasks(content).flatMap(({ element, isCancelled }, position) =>
+    isDone(element) && !isCancelled ? listedTask(element, position) : [],
+  );
+
+function listedTask(element: Y.XmlElement, position: number): Task | [] {
+  const task = { ...readTask(element), position };
+  const text = taskText(task);
+  return task.due === undefined && (text === "" || isTutorialItem(text)) ? [] : task;
 }
 
 /** Finds a listed task's element. Returns undefined if it was deleted or reworded. */
@@ -73,9 +84,7 @@ export function readTask(element: Y.XmlElement): Omit<Task, "position"> {
   const dates = countingDates(prose);
   const due = dates[0]?.day;
   // Lists show the day separately, but a sentence needs it, and so does a time or a repeater.
-  const hidden = dates
-    .filter((date) => date.day && !isInSentence(date) && !/\d/u.test(date.after))
-    .sort((a, b) => a.from - b.from);
+  const hidden = dates.filter(isPlainField).sort((a, b) => a.from - b.from);
   const parts = segments.flatMap((segment) => {
     const text = hidden.reduceRight((rest, date) => {
       const [from, to] = overlap(segment, date);

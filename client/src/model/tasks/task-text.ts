@@ -71,7 +71,7 @@ export function segmentsOf(task: Y.XmlElement): Segment[] {
   return segments;
 }
 
-function partOf(text: string, href: string, isCode: boolean): TaskPart {
+export function partOf(text: string, href: string, isCode: boolean): TaskPart {
   const member = mentionOf(href, text)?.member;
   if (member !== undefined) return { text, member };
   if (href !== "" && !href.startsWith("member:")) return { text, href, isLiteral: true };

@@ -1,4 +1,4 @@
-/** The views' interface to the unchecked to-do items in all notes of one space. */
+/** The views' interface to the to-do items in all notes of one space. */
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Content } from "../../model/content/content.ts";
@@ -6,8 +6,10 @@ import type { Task } from "../../model/tasks/task.ts";
 import type { Observable } from "../../platform/observable.ts";
 
 export interface TaskList {
-  /** Without templates, and notes that are archived or in the trash. */
+  /** The open tasks. Without templates, and notes that are archived or in the trash. */
   readonly byNote: ReadonlyMap<DocumentId, readonly Task[]>;
+  /** The ticked tasks of the same notes. */
+  readonly finishedByNote?: TaskList["byNote"];
   /** `reading`: the list may be out of date. `syncing`: some notes have not arrived yet. */
   readonly state: "reading" | "syncing" | "current" | "failed";
 }

@@ -5,6 +5,7 @@
 import type { PushPreview } from "@skein/shared/chat/push-preview.ts";
 import { type AmendedMessage, signedId } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { isOthersTask } from "../../model/chat/assignment.ts";
 import { alerted } from "../../model/chat/member-mentions.ts";
 import { notificationText } from "../../model/chat/notification-words.ts";
 import { isQuietIn } from "../../model/settings/push-preferences.ts";
@@ -54,6 +55,7 @@ export function planPushes(
         author,
         namesMe: each.alerts({ id: member, name: core.nameOf(member) }),
       }))
+      .filter((each) => !isOthersTask(each))
       .filter(({ namesMe }) => namesMe || !mentionsOnly.includes(channel));
     const newest = messages.at(-1);
     if (newest === undefined) return [];

@@ -1,9 +1,9 @@
-/** Reads a note's unchecked to-do items from the database. Importing this file loads Yjs. */
+/** Reads a note's to-do items from the database. Importing this file loads Yjs. */
 import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
-import { openTasksIn } from "../../model/tasks/task-elements.ts";
+import { finishedTasksIn, openTasksIn } from "../../model/tasks/task-elements.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { IndexedNote } from "./stored-tasks.ts";
 
@@ -28,6 +28,7 @@ export async function readTasks(
     tail: new NoteAuthors(device.suite, note).authored(updates),
   });
   const tasks = openTasksIn(noteContent(session.doc));
+  const finished = finishedTasksIn(noteContent(session.doc));
   session.close();
-  return [upTo, tasks];
+  return [upTo, tasks, finished];
 }

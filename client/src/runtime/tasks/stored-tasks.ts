@@ -1,4 +1,4 @@
-/** Caches the open to-do items of a space's notes in one database row, which can be rebuilt. */
+/** Caches the to-do items of a space's notes in one database row, which can be rebuilt. */
 import { beginningWith, partOf } from "@skein/shared/device/key.ts";
 import { KvFailure, type Reading } from "@skein/shared/device/kv.ts";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -8,9 +8,13 @@ import type { Task } from "../../model/tasks/task.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** Raise it when tasks are read differently. The row is then rebuilt. */
-const format = 2;
+const format = 3;
 
-export type IndexedNote = readonly [lastUpdate: number, tasks: readonly Task[]];
+export type IndexedNote = readonly [
+  lastUpdate: number,
+  tasks: readonly Task[],
+  finished?: readonly Task[],
+];
 
 interface Row {
   readonly format: number;

@@ -1,4 +1,4 @@
-/** Lists the open to-do items in a space's notes from a stored index, rereading changed notes. */
+/** Lists the to-do items in a space's notes from a stored index, rereading changed notes. */
 import { stores } from "@skein/shared/device/stores.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -75,11 +75,14 @@ export class TaskIndex implements SpaceTasks {
     core.onAnew.on(() => changed());
     const list = derived([tree, this.#status], (notes, { state }): TaskList => {
       const byNote = new Map<DocumentId, readonly Task[]>();
-      for (const [id, [, tasks]] of indexed) {
-        if (tasks.length > 0 && notes.get(id)?.template === false && notes.isListed(id))
-          byNote.set(id, tasks);
+      const finishedByNote = new Map<DocumentId, readonly Task[]>();
+      for (const [id, [, tasks, finished = []]] of indexed) {
+        if (tasks.length + finished.length === 0) continue;
+        if (notes.get(id)?.template !== false || !notes.isListed(id)) continue;
+        if (tasks.length > 0) byNote.set(id, tasks);
+        if (finished.length > 0) finishedByNote.set(id, finished);
       }
-      return { byNote, state };
+      return { byNote, finishedByNote, state };
     });
     this.list = {
       get: () => list.get(),
@@ -175,9 +178,9 @@ export class TaskIndex implements SpaceTasks {
       this.#incomplete.add(note);
       return false;
     }
-    const before = this.#indexed.get(note)?.[1] ?? [];
+    const [, open = [], finished = []] = this.#indexed.get(note) ?? [];
     this.#incomplete.delete(note);
     this.#indexed.set(note, now);
-    return !sameValue(before, now[1]);
+    return !sameValue(open, now[1]) || !sameValue(finished, now[2] ?? []);
   }
 }

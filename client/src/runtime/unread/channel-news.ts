@@ -3,6 +3,7 @@
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+import { assignedTask } from "../../model/chat/assignment.ts";
 import { everybody } from "../../model/chat/inlines.ts";
 import { messagePlainText } from "../../model/chat/markdown.ts";
 import { excerptAt } from "../../model/text/words.ts";
@@ -43,7 +44,8 @@ export async function channelNews(
       message,
       author,
       atMs: shownMs(stored.timeMs),
-      excerpt: excerptWith(messagePlainText(text), mine),
+      excerpt: excerptWith(messagePlainText(assignedTask(text) ?? text), mine),
+      ...(assignedTask(text) !== undefined && { isTask: true }),
     }));
   const isMore = messages.length >= looking.countMax;
   const first = messages[0]?.message;

@@ -8,6 +8,7 @@ import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { signedId } from "@skein/shared/crdt/op/amendment.ts";
 import type { MessageRecord } from "@skein/shared/read-models/message-rows.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+import { isOthersTask } from "../../model/chat/assignment.ts";
 import { isImported } from "../../model/chat/imported.ts";
 import { alerted } from "../../model/chat/member-mentions.ts";
 import { amendedMessages, textOf } from "../messages/amended-messages.ts";
@@ -32,7 +33,7 @@ export interface NewMessage {
 }
 
 export interface News {
-  /** Oldest first, without those that were deleted or imported. */
+  /** Oldest first, without those that were deleted or imported, or assign a task to others. */
   readonly messages: readonly NewMessage[];
   /** The number of further messages that are still downloading with the channel's history. */
   readonly coming: number;
@@ -84,6 +85,7 @@ export async function newsIn(
         namesMe: isNamed,
         namedBy: edit?.id,
       };
-    });
+    })
+    .filter((each) => !isOthersTask(each));
   return { messages, coming: found.coming, before: mergeVectors(found.before, far.before) };
 }

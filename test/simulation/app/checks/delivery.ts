@@ -14,11 +14,13 @@ import { isSent, readScreen, type ShownNote } from "../screen.ts";
 import type { Simulation } from "../simulation.ts";
 import { readersOf, type Survey, type View } from "../survey.ts";
 import { holdsUnsendable } from "./convergence.ts";
+import { checkAssignment } from "./tasks.ts";
 
 export async function checkDelivery(sim: Simulation, survey: Survey): Promise<void> {
   for (const message of sim.model.messages) checkMessage(sim, survey, message);
   for (const note of sim.model.notes) checkNote(sim, survey, note);
   for (const line of sim.model.lines) await checkGuestLine(sim, line);
+  for (const line of sim.model.lines) await checkAssignment(sim, survey, line);
 }
 
 function checkMessage(sim: Simulation, survey: Survey, message: Message): void {

@@ -75,6 +75,8 @@ export interface Line extends Content {
   readonly note: Note;
   /** Set if a guest wrote it in the copy behind this link. */
   readonly link: Link | undefined;
+  /** Set for a task. `isTold` is false for its author, and for a member who cannot read the note. */
+  readonly assignment?: { readonly member: string; readonly isTold: boolean };
 }
 
 export class Note {

@@ -29,6 +29,8 @@ import { moveBlocks } from "./move-blocks.ts";
 import { repeatTasks } from "./repeat-tasks.ts";
 import { SelectionTools } from "./selection-tools.tsx";
 import { syncTypedTags, showTags } from "./tags-in-text.ts";
+import { watchAssignments } from "./typed-assignments.ts";
+import { announceTask, notAnnounced } from "../../../runtime/api/announce-task.ts";
 import { addWritingKeys } from "./writing-keys.ts";
 import { useSource } from "../source/use-source.ts";
 import { useRoster } from "../../common/use-roster.ts";
@@ -72,6 +74,13 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
   useSource(editor, space, note.id);
   useEffect(() => markComments(editor, note), [editor, note]);
   useEffect(() => repeatTasks(editor, note.doc.getXmlFragment(note.fragment)), [editor, note]);
+  useEffect(
+    () =>
+      watchAssignments(editor, roster, (text, assignees) =>
+        attempt(announceTask(space, note.id, text, assignees), notAnnounced),
+      ),
+    [editor, roster, space, note.id],
+  );
   const showsAuthors = useObservable(authorsShownIn) === note.id;
   const hasMouse = matchMedia("(pointer: fine)").matches;
   const islands = <Islands editor={editor} attached={note.files} readOnly={readOnly} />;

@@ -9,6 +9,11 @@ import type { OpenNote } from "../../../runtime/api/notes.ts";
 import { noteEditor } from "../editor/note-editor.ts";
 import { DueAtCaret } from "./due-at-caret.tsx";
 import { repeatTasks } from "./repeat-tasks.ts";
+import { watchAssignments } from "./typed-assignments.ts";
+import type { MemberId } from "@skein/shared/id/id.ts";
+import { Roster } from "../../../model/chat/roster.ts";
+import { setRoster } from "../editor/member-mentions.ts";
+import { showPreviews } from "../source/previews.ts";
 import { addWritingKeys } from "./writing-keys.ts";
 
 const nothing = () => {};
@@ -83,4 +88,68 @@ it("returns the caret to the end of the task before another key can arrive", asy
   await expect
     .poll(() => editor.state.doc.firstChild?.children.map((task) => task.textContent))
     .toEqual(["Sow 📅 2020-03-05 early"]);
+});
+
+const roster = new Roster(
+  ["Ben", "Benno"].map((name, at) => ({
+    id: String(at).repeat(32) as MemberId,
+    name,
+    hasLeft: false,
+    isMe: false,
+  })),
+);
+
+/** The assignments that are reported for an edit of a note with one task for Ben. */
+async function assignedBy(edit: (note: ReturnType<typeof withTask>) => unknown) {
+  const note = withTask("Sow @Ben");
+  const reported: string[] = [];
+  note.editor.view.dom.style.whiteSpace = "pre-wrap";
+  setRoster(note.editor, roster);
+  const stop = watchAssignments(note.editor, roster, (text, members) =>
+    reported.push(`${members.map((id) => roster.get(id)?.name).join()}: ${text}`),
+  );
+  await edit(note);
+  stop();
+  return reported;
+}
+
+it.each([
+  [" early", []],
+  [" @Benno", ["Benno: Sow @Ben @Benno"]],
+  ["{Enter}@Benno dig{Tab} deep", ["Benno: @Benno dig deep"]],
+  ["{Enter}Dig @Ben{Backspace}", []],
+  ["{Enter}{Enter}Thanks @Benno", []],
+])("reports the assignments of typing %j", async (keys, expected) => {
+  expect(await assignedBy(() => userEvent.keyboard(keys))).toEqual(expected);
+});
+
+it("reports no assignment for a moved task, a pasted document or a remote edit", async () => {
+  const reported = await assignedBy(({ editor, doc }) => {
+    const list = editor.state.doc.firstChild!;
+    editor.commands.clearContent();
+    editor.commands.insertContent(list);
+    const items = '<li data-type="taskItem">Dig @Benno</li>'.repeat(6);
+    editor.commands.insertContentAt(0, `<ul data-type="taskList">${items}</ul>`);
+    const [text] = noteContent(doc).createTreeWalker(
+      (type) => type instanceof Y.XmlText && type.length > 0,
+    );
+    (text as Y.XmlText).insert(0, "@Ben ");
+    expect(editor.state.doc.textContent.match(/@Ben/gu)).toHaveLength(8);
+  });
+  expect(reported).toEqual([]);
+});
+
+it("draws a task's dates until the caret reaches them, and keeps their text", () => {
+  const text = "Sow 📅 2027-01-01 ⏳ 2026-12-24 🛫 2027-02-30";
+  const { editor } = withTask(text);
+  showPreviews(editor);
+  const dates = () =>
+    Array.from(
+      editor.view.dom.querySelectorAll<HTMLElement>("[data-date]"),
+      ({ dataset }) => dataset["date"],
+    );
+  expect(dates()).toEqual(["due 1 Jan 2027", "scheduled 24 Dec 2026"]);
+  expect(editor.view.dom.querySelector("li p")?.textContent).toBe(text);
+  editor.commands.setTextSelection(12);
+  expect(dates()).toEqual(["scheduled 24 Dec 2026"]);
 });

@@ -1,4 +1,4 @@
-/** Draws formulas, diagrams and footnote marks in place of their source, which appears when the caret reaches it. */
+/** Draws formulas, diagrams, dates and footnote marks in place of their source, which appears when the caret reaches it. */
 import type { Editor } from "@tiptap/core";
 import type { EditorState } from "@tiptap/pm/state";
 import { Decoration, DecorationSet, type EditorView } from "@tiptap/pm/view";
@@ -59,6 +59,7 @@ function decorate({ doc, selection }: EditorState, hasCaret: boolean): Decoratio
         if (isOpen || at === undefined) return [];
         return [styled("source-hidden"), preview(part, doc.nodeAt(at)?.textContent)];
       }
+      case "date":
       case "math":
       case "display math":
       case "diagram":
@@ -75,6 +76,12 @@ function preview({ kind, to, body, isBlock }: Part, title = ""): Decoration {
     const element = view.dom.ownerDocument.createElement(isBlock ? "div" : "span");
     Object.assign(element, { className: "source-preview", title });
     element.dataset["kind"] = kind;
+    if (kind === "date") {
+      // CSS draws it, so that the note's text has the date only once.
+      element.dataset["date"] = body;
+      element.ariaHidden = "true";
+      return element;
+    }
     const source = kind === "properties" ? "" : body;
     element.textContent = source;
     draw(element, kind, body).catch((error: unknown) => {

@@ -1,4 +1,4 @@
-/** Finds a note's formulas, diagrams, footnotes, properties and links that are stored as text. */
+/** Finds a note's formulas, diagrams, footnotes, properties, dates and links that are stored as text. */
 import { Mark, type Node } from "@tiptap/pm/model";
 import { isLinkAddress } from "../../../model/note/links.ts";
 import {
@@ -11,6 +11,7 @@ import {
   targetsOf,
   wikiLinks,
 } from "../../../model/note/source-syntax.ts";
+import { readableDates } from "../../../model/tasks/due-date.ts";
 import { segmentsOf } from "../../../model/text/linkify.ts";
 
 export interface Part {
@@ -18,6 +19,7 @@ export interface Part {
     | SourceSpan["kind"]
     /** Text between two prices that was marked as a formula. */
     | "prices"
+    | "date"
     | "diagram"
     | "properties"
     | "key"
@@ -60,7 +62,8 @@ function scan(node: Node): Part[] {
     return value === "" ? [] : [whole(node, kind, value)];
   });
   node.forEach((child, at) => {
-    for (const part of partsIn(child))
+    const isTaskLine = node.type.name === "taskItem" && child.type.name === "paragraph";
+    for (const part of isTaskLine ? [...partsIn(child), ...dateParts(child)] : partsIn(child))
       parts.push({ ...part, from: at + 1 + part.from, to: at + 1 + part.to });
   });
   return parts;
@@ -73,6 +76,18 @@ const whole = ({ nodeSize }: Node, kind: Part["kind"], body: string): Part => ({
   to: nodeSize - 1,
   isBlock: true,
 });
+
+function dateParts({ children }: Node): Part[] {
+  const prose = children.map(({ text, marks, nodeSize }) => {
+    const isLiteral = marks.some(({ type }) => /^(?:code|link|source|strike)$/u.test(type.name));
+    return (!isLiteral && text) || "\uFFFC".repeat(nodeSize);
+  });
+  return readableDates(prose.join("")).map(({ text, ...at }) => ({
+    kind: "date",
+    body: text,
+    ...at,
+  }));
+}
 
 function codeParts(node: Node): Part[] {
   const { attrs, textContent: text } = node;

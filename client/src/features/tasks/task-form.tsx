@@ -1,0 +1,179 @@
+/** Creates a task. Copying a message to a wider audience needs a separate confirmation. */
+import { type ReactNode, useCallback, useMemo, useRef, useState } from "react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { messagePlainText } from "../../model/chat/markdown.ts";
+import { editableText } from "../../model/chat/member-mentions.ts";
+import { pathOf } from "../../model/places/place.ts";
+import { dueText } from "../../model/tasks/due-date.ts";
+import { assigneesOf } from "../../model/tasks/task.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { announceTask, notAnnounced } from "../../runtime/api/announce-task.ts";
+import { counted } from "../../model/text/list-words.ts";
+import { Dialog } from "../../ui/dialog.tsx";
+import { Choice, Switch, TextField } from "../../ui/field.tsx";
+import { Form } from "../../ui/form.tsx";
+import { showNotice } from "../../ui/notices.tsx";
+import { CopyActions, copyWarning } from "../chat/copy-form.tsx";
+import type { MessageFormProps } from "../chat/message-dialog.tsx";
+import { textOrFileNames } from "../chat/message-quote.tsx";
+import { useAppNavigation, useSpace } from "../common/app-context.ts";
+import { taskFiles } from "./task-files.ts";
+import { rosterOf } from "../../runtime/api/roster.ts";
+import { DueField } from "../notes/aids/due-dialog.tsx";
+import {
+  assigneeWarning,
+  hasOutsideReaders,
+  newNoteTitle,
+  taskLine,
+  type TaskTarget,
+  taskTargets,
+} from "./message-task.ts";
+import { useOpen } from "../../ui/use-open.ts";
+import "../chat/share-dialog.css";
+
+interface TaskFormProps extends Pick<MessageFormProps, "from" | "onClose"> {
+  /** The message that the task is made from. */
+  readonly source?: MessageFormProps;
+  readonly onCreated?: (isOwn: boolean) => void;
+}
+
+export function AddTaskDialog(props: Omit<TaskFormProps, "from">): ReactNode {
+  return (
+    <Dialog title="Add task" onClose={props.onClose}>
+      <TaskForm {...props} from={useSpace()} />
+    </Dialog>
+  );
+}
+
+const leaveOpen = (): void => {};
+
+export function TaskForm(props: TaskFormProps): ReactNode {
+  const [{ app }, { from }] = [useAppNavigation(), props];
+  const opening = useOpen(
+    useCallback(() => taskTargets(app, from), [app, from]),
+    leaveOpen,
+  );
+  if (opening.kind === "failed") throw opening.error;
+  return opening.kind === "open" && <Fields {...props} offered={opening.value} />;
+}
+
+interface FieldsProps extends TaskFormProps {
+  readonly offered: readonly TaskTarget[];
+}
+
+function Fields({ from, source, onCreated, onClose, offered }: FieldsProps): ReactNode {
+  const message = source?.message;
+  const { app, go } = useAppNavigation();
+  const roster = useMemo(() => rosterOf(from), [from]);
+  const [targets, setTargets] = useState(offered);
+  const [chosen, setChosen] = useState(targets[0]?.value ?? "");
+  const [text, setText] = useState(() =>
+    message
+      ? (messagePlainText(editableText(message, roster)) || textOrFileNames(message)).replaceAll(
+          /\s+/gu,
+          " ",
+        )
+      : "",
+  );
+  const [assignee, setAssignee] = useState("");
+  const [due, setDue] = useState("");
+  const [hasFiles, setHasFiles] = useState(true);
+  const [isConfirmed, setConfirmed] = useState(false);
+  const [isBusy, setBusy] = useState(false);
+  const [problem, setProblem] = useState<string>();
+  /** The notes created so far, by target, so that a retry does not create a second note. */
+  const created = useRef(new Map<string, DocumentId>());
+  const target = targets.find(({ value }) => value === chosen);
+  const warning =
+    source &&
+    copyWarning(source, {
+      audience: target?.isWider && "People who cannot read this message can read that note.",
+      expiry: "The task does not disappear with the message.",
+    });
+  const unreadable = target && assigneeWarning(`${text} ${assignee}`, target, roster);
+  const isReady = target !== undefined && text.trim() !== "" && (!warning || isConfirmed);
+
+  const create = async (): Promise<void> => {
+    if (!isReady) return;
+    if (source && !target.isWider && (await hasOutsideReaders(target))) {
+      setConfirmed(false);
+      return setTargets(targets.with(targets.indexOf(target), { ...target, isWider: true }));
+    }
+    const tag = target.space?.tag ?? (await app.onlyMe?.(from.within ?? from.tag));
+    const space = tag && app.space(tag);
+    if (space === undefined) return setProblem("That note is no longer available. Choose another.");
+    const files = await taskFiles(message && hasFiles ? message.files : [], from, space);
+    if (files === undefined)
+      return setProblem("A file could not be downloaded. Connect, or leave the files out.");
+    const note =
+      target.note ?? created.current.get(chosen) ?? (await space.createNote(newNoteTitle));
+    created.current.set(chosen, note);
+    const path = source && pathOf({ ...source.place, kind: "channel" });
+    const href = path ? `${location.origin}${location.pathname}#${path}` : "";
+    const task = `${text.trim()} ${assignee}`;
+    const line = taskLine(task, href, due, roster);
+    if ((await (await space.tasks?.())?.add(note, line, files)) !== "saved")
+      return setProblem("That note is read-only or was deleted. Choose another.");
+    const assignees = assigneesOf({ parts: [{ text: task }] }, roster);
+    attempt(announceTask(space, note, `${task} ${due && dueText(due)}`, assignees), notAnnounced);
+    onCreated?.(assignees.some((id) => roster.get(id)?.isMe));
+    onClose();
+    showNotice("Task created.", {
+      label: "View",
+      run: () => go({ kind: "note", space: space.tag, note }),
+    });
+  };
+  const submit = (): void => {
+    if (isBusy) return;
+    setBusy(true);
+    create()
+      .catch(() => setProblem("The task could not be saved. Please try again."))
+      .finally(() => setBusy(false));
+  };
+
+  return (
+    <Form className="dialog-content" onSubmit={submit}>
+      <TextField label="Task" value={text} onChange={setText} spellCheck startsFocused />
+      <Choice
+        label="Assign to"
+        value={assignee}
+        options={[
+          { value: "", label: "Whoever the task mentions" },
+          ...roster.offered.map((label) => ({ value: `@${label}`, label })),
+        ]}
+        onChange={setAssignee}
+      />
+      <DueField value={due} onChange={setDue} />
+      {message && message.files.length > 0 && (
+        <Switch isOn={hasFiles} onChange={setHasFiles}>
+          Include {counted(message.files.length, "file")}
+        </Switch>
+      )}
+      <Choice
+        label="Add to note"
+        value={chosen}
+        options={targets}
+        onChange={(value) => {
+          setChosen(value);
+          setConfirmed(false);
+        }}
+      />
+      {unreadable && (
+        <p className="shared-warning" role="alert">
+          {unreadable}
+        </p>
+      )}
+      {warning && (
+        <>
+          <p className="shared-warning">{warning}</p>
+          <Switch isOn={isConfirmed} onChange={setConfirmed}>
+            Add it anyway
+          </Switch>
+        </>
+      )}
+      <CopyActions problem={problem} isBusy={isBusy} isReady={isReady} onClose={onClose}>
+        Create task
+      </CopyActions>
+    </Form>
+  );
+}

@@ -1,0 +1,26 @@
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { assignmentText } from "../../model/chat/assignment.ts";
+import { taskSummary } from "../../model/tasks/task-summary.ts";
+import { rosterOf } from "./roster.ts";
+import type { Space } from "./space.ts";
+
+export const notAnnounced = "The person you assigned the task to could not be notified.";
+
+/** Notifies the assignees who can read the note, except the user. Rejects if the comment is refused. */
+export async function announceTask(
+  space: Space,
+  note: DocumentId,
+  text: string,
+  assignees: readonly string[],
+): Promise<void> {
+  const roster = rosterOf(space);
+  const labels = [...new Set(assignees)].flatMap((id) => {
+    const member = roster.get(id);
+    return member === undefined || member.isMe || member.hasLeft ? [] : member.label;
+  });
+  if (labels.length === 0 || space.tree.get().get(note)?.template !== false) return;
+  const comment = assignmentText(labels, taskSummary(text, roster) || "Untitled task");
+  const comments = await space.openComments(note);
+  const { kind } = await comments.channel.post(comment).finally(() => comments.close());
+  if (kind !== "posted") throw new Error(`The assignment was not posted: ${kind}.`);
+}

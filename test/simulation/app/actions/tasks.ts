@@ -1,0 +1,25 @@
+/** Adding a task for another member, as the task form does. */
+import { taskLine } from "@skein/client/features/tasks/message-task.ts";
+import { announceTask } from "@skein/client/runtime/api/announce-task.ts";
+import { rosterOf } from "@skein/client/runtime/api/roster.ts";
+import { type Feature, skipUnless, type Turn } from "../turn.ts";
+import { pickNote } from "./notes.ts";
+
+async function assignTask(turn: Turn): Promise<void> {
+  const note = await pickNote(turn);
+  const [space, token] = [turn.space(note.audience), turn.sim.token("line")];
+  const { id, name } = turn.pick(turn.space(turn.model.workspace).members.get());
+  const isTold = space.members.get().some((member) => member.id === id && !member.isMe);
+  const text = `${token} @${name}`;
+  const list = await turn.attempt(space.tasks?.());
+  const added = list.add(note.place.note, taskLine(text, "", "2027-01-01", rosterOf(space)));
+  skipUnless((await turn.attempt(added)) === "saved");
+  const act = turn.began(`assigns ${text} in ${note.title} of ${note.audience.name}`);
+  const line = { token, note, link: undefined, act, file: undefined, wasSent: false };
+  turn.model.lines.push(line);
+  await turn.attempt(announceTask(space, note.place.note, text, [id]));
+  const announced = { ...line, act: turn.began(`announces ${token}`) };
+  turn.model.lines.push({ ...announced, assignment: { member: id, isTold } });
+}
+
+export const tasks: Feature = { assignTask: { weight: 4, run: assignTask } };
