@@ -7,6 +7,7 @@
  */
 import { parseArgs } from "node:util";
 import { chatBench } from "./chat.ts";
+import { chatListBench } from "./chat-list.ts";
 import { conversationsBench, membersBench } from "./company.ts";
 import { crdtBench } from "./crdt.ts";
 import { type Bench, lineOf, tableOf } from "./figure.ts";
@@ -44,6 +45,7 @@ const benches: readonly Bench[] = [
     tableBench,
     chatBench,
     searchBench,
+    chatListBench,
     conversationsBench,
     membersBench,
     roomfulBench,

@@ -52,7 +52,7 @@ test("both go on writing while the relay is down, across a reload, and converge 
   ] as const) {
     await tab.openChannel();
     for (const words of mine)
-      await expect(tab.tick(words)).toHaveAccessibleName(/^Waiting, only on this/);
+      await expect(tab.tick(words)).toHaveAccessibleName(/^Waiting to be sent/);
     const outbox = await tab.openOutbox();
     for (const words of [...mine, "Harvest"]) await expect(outbox).toContainText(words);
     await countsAgree(tab);
@@ -89,11 +89,11 @@ test("working offline by choice holds everything back until it is switched off",
   await ana.tab.say("kept back");
   await expect(ana.tab.syncPill).toHaveText(/^Offline, 1 change saved on this device/);
   await ben.tab.say("from outside");
-  await expect(ben.tab.tick("from outside")).toHaveAccessibleName(/^Sent: safe to close/);
+  await expect(ben.tab.tick("from outside")).toHaveAccessibleName(/^Sent\. Message info/);
 
   await ana.tab.keptForOffline();
   await ana.tab.page.reload();
-  await expect(ana.tab.tick("kept back")).toHaveAccessibleName(/^Waiting, only on this device/);
+  await expect(ana.tab.tick("kept back")).toHaveAccessibleName(/^Waiting to be sent/);
   await expect(ana.tab.syncPill).toHaveText(/^Offline, 1 change saved on this device/);
   await expect(ana.tab.message("from outside")).toBeHidden();
   await expect(ben.tab.message("kept back")).toBeHidden();

@@ -26,7 +26,7 @@ test("ticks and message info tell each step when it is true, and not before", as
   await Promise.all([ana.tab.keptForOffline(), ben.tab.keptForOffline()]);
   await relay.down();
   await ana.tab.say("one");
-  await expect(ana.tab.tick("one")).toHaveAccessibleName(/^Waiting, only on this device/);
+  await expect(ana.tab.tick("one")).toHaveAccessibleName(/^Waiting to be sent/);
   await relay.up();
   // Ben's app is open, in another place: it has the message, he has not seen it.
   await expect(ana.tab.tick("one")).toHaveAccessibleName(/Delivered to everyone\./, {
@@ -104,7 +104,7 @@ test("ticks and message info tell each step when it is true, and not before", as
   await expect(bens.getByRole("region")).toHaveCount(0);
   await ben.context.close();
   await ana.tab.say("five");
-  await expect(ana.tab.tick("five")).toHaveAccessibleName(/^Sent: safe to close/);
+  await expect(ana.tab.tick("five")).toHaveAccessibleName(/^Sent\. Message info/);
 
   // Who was there when it was written counts: the first message was for Ben alone.
   const info = ana.tab.page.getByRole("complementary", { name: "Message info" });
@@ -153,16 +153,16 @@ test("three members, one on two devices, at two relays: ticks are true for who w
   await Promise.all([relays.first.down(), relays.second.down()]);
   await ana.composer.press("ArrowUp");
   await ana.page.keyboard.type("!\n");
-  await expect(ana.message("zero!")).toContainText(/edited.*only on this device/);
+  await expect(ana.message("zero!")).toContainText(/edited.*waiting to be sent/);
   await expect(ana.tick("zero!")).toHaveAccessibleName(/^Delivered to everyone/);
   await ana.say("one");
-  await expect(ana.tick("one")).toHaveAccessibleName(/^Waiting, only on this device/);
+  await expect(ana.tick("one")).toHaveAccessibleName(/^Waiting to be sent/);
 
   // Her relay is back, and Ben's is not: his app is open and has nothing.
   await relays.first.up();
   await tryAgain(ana);
-  await expect(ana.tick("one")).toHaveAccessibleName(/^Sent: safe to close/);
-  await expect(ana.message("zero!")).not.toContainText("only on this device");
+  await expect(ana.tick("one")).toHaveAccessibleName(/^Sent\. Message info/);
+  await expect(ana.message("zero!")).not.toContainText("waiting to be sent");
   await ana.tick("one").click();
   await expect(listed("Waiting")).toHaveText([/Ben/, /Cleo/]);
 

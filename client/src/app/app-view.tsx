@@ -48,6 +48,12 @@ const Tips = later(() =>
     () => () => null,
   ),
 );
+const AvatarPictures = later(() =>
+  import("../features/presence/avatar-pictures.ts").then(
+    (part) => part.AvatarPictures,
+    () => () => null,
+  ),
+);
 const ShareDialog = later(
   async () => (await import("../features/chat/share-dialog.tsx")).ShareDialog,
 );
@@ -182,9 +188,12 @@ export function AppView({ app, invite, shared }: AppViewProps) {
       <Notices />
       <Announcer />
       {isShown && (
-        <Failure what="A tooltip">
+        <Failure what="Part of this page">
           <Meanwhile>
             <Tips />
+          </Meanwhile>
+          <Meanwhile>
+            <AvatarPictures />
           </Meanwhile>
         </Failure>
       )}
@@ -227,6 +236,7 @@ const overlayOf = (link: string): Overlay => ({
 /** Whether the dialog names its own space, such as a conversation in the displayed space. */
 const hasOwnSpace = (overlay: Overlay) =>
   overlay.kind === "day" ||
+  overlay.kind === "pictures" ||
   overlay.kind === "channel" ||
   overlay.kind === "stays" ||
   overlay.kind === "primary owner" ||

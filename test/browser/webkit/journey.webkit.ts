@@ -28,7 +28,7 @@ test("a WebKit member and a Chromium member share a space", async ({ browser, we
   const sendFromAna = ana.page.getByRole("button", { name: "Send", exact: true });
 
   await test.step("join", async () => {
-    await wen.introduce("Wen");
+    await wen.fill(/^Your name/, "Wen");
     await wen.click(/^Join/);
     await expect(ana.members).toContainText("Wen");
     await wen.openChannel();

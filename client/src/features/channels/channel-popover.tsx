@@ -31,6 +31,7 @@ import {
 } from "./channel-gestures.ts";
 import { useNotifyEntries } from "./channel-notify.tsx";
 import { useAnnouncementEntries } from "./announcement-entries.tsx";
+import { useOrderEntries } from "./order-entries.tsx";
 import { useParts } from "../common/use-parts.ts";
 import { newNoteFor } from "../common/fresh-note.ts";
 
@@ -69,6 +70,7 @@ function Entries({
     icon,
     onAction,
   });
+  const order = useOrderEntries(channel);
   const isDirect = conversation?.kind === "direct";
   const mayChange = useMayPost(id);
   const mayMove = mayMoveIn(space) && !isLockedFor(space, channel);
@@ -127,6 +129,7 @@ function Entries({
                   ),
             ]
           : [],
+        order,
         // Archived channels keep these entries, because members can still post there.
         notify,
         [

@@ -80,8 +80,8 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
   // An expired message leaves no trace, so it looks the same as one that has not synced.
   const notHere =
     row?.stays === undefined
-      ? "That message is not on this device yet."
-      : "That message has disappeared, or is not on this device yet.";
+      ? "That message has not arrived yet."
+      : "That message has disappeared, or has not arrived yet.";
   const seek = useCallback(
     (message: string) => {
       if (openChannel === undefined) return;
@@ -112,10 +112,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
       );
     }
     if ("message" in wanted) return seek(wanted.message);
-    jumpTo(
-      openChannel.reachDay(wanted.sinceMs),
-      "Messages from that date are not on this device yet.",
-    );
+    jumpTo(openChannel.reachDay(wanted.sinceMs), "Messages from that date have not arrived yet.");
   }, [openChannel, opened, wanted, seek, jumpTo, notHere]);
   return (
     <>

@@ -1,5 +1,4 @@
 /** Small dialogs: create a space, join a space, link a device, and list the keyboard shortcuts. */
-import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { shortcuts } from "../../ui/keys.ts";
 import { LinkDevice } from "../devices/link-device.tsx";

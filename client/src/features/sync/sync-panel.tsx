@@ -5,7 +5,7 @@ import {
   syncLagText,
   inSentence,
   connectionPathText,
-  presenceText,
+  devicePresenceText,
 } from "../presence/presence-words.ts";
 import { storageCaution } from "../../runtime/api/trouble-words.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
@@ -69,8 +69,7 @@ export function Devices() {
                 <span className="sync-aside">
                   {syncLagText(device)}
                   {device.isThis && tabs > 1 && `, ${tabs} tabs`}
-                  {!device.isThis &&
-                    `, ${inSentence(presenceText({ ...device, isMe: false }, nowMs))}`}
+                  {!device.isThis && `, ${inSentence(devicePresenceText(device, nowMs))}`}
                   {device.path !== undefined && `, ${connectionPathText([device])}`}
                 </span>
               </span>
