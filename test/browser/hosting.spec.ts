@@ -91,6 +91,7 @@ async function recover(browser: Browser, origin: string, words: string): Promise
   await keepToRelays(context);
   const tab = await openTab(context, origin);
   await press(tab, "I use Skein on another device");
+  await press(tab, "Use recovery words");
   await tab.page.getByRole("textbox").fill(words);
   await tab.page.getByRole("textbox").press("Enter");
   return tab;
@@ -154,6 +155,10 @@ test("a private relay is wiped, restored, migrated and moved, and everyone keeps
     await ana.context.setOffline(true);
     await replaceData();
     await press(ben.tab, /^Invite/);
+    // The options open by themselves if Ben has not reconnected in time to create a link.
+    const options = ben.tab.page.getByRole("button", { name: "Options", exact: true });
+    await options.or(ben.tab.page.getByText("Existing invites")).waitFor();
+    if (await options.isVisible()) await options.click();
     await expect(ben.tab.page.getByText("the relay does not have this link").first()).toBeVisible();
     await ben.tab.page.keyboard.press("Escape");
     await ana.context.setOffline(false);

@@ -31,6 +31,9 @@ test("Safari users are warned, and guided into the installed app", async ({ brow
   await installed.getByRole("button", { name: "I use Skein on another device" }).tap();
   await installed.getByRole("textbox").fill((await words.allInnerTexts()).join(" "));
   await installed.keyboard.press("Enter");
+  await expect(installed.getByText("These are recovery words, not a one-time code")).toBeVisible();
+  await installed.getByRole("button", { name: "Use recovery words" }).tap();
+  await installed.getByLabel("Your recovery words").press("Enter");
   await expect(installed.getByText("Garden").first()).toBeVisible();
 });
 

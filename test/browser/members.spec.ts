@@ -9,6 +9,7 @@ import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Frame } from "@skein/shared/protocol/messages.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { openTab } from "./harness/device.ts";
+import { openAdvanced } from "./harness/own-devices.ts";
 import { arrive } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
@@ -58,7 +59,7 @@ test("who joins by a link to read along finds no place to write, forges nothing,
     await page.getByRole("menuitem", { name: "Remove from the space" }).click();
     const dialog = page.getByRole("dialog", { name: "Remove Ben" });
     await expect(dialog).toBeVisible();
-    await expect(dialog.getByText("Any other working invite link")).toHaveCount(
+    await expect(dialog.getByText("Any invite link that still works")).toHaveCount(
       hasOpenLink ? 1 : 0,
     );
     await page.getByRole("button", { name: "Remove", exact: true }).click();
@@ -77,11 +78,24 @@ test("who joins by a link to read along finds no place to write, forges nothing,
 
   // It was there to be had, for a member.
   await letIn.click();
+  await expect(page.getByRole("dialog")).toContainText("“Not sent”, will be delivered");
+  await page.getByRole("button", { name: "Restore access", exact: true }).click();
+  await expect(page.getByRole("dialog")).toBeHidden();
   await expect(letIn).toHaveCount(0);
   await expect(ana.tab.syncPill).toHaveText(/Up to date|nobody else online/);
   await back.page.reload();
   await expect(back.message("While Ben is away")).toBeVisible();
   await expect(told).toHaveCount(0);
+  // The first link predates the removal and could not readmit Ben, so the dialog creates another.
+  await page.getByRole("button", { name: "Invite", exact: true }).first().click();
+  await page.getByRole("button", { name: "Options", exact: true }).click();
+  const revoke = page.getByRole("button", { name: "Revoke this invite" });
+  for (const count of [2, 1]) {
+    await expect(revoke).toHaveCount(count);
+    await revoke.first().click();
+  }
+  await expect(revoke).toHaveCount(0);
+  await page.keyboard.press("Escape");
   await removeAndSay("While Ben is there", false);
   await expect(told).toBeVisible();
   expect(await back.messages()).toEqual(["Who is there?", "While Ben is away"]);
@@ -150,7 +164,7 @@ test("a backup brings everything back with no relay, a passphrase closes the dev
   await ana.tab.say("The plums are ripe");
   await expect(ana.tab.tick("The plums are ripe")).toHaveAccessibleName(/Sent/);
   const { page } = ana.tab;
-  await ana.tab.openSettings("Devices and recovery");
+  await openAdvanced(ana.tab);
   await page.getByRole("button", { name: "Back up" }).click();
   await page.getByLabel("Passphrase").fill(passphrase);
   const saving = page.waitForEvent("download");
@@ -183,7 +197,7 @@ test("a backup brings everything back with no relay, a passphrase closes the dev
   await other.keyboard.press("Enter");
   await expect(note).toBeVisible();
 
-  await restored.openSettings("Devices and recovery");
+  await openAdvanced(restored);
   await other.getByRole("button", { name: "Reset identity" }).click();
   await expect(other.getByText("There is no other member who can remove you.")).toBeVisible();
   await other.getByRole("button", { name: "Erase this device" }).click();

@@ -99,8 +99,9 @@ test("an owner keeps order and a member blocks, also offline", async ({ browser,
     await ana.openChannel();
     await ana.page.getByRole("button", { name: "Members (2)" }).click();
     await chooseInMemberMenu(ana, "Ben", "Remove from the space");
+    await ana.page.getByText("Details and options").click();
     await ana.page.getByText("Also delete their messages").click();
-    await ana.page.getByRole("button", { name: "Remove", exact: true }).click();
+    await ana.page.getByRole("button", { name: "Remove and delete messages" }).click();
     await expect(
       ana.page.getByRole("article").getByText("Message removed by an owner"),
     ).toHaveCount(2);

@@ -16,6 +16,7 @@ test("the primary owner restricts inviting, appoints an owner and hands over", a
   await test.step("an editor can no longer invite", async () => {
     await expect(ben.page.getByRole("button", invite).first()).toBeVisible();
     await ana.page.getByRole("button", invite).first().click();
+    await ana.page.getByRole("button", { name: "Options", exact: true }).click();
     await ana.page.getByText("Only owners can invite").click();
     await expect(ana.page.getByRole("switch")).toBeChecked();
     await ana.page.keyboard.press("Escape");

@@ -258,9 +258,9 @@ test("only a note's audience holds its title, its text and its keys", async ({
     /Show in the text: Gus.*Gus \(via guest link\)\s*Quote me/,
   );
   await toggleOffline(guest);
-  await expect(guest.page.getByText(/removed you from “Grievances”/).first()).toBeVisible();
   await expect(guest.editor).toHaveAttribute("contenteditable", "false");
   await expect(guest.page.getByText("before your last changes were sent")).toBeVisible();
+  await expect(guest.page.getByText(/removed you|access ended|read-only/i)).toHaveCount(0);
   await expect(guest.editor).toContainText("says Gus twice");
   await guest.page.getByRole("button", { name: "Save or copy" }).click();
   const saving = guest.page.waitForEvent("download");

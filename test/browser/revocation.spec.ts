@@ -12,6 +12,7 @@ import { createEditLink, openAudience } from "./harness/audiences.ts";
 import { type DeviceTab, keepToRelays, openTab } from "./harness/device.ts";
 import {
   linkInto,
+  openAdvanced,
   press,
   readWords,
   recoverWith,
@@ -109,8 +110,11 @@ for (const way of ["from the first device", "with only the words"]) {
     }
     // The reader must follow the rotations with these keys, which are as old as the phone's.
     const control = await copyOf(ana);
-    await ana.openSettings("Devices and recovery");
-    const row = ana.page.getByRole("listitem").filter({ hasText: "old-phone." });
+    await openAdvanced(ana);
+    const row = ana.page
+      .getByRole("group")
+      .getByRole("paragraph")
+      .filter({ hasText: "old-phone." });
     await expect(row).toContainText("Can be fully revoked");
     await revokeOther(ana, undefined, "old-phone.");
     const progress = ana.page.getByRole("list", { name: "Revocation progress" });
@@ -177,9 +181,9 @@ test("a phone that is revoked with the passphrase is erased and recovers from th
   await expect(phone.message("Before")).toBeVisible();
 
   const passphrase = laptop.page.getByLabel("Recovery passphrase", { exact: true });
-  await laptop.openSettings("Devices and recovery");
+  await openAdvanced(laptop);
   await press(laptop, "Protect words …");
-  await laptop.page.getByLabel("Your twelve words").fill(words);
+  await laptop.page.getByLabel("Your recovery words").fill(words);
   await passphrase.fill("four cups of tea");
   await press(laptop, "Save");
   await press(laptop, /^Revoke /);

@@ -107,6 +107,7 @@ test("erasing the device reloads a tab with unsaved changes without asking", asy
   const release = await stallDisk(page);
   await tab.say("The key is under the pot");
   await tab.openSettings("Devices and recovery");
+  await page.getByText("Advanced").click();
   await page.getByRole("button", { name: "Reset identity" }).click();
   await page.getByRole("button", { name: "Erase this device" }).click();
   await page.getByRole("button", { name: "Erase and start over" }).click();

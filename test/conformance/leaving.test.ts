@@ -108,6 +108,10 @@ it("a space is put away on one device, and comes back with everything", async ()
   await vi.waitFor(() => expect(back.channels.get()).toHaveLength(1), eventually);
   const channel = await openGeneral(back);
   await vi.waitFor(() => expect(textsIn(channel)).toEqual(texts), eventually);
+  const logs = () => back.core.membership.get().members.get(back.core.me)?.replicas;
+  await vi.waitFor(() => expect(logs()).toHaveLength(3), eventually);
+  const devices = () => back.members.get().find(({ isMe }) => isMe)?.devices;
+  await vi.waitFor(() => expect(devices()).toHaveLength(2), eventually);
 });
 
 it("a space that two tabs are putting away is put away, and not left", async () => {

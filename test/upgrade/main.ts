@@ -15,7 +15,7 @@ import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
 import { createEditLink, moveNote } from "../browser/harness/audiences.ts";
 import { type DeviceTab, keepToRelays, openTab } from "../browser/harness/device.ts";
 import { postPoll } from "../browser/harness/group-chat.ts";
-import { linkInto, press, revokeOther } from "../browser/harness/own-devices.ts";
+import { linkInto, openAdvanced, press, revokeOther } from "../browser/harness/own-devices.ts";
 import { subscribeToPush } from "../browser/harness/push.ts";
 import { UserCommand } from "../support/command.ts";
 import { untilIdle } from "../support/idle.ts";
@@ -105,7 +105,7 @@ async function withSqlite(): Promise<void> {
   await save("device-export", await exportFrom(page));
   await saveDevice("device", ana);
 
-  await ana.openSettings("Devices and recovery");
+  await openAdvanced(ana);
   await page.getByRole("button", { name: "Back up" }).click();
   await page.getByLabel("Passphrase").fill(passphrase);
   const download = page.waitForEvent("download");

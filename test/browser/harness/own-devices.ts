@@ -5,6 +5,14 @@ import type { DeviceTab } from "./device.ts";
 export const press = ({ page }: DeviceTab, name: string | RegExp): Promise<void> =>
   page.getByRole("button", { name, exact: true }).last().click();
 
+export async function openAdvanced(tab: DeviceTab): Promise<void> {
+  await tab.openSettings("Devices and recovery");
+  await tab.page.getByRole("button", { name: "Link a device" }).waitFor();
+  // Earlier releases show everything at once.
+  for (const each of await tab.page.getByText("Advanced", { exact: true }).all())
+    await each.click();
+}
+
 export async function readWords(tab: DeviceTab): Promise<string> {
   await tab.openSettings("Devices and recovery");
   await press(tab, "Recovery words");
@@ -23,7 +31,8 @@ export async function showWords(tab: DeviceTab): Promise<string> {
 
 export async function recoverWith(tab: DeviceTab, words: string): Promise<void> {
   await press(tab, "I use Skein on another device");
-  await tab.page.getByLabel("Link or twelve words").fill(words);
+  await press(tab, "Use recovery words");
+  await tab.page.getByLabel("Your recovery words").fill(words);
   await press(tab, "Continue");
 }
 
@@ -35,19 +44,19 @@ export async function linkInto(
 ): Promise<void> {
   await host.openSettings("Devices and recovery");
   await press(host, "Link a device");
-  await recoverWith(
-    guest,
-    await host.page.getByRole("textbox", { name: "Link", exact: true }).inputValue(),
-  );
+  const link = await host.page.getByRole("textbox", { name: "Link", exact: true }).inputValue();
+  await press(guest, "I use Skein on another device");
+  await guest.page.getByLabel(/^Link or (one-time code|twelve words)/).fill(link);
+  await press(guest, "Continue");
   for (const each of [guest, host]) await press(each, "Yes, they match");
   await press(host, lastButton);
 }
 
 /** Removes the words from every device, and ends at the device list. */
 export async function protectWords(tab: DeviceTab, words: string): Promise<void> {
-  await tab.openSettings("Devices and recovery");
+  await openAdvanced(tab);
   await press(tab, "Protect words …");
-  await tab.page.getByLabel("Your twelve words").fill(words);
+  await tab.page.getByLabel("Your recovery words").fill(words);
   await tab.page.getByRole("combobox", { name: "On this device" }).selectOption("none");
   await press(tab, "Save");
 }
@@ -56,7 +65,7 @@ export async function protectWords(tab: DeviceTab, words: string): Promise<void>
 export async function revokeOther(tab: DeviceTab, words?: string, name?: string): Promise<void> {
   await press(tab, name === undefined ? /^Revoke / : `Revoke ${name}`);
   if (words !== undefined) {
-    await tab.page.getByLabel("Your twelve words").fill(words);
+    await tab.page.getByLabel("Your recovery words").fill(words);
     await press(tab, "Continue");
   }
   await press(tab, "Revoke device");

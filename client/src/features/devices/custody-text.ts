@@ -1,9 +1,6 @@
 /** Explains whether a device can be fully revoked, given its access to the recovery words. */
 import type { Custody, OwnDevice } from "../../runtime/api/devices.ts";
 
-export const wrongRecoveryWordsText =
-  "These are not your recovery words. Check their order and spelling.";
-
 const byCustody: Readonly<Record<Custody | "older", string>> = {
   none: "Can be fully revoked",
   passphrase: "Managing device with a recovery passphrase. Can be fully revoked",

@@ -39,7 +39,7 @@ export function InstallDialog({ onClose }: { readonly onClose: () => void }) {
             <li>Let this tab finish syncing, and write down your recovery words.</li>
             <li>{steps}</li>
             <li>Open the installed app and choose “I use Skein on another device”.</li>
-            <li>Enter your recovery words there, or paste the link from “Link a device”.</li>
+            <li>Choose “Use recovery words” there, or paste the link from “Link a device”.</li>
           </ol>
           <div className="dialog-actions">
             <Button onPress={() => show({ kind: "link device", link: undefined })}>

@@ -10,12 +10,18 @@ import { QrCode } from "../../ui/qr-code.tsx";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { copyShown } from "../../ui/clipboard.ts";
+import { Disclosure } from "../../ui/disclosure.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { Unlocked } from "./unlocked.tsx";
 import { RestoreForm } from "./restore-form.tsx";
 import { SaveWordsPrompt } from "./save-words-prompt.tsx";
-import { linkingEndedMessages, linkingRefusalText } from "./linking-words.ts";
+import {
+  linkingEndedMessages,
+  linkingRefusalText,
+  mixUpText,
+  oneTimeCode,
+} from "./linking-words.ts";
 import type { Linking } from "../../runtime/api/devices.ts";
 import { Form, FormError } from "../../ui/form.tsx";
 import { DoneAction } from "../../ui/dialog-actions.tsx";
@@ -104,7 +110,7 @@ function LinkingFlow({
             ? "This link came from your other device. Everything you have there will sync to this one."
             : "The device that showed this link will get access to everything you have here. Continue only if it is yours and you have it with you."}
         </p>
-        {problem !== undefined && <Problem words={problem} />}
+        <FormError>{problem}</FormError>
         <div className="dialog-actions">
           <Button look="quiet" onPress={onClose}>
             Not now
@@ -126,7 +132,7 @@ function LinkingFlow({
       onClose={onClose}
     />
   ) : (
-    problem !== undefined && <Problem words={problem} />
+    <FormError>{problem}</FormError>
   );
 }
 
@@ -141,35 +147,44 @@ interface EntryProps {
 function Entry({ busy, problem, onBegin, onRestore, onClose }: EntryProps) {
   const [text, setText] = useState("");
   const [tried, setTried] = useState("");
+  const [recovers, setRecovers] = useState(false);
+  const mixUp = mixUpText(text, recovers ? "recovery" : "linking");
   return (
     <Form
       className="linking stack-loose"
       onSubmit={() => {
         if (text.trim() === "" || busy) return;
         setTried(text);
-        onBegin(text);
+        if (mixUp === undefined) onBegin(text);
       }}
     >
       <p className="panel-quiet">
-        On your other device, open <b>Settings</b>, go to Devices and recovery, and choose{" "}
-        <b>Link a device</b>. Scan the code with this device’s camera, or enter the link or words
-        shown beside it.
+        {recovers ? (
+          "Enter the twelve recovery words that you wrote down."
+        ) : (
+          <>
+            On your other device, open <b>Settings</b>, go to Devices and recovery, and choose{" "}
+            <b>Link a device</b>. Scan the QR code with this device’s camera, or enter the link.
+          </>
+        )}
       </p>
       <TextField
-        label="Link or twelve words"
+        key={String(recovers)}
+        label={recovers ? "Your recovery words" : "Link or one-time code"}
         value={text}
         onChange={setText}
         startsFocused
-        hint="If you have no other device, enter your recovery words."
-        problem={text === tried ? problem : undefined}
+        problem={text === tried ? (mixUp ?? problem) : undefined}
       />
       <div className="dialog-actions">
         <Button look="quiet" onPress={onClose}>
           Back
         </Button>
-        <Button isDisabled={busy} onPress={() => onBegin(undefined)}>
-          Show a code here
-        </Button>
+        {!recovers && (
+          <Button isDisabled={busy} onPress={() => onBegin(undefined)}>
+            Show a code here
+          </Button>
+        )}
         <Button
           submits
           look={text.trim() === "" ? "plain" : "primary"}
@@ -179,6 +194,17 @@ function Entry({ busy, problem, onBegin, onRestore, onClose }: EntryProps) {
           Continue
         </Button>
       </div>
+      <Button
+        look="quiet"
+        wide
+        isDisabled={busy}
+        onPress={() => {
+          setRecovers(!recovers);
+          setTried("");
+        }}
+      >
+        {recovers ? "Use a one-time code" : "Use recovery words"}
+      </Button>
       <Button look="quiet" wide isDisabled={busy} onPress={onRestore}>
         Restore from a backup
       </Button>
@@ -246,20 +272,18 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
     case "no relay":
       return (
         <div className="linking stack-loose">
-          <Problem
-            words={
-              state.needsToken
-                ? `The relay ${state.relay} is private. To link a device, first join a space there or enter the operator’s token. If you are a member, ask the operator to raise SKEIN_MEMBER_SPACES.`
-                : `The relay ${state.relay} is not responding, and both devices need it to link. Retrying automatically.`
-            }
-          />
+          <FormError>
+            {state.needsToken
+              ? `The relay ${state.relay} is private. To link a device, first join a space there or enter the operator’s token. If you are a member, ask the operator to raise SKEIN_MEMBER_SPACES.`
+              : `The relay ${state.relay} is not responding, and both devices need it to link. Retrying automatically.`}
+          </FormError>
           <Cancel onClose={onClose} />
         </div>
       );
     case "ended":
       return (
         <div className="linking stack-loose">
-          <Problem words={linkingEndedMessages[state.why]} />
+          <FormError>{linkingEndedMessages[state.why]}</FormError>
           <div className="dialog-actions">
             <Button look="quiet" onPress={onClose}>
               Close
@@ -284,21 +308,10 @@ function Code({ link, words, isNew, onClose }: CodeProps) {
   return (
     <div className="linking stack-loose">
       <p className="panel-quiet">
-        {isNew ? (
-          "Scan this with the device where you already use Skein, or open the link there."
-        ) : (
-          <>
-            Scan this with the camera of your new device, or open the link there. You can also open
-            Skein on it, press <b>I use Skein on another device</b> and enter these words.
-          </>
-        )}
+        Scan this with {isNew ? "the device where you already use Skein" : "your new device"}, or
+        open the link there.
       </p>
       <QrCode text={link} label="QR code that links the other device" />
-      {!isNew && (
-        <p className="linking-words" aria-label="Twelve words">
-          {words}
-        </p>
-      )}
       <TextField
         label="Link"
         value={link}
@@ -310,6 +323,15 @@ function Code({ link, words, isNew, onClose }: CodeProps) {
           </Button>
         }
       />
+      {!isNew && (
+        <Disclosure label="Type a one-time code instead">
+          <p className="panel-quiet">
+            On the new device, choose <b>I use Skein on another device</b> and type this code. Do
+            not keep it: it cannot recover anything.
+          </p>
+          <p className="linking-words">{oneTimeCode(words)}</p>
+        </Disclosure>
+      )}
       <Cancel onClose={onClose} />
     </div>
   );
@@ -322,5 +344,3 @@ const Cancel = ({ onClose }: { readonly onClose: () => void }) => (
     </Button>
   </div>
 );
-
-const Problem = ({ words }: { readonly words: string }) => <FormError>{words}</FormError>;

@@ -1,5 +1,6 @@
 /** Interface text that explains why linking failed and what the user can do. */
 import type { WhyEnded } from "@skein/shared/space/linking.ts";
+import { parseCarried } from "@skein/shared/space/linking-secret.ts";
 import type { LinkingRefusal } from "../../runtime/api/devices.ts";
 
 export const linkingEndedMessages: Readonly<Record<WhyEnded, string>> = {
@@ -22,7 +23,7 @@ export const linkingEndedMessages: Readonly<Record<WhyEnded, string>> = {
 export function linkingRefusalText(refusal: LinkingRefusal): string {
   switch (refusal.reason) {
     case "neither":
-      return "Enter the link or the twelve words from your other device.";
+      return "That is too short. Check that you entered all of it.";
     case "damaged":
       return "Part of this link is missing. Copy the whole link again.";
     case "count":
@@ -36,6 +37,21 @@ export function linkingRefusalText(refusal: LinkingRefusal): string {
     case "not from here":
       return "Linking needs your recovery words or a managing device, usually the one you set up first.";
   }
+}
+
+export const wrongRecoveryWordsText =
+  "These are not your recovery words. Check their order and spelling.";
+
+/** Makes the linking words look unlike recovery words. Every version ignores case and hyphens. */
+export const oneTimeCode = (words: string): string => words.toUpperCase().replaceAll(" ", "-");
+
+/** The error for a one-time code in a field for recovery words, or the reverse. Otherwise undefined. */
+export function mixUpText(text: string, expected: "linking" | "recovery"): string | undefined {
+  const { kind } = parseCarried(text);
+  if (kind === expected || kind === "refusal") return undefined;
+  return kind === "linking"
+    ? "This is a one-time code for linking a device, not your recovery words."
+    : "These are recovery words, not a one-time code. Choose “Use recovery words” to continue with them.";
 }
 
 /** @public Former names, for programs written against earlier releases. */

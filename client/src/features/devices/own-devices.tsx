@@ -1,9 +1,10 @@
 /** The user's devices in Settings, with their status and actions to link, sign out and revoke. */
-import { useEffect, useState } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import type { Observable } from "../../platform/observable.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
+import { Disclosure } from "../../ui/disclosure.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
 import { formatTimeAgo } from "../../ui/time-words.ts";
@@ -16,7 +17,8 @@ import "./own-devices.css";
 
 const FormerDevices = later(async () => (await import("./former-devices.tsx")).FormerDevices);
 
-export function OwnDevices() {
+/** `children` are further settings for the Advanced section. */
+export function OwnDevices({ children }: { readonly children?: ReactNode }): ReactNode {
   const { app, show } = useAppNavigation();
   const [source, setSource] = useState<Observable<readonly OwnDevice[]>>();
   useEffect(() => {
@@ -47,22 +49,31 @@ export function OwnDevices() {
             Link a device
           </Button>
           <Button onPress={() => show({ kind: "recovery words" })}>Recovery words</Button>
-          <Button onPress={() => show({ kind: "backup" })}>Back up</Button>
-        </div>
-        <p className="field-hint">
-          Revoke a device that is lost or stolen. Protect your recovery words so that managing
-          devices can be fully revoked too. If someone else has the words, reset your identity.
-        </p>
-        <div className="button-row">
-          {custody !== "keys" && (
-            <Button onPress={() => show({ kind: "protect words" })}>Protect words …</Button>
-          )}
-          <Button onPress={() => show({ kind: "new keys" })}>Reset identity …</Button>
         </div>
       </section>
       <Meanwhile>
         <FormerDevices />
       </Meanwhile>
+      <Disclosure label="Advanced">
+        <div className="button-row">
+          <Button onPress={() => show({ kind: "backup" })}>Back up</Button>
+          {custody !== "keys" && (
+            <Button onPress={() => show({ kind: "protect words" })}>Protect words …</Button>
+          )}
+          <Button onPress={() => show({ kind: "new keys" })}>Reset identity …</Button>
+        </div>
+        <p className="field-hint">
+          Revoke a device that is lost or stolen. Protect your recovery words so that managing
+          devices can be fully revoked too. If someone else has the words, reset your identity.
+        </p>
+        {devices.map((device) => (
+          <p key={device.device} className="row-text">
+            <bdi>{device.isThis ? `${device.name} (this one)` : device.name}</bdi>
+            <span className="text-aside">{custodyText(device)}</span>
+          </p>
+        ))}
+        {children}
+      </Disclosure>
     </>
   );
 }
@@ -101,7 +112,6 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
       <span className="own-device-words">
         <bdi>{name}</bdi>
         <span className="text-aside">{statusText(own, nowMs)}</span>
-        <span className="text-aside">{custodyText(own)}</span>
       </span>
       <Button size="small" label={`Rename ${name}`} onPress={() => setDraft(name)}>
         Rename

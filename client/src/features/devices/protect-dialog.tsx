@@ -10,7 +10,7 @@ import { Choice, Switch, TextField } from "../../ui/field.tsx";
 import { Form, FormError } from "../../ui/form.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useAppNavigation } from "../common/app-context.ts";
-import { wrongRecoveryWordsText } from "./custody-text.ts";
+import { mixUpText, wrongRecoveryWordsText } from "./linking-words.ts";
 
 const charactersMin = 12;
 const options = [
@@ -51,12 +51,14 @@ export function ProtectDialog({ onClose }: { readonly onClose: () => void }): Re
           or back up.
         </p>
         <TextField
-          label="Your twelve words"
+          label="Your recovery words"
           value={words}
           onChange={setWords}
           startsFocused
           hint="Type them from your paper copy. It may be the only one afterwards."
-          problem={state === "wrong" ? wrongRecoveryWordsText : undefined}
+          problem={
+            state === "wrong" ? (mixUpText(words, "recovery") ?? wrongRecoveryWordsText) : undefined
+          }
         />
         <Choice label="On this device" value={kind} options={options} onChange={setKind} />
         {kind === "passphrase" && (

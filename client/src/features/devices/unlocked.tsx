@@ -8,7 +8,7 @@ import { TextField } from "../../ui/field.tsx";
 import { Form } from "../../ui/form.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useApp } from "../common/app-context.ts";
-import { wrongRecoveryWordsText } from "./custody-text.ts";
+import { mixUpText, wrongRecoveryWordsText } from "./linking-words.ts";
 
 interface UnlockedProps {
   /** Completes "To …", such as "link a device". */
@@ -34,8 +34,8 @@ export function Unlocked({ to, onClose, children }: UnlockedProps): ReactNode {
       .recoveryWords(text)
       .then((words) => {
         setSecret(words);
-        if (words === undefined)
-          setProblem(isSealed ? "Incorrect passphrase." : wrongRecoveryWordsText);
+        const wrong = isSealed ? "Incorrect passphrase." : wrongRecoveryWordsText;
+        if (words === undefined) setProblem(mixUpText(text, "recovery") ?? wrong);
       })
       .catch(() => setProblem("That could not be checked. Try again with your recovery words."))
       .finally(() => setBusy(false));
@@ -48,7 +48,7 @@ export function Unlocked({ to, onClose, children }: UnlockedProps): ReactNode {
           : `To ${to}, enter your recovery words or use a managing device, usually the one you set up first.`}
       </p>
       <TextField
-        label={isSealed ? "Recovery passphrase" : "Your twelve words"}
+        label={isSealed ? "Recovery passphrase" : "Your recovery words"}
         value={text}
         onChange={setText}
         isSecret={isSealed}

@@ -1,12 +1,11 @@
 /**
- * The invite dialog. The user picks a role, an expiry and a use limit, and gets a link to copy,
- * share or scan. It warns that anyone with the link can join, and lists existing invites with their
- * status.
+ * The invite dialog. It opens on a link to copy, share or scan. Its options replace the link, so
+ * that nobody copies a link that does not match them.
  */
-import { useEffect, useState } from "react";
+import { useEffect, useEffectEvent, useState } from "react";
 import { Copy, Share2 } from "lucide-react";
 import { mayInvite } from "@skein/shared/space/membership.ts";
-import type { InviteLink, InviteRow } from "../../runtime/api/invites.ts";
+import type { InviteRow } from "../../runtime/api/invites.ts";
 import type { Role } from "../../runtime/api/members.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
@@ -18,7 +17,7 @@ import { useNow, useObservable } from "../../ui/observable.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { formatInviteExpiry } from "../../ui/time-words.ts";
 import { InvitePolicy } from "./invite-policy.tsx";
-import { inviteState, inviteUses } from "./invite-words.ts";
+import { inviteState, inviteSummary, inviteUses, reusableInvite } from "./invite-words.ts";
 import { QrCode } from "../../ui/qr-code.tsx";
 import { roleWords } from "../common/role-words.ts";
 import { FormError } from "../../ui/form.tsx";
@@ -60,12 +59,29 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
   const [approval, setApproval] = useState<(typeof approvalOptions)[number]["value"]>("open");
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
-  const [link, setLink] = useState<InviteLink>();
+  const nowMs = useNow(10_000);
+  const [shownId, setShownId] = useState(() => reusableInvite(invites, nowMs)?.id);
+  const [showsOptions, setShowsOptions] = useState(false);
+  const shown = invites.find(({ id }) => id === shownId);
+  const show = (id: string): void => {
+    setShownId(id);
+    setProblem(undefined);
+    setShowsOptions(false);
+  };
+  const [missing, setMissing] = useState<readonly string[]>([]);
+  useEffect(() => {
+    space
+      .relay()
+      .then((relay) => relay.missingInvites())
+      .then(setMissing, () => {});
+  }, [space, nowMs]);
 
+  const fail = (detail: string): void => {
+    setProblem(failureText(detail));
+    setShowsOptions(true);
+  };
   const create = () => {
     const lifeMs = lifetimes.find(({ value }) => value === lifetime)?.ms;
-    setBusy(true);
-    setProblem(undefined);
     space
       .createInvite({
         role,
@@ -73,13 +89,14 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
         uses: uses.find(({ value }) => value === count)?.count,
         asks: approval === "asks",
       })
-      .then((made) => {
-        if (made.kind === "link") setLink(made);
-        else setProblem(failureText(made.detail));
-      })
-      .catch(() => setProblem(failureText("")))
+      .then((made) => (made.kind === "link" ? show(made.id) : fail(made.detail)))
+      .catch(() => fail(""))
       .finally(() => setBusy(false));
   };
+  const createFirst = useEffectEvent(() => {
+    if (shownId === undefined && invitableRole !== undefined) create();
+  });
+  useEffect(() => createFirst(), []);
 
   if (invitableRole === undefined) {
     return (
@@ -91,7 +108,7 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog title={`Invite to ${name}`} size="wide" onClose={onClose}>
       <div className="dialog-content">
-        {link === undefined ? (
+        {showsOptions ? (
           <>
             <div className="invite-choices">
               <Choice
@@ -120,21 +137,51 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
             </div>
             <FormError>{problem}</FormError>
             <div className="dialog-actions">
-              <Button look="primary" onPress={create} isBusy={busy} startsFocused>
+              <Button
+                look="primary"
+                onPress={() => {
+                  setBusy(true);
+                  setProblem(undefined);
+                  create();
+                }}
+                isBusy={busy}
+                startsFocused
+              >
                 {busy ? "Creating …" : "Create link"}
               </Button>
             </div>
+            {myRole === "owner" && <InvitePolicy />}
+            {invites.length > 0 && (
+              <section className="invite-list" aria-label="Existing invites">
+                <h3 className="panel-heading">Existing invites</h3>
+                <ul>
+                  {invites.map((invite) => (
+                    <InviteLine
+                      key={invite.id}
+                      invite={invite}
+                      isMissing={missing.includes(invite.id)}
+                      nowMs={nowMs}
+                      onShow={show}
+                    />
+                  ))}
+                </ul>
+              </section>
+            )}
           </>
+        ) : shown?.url === undefined ? (
+          <output>Creating a link …</output>
         ) : (
           <LinkCard
-            link={link}
+            url={shown.url}
             name={name}
-            asks={invites.some(({ id, asks }) => id === link.id && asks)}
-            onAnother={() => setLink(undefined)}
+            summary={
+              missing.includes(shown.id)
+                ? "This link does not work at the moment. Create another under Options."
+                : inviteSummary(shown, nowMs)
+            }
+            onOptions={() => setShowsOptions(true)}
           />
         )}
-        {myRole === "owner" && link === undefined && <InvitePolicy />}
-        {invites.length > 0 && <InviteList invites={invites} onShow={setLink} />}
       </div>
     </Dialog>
   );
@@ -142,37 +189,28 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
 
 function failureText(detail: string): string {
   const why = detail === "" ? "" : ` (${detail})`;
-  return `The link could not be created because the relay is not responding${why}. Try again when you are connected.`;
+  return `The link could not be created${why}. Try again when you are connected.`;
 }
 
 interface LinkCardProps {
-  readonly link: InviteLink;
+  readonly url: string;
   readonly name: string;
-  readonly asks: boolean;
-  readonly onAnother: () => void;
+  readonly summary: string;
+  readonly onOptions: () => void;
 }
 
-function LinkCard({ link, name, asks, onAnother }: LinkCardProps) {
+function LinkCard({ url, name, summary, onOptions }: LinkCardProps) {
   return (
     <div className="invite-link">
-      <QrCode text={link.url} label={`QR code of the invite to ${name}`} />
+      <QrCode text={url} label={`QR code of the invite to ${name}`} />
       <div className="invite-link-words">
-        <TextField
-          label="Invite link"
-          value={link.url}
-          isReadOnly
-          hint={
-            asks
-              ? "Anyone with this link can ask to join. Owners see requests under Members."
-              : "Anyone with this link can join. Treat it like a password."
-          }
-        />
+        <TextField label="Invite link" value={url} isReadOnly hint={summary} />
         <div className="button-row">
           <Button
             look="primary"
             startsFocused
             icon={<Copy aria-hidden />}
-            onPress={() => copyShown(link.url, "Link copied.")}
+            onPress={() => copyShown(url, "Link copied.")}
           >
             Copy link
           </Button>
@@ -181,14 +219,14 @@ function LinkCard({ link, name, asks, onAnother }: LinkCardProps) {
               icon={<Share2 aria-hidden />}
               onPress={() => {
                 // A rejection means that the user closed the share sheet.
-                navigator.share({ title: `Join ${name}`, url: link.url }).catch(() => {});
+                navigator.share({ title: `Join ${name}`, url }).catch(() => {});
               }}
             >
               Share
             </Button>
           )}
-          <Button look="quiet" onPress={onAnother}>
-            Another link
+          <Button look="quiet" onPress={onOptions}>
+            Options
           </Button>
         </div>
       </div>
@@ -196,44 +234,11 @@ function LinkCard({ link, name, asks, onAnother }: LinkCardProps) {
   );
 }
 
-interface InviteListProps {
-  readonly invites: readonly InviteRow[];
-  readonly onShow: (link: InviteLink) => void;
-}
-
-function InviteList({ invites, onShow }: InviteListProps) {
-  const nowMs = useNow(10_000);
-  const space = useSpace();
-  const [missing, setMissing] = useState<readonly string[]>([]);
-  useEffect(() => {
-    space
-      .relay()
-      .then((relay) => relay.missingInvites())
-      .then(setMissing, () => {});
-  }, [space, nowMs]);
-  return (
-    <section className="invite-list" aria-label="Existing invites">
-      <h3 className="panel-heading">Existing invites</h3>
-      <ul>
-        {invites.map((invite) => (
-          <InviteLine
-            key={invite.id}
-            invite={invite}
-            isMissing={missing.includes(invite.id)}
-            nowMs={nowMs}
-            onShow={onShow}
-          />
-        ))}
-      </ul>
-    </section>
-  );
-}
-
 interface InviteLineProps {
   readonly invite: InviteRow;
   readonly isMissing: boolean;
   readonly nowMs: number;
-  readonly onShow: (link: InviteLink) => void;
+  readonly onShow: (id: string) => void;
 }
 
 function InviteLine({ invite, isMissing, nowMs, onShow }: InviteLineProps) {
@@ -252,7 +257,7 @@ function InviteLine({ invite, isMissing, nowMs, onShow }: InviteLineProps) {
         <span>
           {roleWords(invite.role)}, {invite.asks ? "needs approval" : inviteUses(invite)}
         </span>
-        <span className="sync-aside">
+        <span className="text-aside">
           {state === "open" ? validity : state}
           {invite.usesAllowed !== undefined &&
             invite.usesMade > invite.usesAllowed &&
@@ -260,7 +265,7 @@ function InviteLine({ invite, isMissing, nowMs, onShow }: InviteLineProps) {
         </span>
       </span>
       {state === "open" && !isMissing && url !== undefined && (
-        <Button size="small" look="quiet" onPress={() => onShow({ kind: "link", id, url })}>
+        <Button size="small" look="quiet" onPress={() => onShow(id)}>
           Show
         </Button>
       )}
@@ -273,9 +278,7 @@ function InviteLine({ invite, isMissing, nowMs, onShow }: InviteLineProps) {
           onPress={() => {
             setBusy(true);
             const failed = () =>
-              showNotice(
-                "The invite could not be revoked because the relay is not responding. Try again when you are connected.",
-              );
+              showNotice("The invite could not be revoked. Try again when you are connected.");
             space
               .revokeInvite(id)
               .then((result) => result.kind === "failed" && failed(), failed)

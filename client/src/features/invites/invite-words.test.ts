@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { InviteRow } from "../../runtime/api/invites.ts";
-import { inviteState, inviteUses } from "./invite-words.ts";
+import { inviteState, inviteSummary, inviteUses, reusableInvite } from "./invite-words.ts";
 
 const now = 1_000_000;
 const invite = (changes: Partial<InviteRow>): InviteRow => ({
@@ -33,4 +33,32 @@ it.each([
   ["used 3 times", { usesMade: 3, usesAllowed: undefined }],
 ])("was %s when %j", (words, changes) => {
   expect(inviteUses(invite(changes))).toBe(words);
+});
+
+const lasting = { url: "link", expiresMs: now + 3 * 86_400_000 };
+
+it.each<Partial<InviteRow>>([
+  { url: undefined },
+  { role: "owner" },
+  { usesAllowed: 1 },
+  { usesMade: 10 },
+  { revoked: true },
+  { expiresMs: now + 3_600_000 },
+  { predatesRemoval: true },
+])("reuses the newest link, except with %o", (changes) => {
+  const rows = [{}, { id: "newest suitable" }, changes].map((each) =>
+    invite({ ...lasting, ...each }),
+  );
+  expect(reusableInvite(rows, now)?.id).toBe("newest suitable");
+});
+
+it.each<[string, Partial<InviteRow>]>([
+  ["can join as an editor (8 uses left, expires in 3 days).", { usesMade: 2 }],
+  [
+    "can ask to join as a reader (expires in 3 days).",
+    { asks: true, role: "reader", usesAllowed: undefined },
+  ],
+  ["This link is revoked.", { revoked: true }],
+])("the summary says: %s", (text, changes) => {
+  expect(inviteSummary(invite({ ...lasting, ...changes }), now)).toContain(text);
 });

@@ -41,7 +41,7 @@ import { until } from "../../platform/observable.ts";
 import { publishingStatus, trashedMessage } from "./publish-words.ts";
 import { authorsShownIn, inReadingView, setReadingView } from "./reading.ts";
 import { Title, unsavedTitle } from "./note-title.tsx";
-import { useIsGuestSpace } from "../common/is-guest-space.ts";
+import { useHasLinkEnded, useIsGuestSpace } from "../common/is-guest-space.ts";
 import { setTrashed, trashWithUndo } from "./trash-note.ts";
 import "./note-view.css";
 import "./print.css";
@@ -354,6 +354,7 @@ function SyncStatusLine({
   const isAdding = useObservable(tasksIn(note)) > 0;
   const level: NoteLevel =
     isTitleUnsaved || isAdding ? { ...textLevel, level: "saving" } : textLevel;
+  if (useHasLinkEnded()) return null;
   if (!mayWrite && level.level !== "does not count") {
     return (
       <p className="note-level">

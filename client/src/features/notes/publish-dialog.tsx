@@ -15,6 +15,7 @@ import { TextField } from "../../ui/field.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useLate, useObservable } from "../../ui/observable.ts";
 import { Dialog } from "../../ui/dialog.tsx";
+import { Disclosure } from "../../ui/disclosure.tsx";
 import { Shape } from "../../ui/shape.tsx";
 import { useOpen } from "../../ui/use-open.ts";
 import { connectionExample, publishingStatus } from "./publish-words.ts";
@@ -226,13 +227,12 @@ function Published({ note, published, onStop }: PublishedProps) {
       <p className="text-aside">
         <b>Not encrypted.</b> Anyone with this address can read and edit this note.
       </p>
-      <details className="publish-how">
-        <summary>Example for y-websocket</summary>
-        <pre>{howTo}</pre>
+      <Disclosure label="Example for y-websocket">
+        <pre className="publish-how">{howTo}</pre>
         <Button size="small" icon={<Copy aria-hidden />} onPress={() => copy(howTo, "The code")}>
           Copy the code
         </Button>
-      </details>
+      </Disclosure>
       <div className="dialog-actions">
         {mayWrite && (
           <Button look="danger" onPress={onStop}>

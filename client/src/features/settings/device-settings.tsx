@@ -10,8 +10,7 @@ export function DeviceSettings() {
   const app = useApp();
   const largest = largestOf(useObservable(app.setting(largestSetting)));
   return (
-    <>
-      <OwnDevices />
+    <OwnDevices>
       <div className="field">
         <Choice
           label="Maximum file size"
@@ -23,6 +22,6 @@ export function DeviceSettings() {
         />
         <p className="field-hint">Applies to each file you attach.</p>
       </div>
-    </>
+    </OwnDevices>
   );
 }

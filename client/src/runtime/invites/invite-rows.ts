@@ -3,6 +3,7 @@
  * demand.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import { compareStamps } from "@skein/shared/crdt/crdt.ts";
 import { isSpent } from "@skein/shared/space/closing.ts";
 import type { Invite } from "@skein/shared/space/membership.ts";
 import type { AskerRow, InviteRow } from "../api/invites.ts";
@@ -36,7 +37,7 @@ export function inviteRows(
         // Show a link as revoked once a removed member may have it. Its creator deletes it at the
         // relay before an owner revokes it in the log.
         .map((invite) => ({ ...invite, revoked: isSpent(membership, invite) }))
-        .map(({ invite, role, expiresMs, usesAllowed, usesMade, revoked }) => ({
+        .map(({ invite, role, expiresMs, usesAllowed, usesMade, revoked, ...stamp }) => ({
           id: invite,
           role,
           expiresMs: expiresMs && shownMs(expiresMs),
@@ -47,6 +48,9 @@ export function inviteRows(
             desks.some((desk) => desk.invite === invite) ||
             links.some((each) => each.invite === invite && each.asks === true),
           url: links.find((each) => each.invite === invite)?.url,
+          predatesRemoval: membership.events.some(
+            (event) => event.kind === "removed" && compareStamps(stamp, event) < 0,
+          ),
         })),
     sameValue,
   );

@@ -93,7 +93,14 @@ export function memberRows(
       return staying.map(({ id, role, replicas: all }) => {
         // Sign-outs are known only for the user's own devices.
         const replicas = all.filter(({ device }) => set?.has(goneKey(device)) !== true);
-        const devices = replicas.map(({ replica }): DeviceRow => {
+        // A device starts another log each time it rejoins. Its earlier logs are not further devices.
+        const current = replicas.filter(
+          ({ replica, device }, at) =>
+            replica === core.replica ||
+            pathOf(replica) !== undefined ||
+            at === replicas.findLastIndex((each) => each.device === device),
+        );
+        const devices = current.map(({ replica }): DeviceRow => {
           const isThis = replica === core.replica;
           const here = active ? "online" : "away";
           return {
