@@ -251,7 +251,7 @@ test("only a note's audience holds its title, its text and its keys", async ({
   await toggleOffline(guest);
   await expect(guest.syncPill).toContainText(/offline/i);
   await guest.type(" twice");
-  await expect(guest.page.getByTestId("note-level")).toHaveText("Saved on this device");
+  await expect(guest.page.getByTestId("note-level")).toHaveText("Saved, waiting to send");
   await openAudience(ben);
   await dialog.getByRole("button", { name: "Revoke" }).click();
   await expect(cleo.page.getByRole("complementary")).toContainText(

@@ -182,7 +182,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
       {
         id: "publish",
         label:
-          row?.published === undefined ? "Publish for any Yjs editor" : "Open to any Yjs editor",
+          row?.published === undefined ? "Publish to other apps" : "Published without encryption",
         icon: <Globe aria-hidden />,
         onAction: () => show({ kind: "publish", note: id }),
       },
@@ -330,7 +330,7 @@ function PublishedButton({
   const icon = needsPerson ? <Shape of="alert" /> : <Globe aria-hidden />;
   const open = () => show({ kind: "publish", note });
   return phone ? (
-    <IconButton label={`Open to any Yjs editor: ${words}`} onPress={open}>
+    <IconButton label={`Published without encryption: ${words}`} onPress={open}>
       {icon}
     </IconButton>
   ) : (

@@ -44,7 +44,7 @@ export function PublishDialog({ note, onClose }: PublishDialogProps) {
   }
   if (published === undefined) {
     return (
-      <Dialog title="Publish for any Yjs editor" size="wide" onClose={onClose}>
+      <Dialog title="Publish to other apps" size="wide" onClose={onClose}>
         <Offer note={note} />
       </Dialog>
     );
@@ -59,7 +59,7 @@ export function PublishDialog({ note, onClose }: PublishDialogProps) {
       />
     </Dialog>
   ) : (
-    <Dialog title="Open to any Yjs editor" size="wide" onClose={onClose}>
+    <Dialog title="Published without encryption" size="wide" onClose={onClose}>
       <Published note={note} published={published} onStop={() => setStopping(true)} />
     </Dialog>
   );
@@ -131,6 +131,7 @@ function Consent({
         );
       }}
     >
+      <p>Publishing lets people edit this note in other apps that support Yjs.</p>
       <div className="publish-warning">
         <p>
           <b>The published copy is not encrypted.</b> The relay and anyone with the address can read
