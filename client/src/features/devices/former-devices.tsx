@@ -21,7 +21,7 @@ export function FormerDevices(): ReactNode {
       <h3 className="field-label" id="former-devices">
         Former devices
       </h3>
-      <ul className="own-devices">
+      <ul className="own-devices stack">
         {devices.map((former) => (
           <li key={former.device}>
             {former.isRevoked ? (

@@ -39,7 +39,7 @@ export function OwnDevices({ children }: { readonly children?: ReactNode }): Rea
         <h3 className="field-label" id="own-devices">
           Your devices
         </h3>
-        <ul className="own-devices">
+        <ul className="own-devices stack">
           {devices.map((device) => (
             <Row key={device.device} device={device} />
           ))}

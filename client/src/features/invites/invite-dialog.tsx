@@ -203,7 +203,7 @@ function LinkCard({ url, name, summary, onOptions }: LinkCardProps) {
   return (
     <div className="invite-link">
       <QrCode text={url} label={`QR code of the invite to ${name}`} />
-      <div className="invite-link-words">
+      <div className="stack-loose">
         <TextField label="Invite link" value={url} isReadOnly hint={summary} />
         <div className="button-row">
           <Button

@@ -88,17 +88,18 @@ export function memberRows(
           via: reporter === undefined ? undefined : core.nameOf(reporter),
         };
       };
+      const heardAtMs = (replica: ReplicaId): number =>
+        replica === core.replica ? Infinity : (facts.get(replica)?.heardAtMs ?? 0);
       const alike = namesakesIn(core);
       const staying = [...members.values()].filter(({ hasLeft }) => !hasLeft);
       return staying.map(({ id, role, replicas: all }) => {
         // Sign-outs are known only for the user's own devices.
         const replicas = all.filter(({ device }) => set?.has(goneKey(device)) !== true);
-        // A device starts another log each time it rejoins. Its earlier logs are not further devices.
+        // A device starts another log each time it rejoins. Omit those that it no longer uses.
+        const byRecency = replicas.toSorted((a, b) => heardAtMs(a.replica) - heardAtMs(b.replica));
+        const newest = new Map(byRecency.map(({ device, replica }) => [device, replica]));
         const current = replicas.filter(
-          ({ replica, device }, at) =>
-            replica === core.replica ||
-            pathOf(replica) !== undefined ||
-            at === replicas.findLastIndex((each) => each.device === device),
+          ({ device, replica }) => newest.get(device) === replica || pathOf(replica) !== undefined,
         );
         const devices = current.map(({ replica }): DeviceRow => {
           const isThis = replica === core.replica;
