@@ -47,6 +47,7 @@ test("tasks are assigned, dated, listed, ticked and made from messages", async (
   await ben.tab.page.getByRole("link", { name: /^Unread/ }).click();
   await list.getByRole("button", { name: /Ana assigned you a task in Spring.*Sow leeks/ }).click();
   await expect(ben.tab.editor.locator("[data-date='due 5 Mar 2020']")).toBeVisible();
+  await expect(ben.tab.page.getByRole("link", { name: "Unread", exact: true })).toBeVisible();
 
   await ana.tab.type("\nBins 🔁 every week 📅 2020-01-01");
   await editor.getByRole("checkbox").last().click();
@@ -74,6 +75,7 @@ test("tasks are assigned, dated, listed, ticked and made from messages", async (
   await expect(message).toBeVisible();
   await ana.tab.openNote("To do");
   await expect(ana.tab.editor.locator("li .note-file")).toContainText(/lease\.txt.*5 bytes/);
+  await expect(page.getByRole("button", { name: "Find and replace" })).toBeInViewport({ ratio: 1 });
   await page.getByRole("button", { name: "Table", exact: true }).click();
   await expect(editor.getByRole("row")).toHaveCount(3);
 });
