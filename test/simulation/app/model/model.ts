@@ -121,6 +121,10 @@ export interface Link {
 }
 
 export class Model {
+  /** The workspace's name and picture. */
+  readonly name = new Register("Garden");
+  readonly picture = new Register<string | undefined>(undefined);
+  readonly photos = new Map<Person, Register<string | undefined>>();
   readonly history = new History();
   readonly people: Person[] = [];
   /** The workspace is first. */
