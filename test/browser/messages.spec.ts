@@ -15,6 +15,8 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await a.composer.press("Enter");
   await expect(b.message("Plums on").locator("strong")).toHaveText("Saturday");
 
+  await expect(a.page.getByRole("log").getByText("Ben joined")).toBeVisible();
+
   // By keyboard: what was written last is edited, and an answer names somebody.
   await a.composer.press("ArrowUp");
   const edited = a.page.getByLabel("Edited message");

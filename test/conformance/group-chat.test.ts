@@ -20,7 +20,7 @@ import { messageOf } from "@skein/client/sdk/channels.ts";
 import { Lifetime } from "@skein/client/sdk/lifetime.ts";
 import { notesFacade } from "@skein/client/sdk/notes.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
-import { pollText } from "@skein/shared/chat/poll.ts";
+import { pollText, withPollFooter } from "@skein/shared/chat/poll.ts";
 import {
   eventually,
   openGeneral,
@@ -81,6 +81,34 @@ it("counts one vote per person, also when two of their devices vote offline", as
   // Withdrawing the counted vote must not uncover the other one.
   await react(phone, tally(phone)![1]!.slice("Ben ".length), false);
   await untilTally(["Ana 3️⃣", "Ben 🌱", "Ben 👍"]);
+});
+
+it("counts several answers and offline votes, but none that follow the closing", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.channel.post(pollText("When, @Ben?", ["Fri", "Sat", "Sun"], { allowsSeveral: true }));
+  const [anas, bens] = [await stored(ana.channel, "📊"), await stored(ben.channel, "📊")];
+  await untilIdle(ana.browser, ben.browser);
+  await ben.tab.app.setOffline(true);
+  await ben.channel.react(bens.key, "1️⃣", true);
+  for (const emoji of ["1️⃣", "2️⃣"]) await ana.channel.react(anas.key, emoji, true);
+  const mode = { allowsSeveral: true, isClosed: true };
+  await ana.channel.edit(anas.key, withPollFooter(anas.text, mode));
+  await ben.tab.app.setOffline(false);
+  await untilIdle(ana.browser, ben.browser);
+  await ben.channel.react(bens.key, "1️⃣", false);
+  for (const emoji of ["3️⃣", "👍"]) await ben.channel.react(bens.key, emoji, true);
+  await untilIdle(ana.browser, ben.browser);
+
+  for (const { channel } of [ana, ben]) {
+    const row = await stored(channel, "📊");
+    expect(row).toMatchObject({ text: anas.text, poll: mode, earlier: [] });
+    expect(row.reactions.map(({ emoji, names }) => emoji + names.toSorted().join())).toEqual([
+      "1️⃣Ana,Ben",
+      "2️⃣Ana",
+      "👍Ben",
+    ]);
+  }
+  expect(await exported(ben)).toMatchObject([{ poll: true, ...mode }]);
 });
 
 it("hides a blocked member's reactions, and counts their vote", async () => {

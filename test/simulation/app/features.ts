@@ -9,6 +9,8 @@ import { guests } from "./actions/guests.ts";
 import { invites, roles } from "./actions/members.ts";
 import { blocking, moderation } from "./actions/moderation.ts";
 import { notes } from "./actions/notes.ts";
+import { polls } from "./actions/polls.ts";
+import { tasks } from "./actions/tasks.ts";
 import { crashes, fullDisks, outages, tabs } from "./faults.ts";
 import type { Feature } from "./turn.ts";
 
@@ -24,6 +26,8 @@ const baseSeedMax = 300;
 const allFeatures: readonly Feature[] = [
   ...baseFeatures,
   // Add new features here.
+  polls,
+  tasks,
 ];
 
 export const featuresOf = (seed: number): readonly Feature[] =>

@@ -1,4 +1,5 @@
 /** Reads what a tab shows of a space, through the interface that the views use. */
+import { pollResults } from "@skein/client/model/chat/poll-results.ts";
 import { type Content, plainText } from "@skein/client/model/content/content.ts";
 import { LiveContent } from "@skein/client/model/content/live-content.ts";
 import { createFileDownloader } from "@skein/client/runtime/api/bring-file.ts";
@@ -15,6 +16,7 @@ export interface ShownMessage extends Pick<Message, "text" | "isPinned"> {
   readonly isRefused: boolean;
   /** The contents of the attachments that open. */
   readonly files: readonly string[];
+  readonly poll: { readonly isClosed: boolean; readonly votes: readonly number[] } | undefined;
   readonly receipt: Receipt | undefined;
 }
 
@@ -61,6 +63,10 @@ async function readChannel(space: Space, id: DocumentId): Promise<ShownMessage[]
       isPinned: message.isPinned,
       isRefused: message.isRefused === true,
       files: await readFiles(space, message.files),
+      poll: message.poll && {
+        isClosed: message.poll.isClosed === true,
+        votes: pollResults(message).map(({ names }) => names.length),
+      },
       receipt: message.isMine ? channel.receipt(message.key).get() : undefined,
     });
   }

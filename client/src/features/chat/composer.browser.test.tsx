@@ -20,6 +20,7 @@ import { watchPointer } from "../../ui/pointer.ts";
 import "../../ui/theme.css";
 import "../../ui/base.css";
 import { ChannelView } from "./channel-view.tsx";
+import { ThreadPanel } from "./thread-panel.tsx";
 import { choose } from "./choosing.ts";
 import { messageJumpRequest } from "../common/sought-message.ts";
 import type { FilePlace } from "../../runtime/api/files.ts";
@@ -83,7 +84,7 @@ async function show(channel: DocumentId | undefined, beside?: ReactNode): Promis
       <Notices />
     </AppNavigationContext>,
   );
-  const fields = () => page.getByRole("textbox").elements().length;
+  const fields = () => document.querySelectorAll(".conversation .composer-field").length;
   await expect.poll(fields, eventually).toBe(channel === undefined ? 0 : 1);
 }
 
@@ -607,4 +608,25 @@ it("a pinned file is called by its name", async () => {
   other.close();
   await page.getByRole("button", { name: "Pinned messages (1)" }).click();
   await expect.element(page.getByRole("dialog").getByText("letter.txt"), eventually).toBeVisible();
+});
+
+it("a thread has its own stored draft, and leaves the channel's text and files alone", async () => {
+  await say("Plums");
+  await composer.fill("For the channel");
+  (await chooseSlowFile())();
+  const open = await space.openChannel(general);
+  await expect.poll(() => open.messages.get(), eventually).toHaveLength(1);
+  const name = open.nameOf(open.messages.get()[0]!.key)!;
+  await show(general, <ThreadPanel channel={general} message={name} />);
+  const reply = page.getByRole("textbox", { name: "Reply in thread" });
+  await reply.fill("Ripe ones");
+  await expect.poll(onDisk, eventually).toContain("Ripe ones");
+  await userEvent.keyboard("{Enter}");
+  await expect
+    .element(page.getByRole("list", { name: "Thread messages" }), eventually)
+    .toHaveTextContent("Ripe onesWaiting");
+  expect(open.messages.get()[1]).toMatchObject({ answers: { message: name }, files: [] });
+  await expect.element(reply).toHaveValue("");
+  await expect.poll(onDisk, eventually).toBe("For the channel");
+  open.close();
 });

@@ -97,6 +97,7 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
     onAction: () =>
       attempt(channel.pin(message.key, !message.isPinned), "The pin could not be saved."),
   };
+  const hasThread = message.answers !== undefined || message.answered > 0;
   const commonEntries: MenuEntry[] = [
     ...(mayPost ? [pin] : []),
     ...(message.text === ""
@@ -111,12 +112,12 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
           },
         ]),
     ...sharing,
-    ...(message.answers === undefined && message.answered === 0
+    ...(!hasThread && !mayPost
       ? []
       : [
           {
             id: "thread",
-            label: "View thread",
+            label: hasThread ? "View thread" : "Reply in thread",
             icon: <MessagesSquare aria-hidden />,
             onAction: () => showThread(channel, message.key, setSide),
           },

@@ -2,7 +2,15 @@
  * The virtualised message list of a channel. It holds its position while older messages load, and
  * follows new messages if the user is at the bottom. Arrow keys move between messages.
  */
-import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import {
+  Fragment,
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from "react";
 import { ArrowDown, ArrowUp } from "lucide-react";
 import { Virtualizer, type VirtualizerHandle } from "virtua";
 import type { ConversationRow, OpenChannel } from "../../runtime/api/chat.ts";
@@ -18,6 +26,7 @@ import { useMayWrite } from "../common/may-write.ts";
 import { useLate, useNow, useObservable } from "../../ui/observable.ts";
 import { formatDay } from "../../ui/time-words.ts";
 import { RetentionLine, useChannelRetention } from "./channel-stays.tsx";
+import { EventLines, useSpaceEvents } from "./event-lines.tsx";
 import { useFocusKept } from "./focus-kept.ts";
 import { MessageRow } from "./message-row.tsx";
 import { placeIn, watchPlace } from "../common/reading-place.ts";
@@ -79,6 +88,8 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
       setAtMs === undefined ? undefined : { atMs: setAtMs, isForEver, hasOlder, hasNewer };
     return rowsOf(messages, firstUnread, set);
   }, [messages, firstUnread, setAtMs, isForEver, hasOlder, hasNewer]);
+  // Events load after the messages. They get no rows of their own, so row indexes stay valid.
+  const events = useSpaceEvents(channel);
   const nowMs = useNow(60_000);
 
   const scroller = useRef<HTMLDivElement>(null);
@@ -135,6 +146,9 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     const element = scroller.current;
     return element === null ? undefined : watchPlace(channel, element, () => atBottom.current);
   }, [channel]);
+
+  // The header grows when its events load.
+  useLayoutEffect(keepBottom, [abovePx, keepBottom]);
 
   // Another range was loaded. Scroll to the bottom if it includes the newest message.
   useLayoutEffect(() => {
@@ -359,6 +373,9 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
               {!hasOlder && (
                 <Beginning name={name} empty={messages.length === 0} conversation={conversation} />
               )}
+              {!hasOlder && (
+                <EventLines events={events?.get(undefined)} afterMs={nowMs} nowMs={nowMs} />
+              )}
               {olderComing && <OlderComing empty={messages.length === 0} />}
             </div>
           )}
@@ -374,7 +391,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
           // Stay at the bottom when rows are measured, the composer grows or a keyboard opens.
           onResize={keepBottom}
         >
-          {(row) => {
+          {(row, at) => {
             switch (row.kind) {
               case "day":
                 return (
@@ -406,18 +423,26 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
                 );
               case "message":
                 return (
-                  <RowOfPart
-                    key={row.key}
-                    channel={channel}
-                    message={row.message}
-                    opensRun={row.opensRun}
-                    isStop={row.key === activeKey}
-                    isSought={row.key === sought?.message}
-                    isFirstUnread={row.key === firstUnread}
-                    isNewestOwn={row.key === newestOwnKey}
-                    watch={watch}
-                    onFocus={setActive}
-                  />
+                  <Fragment key={row.key}>
+                    <RowOfPart
+                      channel={channel}
+                      message={row.message}
+                      opensRun={row.opensRun || events?.has(rows[at - 1]?.key) === true}
+                      isStop={row.key === activeKey}
+                      isSought={row.key === sought?.message}
+                      isFirstUnread={row.key === firstUnread}
+                      isNewestOwn={row.key === newestOwnKey}
+                      watch={watch}
+                      onFocus={setActive}
+                    />
+                    {events?.has(row.key) && (
+                      <EventLines
+                        events={events.get(row.key)}
+                        afterMs={row.message.atMs}
+                        nowMs={nowMs}
+                      />
+                    )}
+                  </Fragment>
                 );
             }
           }}

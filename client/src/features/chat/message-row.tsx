@@ -12,6 +12,7 @@ import { useMayWrite } from "../common/may-write.ts";
 import { useLate, useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
 import { clockTime } from "../../ui/time-words.ts";
+import { AuthorButton } from "./author-button.tsx";
 import { Disappears } from "./channel-stays.tsx";
 import { MessageActions } from "./message-actions.tsx";
 import { MessageQuote, textOrFileNames } from "./message-quote.tsx";
@@ -128,7 +129,11 @@ export const MessageRow = memo(function MessageRow({
         }
       }}
     >
-      {opensRun && <Avatar id={author} name={authorName} size={36} />}
+      {opensRun && (
+        <AuthorButton member={author} className="message-picture" aria-hidden excludeFromTabOrder>
+          <Avatar id={author} name={authorName} size={36} />
+        </AuthorButton>
+      )}
       {!opensRun && isHoveredOrFocused && (
         <time
           className="message-time message-time-aside"
@@ -140,7 +145,9 @@ export const MessageRow = memo(function MessageRow({
       )}
       {opensRun && (
         <p className={`message-head${unknown ? "" : ` ${hueClass(author)}`}`}>
-          <bdi className="message-author">{authorName}</bdi>
+          <AuthorButton member={author} className="message-author" excludeFromTabOrder={!isStop}>
+            <bdi>{authorName || "Somebody"}</bdi>
+          </AuthorButton>
           {namesake !== undefined && (
             <BareButton
               className="message-keys"

@@ -20,6 +20,7 @@ import { messageJumpRequest } from "../common/sought-message.ts";
 import { replyRequest } from "../common/writing.ts";
 import { PanelHead } from "../common/panel-head.tsx";
 import { openChannels } from "../common/open-channels.ts";
+import { AuthorButton } from "./author-button.tsx";
 import { RetentionHint } from "./channel-stays.tsx";
 import { Composer } from "./composer.tsx";
 import { TickButton } from "./message-row.tsx";
@@ -186,10 +187,14 @@ const ThreadMessage = memo(function ThreadMessage({
   const [text, reactions] = [textWithResults(message), reactionsBesideVotes(message)];
   return (
     <li className="thread-message" ref={isChosen ? bringIntoView : undefined}>
-      <Avatar id={author} name={authorName} size={24} />
+      <AuthorButton member={author} className="message-picture" aria-hidden excludeFromTabOrder>
+        <Avatar id={author} name={authorName} size={24} />
+      </AuthorButton>
       <div className="row-body">
         <p className="thread-head">
-          <bdi className="row-author">{authorName}</bdi>{" "}
+          <AuthorButton member={author} className="message-author">
+            <bdi className="row-author">{authorName || "Somebody"}</bdi>
+          </AuthorButton>{" "}
           <span className="thread-moment">{formatDateTime(atMs, nowMs)}</span>
         </p>
         <UnlessBlocked message={message}>

@@ -35,6 +35,8 @@ export interface MemberHistory {
 export interface MemberEvent {
   readonly key: string;
   readonly kind: "founded" | "joined" | "let in" | "given role" | "removed" | "left";
+  /** Orders the event among messages. */
+  readonly lamport: number;
   /** By the acting device's clock. Undefined if unknown. */
   readonly atMs: number | undefined;
   readonly name: string;

@@ -11,6 +11,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 
 export async function memberHistory(core: SpaceCore): Promise<MemberHistory> {
   const { device, tag, documents } = core;
+  await core.ready;
   const [operations, heads] = await Promise.all([
     device.models.operations(tag, documents.membership),
     device.store.heads(tag),
@@ -33,6 +34,7 @@ export async function memberHistory(core: SpaceCore): Promise<MemberHistory> {
         // One entry can hold several events, so the key is the event's position.
         key: `${events.length - at}`,
         kind: wasLetIn ? "let in" : event.kind,
+        lamport: event.lamport,
         atMs: timeOf(event),
         name: core.nameOf(event.member),
         by: "by" in event ? core.nameOf(event.by) : undefined,

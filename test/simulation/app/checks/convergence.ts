@@ -42,8 +42,8 @@ export function holdsUnsendable({ model }: Simulation, { device, audience, notes
 const sharedState = ({ channels, messages, notes }: View): string =>
   JSON.stringify([
     channels.map(({ id, topic, isAnnouncementOnly }) => [id, topic, isAnnouncementOnly]),
-    messages.flatMap(({ text, isPinned, isRefused, receipt }) =>
-      isRefused || receipt?.reason?.kind === "does not count" ? [] : [[text, isPinned]],
+    messages.flatMap(({ text, isPinned, poll, isRefused, receipt }) =>
+      isRefused || receipt?.reason?.kind === "does not count" ? [] : [[text, isPinned, poll]],
     ),
     notes.map(({ title, trashed, text }) => [title, trashed, text]),
   ]);

@@ -23,7 +23,7 @@ export async function checkExport(sim: Simulation, device: Device, app: App): Pr
     const { name } = space.description.get();
     readable.set(name, [
       ...(readable.get(name) ?? []),
-      ...posted.flatMap(({ text, files }) => [text, ...files]),
+      ...posted.flatMap(({ text, files }) => [...text.split("\n"), ...files]),
       ...notes.flatMap(({ title, text, files }) => [title, ...text.split(/\s+/u), ...files]),
     ]);
   }

@@ -1,0 +1,74 @@
+/** Quiet lines such as "Ben joined". They come from the membership, and are not messages. */
+import { type ReactNode, useEffect, useMemo, useState } from "react";
+import { placeEvents, type SpaceEvent } from "../../model/chat/space-events.ts";
+import { formatNames } from "../../model/text/list-words.ts";
+import { type OpenChannel, stampOfName } from "../../runtime/api/chat.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { useMaybeObservable, useObservable, useShown } from "../../ui/observable.ts";
+import { formatDay, sameDay } from "../../ui/time-words.ts";
+import { useApp, useSpace } from "../common/app-context.ts";
+
+/** Lets a reopened channel show its lines at once, so that its messages do not move. */
+const lastRead = new WeakMap<Space, readonly SpaceEvent[]>();
+
+async function readEvents(space: Space): Promise<readonly SpaceEvent[]> {
+  const { events, people } = await space.memberHistory();
+  const joins = events.filter(({ kind }) => kind === "joined" || kind === "let in");
+  const renames = (space.renames?.get() ?? []).map((rename) => ({
+    ...rename,
+    name: people.find(({ id }) => id === rename.by)?.name ?? "",
+    renamedTo: rename.name,
+  }));
+  const all = [...joins.toReversed(), ...renames];
+  lastRead.set(space, all);
+  return all;
+}
+
+/** Undefined except in a workspace's first channel. */
+export function useSpaceEvents(channel: OpenChannel): ReturnType<typeof placeEvents> | undefined {
+  const [app, space] = [useApp(), useSpace()];
+  const isFirst = useShown(
+    space.channels,
+    (rows) =>
+      space.within === undefined && rows.some(({ id, general }) => general && id === channel.id),
+  );
+  const names = useShown(space.members, (members) => members.map(({ name }) => name).join());
+  const renames = useMaybeObservable(space.renames);
+  const [events, setEvents] = useState(lastRead.get(space));
+  useEffect(() => {
+    // If the read fails, the channel works without the lines.
+    if (isFirst) app.shown.then(() => readEvents(space)).then(setEvents, () => {});
+  }, [app, space, isFirst, names, renames]);
+  const messages = useObservable(channel.messages);
+  const hasNewer = useObservable(channel.hasNewer);
+  return useMemo(() => {
+    if (!isFirst || !events?.length) return undefined;
+    const stamped = messages.map(({ key }) => ({
+      key,
+      lamport: stampOfName(channel.nameOf(key) ?? "")?.lamport ?? Infinity,
+    }));
+    return placeEvents(events, stamped, hasNewer);
+  }, [channel, isFirst, events, messages, hasNewer]);
+}
+
+interface EventLinesProps {
+  readonly events: readonly SpaceEvent[] | undefined;
+  /** The time of the message above. An event of another day names its day. */
+  readonly afterMs: number;
+  readonly nowMs: number;
+}
+
+export function EventLines({ events = [], afterMs, nowMs }: EventLinesProps): ReactNode {
+  const lines: { readonly names: string[]; readonly action: string }[] = [];
+  for (const { name, renamedTo, atMs = afterMs } of events) {
+    const day = sameDay(atMs, afterMs) ? "" : ` · ${formatDay(atMs, nowMs)}`;
+    const action = (renamedTo === undefined ? "joined" : `renamed the space to ${renamedTo}`) + day;
+    if (lines.at(-1)?.action !== action) lines.push({ names: [], action });
+    lines.at(-1)?.names.push(name || "Somebody");
+  }
+  return lines.map(({ names, action }, at) => (
+    <p key={at} className="log-event">
+      <bdi>{formatNames(names, 5)}</bdi> {action}
+    </p>
+  ));
+}

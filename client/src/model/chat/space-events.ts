@@ -1,0 +1,29 @@
+/** Places the joins and renames of a space between the messages of its first channel. */
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+
+export interface SpaceEvent {
+  readonly lamport: number;
+  readonly atMs: number | undefined;
+  /** The member who joined, or who renamed the space. */
+  readonly name: string;
+  readonly renamedTo?: string;
+}
+
+/**
+ * Groups events by the key of the message that they follow, or undefined before the first. Lamport
+ * time decides, because clocks differ and a reader's join has no time.
+ */
+export function placeEvents(
+  events: readonly SpaceEvent[],
+  messages: readonly { readonly key: string; readonly lamport: number }[],
+  hasNewer: boolean,
+): ReadonlyMap<string | undefined, readonly SpaceEvent[]> {
+  const placed = new Map<string | undefined, SpaceEvent[]>();
+  let next = 0;
+  for (const event of events.toSorted((a, b) => a.lamport - b.lamport)) {
+    while ((messages[next]?.lamport ?? Infinity) <= event.lamport) next++;
+    if (next === messages.length && hasNewer) break;
+    getOrInsert(placed, messages[next - 1]?.key, () => []).push(event);
+  }
+  return placed;
+}

@@ -1,0 +1,57 @@
+/** Posting polls, voting and closing. The convergence check compares the results. */
+import { pollResults } from "@skein/client/model/chat/poll-results.ts";
+import type { Message, OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import { type Poll, pollText, withPollFooter } from "@skein/shared/chat/poll.ts";
+import { type Feature, skipUnless, type Turn } from "../turn.ts";
+import { pickChannel } from "./chat.ts";
+
+/** Posts a poll instead if the channel shows none. */
+async function withPoll(
+  turn: Turn,
+  task: (open: OpenChannel, row: Message, poll: Poll) => Promise<void>,
+): Promise<void> {
+  const { audience, id } = pickChannel(turn);
+  const open = await turn.space(audience).openChannel(id);
+  try {
+    const row = open.messages.get().find(({ poll, isRefused }) => poll && !isRefused);
+    if (row?.poll) return await task(open, row, row.poll);
+    await open.post(
+      pollText("When?", ["Friday", "Sunday"], { allowsSeveral: turn.dice.chance(0.5) }),
+    );
+    turn.began(`posts a poll in ${audience.name}`);
+  } finally {
+    open.close();
+  }
+}
+
+export const polls: Feature = {
+  vote: {
+    weight: 6,
+    run: (turn) =>
+      withPoll(turn, async (open, row, poll) => {
+        const { emoji, isMine } = turn.pick(pollResults(row));
+        // Older versions can react to a closed poll, so the action does too.
+        await turn.attempt(open.react(row.key, emoji, !isMine));
+        turn.did(`${isMine ? "withdraws" : "votes for"} ${emoji}`);
+        const after = open.messages.get().find(({ key }) => key === row.key);
+        if (!after?.poll || after.poll.isClosed !== poll.isClosed) return;
+        const chosen = pollResults(after).filter((option) => option.isMine);
+        if (chosen.length > 1 && !poll.allowsSeveral)
+          turn.sim.fail("a member has two votes", turn.device.name);
+        const hasChanged = chosen.some((option) => option.emoji === emoji) !== isMine;
+        if (poll.isClosed && hasChanged)
+          turn.sim.fail("a vote changes a closed poll", turn.device.name);
+      }),
+  },
+  closePoll: {
+    weight: 3,
+    run: (turn) =>
+      withPoll(turn, async (open, { key, text, isMine }, poll) => {
+        skipUnless(isMine);
+        await turn.attempt(
+          open.edit(key, withPollFooter(text, { ...poll, isClosed: !poll.isClosed })),
+        );
+        turn.did(`${poll.isClosed ? "reopens" : "closes"} a poll`);
+      }),
+  },
+};
