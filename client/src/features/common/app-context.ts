@@ -13,7 +13,7 @@ export type SettingsSection = "profile" | "devices" | "notifications" | "privacy
 export type Overlay =
   | { readonly kind: "invite" }
   | { readonly kind: "member history" }
-  | { readonly kind: "member"; readonly space?: SpaceTag; readonly member: MemberId }
+  | { readonly kind: "member"; readonly member: MemberId }
   | { readonly kind: "space profile" }
   | ({ readonly kind: "forward" | "message task" } & MessagePlace)
   | { readonly kind: "settings"; readonly section?: SettingsSection }

@@ -1,0 +1,70 @@
+/** Photos, the workspace's name and picture, the channel order, and presence privacy. */
+import { hideLocationKey } from "@skein/client/model/settings/blocking.ts";
+import { jpegHeader } from "../../../support/jpeg-header.ts";
+import { Register } from "../model/register.ts";
+import { counts } from "../model/rules.ts";
+import { surelyIf } from "../model/verdict.ts";
+import { type Feature, mostlyOwners, type Turn } from "../turn.ts";
+import { chat } from "./chat.ts";
+
+const pickPicture = ({ dice }: Turn): ReturnType<typeof jpegHeader> | undefined =>
+  dice.chance(0.25) ? undefined : jpegHeader(dice.between(1, 999));
+
+export const profiles: Feature = {
+  setPhoto: {
+    weight: 3,
+    async run(turn) {
+      const [photo, { model, person, device }] = [pickPicture(turn), turn];
+      await turn.attempt((await turn.attempt(turn.app.profiles?.())).setPhoto(photo?.bytes));
+      const act = turn.did(photo ? "sets a photo" : "removes their photo");
+      const register = model.photos.get(person) ?? new Register<string | undefined>(undefined);
+      model.photos.set(person, register);
+      register.write(act, photo?.url, () =>
+        surelyIf(!act.mayBeLost && !model.revocations.has(device)),
+      );
+    },
+  },
+  setSpacePicture: {
+    weight: 2,
+    by: mostlyOwners,
+    async run(turn) {
+      const [picture, { model }] = [pickPicture(turn), turn];
+      const { tag } = turn.space(model.workspace);
+      await turn.attempt(
+        (await turn.attempt(turn.app.profiles?.())).setSpacePicture(tag, picture?.bytes),
+      );
+      const act = turn.did("changes the workspace's picture");
+      model.picture.write(act, picture?.url, () => counts(model, act, model.workspace, "owner"));
+    },
+  },
+  renameSpace: {
+    weight: 2,
+    by: mostlyOwners,
+    async run(turn) {
+      const [name, { model }] = [`Garden ${turn.dice.between(1, 999_999)}`, turn];
+      const { tag } = turn.space(model.workspace);
+      await turn.attempt((await turn.attempt(turn.app.profiles?.())).renameSpace(tag, name));
+      const act = turn.did(`renames the workspace to ${name}`);
+      model.name.write(act, name, () => counts(model, act, model.workspace, "owner"));
+    },
+  },
+  /** The convergence check compares the order. */
+  moveChannel: {
+    weight: 2,
+    by: mostlyOwners,
+    async run(turn) {
+      const space = turn.space(turn.model.workspace);
+      if (space.channels.get().length < 3) await chat["createChannel"]?.run(turn);
+      const { id } = turn.pick(space.channels.get().filter(({ general }) => !general));
+      await turn.attempt(space.moveChannel?.(id, turn.pick(["first", "last"] as const)));
+      turn.did("moves a channel");
+    },
+  },
+  hideLocation: {
+    weight: 1,
+    async run(turn) {
+      await turn.attempt(turn.app.setSetting(hideLocationKey, turn.pick(["1", ""])));
+      turn.did("changes who sees what they have open");
+    },
+  },
+};
