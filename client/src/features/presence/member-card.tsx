@@ -29,7 +29,7 @@ export function MemberCard({ id, onClose }: MemberCardProps): ReactNode {
   const warning = member && namesakeWarning(member);
   return (
     <Dialog title={name} onClose={onClose}>
-      <div className="stack member-card">
+      <div className="dialog-content member-card">
         <Avatar id={id} name={name} />
         <p className="panel-quiet">
           {member

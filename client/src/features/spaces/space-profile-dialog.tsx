@@ -14,16 +14,22 @@ export function SpaceProfileDialog({ onClose }: { readonly onClose: () => void }
   const profiles = useProfiles(useApp());
   return (
     <Dialog title="Name and picture" onClose={onClose}>
-      <PictureField id={tag} noun="picture" onSave={(jpeg) => profiles.setSpacePicture(tag, jpeg)}>
-        <SpaceSign tag={tag} name={current} />
-      </PictureField>
-      <NameForm
-        label="Space name"
-        hint="Members see who renamed the space. Existing invites still show the old name."
-        autoComplete="off"
-        current={current}
-        onSave={(next) => profiles.renameSpace(tag, next)}
-      />
+      <div className="dialog-content">
+        <PictureField
+          id={tag}
+          noun="picture"
+          onSave={(jpeg) => profiles.setSpacePicture(tag, jpeg)}
+        >
+          <SpaceSign tag={tag} name={current} />
+        </PictureField>
+        <NameForm
+          label="Space name"
+          hint="Members see who renamed the space. Existing invites still show the old name."
+          autoComplete="off"
+          current={current}
+          onSave={(next) => profiles.renameSpace(tag, next)}
+        />
+      </div>
     </Dialog>
   );
 }
