@@ -94,7 +94,7 @@ test("a message reaches a closed app once, and a muted channel does not", async 
     expect(address).toContain("/m/");
     const opened = await openTab(ben.context, relay.origin + String(address));
     await expect(opened.message("So are the plums")).toBeInViewport();
-    await expect(opened.page.getByText("not on this device yet")).toHaveCount(0);
+    await expect(opened.page.getByText("not arrived yet")).toHaveCount(0);
     await opened.page.close();
   });
 

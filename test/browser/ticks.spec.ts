@@ -65,6 +65,7 @@ test("ticks and message info tell each step when it is true, and not before", as
 
   // Who misses a message is offered notifications, and is told of the next one.
   const offer = ana.tab.page.getByRole("button", { name: "Notify me" });
+  // Her first message has used up the one offer.
   await ana.tab.page.evaluate(() => localStorage.removeItem("skein.notify-offered"));
   await ana.tab.page.reload();
   await expect(ana.tab.message("three")).toBeVisible();

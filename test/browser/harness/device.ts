@@ -33,10 +33,8 @@ export class DeviceTab {
 
   // First minute
 
-  /** Also declines the offer of notifications, which would move the page under a test. */
   async introduce(name: string): Promise<void> {
     await this.page.getByLabel("Your name").fill(name);
-    await this.page.evaluate(() => localStorage.setItem("skein.notify-offered", "1"));
     await this.page.getByRole("button", { name: "Continue" }).click();
     // Who leaves before it is kept is asked again.
     await expect(this.page.getByLabel("Your name")).toBeHidden();
