@@ -146,7 +146,8 @@ export function RemoveMemberDialog({
       onClose={onClose}
     >
       <p>
-        Once everyone has synced, <bdi>{name}</bdi> cannot write here or read anything new.
+        Once everyone has synced, <bdi>{name}</bdi> cannot write here or read anything new
+        {conversation === undefined && ", except in one-to-one conversations"}.
       </p>
       {hasOpenLinks && (
         <p className="panel-quiet">
@@ -164,7 +165,7 @@ export function RemoveMemberDialog({
         <p className="panel-quiet">
           They keep what they have already received{!deletes && ", and what they wrote stays here"}.
           {conversation === undefined &&
-            " The invite links they used stop working, and they are removed from this space’s private channels. One-to-one conversations with them can continue."}
+            " The invite links they used stop working, and they are removed from this space’s private channels."}
         </p>
         {conversation === undefined && (
           <div className="field">
