@@ -11,6 +11,7 @@ import { blocking, moderation } from "./actions/moderation.ts";
 import { notes } from "./actions/notes.ts";
 import { polls } from "./actions/polls.ts";
 import { tasks } from "./actions/tasks.ts";
+import { profiles } from "./actions/profiles.ts";
 import { crashes, fullDisks, outages, tabs } from "./faults.ts";
 import type { Feature } from "./turn.ts";
 
@@ -25,6 +26,7 @@ const baseSeedMax = 300;
 
 const allFeatures: readonly Feature[] = [
   ...baseFeatures,
+  profiles,
   // Add new features here.
   polls,
   tasks,

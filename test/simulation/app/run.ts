@@ -7,6 +7,7 @@ import { checkConvergence, checkQuiet } from "./checks/convergence.ts";
 import { checkDelivery } from "./checks/delivery.ts";
 import { checkExport } from "./checks/export.ts";
 import { checkLinks } from "./checks/links.ts";
+import { checkProfiles } from "./checks/profiles.ts";
 import { checkReaders, writeProbes } from "./checks/readers.ts";
 import { checkRoles } from "./checks/roles.ts";
 import { checkWarnings } from "./checks/warnings.ts";
@@ -131,6 +132,7 @@ async function finish(sim: Simulation, dice: Prng): Promise<void> {
     const exporter = dice.pick(devices);
     await checkExport(sim, exporter, exporter.app);
   }
+  await checkProfiles(sim, survey);
   await checkQuiet(sim);
   await checkLinks(sim);
 }

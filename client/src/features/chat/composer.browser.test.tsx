@@ -84,7 +84,7 @@ async function show(channel: DocumentId | undefined, beside?: ReactNode): Promis
       <Notices />
     </AppNavigationContext>,
   );
-  const fields = () => document.querySelectorAll(".conversation .composer-field").length;
+  const fields = () => document.querySelectorAll(".conversation textarea").length;
   await expect.poll(fields, eventually).toBe(channel === undefined ? 0 : 1);
 }
 
@@ -539,11 +539,13 @@ it("a picture of any shape can be pressed and leaves room for words; a long name
     return new File([bytes], name);
   };
   const report = new File(["bytes"], `${"report ".repeat(12)}.exe`);
-  const pictures = [pictureOf("tall", 20, 2_000), pictureOf("wide", 2_000, 10)];
-  await choose(app, space, general, [...pictures, report]);
-  await page.getByRole("button", { name: "Send", exact: true }).click();
   const picture = (name: string) => page.getByRole("button", { name: `Image ${name}` });
-  await expect.element(picture("tall"), eventually).toBeInTheDocument();
+  // Separate messages, because an album crops its pictures.
+  for (const files of [[pictureOf("tall", 20, 2_000)], [pictureOf("wide", 2_000, 10), report]]) {
+    await choose(app, space, general, files);
+    await page.getByRole("button", { name: "Send", exact: true }).click();
+    await expect.element(picture(files[0]!.name), eventually).toBeInTheDocument();
+  }
   const heights = ["tall", "wide"].map((name) => picture(name).element() as HTMLElement);
   const name = message("report").getByText(report.name).element();
   expect(heights.map(({ offsetHeight }) => offsetHeight)).toEqual([280, 24]);
@@ -623,8 +625,11 @@ it("a thread has its own stored draft, and leaves the channel's text and files a
   await expect.poll(onDisk, eventually).toContain("Ripe ones");
   await userEvent.keyboard("{Enter}");
   await expect
-    .element(page.getByRole("list", { name: "Thread messages" }), eventually)
-    .toHaveTextContent("Ripe onesWaiting");
+    .element(
+      page.getByRole("list", { name: "Thread messages" }).getByText("Ripe onesWaiting"),
+      eventually,
+    )
+    .toBeVisible();
   expect(open.messages.get()[1]).toMatchObject({ answers: { message: name }, files: [] });
   await expect.element(reply).toHaveValue("");
   await expect.poll(onDisk, eventually).toBe("For the channel");
