@@ -64,7 +64,7 @@ export function PictureViewer(props: PictureViewerProps): ReactNode {
         plugins={[Inline, Zoom]}
         slides={slides}
         index={index}
-        carousel={{ finite: true, preload: 1, padding: 0 }}
+        carousel={{ finite: true, preload: 1, padding: 0, spacing: 32 }}
         controller={{ closeOnPullDown: true }}
         zoom={{ maxZoomPixelRatio: 2, scrollToZoom: true, pinchZoomV4: true }}
         labels={{ "{index} of {total}": "Picture" }}
@@ -74,8 +74,8 @@ export function PictureViewer(props: PictureViewerProps): ReactNode {
             <Preview {...(slide as Slide & Viewed)} isCurrent={offset === 0} />
           ),
           controls: () => <Bar current={current} {...actions} />,
-          iconZoomIn: () => <ZoomIn aria-hidden />,
-          iconZoomOut: () => <ZoomOut aria-hidden />,
+          iconZoomIn: () => <ZoomIn size={18} aria-hidden />,
+          iconZoomOut: () => <ZoomOut size={18} aria-hidden />,
         }}
       />
     </Dialog>

@@ -19,7 +19,7 @@ export function Waveform({ files, object }: { files: SpaceFiles; object: ObjectR
   const lines = Array.from(bars, (bar, at) => `M${at * 6} ${(waveformPeak - bar) / 2}v${bar}`);
   const viewBox = `-3 -2 ${waveformBars * 6} ${waveformPeak + 4}`;
   return (
-    <svg className="waveform" viewBox={viewBox} aria-hidden>
+    <svg className="waveform" viewBox={viewBox} preserveAspectRatio="none" aria-hidden>
       <path d={lines.join("")} />
     </svg>
   );
