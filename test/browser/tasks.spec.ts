@@ -22,6 +22,10 @@ test("tasks are assigned, dated, listed, ticked and made from messages", async (
   await expect(editor.locator("li p")).toHaveText(["Sow leeks @Ben 📅 2020-03-05", "Oil the gate"]);
 
   const list = ben.tab.page.getByRole("main");
+  await ben.tab.page.getByRole("link", { name: /^Unread/ }).click();
+  await list.getByRole("button", { name: /Ana assigned you a task in Spring.*Sow leeks/ }).click();
+  await expect(ben.tab.editor.locator("[data-date='due 5 Mar 2020']")).toBeVisible();
+  await expect(ben.tab.page.getByRole("link", { name: "Unread", exact: true })).toBeVisible();
   await ben.tab.page.getByRole("link", { name: "Tasks", exact: true }).click();
   await expect(list.getByRole("list", { name: "Overdue" })).toContainText("Sow leeks @Ben");
   await list.getByRole("button", { name: "Everyone’s" }).click();
@@ -44,10 +48,6 @@ test("tasks are assigned, dated, listed, ticked and made from messages", async (
   await list.getByRole("checkbox", { name: "Sow leeks" }).check();
   await list.getByRole("button", { name: "Show finished" }).click();
   await expect(list.getByRole("list", { name: "Finished" })).toContainText("5 Mar 2020");
-  await ben.tab.page.getByRole("link", { name: /^Unread/ }).click();
-  await list.getByRole("button", { name: /Ana assigned you a task in Spring.*Sow leeks/ }).click();
-  await expect(ben.tab.editor.locator("[data-date='due 5 Mar 2020']")).toBeVisible();
-  await expect(ben.tab.page.getByRole("link", { name: "Unread", exact: true })).toBeVisible();
 
   await ana.tab.type("\nBins 🔁 every week 📅 2020-01-01");
   await editor.getByRole("checkbox").last().click();
