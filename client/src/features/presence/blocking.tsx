@@ -50,7 +50,7 @@ export function BlockedMembers(): ReactNode {
     <section className="panel-section" aria-label="Blocked by you">
       <h3 className="panel-heading">Blocked by you</h3>
       <p className="panel-quiet">
-        While you block a member here, nobody here sees what you have open, your typing or your
+        While a blocked person is a member, nobody here sees what you have open, your typing or your
         cursor.
       </p>
       <ul className="members stack">
