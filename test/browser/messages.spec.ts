@@ -111,7 +111,8 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await b.page.keyboard.press("ArrowDown");
   await expect(large.locator("..")).toHaveAttribute("style", /scale\(2\).*translateY\(-/);
   await b.page.keyboard.press("-");
-  await expect(large).toBeInViewport({ ratio: 1 });
+  // The viewer's fractional sizes leave a hundredth of a pixel outside.
+  await expect(large).toBeInViewport({ ratio: 0.9999 });
   await b.page.keyboard.press("Escape");
   await expect(thumbnail).toBeFocused();
   const [saved] = await Promise.all([
@@ -175,7 +176,7 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await expect(a.page.getByRole("button", { name: "Disappears after 7 days" })).toBeVisible();
   // As an old notification does.
   await b.page.evaluate(() => (location.hash += "/m/1@00:1:0"));
-  await expect(b.page.getByText("That message has disappeared, or is not")).toBeVisible();
+  await expect(b.page.getByText("That message has disappeared, or has not")).toBeVisible();
   // That button goes with what it says, and the keys go on in the composer.
   await a.composer.press("ArrowLeft");
   await a.page.getByRole("button", { name: "Disappears after 7 days" }).press("Enter");

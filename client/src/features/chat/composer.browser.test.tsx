@@ -84,7 +84,11 @@ async function show(channel: DocumentId | undefined, beside?: ReactNode): Promis
       <Notices />
     </AppNavigationContext>,
   );
-  const fields = () => document.querySelectorAll(".conversation textarea").length;
+  const fields = () =>
+    page
+      .getByRole("textbox")
+      .elements()
+      .filter((field) => !field.closest(".thread-foot")).length;
   await expect.poll(fields, eventually).toBe(channel === undefined ? 0 : 1);
 }
 
@@ -626,7 +630,11 @@ it("a thread has its own stored draft, and leaves the channel's text and files a
   await userEvent.keyboard("{Enter}");
   await expect
     .element(
-      page.getByRole("list", { name: "Thread messages" }).getByText("Ripe onesWaiting"),
+      page
+        .getByRole("list", { name: "Thread messages" })
+        .getByRole("listitem")
+        .filter({ hasText: "Ripe ones" })
+        .getByText("Waiting"),
       eventually,
     )
     .toBeVisible();
