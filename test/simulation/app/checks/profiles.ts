@@ -6,8 +6,9 @@ import { readersOf, type Survey } from "../survey.ts";
 export async function checkProfiles(sim: Simulation, survey: Survey): Promise<void> {
   const { workspace, name, picture, photos } = sim.model;
   for (const { device } of readersOf(survey, workspace)) {
-    const space = device.app.space(workspace.tag);
-    const profiles = await device.app.profiles?.();
+    const app = device.tabs[0]?.app;
+    const space = app?.space(workspace.tag);
+    const profiles = await app?.profiles();
     if (space === undefined || profiles === undefined) continue;
     await space.core.know([{ kind: "photo" }]);
     const urls = profiles.pictures.get();
