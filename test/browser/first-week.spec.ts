@@ -75,7 +75,7 @@ test("from an invite to chats, photos, a poll, a thread and a task", async ({ br
   });
 
   await test.step("a profile photo, and a direct message from the member's card", async () => {
-    await toChats();
+    await page.goBack();
     await ben.openSettings("Profile");
     const chooser = page.waitForEvent("filechooser");
     await button(page, "Add photo").tap();
@@ -142,6 +142,16 @@ test("from an invite to chats, photos, a poll, a thread and a task", async ({ br
     await check(page, "channel");
   });
 
+  await test.step("a reply is read in the thread", async () => {
+    await expect(page).toHaveTitle(/^\(1\)/);
+    await button(page, /^1 reply/).tap();
+    await button(ana.page, /^1 reply/).click();
+    await ana.page.getByRole("textbox", { name: "Reply in thread" }).fill("Eleven, then");
+    await button(ana.page, "Send reply").click();
+    await expect(ana.tick("Eleven, then")).toHaveAccessibleName(/^Read/);
+    await button(page, "Close thread").tap();
+  });
+
   await test.step("an assigned task", async () => {
     await ana.page.getByRole("link", { name: "Tasks" }).click();
     await button(ana.page, "Add task").click();
@@ -151,7 +161,19 @@ test("from an invite to chats, photos, a poll, a thread and a task", async ({ br
     await toChats();
     await page.getByRole("link", { name: /^Unread/ }).tap();
     await expect(button(page, /Ana assigned you a task.*Buy stakes/)).toBeVisible();
+    await expect(page.getByText("1 comment")).toBeHidden();
     await check(page, "unread");
+  });
+
+  await test.step("an owner renames the space", async () => {
+    await ana.page.locator(".switcher").click();
+    await ana.page.getByRole("menuitem", { name: "Name and picture" }).click();
+    await ana.page.getByLabel("Space name").fill("Orchard");
+    await button(ana.page, "Save").click();
+    await expect(page.locator(".switcher")).toContainText("Orchard");
+    await button(ana.page, "Close").click();
+    await ana.openChannel();
+    await expect(ana.page.getByText("Ana renamed the space to Orchard")).toBeVisible();
   });
 
   await test.step("an owner orders and archives channels", async () => {

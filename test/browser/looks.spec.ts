@@ -679,6 +679,17 @@ if (["1", "true"].includes(process.env["SKEIN_SCREENSHOTS"] ?? "")) {
       await page.screenshot({ path: join(folder, `${place}-phone-dark.png`) });
       await page.setViewportSize(size.viewport);
     }
+    await ben.tab.openChannel("seedlings");
+    await ben.tab.say("The tomatoes are up!");
+    await ben.tab.page.getByRole("button", { name: "Members (2)" }).click();
+    await ben.tab.page.getByRole("button", { name: "Send Ana a direct message" }).click();
+    await expect(ben.tab.composer).toHaveAccessibleName("Message to Ana");
+    await ben.tab.say("Shall I pick you up?");
+    await page.emulateMedia({ colorScheme: "light" });
+    await page.setViewportSize(phone.viewport);
+    await page.getByRole("link", { name: /^Chats/ }).click();
+    await expect(page.getByRole("link", { name: /pick you up.*1 unread/ })).toBeVisible();
+    await page.screenshot({ path: join(folder, "chats-phone.png") });
   });
 }
 

@@ -102,6 +102,7 @@ it("counts several answers and offline votes, but none that follow the closing",
   for (const { channel } of [ana, ben]) {
     const row = await stored(channel, "📊");
     expect(row).toMatchObject({ text: anas.text, poll: mode, earlier: [] });
+    expect(row.hasLateVote === true).toBe(channel === ben.channel);
     expect(row.reactions.map(({ emoji, names }) => emoji + names.toSorted().join())).toEqual([
       "1️⃣Ana,Ben",
       "2️⃣Ana",

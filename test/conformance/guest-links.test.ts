@@ -150,6 +150,13 @@ it("a member of a private relay shares a private note with readers, within the q
   await Promise.all([gus, hal].map(untilOut));
 });
 
+it("a link's preview names a note", async () => {
+  const [ana] = await together(world, "Ana");
+  const plan = await written(ana, ana.space, "Plan", "Dig");
+  const link = await (await sharingOf(ana, plan)).createLink("reader");
+  expect(await ana.tab.app.readInvite(link)).toMatchObject({ space: "Plan", isNote: true });
+});
+
 it("a link ends when its host becomes a reader with changes that cannot be sent", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const plan = await written(ben, ben.space, "Plan", "Dig");

@@ -67,9 +67,11 @@ export function Onboarding({ link, onLinkDone }: OnboardingProps) {
           <JoinForm
             link={invite}
             startsFocused={invite === undefined}
-            onJoined={(_, place) => {
+            onJoined={(space, place) => {
               endJoining();
-              go(place, { replace: true });
+              // Back leads from the conversation to the list, not out of the app.
+              go({ kind: "space", space, list: undefined }, { replace: true });
+              if (place.kind === "channel") go(place);
             }}
             onCancel={endJoining}
           />

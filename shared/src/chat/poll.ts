@@ -106,6 +106,15 @@ function asClosed(amended: AmendedMessage, poll: Poll, authors: Authors): Amende
   return new AmendedMessage(amended.message, inTime, authors);
 }
 
+/** Whether the poll closed before one of the member's votes or withdrawals. */
+export function hasLateVote(message: AmendedMessage, authors: Authors, member: MemberId): boolean {
+  const poll = pollIn(message);
+  if (!poll?.isClosed) return false;
+  const ownCount = ({ amendments }: AmendedMessage): number =>
+    amendments.filter(({ id }) => authors.memberOf(id.replica) === member).length;
+  return ownCount(asClosed(message, poll, authors)) < ownCount(message);
+}
+
 /** A message's reactions, without late votes and those that a member's last vote replaces. */
 export function countedReactions(message: AmendedMessage, authors: Authors): readonly Reaction[] {
   const poll = message.amendments.length > 0 ? pollIn(message) : undefined;

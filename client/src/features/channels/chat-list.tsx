@@ -93,10 +93,10 @@ function Preview({ row, nowMs }: { readonly row: ChatRow; readonly nowMs: number
       <span className="truncated chat-preview">
         {author && (
           <>
-            <bdi>{author}</bdi>:{" "}
+            <bdi className="truncated chat-author">{author}</bdi>:{" "}
           </>
         )}
-        <bdi>{previewText(last)}</bdi>
+        <bdi className="truncated">{previewText(last)}</bdi>
       </span>
     </>
   );

@@ -122,7 +122,10 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
             className="icon-button bar-back"
             aria-label="Back to chats"
             onPress={() =>
-              go({ kind: "space", space: space.within ?? space.tag, list: "channels" })
+              go(
+                { kind: "space", space: space.within ?? space.tag, list: "channels" },
+                { replace: true },
+              )
             }
           >
             <ChevronLeft aria-hidden />

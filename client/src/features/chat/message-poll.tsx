@@ -61,6 +61,9 @@ export function MessagePoll({ id, channel, message, poll, isStop }: MessagePollP
           <span className="poll-bar" style={{ width: `${(100 * names.length) / (total || 1)}%` }} />
         </BareButton>
       ))}
+      {message.hasLateVote && (
+        <p className="text-aside">Your last choice does not count, because the poll had closed.</p>
+      )}
       <p className="message-marks">
         <span>
           {poll.isClosed ? "Poll closed" : poll.allowsSeveral ? "Choose one or more" : "Choose one"}

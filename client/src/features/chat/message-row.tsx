@@ -146,7 +146,7 @@ export const MessageRow = memo(function MessageRow({
       {opensRun && (
         <p className={`message-head${unknown ? "" : ` ${hueClass(author)}`}`}>
           <AuthorButton member={author} className="message-author" excludeFromTabOrder={!isStop}>
-            <bdi>{authorName || "Somebody"}</bdi>
+            <bdi className="truncated">{authorName || "Somebody"}</bdi>
           </AuthorButton>
           {namesake !== undefined && (
             <BareButton

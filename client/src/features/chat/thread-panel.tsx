@@ -6,6 +6,7 @@ import { reactionsBesideVotes, textWithResults } from "../../model/chat/poll-res
 import { MessageFiles } from "../files/message-files.tsx";
 import type { Message, OpenChannel, OpenThread } from "../../runtime/api/chat.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
+import { attentionInSheet } from "../../ui/attention.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { deletedText, UnlessBlocked, useMayPost } from "../common/moderating.tsx";
@@ -24,6 +25,7 @@ import { AuthorButton } from "./author-button.tsx";
 import { RetentionHint } from "./channel-stays.tsx";
 import { Composer } from "./composer.tsx";
 import { TickButton } from "./message-row.tsx";
+import { ReadWatch } from "./read-watch.ts";
 import { threadDraft } from "./thread-draft.ts";
 import "./thread-panel.css";
 
@@ -90,6 +92,16 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
   const drafting = useMemo(() => shown && threadDraft(shown, root), [shown, root]);
   const newestOwn = messages.findLast(({ isMine }) => isMine);
   const list = useRef<HTMLOListElement>(null);
+  // A read mark also covers its author's earlier messages, which a thread may not show. So only
+  // the channel's oldest unread message is marked from here.
+  const unread = useShown(space.news, (all) => all.find((each) => each.channel === channel)?.first);
+  const unreadAt = messages.findIndex(({ key }) => thread.nameOf(key) === unread);
+  useEffect(() => {
+    const element = list.current?.children[unreadAt];
+    const row = shown?.messages.get().find(({ key }) => shown.nameOf(key) === unread);
+    if (!isNarrow || !unread || !element || !row) return undefined;
+    return new ReadWatch(attentionInSheet, (key) => shown?.markRead(key)).watch(element, row.key);
+  }, [isNarrow, shown, unread, unreadAt]);
   const isReplyAwaited = useRef(false);
   useEffect(() => {
     if (isReplyAwaited.current) list.current?.lastElementChild?.scrollIntoView();
@@ -131,6 +143,7 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
         ))}
       </ol>
       {isCut && <p className="panel-quiet">There may be more replies in the channel.</p>}
+      {!mayPost && <p className="panel-quiet">You cannot reply here.</p>}
       {mayPost && shown && drafting && (
         <div className="thread-foot">
           <RetentionHint channel={shown.id} />

@@ -130,7 +130,7 @@ function Bar({
       <p className="file-about" aria-live="polite">
         <bdi className="truncated">{current ? current.authorName : "Loading…"}</bdi>
         {current?.atMs !== undefined && (
-          <span className="text-caption">{formatDateTime(current.atMs, nowMs)}</span>
+          <span className="text-caption truncated">{formatDateTime(current.atMs, nowMs)}</span>
         )}
       </p>
       {onMessage && (

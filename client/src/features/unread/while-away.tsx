@@ -50,6 +50,10 @@ export function WhileAway() {
     return isOfGuests && name ? `${name} (guest)` : (name ?? "somebody");
   };
   const mentions = mentionsInOrder(news);
+  // An assignment is stored as a comment, but is listed only as a mention.
+  const summaries = mergeNews(news, conversations).filter(
+    (each) => each.count > each.mentions.filter(({ isTask }) => isTask).length,
+  );
   return (
     <div className="away">
       {mentions.length > 0 && (
@@ -90,12 +94,12 @@ export function WhileAway() {
           )}
         </section>
       )}
-      <section aria-labelledby="away-channels">
+      <section aria-labelledby="away-channels" hidden={summaries.length === 0}>
         <h2 id="away-channels" className="away-title">
           While you were away
         </h2>
         <ul>
-          {mergeNews(news, conversations).map((each) => (
+          {summaries.map((each) => (
             <Line
               key={each.channel}
               sign={

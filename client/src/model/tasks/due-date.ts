@@ -67,7 +67,7 @@ function datesIn(text: string, kind: keyof typeof markers): TaskDate[] {
 }
 
 /** Part of a sentence, as in "Rent is due 2027-01-05". Other dates are fields. */
-export const isInSentence = ({ before }: TaskDate): boolean => /^\w+\s+$/u.test(before);
+const isInSentence = ({ before }: TaskDate): boolean => /^\w+\s+$/u.test(before);
 
 /** A valid field without a time or repeater, so that its day says everything. */
 export const isPlainField = (field: TaskDate): boolean =>

@@ -211,6 +211,8 @@ export interface Message {
   readonly text: string;
   /** `text` then has its question and options. Votes are among the reactions. */
   readonly poll?: Poll;
+  /** The poll closed before a vote or withdrawal by the user, which therefore does not count. */
+  readonly hasLateVote?: boolean;
   /** The members that `text` mentions, under their current names. Any other `@Name` matches by name. */
   readonly mentions?: readonly MemberMention[] | undefined;
   /** The author's wall clock: for display only, order never depends on it. */

@@ -4,7 +4,7 @@
  */
 import { compareStamps, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type FileOperation, authoredText } from "@skein/shared/chat/file.ts";
-import { countedReactions, isVote, pollIn } from "@skein/shared/chat/poll.ts";
+import { countedReactions, hasLateVote, isVote, pollIn } from "@skein/shared/chat/poll.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
@@ -149,6 +149,7 @@ export class MessageViews {
     return {
       ...(refusedEdit !== undefined && { refusedEdit: textToShow(core, refusedEdit).text }),
       ...(refusedPin !== undefined && { refusedPin }),
+      ...(hasLateVote(amended, authorsIn(core), core.me) && { hasLateVote: true }),
       isDeleted,
       earlier: versions
         .slice(0, -1)

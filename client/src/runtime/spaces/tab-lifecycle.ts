@@ -101,7 +101,7 @@ export class TabLifecycle {
     if (this.#closed) return;
     const { isPrivate, persistent } = await storage.look();
     if (this.#closed) return;
-    // Tells peers whether this device's storage is durable. They show "safe to close" based on
+    // Tells peers whether this device's storage is durable. They show "Sent" based on
     // that, and a private window cannot always be detected, so it must be persistent too.
     role.begin(persistent && !isPrivate);
     const stopLooking = schedulerOf(device).every(checkStorageEveryMs, () => {
