@@ -462,3 +462,50 @@ test("a 0.2.0 newcomer joins after an owner's erasure", async ({ browser }) => {
     .poll(() => newcomer.messages())
     .toEqual(["Free cruise?", "(Removed by an owner)", "Welcome?", "Welcome!"]);
 });
+
+test("a 0.3.0 member follows pictures, a rename, a closed poll and a voice message", async ({
+  browser,
+}) => {
+  await using relay = await startRelayOf(checkouts["0.3.0"]);
+  const ana = await openDeviceOf(checkouts.current, browser, relay, "Ana");
+  const ben = await openDeviceOf(checkouts["0.3.0"], browser, relay, "Ben");
+  await ana.createSpace("Garden");
+  await ben.join(await ana.invite());
+  await exchange(ana, ben, "Before");
+  const { page } = ana;
+  const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
+  const add = async (noun: string) => {
+    const chooser = page.waitForEvent("filechooser");
+    await press(`Add ${noun}`);
+    await (await chooser).setFiles(join(checkouts.current, "client/public/icon-192.png"));
+    await press(`Use ${noun}`);
+    await expect(page.getByRole("button", { name: `Change ${noun}` })).toBeVisible();
+    await press("Close");
+  };
+  await ana.openSettings("Profile");
+  await add("photo");
+  await page.locator(".switcher").click();
+  await page.getByRole("menuitem", { name: "Name and picture" }).click();
+  await page.getByLabel("Space name").fill("Orchard");
+  await press("Save");
+  await add("picture");
+  await expect(ben.page.locator(".switcher")).toContainText("Orchard");
+
+  await postPoll(ana, "Which day?", ["Friday", "Sunday"]);
+  await press("Close poll");
+  await expect(ben.message("Which day?")).toContainText(/Friday.*Sunday.*Poll closed/s);
+
+  await page.evaluate(() => {
+    const audio = new AudioContext();
+    const [tone, microphone] = [audio.createOscillator(), audio.createMediaStreamDestination()];
+    tone.connect(microphone);
+    tone.start();
+    navigator.mediaDevices.getUserMedia = () => Promise.resolve(microphone.stream);
+  });
+  await press("Record voice");
+  await expect(page.getByRole("timer")).toContainText(/0:0[2-9]|0:[1-5]/);
+  await press("Stop and attach");
+  await press("Send");
+  await expect(ben.page.getByRole("button", { name: /^Play Voice message/ })).toBeVisible();
+  await confirmSnapshot(relay.data, page, ben.page);
+});
