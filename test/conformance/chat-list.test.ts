@@ -15,22 +15,22 @@ async function listOf({ tab, space }: Talker) {
   const list = await tab.app.openChatList(space.tag);
   const lines = () =>
     list.page.get()?.rows.map(({ name, last }) => `${name}: ${last ? previewText(last) : "-"}`);
-  return { list, shows: (...all: string[]) => expect.poll(lines, eventually).toEqual(all) };
+  return { list, expectRows: (...all: string[]) => expect.poll(lines, eventually).toEqual(all) };
 }
 
 it("sorts chats by their last message, and follows edits and deletions", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
-  const { shows } = await listOf(ben);
+  const { expectRows } = await listOf(ben);
   await ana.channel.post("**Plums** today");
-  await shows("general: Plums today");
+  await expectRows("general: Plums today");
   await conversationOf("direct", ana, ben);
-  await shows("Ana: hello", "general: Plums today");
+  await expectRows("Ana: hello", "general: Plums today");
   await ana.channel.post("Pears");
-  await shows("general: Pears", "Ana: hello");
+  await expectRows("general: Pears", "Ana: hello");
   await ana.channel.edit(await keyOf(ana, "Pears"), "Figs");
-  await shows("general: Figs", "Ana: hello");
+  await expectRows("general: Figs", "Ana: hello");
   await remove(ana, "Figs");
-  await shows("Ana: hello", "general: Plums today");
+  await expectRows("Ana: hello", "general: Plums today");
 });
 
 it("shows nothing by a blocked member", async () => {
@@ -39,10 +39,10 @@ it("shows nothing by a blocked member", async () => {
   await conversationOf("direct", ana, ben);
   await idle(ana, ben);
   await ana.channel.post("Hers");
-  const { shows } = await listOf(ben);
-  await shows("general: Hers", "Ana: hello");
+  const { expectRows } = await listOf(ben);
+  await expectRows("general: Hers", "Ana: hello");
   await (await ben.space.moderation()).setBlocked(ana.space.core.me, true);
-  await shows("general: Mine");
+  await expectRows("general: Mine");
 });
 
 it("drops a preview when its message disappears", async () => {
@@ -53,9 +53,9 @@ it("drops a preview when its message disappears", async () => {
   const expiresMs = ana.channel.messages.get()[0]!.expiresMs!;
   ana.tab.close();
   world.aheadMs = expiresMs - Date.now() - 3_000;
-  const { shows } = await listOf(await another(ana));
-  await shows("general: Secret");
-  await shows("general: -");
+  const { expectRows } = await listOf(await another(ana));
+  await expectRows("general: Secret");
+  await expectRows("general: -");
 });
 
 it("lists pinned chats first, omits archived ones and loads by the page", async () => {
@@ -65,11 +65,11 @@ it("lists pinned chats first, omits archived ones and loads by the page", async 
   await ana.space.pinChannel(beds[11]!, true);
   await ana.space.archiveChannel(beds[10]!, true);
   await ana.channel.post("Hello");
-  const { list, shows } = await listOf(ana);
+  const { list, expectRows } = await listOf(ana);
   const all = ["bed 11: -", "general: Hello", ...beds.slice(0, 10).map((_, at) => `bed ${at}: -`)];
-  await shows(...all.slice(0, 10));
+  await expectRows(...all.slice(0, 10));
   expect(list.page.get()?.hasMore).toBe(true);
   list.loadMore();
-  await shows(...all);
+  await expectRows(...all);
   expect(list.page.get()?.hasMore).toBe(false);
 });
