@@ -18,8 +18,8 @@ const compressible = new Set([
   ".wasm",
   ".webmanifest",
 ]);
-/** For smaller files, compression saves less than its headers cost. */
-const fileBytesMin = 512;
+/** A smaller file fits in one packet anyway, and each copy takes a block on the disk. */
+const fileBytesMin = 1_024;
 
 /** Files that are unchanged since the build in `previous` reuse its compressed copies. */
 export async function compressFolder(folder: string, previous?: string): Promise<void> {

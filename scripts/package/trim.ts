@@ -6,19 +6,24 @@ import { readManifest, root } from "../workspace.ts";
 
 const automerge = "@automerge/automerge";
 const neverNeeded =
-  /^(tests?|docs|examples?|benchmarks?|perf|coverage|node_modules)$|(^|\/)\.|\.map$|^(readme|changelog|history)\.md$/i;
+  /^(tests?|docs|examples?|benchmarks?|perf|coverage|node_modules)$|(^|\/)\.|\.map$|^(readme|changelog|history|contributing|security|code_of_conduct)\.md$/i;
 const unneeded: Readonly<Record<string, RegExp>> = {
   // Its WebAssembly comes in eleven copies.
   [automerge]: /^dist\/(cjs|iife|automerge\.wasm)$|_output\/(bundler|workerd|web\/.*\.wasm)$/,
   "@aws-sdk": /^dist-(es|types)$/,
+  // Only CommonJS modules load it.
+  "@opentelemetry/api": /\.mjs$/,
   "@photostructure/sqlite": /^(src|scripts|binding\.gyp)$/,
+  "@scure/bip39": /^wordlists\/(?!english)/,
   "@smithy": /^dist-(es|types)$/,
+  // Only the command of markdown-it loads it.
+  argparse: /\.js$/,
   bowser: /^bundled\.js$/,
   diff: /^(dist|libcjs|release-notes\.md)$/,
   minisearch: /^(src|dist\/(cjs|umd))$/,
   // Headers for compiling a native module, which comes prebuilt.
   "node-addon-api": /\.h$/,
-  "markdown-it": /^dist$/,
+  "markdown-it": /^(bin|dist)$/,
   papaparse: /^(player$|ISSUE|PR_)/,
   "y-protocols": /^dist$/,
 };
