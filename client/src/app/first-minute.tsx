@@ -5,7 +5,7 @@ import { useApp, useAppNavigation } from "../features/common/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { Button } from "../ui/button.tsx";
-import { TextField } from "../ui/field.tsx";
+import { NewNameField } from "../features/common/new-name-field.tsx";
 import { Mark } from "../ui/mark.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
 import { useObservable } from "../ui/observable.ts";
@@ -119,15 +119,11 @@ function NameStep() {
           if (trimmed !== "") run();
         }}
       >
-        <TextField
-          label="Your name"
+        <NewNameField
           value={name}
           onChange={setName}
-          startsFocused
-          autoComplete="nickname"
-          maxLength={60}
+          failed={failed}
           hint="Others will see this name. You can change it at any time."
-          problem={failed ? "The browser could not save it. Please try again." : undefined}
           after={
             <span className="first-avatar" aria-hidden="true">
               <Avatar id={trimmed === "" ? undefined : "000006"} name={trimmed} size={36} />

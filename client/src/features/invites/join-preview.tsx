@@ -4,7 +4,7 @@ import { parseUrl } from "../../platform/parse-url.ts";
 import type { InvitePreview } from "../../runtime/api/invites.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";
-import { TextField } from "../../ui/field.tsx";
+import { NewNameField } from "../common/new-name-field.tsx";
 import { Form } from "../../ui/form.tsx";
 import { hueSeed } from "../../ui/hue.ts";
 import { useAction } from "../../ui/use-action.ts";
@@ -53,17 +53,7 @@ export function JoinPreview({ preview, waitMs, onBack, onJoin }: JoinPreviewProp
           </p>
         </div>
       </div>
-      {asksName && (
-        <TextField
-          label="Your name"
-          value={name}
-          onChange={setName}
-          startsFocused
-          autoComplete="nickname"
-          maxLength={60}
-          problem={joining.failed ? "The browser could not save it. Please try again." : undefined}
-        />
-      )}
+      {asksName && <NewNameField value={name} onChange={setName} failed={joining.failed} />}
       <p className="join-fine">
         {preview.asks && "Owners will see your name and can approve your request. "}
         {preview.role === "reader"

@@ -1,0 +1,20 @@
+/** The field in which a new user enters their name. */
+import type { ComponentProps, ReactNode } from "react";
+import { TextField } from "../../ui/field.tsx";
+
+type NewNameFieldProps = Omit<ComponentProps<typeof TextField>, "label"> & {
+  readonly failed: boolean;
+};
+
+export function NewNameField({ failed, ...field }: NewNameFieldProps): ReactNode {
+  return (
+    <TextField
+      label="Your name"
+      startsFocused
+      autoComplete="nickname"
+      maxLength={60}
+      problem={failed ? "The browser could not save it. Please try again." : undefined}
+      {...field}
+    />
+  );
+}
