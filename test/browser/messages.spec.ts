@@ -111,8 +111,7 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await b.page.keyboard.press("ArrowDown");
   await expect(large.locator("..")).toHaveAttribute("style", /scale\(2\).*translateY\(-/);
   await b.page.keyboard.press("-");
-  // The viewer's fractional sizes leave a hundredth of a pixel outside.
-  await expect(large).toBeInViewport({ ratio: 0.9999 });
+  await expect(large).toBeInViewport({ ratio: 1 });
   await b.page.keyboard.press("Escape");
   await expect(thumbnail).toBeFocused();
   const [saved] = await Promise.all([

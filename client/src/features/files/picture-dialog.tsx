@@ -64,7 +64,8 @@ export function PictureViewer(props: PictureViewerProps): ReactNode {
         plugins={[Inline, Zoom]}
         slides={slides}
         index={index}
-        carousel={{ finite: true, preload: 1, padding: 0, spacing: 32 }}
+        // Slides have fractional widths, so without padding a picture can cross the edge.
+        carousel={{ finite: true, preload: 1, padding: 1, spacing: 32 }}
         controller={{ closeOnPullDown: true }}
         zoom={{ maxZoomPixelRatio: 2, scrollToZoom: true, pinchZoomV4: true }}
         labels={{ "{index} of {total}": "Picture" }}

@@ -23,7 +23,8 @@ export async function checkExport(sim: Simulation, device: Device, app: App): Pr
     const { name } = space.description.get();
     readable.set(name, [
       ...(readable.get(name) ?? []),
-      ...posted.flatMap(({ text, files }) => [...text.split("\n"), ...files]),
+      // JSON escapes the line breaks of a poll.
+      ...posted.flatMap(({ text, files }) => [text.replaceAll("\n", "\\n"), ...files]),
       ...notes.flatMap(({ title, text, files }) => [title, ...text.split(/\s+/u), ...files]),
     ]);
   }
