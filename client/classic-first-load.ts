@@ -36,7 +36,9 @@ export function classicFirstLoad(): Plugin {
         if (entry.exports.length > 0)
           throw new Error("the entry chunk must not be imported by other chunks");
         const scripts = inOrder(entry, chunks).map((chunk) => {
-          const { script, module } = splitModule(chunk.fileName, chunk.code, chunk.isEntry);
+          // The shell waits for the user's language, and only the entry runs after it.
+          const allowsAwait = chunk.isEntry || chunk.name === "shell";
+          const { script, module } = splitModule(chunk.fileName, chunk.code, allowsAwait);
           chunk.code = chunk.isEntry ? script : module;
           if (chunk.isEntry) return chunk.fileName;
           const name = `${chunk.name}.js`;
@@ -66,7 +68,7 @@ export interface Split {
 
 /**
  * Throws if the module uses a feature that a script cannot reproduce.
- * @param allowsAwait whether top-level `await` is allowed. Importers would not wait for its exports.
+ * @param allowsAwait whether top-level `await` is allowed. Only other such scripts wait for its exports.
  */
 export function splitModule(name: string, code: string, allowsAwait: boolean): Split {
   const { program, module: syntax } = parseSync(name, code, { sourceType: "module", range: true });
@@ -103,8 +105,11 @@ export function splitModule(name: string, code: string, allowsAwait: boolean): S
     .toSorted((a, b) => b.start - a.start)
     .reduce((text, edit) => text.slice(0, edit.start) + edit.text + text.slice(edit.end), code);
   const exported = [...localsByName].map(([outer, local]) => `${outer}:${local}`);
+  const opening = allowsAwait
+    ? "skeinChunks.running=(async function(importMeta){await skeinChunks.running;"
+    : "(function(importMeta){";
   const script =
-    `"use strict";globalThis.skeinChunks??={};(${allowsAwait ? "async " : ""}function(importMeta){${body}\n` +
+    `"use strict";globalThis.skeinChunks??={};${opening}${body}\n` +
     `${exportsOf(name)}={${exported.join()}}})({url:document.currentScript.src});`;
   const [error] = parseSync(name, script, { sourceType: "script" }).errors;
   if (error !== undefined)

@@ -12,6 +12,7 @@ import { VitePWA } from "vite-plugin-pwa";
 import { classicFirstLoad } from "./classic-first-load.ts";
 import manifest from "./package.json" with { type: "json" };
 import { katexWithinPolicy, mermaidPage } from "./renderers.ts";
+import { translation } from "./translation/plugin.ts";
 
 const icon = (size: number, purpose: "any" | "maskable" = "any") => ({
   src: `/icon-${purpose === "maskable" ? "maskable-" : ""}${size}.png`,
@@ -136,6 +137,7 @@ export default defineConfig({
   },
   worker: { format: "es" },
   plugins: [
+    translation(),
     englishOnly(),
     emojiData(),
     katexWithinPolicy(),

@@ -12,7 +12,7 @@ import { hashFiles, isCurrent, root, writeStamp } from "./workspace.ts";
 const dist = join(root, "client/dist");
 
 const inputs = hashFiles([
-  "client/{*,src/**/*,public/**/*}",
+  "client/{*,src/**/*,public/**/*,locales/*.po,translation/*}",
   "shared/src/**/*",
   "pnpm-lock.yaml",
   "scripts/{build,compress}.ts",

@@ -31,6 +31,7 @@ const commands = {
   build: [["scripts/build.ts"]],
   package: [["scripts/build.ts"], ["scripts/package/main.ts"]],
   format: [["scripts/format.ts"]],
+  messages: [["client/translation/update.ts"]],
 };
 
 stopWithNpm(/^(exec )?node scripts\/run\.mjs /);

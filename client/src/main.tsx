@@ -15,6 +15,7 @@ import {
   followNotifications,
 } from "./features/common/notification-destination.ts";
 import { watchPersistence } from "./features/common/persistence.ts";
+import { direction, language } from "./language/t.ts";
 import type { App } from "./runtime/api/app.ts";
 import { openApp } from "./runtime/compose/app.ts";
 import { browserPage, revealPage } from "./platform/browser-page.ts";
@@ -40,8 +41,11 @@ if (/^\/lab\/?$/.test(location.pathname)) {
 // passphrase.
 const shared = location.hash === "#/share" ? fetch("/share") : undefined;
 
+document.documentElement.lang = language;
+document.documentElement.dir = direction;
+
 const element = document.getElementById("root");
-if (element === null) throw new Error("The page has no #root element.");
+if (element === null) throw new Error("the page has no #root element");
 const root = createRoot(element);
 let isRestarting = false;
 

@@ -6,7 +6,7 @@ const within = (parent: string, folders: string): string[] =>
 
 /** A folder imports only from those listed before it, which also rules out cycles. */
 const order: readonly string[] = [
-  ...within("client/src", "platform storage transport"),
+  ...within("client/src", "language platform storage transport"),
   ...within(
     "client/src/model",
     "text places settings files chat note content search mentions tasks history export import backup",
@@ -48,7 +48,7 @@ const boundaries: readonly (readonly [from: RegExp, to: RegExp, reason: string])
 
 /** The engine's folders in the runtime, and all that they load in the client. */
 const clientEngine: readonly string[] = [
-  ...within("client/src", "platform/ storage/ transport/"),
+  ...within("client/src", "language/ platform/ storage/ transport/"),
   ...within(
     "client/src/model",
     `backup/ settings/blocking.ts settings/notify-settings.ts settings/push-preferences.ts

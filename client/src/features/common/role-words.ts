@@ -1,10 +1,11 @@
 /** The display names of member roles. */
+import { t } from "../../language/t.ts";
 import type { Role } from "../../runtime/api/members.ts";
 
 const words: Readonly<Record<Role, string>> = {
-  owner: "Owner",
-  editor: "Editor",
-  reader: "Reader",
+  owner: t("Owner"),
+  editor: t("Editor", { context: "role" }),
+  reader: t("Reader"),
 };
 
 export const roleWords = (role: Role): string => words[role];

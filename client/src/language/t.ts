@@ -1,0 +1,11 @@
+/**
+ * The interface language. It is fixed before any importing module runs, so constants can be
+ * translated too. See docs/languages.md.
+ */
+import { catalog } from "./catalog.ts";
+import { createTranslator } from "./translator.ts";
+
+export const { t, isolate, language, locale, direction } = createTranslator(catalog);
+
+/** Removes the invisible marks of `isolate`, from text that is stored or becomes a file name. */
+export const withoutIsolates = (text: string): string => text.replaceAll(/[\u2068\u2069]/g, "");
