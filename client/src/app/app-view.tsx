@@ -2,6 +2,7 @@
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { useHashLocation } from "wouter/use-hash-location";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../language/t.ts";
 import type { App } from "../runtime/api/app.ts";
 import { placeKeysOf } from "../platform/place-keys.ts";
 import { messageJumpRequest } from "../features/common/sought-message.ts";
@@ -142,7 +143,7 @@ export function AppView({ app, invite, shared }: AppViewProps) {
 
   return (
     <AppNavigationContext value={ways}>
-      <Failure what="This page">
+      <Failure title={t("This page could not be shown")}>
         {isLab ? (
           <Meanwhile>
             <Lab path={path} go={navigate} />
@@ -161,7 +162,11 @@ export function AppView({ app, invite, shared }: AppViewProps) {
       </Failure>
       {overlay !== undefined && !isOnboarding && (
         <SpaceContext value={spaceOf(overlay)}>
-          <Failure key={overlay.kind} what="This dialog" onClose={() => setOverlay(undefined)}>
+          <Failure
+            key={overlay.kind}
+            title={t("This dialog could not be shown")}
+            onClose={() => setOverlay(undefined)}
+          >
             <Meanwhile
               fallback={
                 overlay.kind === "find" && (
@@ -179,7 +184,7 @@ export function AppView({ app, invite, shared }: AppViewProps) {
         </SpaceContext>
       )}
       {shared && !isOnboarding && (
-        <Failure what="This dialog">
+        <Failure title={t("This dialog could not be shown")}>
           <Meanwhile>
             <ShareDialog shared={shared} />
           </Meanwhile>
@@ -188,7 +193,7 @@ export function AppView({ app, invite, shared }: AppViewProps) {
       <Notices />
       <Announcer />
       {isShown && (
-        <Failure what="Part of this page">
+        <Failure title={t("Part of this page could not be shown")}>
           <Meanwhile>
             <Tips />
           </Meanwhile>
@@ -383,7 +388,7 @@ function useDocumentTitle(app: App, place: Place): void {
   const channel = channels?.find(({ id }) => id === document);
   const name =
     note !== undefined
-      ? note.title.trim() || "Untitled"
+      ? note.title.trim() || t("Untitled")
       : channel !== undefined
         ? `${space?.within === undefined ? "#" : ""}${channel.name}`
         : spaces.find(({ tag }) => tag === space?.tag)?.name;

@@ -5,6 +5,7 @@
  * feature.
  */
 import { NewerRecord } from "@skein/shared/device/records.ts";
+import { t } from "../language/t.ts";
 import { CannotOpenDatabase } from "../storage/cannot-open.ts";
 import { Mark } from "../ui/mark.tsx";
 import "./gate.css";
@@ -35,7 +36,7 @@ export function obstacleIn(globals: BrowserGlobals): Obstacle | undefined {
     ["IndexedDB", globals.indexedDB],
     ["broadcast channels", globals.BroadcastChannel],
     ["web sockets", globals.WebSocket],
-    ["JavaScript features from 2024", globals.Promise.withResolvers],
+    [t("JavaScript features from 2024"), globals.Promise.withResolvers],
   ];
   const missing = parts.filter(([, there]) => there === undefined).map(([name]) => name);
   return missing.length === 0 ? undefined : { kind: "unsupported", missing };
@@ -43,22 +44,23 @@ export function obstacleIn(globals: BrowserGlobals): Obstacle | undefined {
 
 export function Gate({ obstacle }: { readonly obstacle: Obstacle }) {
   return obstacle.kind === "insecure" ? (
-    <Page title="This address is not secure">
+    <Page title={t("This address is not secure")}>
       <p>
         Skein encrypts everything in the browser, which only works on a secure page.{" "}
         <b className="gate-host">http://{obstacle.host}</b> is not one.
       </p>
-      <h2>Use one of these options</h2>
+      <h2>{t("Use one of these options")}</h2>
       <ul>
         <li>
-          <b>On the same machine:</b> open <code>http://localhost:{portOf(obstacle.host)}</code>.
+          <b>{t("On the same machine:")}</b> open{" "}
+          <code>http://localhost:{portOf(obstacle.host)}</code>.
         </li>
         <li>
-          <b>Over HTTPS:</b> start the relay with <code>SKEIN_TLS_CERT</code> and{" "}
+          <b>{t("Over HTTPS:")}</b> start the relay with <code>SKEIN_TLS_CERT</code> and{" "}
           <code>SKEIN_TLS_KEY</code>, or put it behind an HTTPS proxy.
         </li>
         <li>
-          <b>Through a tunnel:</b>{" "}
+          <b>{t("Through a tunnel:")}</b>{" "}
           <code>
             ssh -L {portOf(obstacle.host)}:localhost:{portOf(obstacle.host)} {nameOf(obstacle.host)}
           </code>
@@ -67,11 +69,12 @@ export function Gate({ obstacle }: { readonly obstacle: Obstacle }) {
       </ul>
     </Page>
   ) : (
-    <Page title="This browser is not supported">
+    <Page title={t("This browser is not supported")}>
       <p>Missing: {obstacle.missing.join(", ")}.</p>
       <p>
-        Use Chrome or Edge 123, Firefox 128, Safari or iOS 17.5, or later. If this is a private
-        window, try a normal one.
+        {t(
+          "Use Chrome or Edge 123, Firefox 128, Safari or iOS 17.5, or later. If this is a private window, try a normal one.",
+        )}
       </p>
     </Page>
   );
@@ -91,7 +94,7 @@ export function CannotOpen({ error }: { readonly error: unknown }) {
       </ul>
       <p>
         <button type="button" className="gate-button" onClick={() => location.reload()}>
-          Reload
+          {t("Reload")}
         </button>
       </p>
       <p className="gate-detail">{detail}</p>
@@ -105,11 +108,13 @@ export function SavingBeforeLock({
   readonly onDiscard: () => void;
 }): React.ReactNode {
   return (
-    <Page title="Saving before locking">
-      <p>Keep this tab open until your changes are saved. Make sure that the disk is not full.</p>
+    <Page title={t("Saving before locking")}>
+      <p>
+        {t("Keep this tab open until your changes are saved. Make sure that the disk is not full.")}
+      </p>
       <p>
         <button type="button" className="gate-button" onClick={onDiscard}>
-          Discard unsaved changes
+          {t("Discard unsaved changes")}
         </button>
       </p>
     </Page>
@@ -120,25 +125,27 @@ export function SavingBeforeLock({
 function cannotOpenText(error: unknown): readonly [string, string, ...string[]] {
   if (isOutdated(error)) {
     return [
-      "A newer version of Skein was used here",
-      "This older version cannot read its data. Nothing was changed.",
-      "Reload to update.",
-      "If you see this page again, the relay still serves the older version. Try again later.",
+      t("A newer version of Skein was used here"),
+      t("This older version cannot read its data. Nothing was changed."),
+      t("Reload to update."),
+      t("If you see this page again, the relay still serves the older version. Try again later."),
     ];
   }
   if (error instanceof CannotOpenDatabase && error.kind === "full") {
     return [
-      "This device is out of storage",
-      "Skein could not start because the browser’s storage is full. Your saved data is unchanged.",
-      "Free some space on the disk, or remove other sites’ data, and reload.",
+      t("This device is out of storage"),
+      t(
+        "Skein could not start because the browser’s storage is full. Your saved data is unchanged.",
+      ),
+      t("Free some space on the disk, or remove other sites’ data, and reload."),
     ];
   }
   return [
-    "Skein could not open its storage",
-    "The browser denied access to the storage where Skein saves your data. Nothing was changed.",
-    "Private windows may block storage. Try a normal window.",
-    "Close other tabs with Skein and reload.",
-    "Make sure that the disk is not full.",
+    t("Skein could not open its storage"),
+    t("The browser denied access to the storage where Skein saves your data. Nothing was changed."),
+    t("Private windows may block storage. Try a normal window."),
+    t("Close other tabs with Skein and reload."),
+    t("Make sure that the disk is not full."),
   ];
 }
 

@@ -1,23 +1,24 @@
 /** The title of each side panel. */
+import { t } from "../language/t.ts";
 import type { Side } from "../features/common/app-context.ts";
 
 export function sideTitle(side: Side): string {
   switch (side.kind) {
     case "members":
-      return "Members";
+      return t("Members");
     case "sync":
-      return "Sync";
+      return t("Sync");
     case "files":
-      return "Files";
+      return t("Files");
     case "history":
-      return "History";
+      return t("History");
     case "comments":
-      return "Comments";
+      return t("Comments");
     case "mentions":
-      return "Links to this note";
+      return t("Links to this note");
     case "thread":
-      return "Thread";
+      return t("Thread");
     case "message":
-      return "Message info";
+      return t("Message info");
   }
 }

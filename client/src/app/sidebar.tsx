@@ -4,6 +4,7 @@
  */
 import type { ReactNode } from "react";
 import { Search, Settings } from "lucide-react";
+import { t } from "../language/t.ts";
 import { MembersList } from "../features/presence/members-list.tsx";
 import { SyncPill } from "../features/sync/sync-pill.tsx";
 import { useAppNavigation } from "../features/common/app-context.ts";
@@ -26,7 +27,7 @@ import "./sidebar.css";
 
 export function Sidebar({ children }: { readonly children: ReactNode }) {
   return (
-    <nav className="sidebar" data-region="sidebar" aria-label="Space">
+    <nav className="sidebar" data-region="sidebar" aria-label={t("Space")}>
       {children}
     </nav>
   );
@@ -67,7 +68,7 @@ export function SidebarContent({ place }: { readonly place: Place }) {
 export function FindButton() {
   const { show } = useAppNavigation();
   return (
-    <IconButton label="Find" keys={mod("K")} onPress={() => show({ kind: "find" })}>
+    <IconButton label={t("Find")} keys={mod("K")} onPress={() => show({ kind: "find" })}>
       <Search aria-hidden />
     </IconButton>
   );

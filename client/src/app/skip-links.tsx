@@ -1,14 +1,15 @@
 /** The first tab stops. They are buttons, because the address's fragment holds the route. */
 import type { ReactNode } from "react";
+import { t } from "../language/t.ts";
 import { takesFocus } from "../ui/lost-focus.ts";
 
 export function SkipLinks({ hasChannels }: { readonly hasChannels: boolean }): ReactNode {
   return (
     <>
-      <Skip to="main">Skip to content</Skip>
+      <Skip to="main">{t("Skip to content")}</Skip>
       {hasChannels && (
-        <Skip to='[aria-label="Channels"] :is(.list-toggle[aria-expanded="false"], .row-link)'>
-          Skip to channels
+        <Skip to='section:has([data-section="channels"]) :is(.list-toggle[aria-expanded="false"], .row-link)'>
+          {t("Skip to channels")}
         </Skip>
       )}
     </>

@@ -1,6 +1,7 @@
 /** The layout of a space: sidebar, content and side panel, or one pane with tabs on phones. */
 import { useEffect, type ReactNode } from "react";
 import { FileText, MessageSquare, Settings, Users } from "lucide-react";
+import { t } from "../language/t.ts";
 import type { Space } from "../runtime/api/space.ts";
 import { ChannelView } from "../features/chat/channel-view.tsx";
 import { MembersList } from "../features/presence/members-list.tsx";
@@ -127,7 +128,7 @@ function useFocusOf(space: Space, place: Place): void {
 function Content({ open, place }: Pick<SpaceViewProps, "open" | "place">) {
   if (useObservable(open.description).isBlocked) {
     return (
-      <Failure key={open.tag} what="This page">
+      <Failure key={open.tag} title={t("This page could not be shown")}>
         <Meanwhile>
           <SpaceContext value={open}>
             <BlockedConversation />
@@ -139,7 +140,7 @@ function Content({ open, place }: Pick<SpaceViewProps, "open" | "place">) {
   switch (place.kind) {
     case "note":
       return (
-        <Failure key={open.tag + place.note} what="This note">
+        <Failure key={open.tag + place.note} title={t("This note could not be shown")}>
           <SpaceContext value={open}>
             <Meanwhile>
               <NoteView id={place.note} />
@@ -149,7 +150,7 @@ function Content({ open, place }: Pick<SpaceViewProps, "open" | "place">) {
       );
     case "channel":
       return (
-        <Failure key={place.channel} what="This channel">
+        <Failure key={place.channel} title={t("This channel could not be shown")}>
           <SpaceContext value={open}>
             <ChannelView id={place.channel} />
           </SpaceContext>
@@ -158,7 +159,7 @@ function Content({ open, place }: Pick<SpaceViewProps, "open" | "place">) {
     case "space":
       if (!isPage(place.list)) return <Home />;
       return (
-        <Failure key={open.tag + place.list} what="This page">
+        <Failure key={open.tag + place.list} title={t("This page could not be shown")}>
           <Meanwhile>
             <SpaceContext value={open}>
               {place.list === "trash" && <TrashView />}
@@ -206,7 +207,11 @@ function SidePart({
     return (row && app.space(row.space)) ?? space;
   };
   return (
-    <Failure key={side.kind} what="This panel" {...(onClose && { onClose })}>
+    <Failure
+      key={side.kind}
+      title={t("This panel could not be shown")}
+      {...(onClose && { onClose })}
+    >
       <SpaceContext value={spaceOfSide()}>
         <Meanwhile>{children}</Meanwhile>
       </SpaceContext>
@@ -219,9 +224,9 @@ const tabs: readonly {
   readonly label: string;
   readonly icon: ReactNode;
 }[] = [
-  { list: "channels", label: "Chats", icon: <MessageSquare aria-hidden /> },
-  { list: "notes", label: "Notes", icon: <FileText aria-hidden /> },
-  { list: "members", label: "Members", icon: <Users aria-hidden /> },
+  { list: "channels", label: t("Chats"), icon: <MessageSquare aria-hidden /> },
+  { list: "notes", label: t("Notes"), icon: <FileText aria-hidden /> },
+  { list: "members", label: t("Members"), icon: <Users aria-hidden /> },
 ];
 
 function PhoneList({ place }: { readonly place: Extract<Place, { kind: "space" }> }) {
@@ -231,7 +236,7 @@ function PhoneList({ place }: { readonly place: Extract<Place, { kind: "space" }
       {list === "notes" && <TasksLink place={place} />}
       {list === "notes" && <NotesList place={place} heading />}
       {list === "channels" && (
-        <Failure what="This list">
+        <Failure title={t("This list could not be shown")}>
           <Meanwhile>
             <ChatList place={place}>
               <UnreadLink place={place} />
@@ -262,7 +267,7 @@ function PhoneBar({ slim }: { readonly slim: boolean }) {
             ) : (
               <Avatar id={me.member} name={me.name} size={24} />
             )}
-            <span className="visually-hidden">Settings</span>
+            <span className="visually-hidden">{t("Settings")}</span>
           </BareButton>
         </div>
       )}
@@ -285,7 +290,7 @@ function PhoneTabs({ place }: Pick<SpaceViewProps, "place">) {
             ? "notes"
             : (place.list ?? "channels");
   return (
-    <nav className="phone-tabs" data-region="tabs" aria-label="Space sections">
+    <nav className="phone-tabs" data-region="tabs" aria-label={t("Space sections")}>
       {tabs.map(({ list, label, icon }) => (
         <a
           key={list}

@@ -1,3 +1,4 @@
+import { t } from "../language/t.ts";
 import { showNotice } from "./notices.tsx";
 
 /**
@@ -22,6 +23,6 @@ export async function copyText(text: string | Promise<string>): Promise<boolean>
 
 /** Copies text that is also on the screen, and says whether that worked. */
 export function copyShown(text: string, success: string): void {
-  const failure = "Copying failed. Select the text and copy it manually.";
+  const failure = t("Copying failed. Select the text and copy it manually.");
   void copyText(text).then((isCopied) => showNotice(isCopied ? success : failure));
 }

@@ -1,5 +1,6 @@
 /** A dialog that asks before one action, and stays open with an error if the action fails. */
 import type { ReactNode } from "react";
+import { t } from "../language/t.ts";
 import { Button } from "./button.tsx";
 import { Dialog } from "./dialog.tsx";
 import { FormError } from "./form.tsx";
@@ -23,7 +24,7 @@ export function ConfirmDialog({
   action,
   look = "danger",
   isDisabled = false,
-  failureText = "That could not be saved on this device. Please try again.",
+  failureText = t("That could not be saved on this device. Please try again."),
   onConfirm,
   onClose,
   children,
@@ -36,7 +37,7 @@ export function ConfirmDialog({
         {failed && <FormError>{failureText}</FormError>}
         <div className="dialog-actions">
           <Button startsFocused onPress={onClose}>
-            Cancel
+            {t("Cancel")}
           </Button>
           <Button look={look} isBusy={busy} isDisabled={isDisabled} onPress={run}>
             {action}

@@ -1,12 +1,13 @@
 /** The buttons that end a dialog. */
 import type { ReactNode } from "react";
+import { t } from "../language/t.ts";
 import { Button, type ButtonProps } from "./button.tsx";
 
 export function DoneAction({ onPress }: { readonly onPress: () => void }): ReactNode {
   return (
     <div className="dialog-actions">
       <Button look="primary" startsFocused onPress={onPress}>
-        Done
+        {t("Done")}
       </Button>
     </div>
   );

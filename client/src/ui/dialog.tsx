@@ -2,6 +2,7 @@
 import { useEffect, type ReactNode } from "react";
 import { Dialog as AriaDialog, Heading, Modal, ModalOverlay } from "react-aria-components";
 import { X } from "lucide-react";
+import { t } from "../language/t.ts";
 import { IconButton } from "./button.tsx";
 import { Covers } from "./covers.tsx";
 import { isInOverlay } from "./keys.ts";
@@ -54,7 +55,7 @@ export function Dialog({
               <Heading slot="title" level={2} className="dialog-title">
                 {title}
               </Heading>
-              <IconButton label="Close" keys="Esc" onPress={onClose}>
+              <IconButton label={t("Close")} keys="Esc" onPress={onClose}>
                 <X aria-hidden />
               </IconButton>
             </div>

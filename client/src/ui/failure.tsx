@@ -3,14 +3,16 @@
  * because drafts and edits are stored outside the views on every keystroke.
  */
 import { Component, type ReactNode } from "react";
+import { t } from "../language/t.ts";
 import { Button } from "./button.tsx";
 import { copyText } from "./clipboard.ts";
 import { retryParts } from "./later.tsx";
 import "./failure.css";
 
 interface FailureProps {
-  /** The view's name for users, such as "This note". */
-  readonly what: string;
+  /** Says which part could not be shown. */
+  readonly title?: string;
+  readonly what?: string;
   /** Set for an overlay. The error is then shown as an overlay too, with a Close button. */
   readonly onClose?: () => void;
   readonly children: ReactNode;
@@ -34,28 +36,28 @@ export class Failure extends Component<FailureProps, FailureState> {
 
   override render(): ReactNode {
     const { error } = this.state;
-    const { what, onClose, children } = this.props;
+    const { what, title = `${what} could not be shown`, onClose, children } = this.props;
     if (error === undefined) return children;
     return (
       <div className={onClose ? "failure failure-over" : "failure"} role="alert">
-        <h2 className="failure-title">{what} could not be shown</h2>
+        <h2 className="failure-title">{title}</h2>
         <p>
           {isMissingPart(error)
-            ? "Part of the app could not be loaded. You may be offline, or the app was updated."
-            : "Something went wrong."}{" "}
-          What you wrote is kept on this device.
+            ? t("Part of the app could not be loaded. You may be offline, or the app was updated.")
+            : t("Something went wrong.")}{" "}
+          {t("What you wrote is kept on this device.")}
         </p>
         <div className="button-row">
           <Button look="primary" onPress={this.#tryAgain}>
-            Try again
+            {t("Try again")}
           </Button>
           {onClose ? (
-            <Button onPress={onClose}>Close</Button>
+            <Button onPress={onClose}>{t("Close")}</Button>
           ) : (
-            <Button onPress={() => location.reload()}>Reload</Button>
+            <Button onPress={() => location.reload()}>{t("Reload")}</Button>
           )}
           <Button look="quiet" onPress={() => void copyText(detailsOf(error))}>
-            Copy details
+            {t("Copy details")}
           </Button>
         </div>
       </div>

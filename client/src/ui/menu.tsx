@@ -1,5 +1,6 @@
 /** Buttons that open a menu or panel. popovers.tsx loads after the first paint or on first use. */
 import { useRef, useState, type ReactNode, type RefObject } from "react";
+import { t } from "../language/t.ts";
 import { OpenerContext } from "./bare-button.tsx";
 import { Failure } from "./failure.tsx";
 import { later, Meanwhile } from "./later.tsx";
@@ -108,7 +109,7 @@ export function Opener({
         {children}
       </OpenerContext>
       {isOpen && (
-        <Failure what="This menu" onClose={onClose}>
+        <Failure title={t("This menu could not be shown")} onClose={onClose}>
           <Meanwhile>{opened({ trigger, onClose })}</Meanwhile>
         </Failure>
       )}

@@ -4,6 +4,7 @@
  */
 import { useEffect } from "react";
 import { X } from "lucide-react";
+import { t } from "../language/t.ts";
 import { Button, IconButton } from "./button.tsx";
 import { Fleeting } from "./fleeting.tsx";
 import { Cell } from "../platform/observable.ts";
@@ -50,7 +51,7 @@ export function Notices() {
                 {notice.action.label}
               </Button>
             )}
-            <IconButton label="Close notice" onPress={close}>
+            <IconButton label={t("Close notice")} onPress={close}>
               <X aria-hidden />
             </IconButton>
           </div>

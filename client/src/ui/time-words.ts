@@ -1,13 +1,16 @@
 /**
- * Formats times for display, in English like the rest of the app. Only the 12- or 24-hour clock
- * follows the user's locale. The current time is always a parameter.
+ * Formats times in the interface language. The 12- or 24-hour clock follows the browser's locale.
+ * The current time is always a parameter.
  *
- * `Intl` is avoided, because its first call takes 20 ms: longer than rendering a screen of
- * messages.
+ * English avoids `Intl.DateTimeFormat`, because its first call takes 20 ms: longer than rendering
+ * a screen of messages.
  */
+import { locale, t, language } from "../language/t.ts";
 import { uses12HourClock } from "./hours.ts";
 
+// Untranslated: other languages use `Intl`.
 const weekdays = ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"];
+// Untranslated: other languages use `Intl`.
 const months = [
   "January",
   "February",
@@ -27,6 +30,18 @@ const secondMs = 1_000;
 const minuteMs = 60 * secondMs;
 const hourMs = 60 * minuteMs;
 const dayMs = 24 * hourMs;
+
+const formatters = new Map<string, Intl.DateTimeFormat>();
+
+/** Undefined in English, and for an invalid time, which a member can send and `Intl` rejects. */
+function localised(at: Date, options: Intl.DateTimeFormatOptions): string | undefined {
+  if (language === "en" || Number.isNaN(at.getTime())) return undefined;
+  // A formatter keeps the time zone that it was created in.
+  const key = JSON.stringify([options, at.getTimezoneOffset()]);
+  const formatter = formatters.get(key) ?? new Intl.DateTimeFormat(locale, options);
+  formatters.set(key, formatter);
+  return formatter.format(at);
+}
 
 /** Whether two times are on the same local day. */
 export function sameDay(aMs: number, bMs: number): boolean {
@@ -63,32 +78,38 @@ export function clockTime(atMs: number): string {
   const at = new Date(atMs);
   const [hours, minutes] = [at.getHours(), twoDigits(at.getMinutes())];
   if (!uses12HourClock()) return `${twoDigits(hours)}:${minutes}`;
-  return `${hours % 12 || 12}:${minutes} ${hours < 12 ? "AM" : "PM"}`;
+  return (
+    localised(at, { timeStyle: "short", hour12: true }) ??
+    `${hours % 12 || 12}:${minutes} ${hours < 12 ? "AM" : "PM"}`
+  );
 }
 
 /** "Today", "Yesterday", "Monday", "Monday 3 March", "3 March 2024". */
 export function formatDay(atMs: number, nowMs: number): string {
-  if (sameDay(atMs, nowMs)) return "Today";
-  if (isYesterday(atMs, nowMs)) return "Yesterday";
+  if (sameDay(atMs, nowMs)) return t("Today");
+  if (isYesterday(atMs, nowMs)) return t("Yesterday");
   const agoMs = nowMs - atMs;
   const at = new Date(atMs);
   const weekday = weekdays[at.getDay()] ?? "";
-  if (agoMs > 0 && agoMs < 6 * dayMs) return weekday;
+  if (agoMs > 0 && agoMs < 6 * dayMs) return localised(at, { weekday: "long" }) ?? weekday;
   const day = `${at.getDate()} ${months[at.getMonth()]}`;
   const year = at.getFullYear();
-  return year === new Date(nowMs).getFullYear() ? `${weekday} ${day}` : `${day} ${year}`;
+  return year === new Date(nowMs).getFullYear()
+    ? (localised(at, { weekday: "long", day: "numeric", month: "long" }) ?? `${weekday} ${day}`)
+    : (localised(at, { dateStyle: "long" }) ?? `${day} ${year}`);
 }
 
 /** The day and time, for tooltips and lists: "Today, 14:05". */
 export function formatDateTime(atMs: number, nowMs: number): string {
-  return `${formatDay(atMs, nowMs)}, ${clockTime(atMs)}`;
+  return t("{day}, {time}", { day: formatDay(atMs, nowMs), time: clockTime(atMs) });
 }
 
 /** An upper bound for when something happened: "by 14:05", "by Monday, 14:05". */
 export function formatByTime(atMs: number, nowMs: number): string {
-  return sameDay(atMs, nowMs)
-    ? `by ${clockTime(atMs)}`
-    : `by ${formatDateTime(atMs, nowMs).replace(/^Y/, "y")}`;
+  const time = clockTime(atMs);
+  if (sameDay(atMs, nowMs)) return t("by {time}", { time });
+  if (isYesterday(atMs, nowMs)) return t("by yesterday, {time}", { time });
+  return t("by {day}, {time}", { day: formatDay(atMs, nowMs), time });
 }
 
 /** How long ago: "just now", "2 min ago", "3 h ago", "yesterday", "4 days ago", "3 Mar", "3 Mar 2024". */
@@ -96,13 +117,14 @@ export function formatTimeAgo(atMs: number, nowMs: number): string {
   const agoMs = nowMs - atMs;
   // The time came from a clock that is far ahead.
   if (agoMs < -dayMs) return formatShortDate(atMs, nowMs);
-  if (agoMs < minuteMs) return "just now";
-  if (agoMs < hourMs) return `${Math.floor(agoMs / minuteMs)} min ago`;
-  if (agoMs < dayMs) return `${Math.floor(agoMs / hourMs)} h ago`;
-  if (isYesterday(atMs, nowMs)) return "yesterday";
+  if (agoMs < minuteMs) return t("just now");
+  if (agoMs < hourMs) return t("{minutes} min ago", { minutes: Math.floor(agoMs / minuteMs) });
+  if (agoMs < dayMs) return t("{hours} h ago", { hours: Math.floor(agoMs / hourMs) });
+  if (isYesterday(atMs, nowMs)) return t("yesterday");
   // Count calendar days, some of which have 23 or 25 hours.
   const days = Math.round((midnightMs(nowMs) - midnightMs(atMs)) / dayMs);
-  if (days < 7) return `${Math.max(2, days)} days ago`;
+  if (days < 7)
+    return t("{days, plural, one {# day} other {# days}} ago", { days: Math.max(2, days) });
   return formatShortDate(atMs, nowMs);
 }
 
@@ -111,24 +133,32 @@ const midnightMs = (atMs: number): number => new Date(atMs).setHours(0, 0, 0, 0)
 function formatShortDate(atMs: number, nowMs: number): string {
   const at = new Date(atMs);
   const year = at.getFullYear() === new Date(nowMs).getFullYear() ? "" : ` ${at.getFullYear()}`;
-  return `${at.getDate()} ${months[at.getMonth()]?.slice(0, 3)}${year}`;
+  return (
+    localised(at, { day: "numeric", month: "short", year: year ? "numeric" : undefined }) ??
+    `${at.getDate()} ${months[at.getMonth()]?.slice(0, 3)}${year}`
+  );
 }
 
 /** How long until: "8 s", "3 min", "2 h". Never less than one second. */
 export function formatTimeUntil(atMs: number, nowMs: number): string {
   const leftMs = Math.max(secondMs, atMs - nowMs);
-  if (leftMs < 90 * secondMs) return `${Math.ceil(leftMs / secondMs)}\u00A0s`;
-  if (leftMs < 90 * minuteMs) return `${Math.round(leftMs / minuteMs)}\u00A0min`;
-  return `${Math.round(leftMs / hourMs)}\u00A0h`;
+  if (leftMs < 90 * secondMs)
+    return t("{seconds}\u00A0s", { seconds: Math.ceil(leftMs / secondMs) });
+  if (leftMs < 90 * minuteMs)
+    return t("{minutes}\u00A0min", { minutes: Math.round(leftMs / minuteMs) });
+  return t("{hours}\u00A0h", { hours: Math.round(leftMs / hourMs) });
 }
 
 /** An invite's expiry: "expires in 6 days", "expires in 3 h", "expired" or "never expires". */
 export function formatInviteExpiry(atMs: number | undefined, nowMs: number): string {
-  if (atMs === undefined) return "never expires";
-  if (atMs <= nowMs) return "expired";
+  if (atMs === undefined) return t("never expires");
+  if (atMs <= nowMs) return t("expired");
   const leftMs = atMs - nowMs;
-  if (leftMs >= 2 * dayMs) return `expires in ${Math.round(leftMs / dayMs)} days`;
-  return `expires in ${formatTimeUntil(atMs, nowMs)}`;
+  if (leftMs >= 2 * dayMs)
+    return t("expires in {days, plural, one {# day} other {# days}}", {
+      days: Math.round(leftMs / dayMs),
+    });
+  return t("expires in {duration}", { duration: formatTimeUntil(atMs, nowMs) });
 }
 
 const twoDigits = (value: number): string => String(value).padStart(2, "0");

@@ -2,6 +2,7 @@
  * After the user's first edit on a device, requests persistent storage and offers to install the
  * app. Before that, there is no data to justify a prompt.
  */
+import { t } from "../../language/t.ts";
 import { install } from "./install.ts";
 import { oncePerDevice } from "../../platform/once.ts";
 import type { App } from "../../runtime/api/app.ts";
@@ -19,8 +20,8 @@ async function ask(app: App): Promise<void> {
   if (!app.storage.get().persistent) await app.askToPersist().catch(() => false);
   const offer = install.get();
   if (offer === undefined) return;
-  showNotice("Install Skein to open it in its own window.", {
-    label: "Install",
+  showNotice(t("Install Skein to open it in its own window."), {
+    label: t("Install"),
     run: () => void offer(),
   });
 }

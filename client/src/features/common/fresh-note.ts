@@ -1,5 +1,6 @@
 /** Opens a new note with the caret in its title. */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import type { AppNavigation } from "./app-context.ts";
 
@@ -19,7 +20,7 @@ export function newNoteFor({ app, go }: AppNavigation, tag: SpaceTag, audience?:
     const note = space && (await app.space(space)?.createNote(""));
     if (space && note) openFresh(go, space, note);
   };
-  create().catch(() => showNotice("The note could not be created. Please try again."));
+  create().catch(() => showNotice(t("The note could not be created. Please try again.")));
 }
 
 export function openFresh(go: AppNavigation["go"], space: SpaceTag, note: DocumentId): void {

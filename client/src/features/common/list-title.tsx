@@ -20,7 +20,7 @@ export function ListTitle({ section, heading, children }: ListTitleProps): React
   const isOpen = !useObservable(collapsed.ids).has(section);
   if (heading) return <h1 className="list-title">{children}</h1>;
   return (
-    <h2 className="list-title truncated">
+    <h2 className="list-title truncated" data-section={section}>
       <BareButton
         className="list-toggle"
         aria-expanded={isOpen}

@@ -1,6 +1,7 @@
 /** Moderation in views: deletion by owners, announcement-only channels and blocking. */
 import { type ReactNode, useState } from "react";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { Message } from "../../runtime/api/chat.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -27,8 +28,11 @@ const nobody: ReadonlyMap<MemberId, unknown> = new Map();
 export const useBlocked = (space: Space): ReadonlyMap<MemberId, unknown> =>
   useMaybeObservable(space.blocked) ?? nobody;
 
-export const deletedText = (message: Message, noun = "Message"): string =>
-  `${noun} ${message.isRemovedByOwner === true ? "removed by an owner" : "deleted"}`;
+export function deletedText({ isRemovedByOwner }: Message, noun?: "Message" | "Comment"): string {
+  if (noun === "Comment")
+    return isRemovedByOwner ? t("Comment removed by an owner") : t("Comment deleted");
+  return isRemovedByOwner ? t("Message removed by an owner") : t("Message deleted");
+}
 
 interface UnlessBlockedProps {
   readonly message: Message;
@@ -50,13 +54,13 @@ export function UnlessBlocked({
   return (
     <>
       <p className="message-marks" id={isShown ? undefined : id}>
-        Blocked message
+        {t("Blocked message")}
         <BareButton
           className="message-edited message-stop"
           excludeFromTabOrder={!isStop}
           onPress={() => setShown(!isShown)}
         >
-          {isShown ? "Hide" : "Show"}
+          {isShown ? t("Hide") : t("Show")}
         </BareButton>
       </p>
       {isShown && children}

@@ -1,5 +1,6 @@
 /** The field in which a new user enters their name. */
 import type { ComponentProps, ReactNode } from "react";
+import { t } from "../../language/t.ts";
 import { TextField } from "../../ui/field.tsx";
 
 type NewNameFieldProps = Omit<ComponentProps<typeof TextField>, "label"> & {
@@ -9,11 +10,11 @@ type NewNameFieldProps = Omit<ComponentProps<typeof TextField>, "label"> & {
 export function NewNameField({ failed, ...field }: NewNameFieldProps): ReactNode {
   return (
     <TextField
-      label="Your name"
+      label={t("Your name")}
       startsFocused
       autoComplete="nickname"
       maxLength={60}
-      problem={failed ? "The browser could not save it. Please try again." : undefined}
+      problem={failed ? t("The browser could not save it. Please try again.") : undefined}
       {...field}
     />
   );

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { t } from "../../language/t.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { useSpace } from "./app-context.ts";
 
@@ -10,8 +11,9 @@ export function OfflineHostWarning(): ReactNode {
   if (useObservable(useSpace().sync).network.kind === "connected") return null;
   return (
     <p className="field-hint">
-      If you have shared notes here with guests, connect before you leave. Otherwise their latest
-      edits and comments will not reach the notes.
+      {t(
+        "If you have shared notes here with guests, connect before you leave. Otherwise their latest edits and comments will not reach the notes.",
+      )}
     </p>
   );
 }

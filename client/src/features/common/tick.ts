@@ -2,6 +2,7 @@
  * Describes the delivery status of the user's own message as a glyph, a short label and a sentence.
  * The levels and their order follow docs/guide.md.
  */
+import { t } from "../../language/t.ts";
 import type { Receipt } from "../../runtime/api/chat.ts";
 import { faultWords } from "../../runtime/api/trouble-words.ts";
 import type { Glyph } from "../../ui/shape.tsx";
@@ -27,20 +28,22 @@ function tickOfMessage({ level, delivered, read, of, sharing, reason, waitsFor }
   if (level === "failed") {
     return {
       glyph: "alert",
-      label: "Not sent",
+      label: t("Not sent"),
       sentence: `Not sent. ${reason === undefined ? "" : faultWords(reason)}`.trimEnd(),
     };
   }
   if (level === "saving") {
-    return { glyph: "saving", label: "Saving", sentence: "Saving" };
+    return { glyph: "saving", label: t("Saving"), sentence: t("Saving") };
   }
   if (level === "waiting") {
     const sentence =
-      waitsFor === "file" ? "Waiting: its file has not been uploaded yet" : "Waiting to be sent";
-    return { glyph: "clock", label: "Waiting", sentence };
+      waitsFor === "file"
+        ? t("Waiting: its file has not been uploaded yet")
+        : t("Waiting to be sent");
+    return { glyph: "clock", label: t("Waiting"), sentence };
   }
   if (level === "read") {
-    return { glyph: "read", label: "Read", sentence: "Read by everyone who shares receipts" };
+    return { glyph: "read", label: t("Read"), sentence: t("Read by everyone who shares receipts") };
   }
   const partly = `Delivered ${delivered}/${of}`;
   const readPart = read > 0 ? `, read by ${read} of ${sharing}` : "";
@@ -50,7 +53,7 @@ function tickOfMessage({ level, delivered, read, of, sharing, reason, waitsFor }
     const recipients = delivered < of ? `${delivered} of ${of}` : "everyone";
     return {
       glyph: "double tick",
-      label: read > 0 ? `Read ${read}/${sharing}` : delivered < of ? partly : "Delivered",
+      label: read > 0 ? `Read ${read}/${sharing}` : delivered < of ? partly : t("Delivered"),
       sentence: `Delivered to ${recipients}${readPart}`,
     };
   }
@@ -61,5 +64,5 @@ function tickOfMessage({ level, delivered, read, of, sharing, reason, waitsFor }
       sentence: `Delivered to ${delivered} of ${of}${readPart}`,
     };
   }
-  return { glyph: "tick", label: "Sent", sentence: "Sent" };
+  return { glyph: "tick", label: t("Sent"), sentence: t("Sent") };
 }

@@ -1,10 +1,11 @@
 /** Returns a function that names a channel, a conversation, a note or a note's comments. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { audienceWith } from "../../runtime/api/audiences.ts";
 
-export function useTitles(space: Space, other = "This space"): (document: DocumentId) => string {
+export function useTitles(space: Space, other = t("This space")): (document: DocumentId) => string {
   const channels = useObservable(space.channels);
   useObservable(space.notes);
   const conversations = useObservable(space.conversations);
@@ -15,8 +16,8 @@ export function useTitles(space: Space, other = "This space"): (document: Docume
     if (channel !== undefined) return `#${channel.name}`;
     const holder = audienceWith(space, document)?.space ?? space;
     const commented = holder.noteCommentedIn(document);
-    if (commented !== undefined) return `Comments on ${commented.title || "Untitled"}`;
+    if (commented !== undefined) return `Comments on ${commented.title || t("Untitled")}`;
     const note = holder.notes.get().find(({ id }) => id === document);
-    return note === undefined ? other : note.title || "Untitled";
+    return note === undefined ? other : note.title || t("Untitled");
   };
 }

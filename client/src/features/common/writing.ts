@@ -1,6 +1,7 @@
 /** Actions that several chat views share: reply, edit, delete, mark (un)read and open a thread. */
 import { createContext, useContext } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { Cell } from "../../platform/observable.ts";
@@ -38,10 +39,10 @@ export const mayEdit = (message: Message): boolean => mayChange(message) && !mes
 
 export function removeMessage(channel: OpenChannel, message: Message): void {
   const undo = channel.remove(message.key);
-  showNotice("Message deleted.", {
-    label: "Undo",
+  showNotice(t("Message deleted."), {
+    label: t("Undo"),
     run: () => {
-      if (!undo()) showNotice("Too late to undo. The message was deleted for everyone.");
+      if (!undo()) showNotice(t("Too late to undo. The message was deleted for everyone."));
     },
   });
 }
@@ -54,8 +55,8 @@ export const replyRequest = new Cell<
 /** Marks the channel unread from this message on, for this user only. */
 export function markUnread(channel: OpenChannel, message: Message): void {
   forgetPlace(channel.id);
-  attempt(channel.markUnread(message.key), "That could not be saved.");
-  announce("Marked unread from this message");
+  attempt(channel.markUnread(message.key), t("That could not be saved."));
+  announce(t("Marked unread from this message"));
 }
 
 /** Marks a channel, open or not, unread from the newest message by another member. */
@@ -82,7 +83,7 @@ export function markNewestUnread(
 export function markAllRead(space: Space, id: DocumentId): void {
   inChannel([{ space, id }], id, async (channel) => {
     await channel.markAllRead();
-    announce("Marked as read");
+    announce(t("Marked as read"));
   });
 }
 
@@ -98,7 +99,7 @@ function inChannel(
     const channel = await openTimeline(parts);
     return act(channel).finally(() => channel.close());
   };
-  attempt(opened(), "That could not be saved.");
+  attempt(opened(), t("That could not be saved."));
 }
 
 /** Starts a reply or an edit. If that discards an unfinished edit, a notice offers it back. */
@@ -109,8 +110,8 @@ export function startReplyOrEdit(channel: OpenChannel, kind: WritingKind, messag
     kind === "edit" ? { edit: { message } } : { answers: message, edit: undefined },
   );
   if (edit?.text === undefined) return;
-  showNotice("Your edit was not saved.", {
-    label: "Resume editing",
+  showNotice(t("Your edit was not saved."), {
+    label: t("Resume editing"),
     run: () => {
       startReplyOrEdit(channel, "edit", edit.message);
       channel.changeDraft({ edit });

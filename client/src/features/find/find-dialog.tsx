@@ -27,6 +27,7 @@ import {
   LogOut,
   MonitorSmartphone,
 } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { useSpace, useAppNavigation, type Overlay } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Avatar } from "../../ui/avatar.tsx";
@@ -104,16 +105,16 @@ export function FindDialog({ typed: initialText = "", onClose }: FindDialogProps
     entry.run();
   };
   return (
-    <Dialog title="Find" size="wide" hidesTitle onClose={onClose}>
+    <Dialog title={t("Find")} size="wide" hidesTitle onClose={onClose}>
       <input
         className="find-input"
         role="combobox"
-        aria-label="Find notes, channels, members, commands and messages"
+        aria-label={t("Find notes, channels, members, commands and messages")}
         aria-expanded="true"
         aria-controls={listId}
         aria-autocomplete="list"
         {...(found[active] !== undefined && { "aria-activedescendant": `${listId}-${active}` })}
-        placeholder="Search notes, messages, people and commands"
+        placeholder={t("Search notes, messages, people and commands")}
         // oxlint-disable-next-line jsx-a11y/no-autofocus -- the only field of the dialog
         autoFocus
         spellCheck={false}
@@ -133,7 +134,7 @@ export function FindDialog({ typed: initialText = "", onClose }: FindDialogProps
       />
       {/* A native select would take the focus from the field. */}
       {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role */}
-      <div className="find-list" role="listbox" id={listId} aria-label="Results">
+      <div className="find-list" role="listbox" id={listId} aria-label={t("Results")}>
         {found.map((entry, position) => (
           // The field keeps the focus; options are reached through aria-activedescendant.
           // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/interactive-supports-focus
@@ -202,7 +203,7 @@ function useTextRows(result: TextSearchResult | undefined): Row[] {
         return [
           {
             ...row(`${document} ${text.message}`, where, text.authorName, text.atMs),
-            kind: "Comment",
+            kind: t("Comment"),
             icon: <MessageSquare aria-hidden />,
             run: () => {
               threadInList.set({ note: note.id, name: text.message });
@@ -219,7 +220,7 @@ function useTextRows(result: TextSearchResult | undefined): Row[] {
       return [
         {
           ...row(`${document} ${text.message}`, where, text.authorName, text.atMs),
-          kind: "Message",
+          kind: t("Message"),
           icon: <MessageSquare aria-hidden />,
           run: () => {
             messageJumpRequest.set({ channel: document, message: text.message });
@@ -235,7 +236,7 @@ function useTextRows(result: TextSearchResult | undefined): Row[] {
     return [
       {
         ...row(document, noteLabel(holder.tree.get(), note.id), author, note.createdMs),
-        kind: "In a note",
+        kind: t("In a note"),
         icon: <FileText aria-hidden />,
         run: () => go({ kind: "note", space: holder.tag, note: document }),
       },
@@ -270,7 +271,7 @@ function useEntries(): Entry[] {
     id: `command ${label}`,
     label,
     words,
-    kind: "Command",
+    kind: t("Command"),
     icon: <Icon aria-hidden />,
     run: typeof action === "function" ? action : () => show(action),
   });
@@ -292,7 +293,7 @@ function useEntries(): Entry[] {
       id,
       label: name,
       words: topic,
-      kind: archived ? "Archived channel" : "Channel",
+      kind: archived ? t("Archived channel") : t("Channel"),
       icon: <Hash aria-hidden />,
       run: () => go({ kind: "channel", space: space.tag, channel: id }),
     })),
@@ -302,14 +303,14 @@ function useEntries(): Entry[] {
         id: row.space,
         label: row.name,
         words: row.topic ?? "",
-        kind: row.kind === "private" ? "Private channel" : "Direct message",
+        kind: row.kind === "private" ? t("Private channel") : t("Direct message"),
         icon: <ConversationIcon row={row} />,
         run: () => go({ kind: "channel", space: row.space, channel: row.channel }),
       })),
     ...members.map(({ id, name }): Entry => ({
       id,
       label: name,
-      kind: "Member",
+      kind: t("Member"),
       icon: <Avatar id={id} name={name} size={20} />,
       run: () => setSide({ kind: "members" }),
     })),
@@ -318,38 +319,38 @@ function useEntries(): Entry[] {
       .map(({ tag, name }): Entry => ({
         id: tag,
         label: name,
-        kind: "Space",
+        kind: t("Space"),
         icon: <Users aria-hidden />,
         run: () => go({ kind: "space", space: tag, list: undefined }),
       })),
     command(
-      "Unread and mentions",
+      t("Unread and mentions"),
       Inbox,
       () => go({ kind: "space", space: space.tag, list: "unread" }),
       "inbox new while you were away",
     ),
     command(
-      "Tasks",
+      t("Tasks"),
       ListChecks,
       () => go({ kind: "space", space: space.tag, list: "tasks" }),
       "todo due assigned",
     ),
     ...(mayWrite && !isGuest
       ? [
-          command("New note", Plus, make, "create write"),
-          command("New folder", Plus, { kind: "new folder", parent: undefined }, "create notes"),
-          command("New channel", Plus, { kind: "new channel" }, "create chat"),
+          command(t("New note"), Plus, make, "create write"),
+          command(t("New folder"), Plus, { kind: "new folder", parent: undefined }, "create notes"),
+          command(t("New channel"), Plus, { kind: "new channel" }, "create chat"),
           command(
-            "Import notes",
+            t("Import notes"),
             FolderInput,
             { kind: "import" },
             "obsidian notion markdown zip folder vault bring upload",
           ),
-          command("Invite", UserPlus, { kind: "invite" }, "link qr share"),
+          command(t("Invite"), UserPlus, { kind: "invite" }, "link qr share"),
         ]
       : []),
     command(
-      "Note activity",
+      t("Note activity"),
       History,
       { kind: "activity" },
       "what was changed history undo restore moved renamed",
@@ -358,69 +359,69 @@ function useEntries(): Entry[] {
       ? []
       : [
           command(
-            "New private note",
+            t("New private note"),
             Lock,
             () => newNoteFor(ways, space.tag, "me"),
             "only me draft",
           ),
           command(
-            "New conversation",
+            t("New conversation"),
             Plus,
             { kind: "converse", conversation: undefined },
             "direct private message talk",
           ),
         ]),
-    command("New space", Plus, { kind: "new space" }, "create group"),
-    command("Join with a link", UserPlus, { kind: "join", link: undefined }),
+    command(t("New space"), Plus, { kind: "new space" }, "create group"),
+    command(t("Join with a link"), UserPlus, { kind: "join", link: undefined }),
     command(
-      "Export this space",
+      t("Export this space"),
       Download,
       { kind: "export" },
       "save archive zip markdown backup download private direct conversations",
     ),
-    ...(locks ? [command("Lock Skein", Lock, () => void app.lock.lockNow(), "passphrase")] : []),
-    command("Leave or delete this space", LogOut, { kind: "part" }, "remove part quit storage"),
+    ...(locks ? [command(t("Lock Skein"), Lock, () => void app.lock.lockNow(), "passphrase")] : []),
+    command(t("Leave or delete this space"), LogOut, { kind: "part" }, "remove part quit storage"),
     command(
-      "Convergence lab",
+      t("Convergence lab"),
       FlaskConical,
       () => location.assign("#/lab"),
       "simulate network crdt test partition",
     ),
-    command("Members", Users, () => setSide({ kind: "members" }), "people presence"),
+    command(t("Members"), Users, () => setSide({ kind: "members" }), "people presence"),
     ...(role === "owner"
       ? [
           command(
-            "Member history",
+            t("Member history"),
             Users,
             { kind: "member history" },
             "members history audit removed joined invite devices",
           ),
         ]
       : []),
-    command("Sync", RefreshCw, () => setSide({ kind: "sync" }), "devices outbox storage"),
-    command("Sync now", RefreshCw, () => {
+    command(t("Sync"), RefreshCw, () => setSide({ kind: "sync" }), "devices outbox storage"),
+    command(t("Sync now"), RefreshCw, () => {
       app.connectNow();
       space.syncNow();
     }),
     command(
-      offline ? "Work online" : "Work offline",
+      offline ? t("Work online") : t("Work offline"),
       WifiOff,
-      () => attempt(app.setOffline(!offline), "The setting could not be saved."),
+      () => attempt(app.setOffline(!offline), t("The setting could not be saved.")),
       "network disconnect",
     ),
     command(
-      "Settings",
+      t("Settings"),
       Settings,
       { kind: "settings" },
       "name profile devices recovery notifications privacy appearance theme dark light",
     ),
     command(
-      "Link a device",
+      t("Link a device"),
       MonitorSmartphone,
       { kind: "link device", link: undefined },
       "telephone computer second another",
     ),
-    command("Back up this device", HardDriveDownload, { kind: "backup" }, "backup save restore"),
-    command("Keyboard shortcuts", Keyboard, { kind: "shortcuts" }, "keys help"),
+    command(t("Back up this device"), HardDriveDownload, { kind: "backup" }, "backup save restore"),
+    command(t("Keyboard shortcuts"), Keyboard, { kind: "shortcuts" }, "keys help"),
   ];
 }

@@ -1,6 +1,7 @@
 /** Runs the full-text search as the user types, and renders its excerpts and limitations. */
 import { useEffect, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { FoundTexts, Space } from "../../runtime/api/space.ts";
 import { type Names, textQuery } from "../../model/search/text-query.ts";
 import { marked } from "../../model/text/words.ts";
@@ -81,7 +82,7 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
   const conversations = useObservable(space.conversations);
   const blocked = useBlocked(space);
   if (found === undefined) {
-    return <span>Search is unavailable right now. Keep typing to try again.</span>;
+    return <span>{t("Search is unavailable right now. Keep typing to try again.")}</span>;
   }
   const nameOf = (document: DocumentId): string[] => {
     const conversation = conversations.find((each) => each.channel === document);
@@ -89,7 +90,7 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
     const channel = channels.find(({ id }) => id === document);
     if (channel !== undefined) return [`#${channel.name}`];
     const note = notes.find(({ id, trashed }) => id === document && !trashed);
-    return note === undefined ? [] : [note.title.trim() || "Untitled"];
+    return note === undefined ? [] : [note.title.trim() || t("Untitled")];
   };
   const names = found.partial.flatMap(nameOf);
   const failed = found.failed?.flatMap(nameOf) ?? [];
@@ -104,7 +105,7 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
       {found.isReading && (
         <span>
           Still indexing messages and notes.{" "}
-          <progress className="find-progress" aria-label="Indexing" value={found.progress} />
+          <progress className="find-progress" aria-label={t("Indexing")} value={found.progress} />
         </span>
       )}
       {failed.length > 0 && (
@@ -113,7 +114,7 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
         </span>
       )}
       {blocked.size > 0 && space.authors().some(({ id }) => blocked.has(id)) && (
-        <span>Messages and conversations hidden by blocking are not searched.</span>
+        <span>{t("Messages and conversations hidden by blocking are not searched.")}</span>
       )}
       {names.length > 0 && (
         <span>

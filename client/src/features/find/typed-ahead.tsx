@@ -3,6 +3,7 @@
  * and the text would otherwise go into the note or, with Enter, be sent to the channel.
  */
 import { useEffect } from "react";
+import { t } from "../../language/t.ts";
 import { isInOverlay } from "../../ui/keys.ts";
 
 interface TypedAheadProps {
@@ -21,9 +22,9 @@ export function TypedAhead({ typed, onTyped, onClose }: TypedAheadProps) {
     // The dialog role makes the focus return to its previous element afterwards. A native dialog
     // element would be visible.
     // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
-    <div role="dialog" aria-label="Opening" className="visually-hidden">
+    <div role="dialog" aria-label={t("Opening")} className="visually-hidden">
       <input
-        aria-label="What to find"
+        aria-label={t("What to find")}
         ref={takeKeys}
         value={typed}
         onChange={(event) => onTyped(event.target.value)}

@@ -1,5 +1,6 @@
 /** Selects a square of an image, by dragging it or with sliders. */
 import { type PointerEvent, type ReactNode, useEffect, useRef, useState } from "react";
+import { t } from "../../language/t.ts";
 import { type Crop, cropSide, drawCrop, pictureSide } from "../../model/files/crop-picture.ts";
 import { Button } from "../../ui/button.tsx";
 
@@ -11,9 +12,9 @@ interface CropperProps {
 }
 
 const sliders = [
-  { name: "zoom", label: "Zoom", min: 1, max: 4 },
-  { name: "x", label: "Left or right", min: 0, max: 1 },
-  { name: "y", label: "Up or down", min: 0, max: 1 },
+  { name: "zoom", label: t("Zoom"), min: 1, max: 4 },
+  { name: "x", label: t("Left or right"), min: 0, max: 1 },
+  { name: "y", label: t("Up or down"), min: 0, max: 1 },
 ] as const;
 
 export function Cropper({ image, action, onDone, onCancel }: CropperProps): ReactNode {
@@ -61,7 +62,7 @@ export function Cropper({ image, action, onDone, onCancel }: CropperProps): Reac
           <Button look="primary" startsFocused onPress={() => onDone(crop)}>
             {action}
           </Button>
-          <Button onPress={onCancel}>Cancel</Button>
+          <Button onPress={onCancel}>{t("Cancel")}</Button>
         </div>
       </div>
     </div>

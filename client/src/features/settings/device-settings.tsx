@@ -1,4 +1,5 @@
 /** Linked devices, recovery and the file size limit. */
+import { t } from "../../language/t.ts";
 import { OwnDevices } from "../devices/own-devices.tsx";
 import { largestChoices, largestOf, largestSetting } from "../files/sizes.ts";
 import { useApp } from "../common/app-context.ts";
@@ -13,14 +14,14 @@ export function DeviceSettings() {
     <OwnDevices>
       <div className="field">
         <Choice
-          label="Maximum file size"
+          label={t("Maximum file size")}
           value={String(largest)}
           options={largestChoices.map((size) => ({ value: String(size), label: `${size} MB` }))}
           onChange={(size) =>
-            attempt(app.setSetting(largestSetting, size), "The size could not be saved.")
+            attempt(app.setSetting(largestSetting, size), t("The size could not be saved."))
           }
         />
-        <p className="field-hint">Applies to each file you attach.</p>
+        <p className="field-hint">{t("Applies to each file you attach.")}</p>
       </div>
     </OwnDevices>
   );

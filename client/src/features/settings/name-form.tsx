@@ -1,5 +1,6 @@
 /** Edits the name of the user or of a space. */
 import { type ReactNode, useState } from "react";
+import { t } from "../../language/t.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { Form } from "../../ui/form.tsx";
@@ -20,8 +21,8 @@ export function NameForm({ current, onSave, ...field }: NameFormProps): ReactNod
   const save = (): void => {
     if (!changed) return;
     onSave(trimmed).then(
-      () => showNotice("Name updated."),
-      () => showNotice("The name could not be saved. Please try again."),
+      () => showNotice(t("Name updated.")),
+      () => showNotice(t("The name could not be saved. Please try again.")),
     );
   };
   return (
@@ -33,7 +34,7 @@ export function NameForm({ current, onSave, ...field }: NameFormProps): ReactNod
         maxLength={60}
         after={
           <Button submits look={changed ? "primary" : "plain"} isDisabled={!changed}>
-            Save
+            {t("Save")}
           </Button>
         }
       />

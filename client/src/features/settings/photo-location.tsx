@@ -1,5 +1,6 @@
 /** The setting that removes GPS coordinates from attached photos. */
 import { type ReactNode, useMemo } from "react";
+import { t } from "../../language/t.ts";
 import { photoLocationSetting } from "../../model/files/photo-location.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Switch } from "../../ui/field.tsx";
@@ -12,15 +13,17 @@ export function PhotoLocation(): ReactNode {
   const change = (isOn: boolean): void =>
     attempt(
       app.setSetting(photoLocationSetting, isOn ? "" : "keep"),
-      "The setting could not be saved.",
+      t("The setting could not be saved."),
     );
   return (
     <div className="field">
       <Switch isOn={value !== "keep"} onChange={change}>
-        Remove location from photos
+        {t("Remove location from photos")}
       </Switch>
       <p className="field-hint">
-        Applies to photos you add to a message or note. Videos and imported files are not changed.
+        {t(
+          "Applies to photos you add to a message or note. Videos and imported files are not changed.",
+        )}
       </p>
     </div>
   );

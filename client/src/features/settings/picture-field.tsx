@@ -1,5 +1,6 @@
 /** Chooses, crops and removes a member's photo or a space's picture. */
 import { type ReactNode, useRef, useState } from "react";
+import { t } from "../../language/t.ts";
 import { encodeCrop, openImage } from "../../model/files/crop-picture.ts";
 import { pictureUrls } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -35,13 +36,13 @@ export function PictureField({ id, noun, onSave, children }: PictureFieldProps):
     // The button that was pressed disappears.
     field.current?.querySelector("button")?.focus();
   };
-  const fail = (): void => setProblem("The change could not be saved. Please try again.");
+  const fail = (): void => setProblem(t("The change could not be saved. Please try again."));
   return (
     <div className={`field picture-field picture-field-${noun}`} ref={field}>
       <div className="button-row">
         {children}
         <Button onPress={() => pickFiles(false, open, { accept: "image/*", multiple: false })}>
-          {hasPicture ? "Change" : "Add"} {noun}
+          {hasPicture ? t("Change") : t("Add")} {noun}
         </Button>
         {hasPicture && (
           <Button
@@ -49,7 +50,7 @@ export function PictureField({ id, noun, onSave, children }: PictureFieldProps):
             label={`Remove ${noun}`}
             onPress={() => void onSave(undefined).then(finish, fail)}
           >
-            Remove
+            {t("Remove")}
           </Button>
         )}
       </div>

@@ -1,4 +1,5 @@
 /** Read receipts, presence, direct connections, spell checking and the device lock. */
+import { t } from "../../language/t.ts";
 import { hideLocationKey } from "../../model/settings/blocking.ts";
 import { LockSettings } from "../lock/lock-settings.tsx";
 import { useApp } from "../common/app-context.ts";
@@ -23,40 +24,43 @@ export function PrivacySettings() {
           onChange={(on) =>
             attempt(
               app.setSetting(hideLocationKey, on ? "" : "1"),
-              "The setting could not be saved.",
+              t("The setting could not be saved."),
             )
           }
         >
-          Show which channel or note I have open
+          {t("Show which channel or note I have open")}
         </Switch>
         <p className="field-hint">
-          This includes your typing and your cursor, but not read receipts. In a space with someone
-          you have blocked, it is hidden from everyone.
+          {t(
+            "This includes your typing and your cursor, but not read receipts. In a space with someone you have blocked, it is hidden from everyone.",
+          )}
         </p>
       </div>
       <PhotoLocation />
       <div className="field">
         <Switch
           isOn={relayOnly}
-          onChange={(on) => attempt(app.setRelayOnly(on), "The setting could not be saved.")}
+          onChange={(on) => attempt(app.setRelayOnly(on), t("The setting could not be saved."))}
         >
-          Hide my IP address
+          {t("Hide my IP address")}
         </Switch>
         <p className="field-hint">
-          Connect only through relays. Direct connections are faster and work when the relay is
-          down, but reveal your IP address to other members.
+          {t(
+            "Connect only through relays. Direct connections are faster and work when the relay is down, but reveal your IP address to other members.",
+          )}
         </p>
       </div>
       <div className="field">
         <Switch
           isOn={isChecking}
-          onChange={(on) => attempt(setSpellCheck(on), "The setting could not be saved.")}
+          onChange={(on) => attempt(setSpellCheck(on), t("The setting could not be saved."))}
         >
-          Check spelling on this device
+          {t("Check spelling on this device")}
         </Switch>
         <p className="field-hint">
-          Some browsers send what you type to their maker for spell checking or writing suggestions.
-          Passphrases and recovery words are never checked.
+          {t(
+            "Some browsers send what you type to their maker for spell checking or writing suggestions. Passphrases and recovery words are never checked.",
+          )}
         </p>
       </div>
       <LockSettings />

@@ -1,4 +1,5 @@
 /** The name and photo that other members see. */
+import { t } from "../../language/t.ts";
 import { useApp } from "../common/app-context.ts";
 import { useProfiles } from "../common/use-profiles.ts";
 import { Avatar } from "../../ui/avatar.tsx";
@@ -17,8 +18,8 @@ export function ProfileSettings() {
         <Avatar id={me.member} name={me.name} size={56} />
       </PictureField>
       <NameForm
-        label="Display name"
-        hint="Members of your spaces see your name and photo."
+        label={t("Display name")}
+        hint={t("Members of your spaces see your name and photo.")}
         autoComplete="nickname"
         current={me.name}
         onSave={(name) => app.rename(name)}

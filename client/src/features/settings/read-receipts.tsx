@@ -1,5 +1,6 @@
 /** The read receipt setting, with one switch for each space. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { useApp } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -11,14 +12,14 @@ export function ReadReceipts() {
   if (spaces.length === 0) return null;
   return (
     <fieldset className="field read-receipts">
-      <legend className="field-label">Read receipts</legend>
+      <legend className="field-label">{t("Read receipts")}</legend>
       {spaces.map(({ tag, name }) => (
         <InSpace key={tag} tag={tag} name={name} />
       ))}
       <p className="field-hint">
-        If you turn these off in a space, others cannot see what you read and you cannot see what
-        they read. Turning them back on shares how far you have read. Offline devices apply the
-        change when they reconnect.
+        {t(
+          "If you turn these off in a space, others cannot see what you read and you cannot see what they read. Turning them back on shares how far you have read. Offline devices apply the change when they reconnect.",
+        )}
       </p>
     </fieldset>
   );
@@ -34,7 +35,7 @@ function SpaceSwitch({ space, name }: { readonly space: Space; readonly name: st
   return (
     <Switch
       isOn={shares}
-      onChange={(on) => attempt(space.setSharesReads(on), "The setting could not be saved.")}
+      onChange={(on) => attempt(space.setSharesReads(on), t("The setting could not be saved."))}
     >
       <bdi>{name}</bdi>
     </Switch>

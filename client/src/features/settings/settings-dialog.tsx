@@ -1,6 +1,7 @@
 /** The Settings dialog: one tab for each section. */
 import type { ReactNode } from "react";
 import { Tab, TabList, TabPanel, Tabs } from "react-aria-components";
+import { t } from "../../language/t.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { InstallButton } from "../devices/install-dialog.tsx";
@@ -20,11 +21,11 @@ interface Section {
 }
 
 const sections: readonly Section[] = [
-  { id: "profile", title: "Profile", content: <ProfileSettings /> },
-  { id: "devices", title: "Devices and recovery", content: <DeviceSettings /> },
-  { id: "notifications", title: "Notifications", content: <NotificationSettings /> },
-  { id: "privacy", title: "Privacy", content: <PrivacySettings /> },
-  { id: "appearance", title: "Appearance", content: <AppearanceSettings /> },
+  { id: "profile", title: t("Profile"), content: <ProfileSettings /> },
+  { id: "devices", title: t("Devices and recovery"), content: <DeviceSettings /> },
+  { id: "notifications", title: t("Notifications"), content: <NotificationSettings /> },
+  { id: "privacy", title: t("Privacy"), content: <PrivacySettings /> },
+  { id: "appearance", title: t("Appearance"), content: <AppearanceSettings /> },
 ];
 
 export interface SettingsDialogProps {
@@ -37,12 +38,12 @@ export interface SettingsDialogProps {
 export function SettingsDialog({ section = "profile", onClose, onShortcuts }: SettingsDialogProps) {
   const isPhone = usePhone();
   return (
-    <Dialog title="Settings" size="wide" onClose={onClose}>
+    <Dialog title={t("Settings")} size="wide" onClose={onClose}>
       <Tabs className="dialog-content settings" defaultSelectedKey={section}>
-        <TabList className="settings-tabs" aria-label="Sections">
+        <TabList className="settings-tabs" aria-label={t("Sections")}>
           {sections.map(({ id, title }) => (
             <Tab key={id} id={id} className="segment" aria-label={title}>
-              {isPhone && id === "devices" ? "Devices" : title}
+              {isPhone && id === "devices" ? t("Devices") : title}
             </Tab>
           ))}
         </TabList>
@@ -55,7 +56,7 @@ export function SettingsDialog({ section = "profile", onClose, onShortcuts }: Se
           <p className="field-hint settings-version">Skein {import.meta.env["SKEIN_VERSION"]}</p>
           <InstallButton />
           <Button look="quiet" onPress={onShortcuts}>
-            Keyboard shortcuts
+            {t("Keyboard shortcuts")}
           </Button>
         </div>
       </Tabs>

@@ -5,6 +5,7 @@
 import { useState } from "react";
 import { Archive, ArchiveRestore, FileText, Folder } from "lucide-react";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import type { NotifyLevel } from "../../model/settings/notify-settings.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -35,12 +36,12 @@ export function ArchiveView() {
     <>
       <header className="bar">
         <Archive className="bar-icon" aria-hidden />
-        <h1 className="bar-title">Archived</h1>
+        <h1 className="bar-title">{t("Archived")}</h1>
       </header>
       <div className="trash">
         {notes.length + channels.length + conversations.length === 0 ? (
           <p className="panel-quiet">
-            Nothing is archived. Archived items appear here and can be restored.
+            {t("Nothing is archived. Archived items appear here and can be restored.")}
           </p>
         ) : (
           <ul>
@@ -92,10 +93,10 @@ function ArchivedNote({ note: { id, kind }, depth }: FlaggedRow) {
           icon={<ArchiveRestore aria-hidden />}
           label={`Restore ${name}`}
           onPress={() =>
-            attempt(space.archiveNote(id, false), "The note could not be restored. Try again.")
+            attempt(space.archiveNote(id, false), t("The note could not be restored. Try again."))
           }
         >
-          Restore
+          {t("Restore")}
         </Button>
       )}
     </li>
@@ -135,12 +136,12 @@ function ArchivedRow(row: ArchivedRowProps) {
             const holder = app.space(place.space) ?? space;
             attempt(
               restoreChannel(app, holder, channel),
-              "The channel could not be restored. Try again.",
+              t("The channel could not be restored. Try again."),
             );
             go(place);
           }}
         >
-          Restore
+          {t("Restore")}
         </Button>
       )}
     </li>

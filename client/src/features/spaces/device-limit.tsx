@@ -5,6 +5,7 @@
 import { type ReactNode, useState } from "react";
 import { X } from "lucide-react";
 import { limits } from "@skein/shared/protocol/limits.ts";
+import { t } from "../../language/t.ts";
 import { counted } from "../../model/text/list-words.ts";
 import type { CopiedSpace } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
@@ -43,10 +44,10 @@ export function DeviceLimitWarning({ used }: { readonly used: number }): ReactNo
       </span>
       {isOwner && (
         <Button size="small" onPress={() => setToCopy(space)}>
-          Continue in a new space
+          {t("Continue in a new space")}
         </Button>
       )}
-      <IconButton label="Close" onPress={() => setDismissed(key)}>
+      <IconButton label={t("Close")} onPress={() => setDismissed(key)}>
         <X aria-hidden />
       </IconButton>
       {toCopy && <CopyDialog space={toCopy} onClose={() => setToCopy(undefined)} />}
@@ -82,26 +83,25 @@ function CopyDialog({
     setBusy(false);
   };
   return (
-    <Dialog title="Continue in a new space" onClose={() => isBusy || onClose()}>
+    <Dialog title={t("Continue in a new space")} onClose={() => isBusy || onClose()}>
       {copied === undefined ? (
         <Form className="dialog-content" onSubmit={() => void (isValid && !isBusy && copy())}>
           <p>
-            Skein copies the notes, open channels and their files. You become their author, and
-            messages start with the original author’s name. Members, private notes and
-            conversations, reactions, poll votes and note history stay in this space, which does not
-            change.
+            {t(
+              "Skein copies the notes, open channels and their files. You become their author, and messages start with the original author’s name. Members, private notes and conversations, reactions, poll votes and note history stay in this space, which does not change.",
+            )}
           </p>
           <TextField
-            label="Name"
+            label={t("Name")}
             value={name}
             onChange={setName}
-            problem={isTooLong ? "This name is too long." : undefined}
+            problem={isTooLong ? t("This name is too long.") : undefined}
             startsFocused
           />
           <FormError>{problem}</FormError>
           <div className="dialog-actions">
             <Button submits look="primary" isDisabled={!isValid} isBusy={isBusy}>
-              {isBusy ? "Copying …" : "Copy"}
+              {isBusy ? t("Copying …") : t("Copy")}
             </Button>
           </div>
         </Form>
@@ -119,7 +119,7 @@ function CopyDialog({
               startsFocused
               onPress={() => go({ kind: "space", space: copied.tag, list: undefined })}
             >
-              Open the new space
+              {t("Open the new space")}
             </Button>
           </div>
         </div>

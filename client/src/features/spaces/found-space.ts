@@ -3,6 +3,7 @@
  * space has it. The welcome note is an ordinary note by the creator, and can be edited or deleted.
  */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { App } from "../../runtime/api/app.ts";
 
 export interface CreatedSpace {
@@ -15,7 +16,7 @@ export async function createSpaceWithWelcome(app: App, name: string): Promise<Cr
   const tag = await app.createSpace(name);
   const space = app.space(tag);
   if (space === undefined) return { space: tag, welcome: undefined };
-  const welcome = await space.createNote("Welcome");
+  const welcome = await space.createNote(t("Welcome"));
   const open = await space.openNote(welcome);
   try {
     // Import lazily to keep Yjs out of the initial bundle.

@@ -1,5 +1,6 @@
 /** A space's home page, shown when nothing is open: unread activity and suggested next steps. */
 import { FileText, Hash } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Failure } from "../../ui/failure.tsx";
@@ -29,7 +30,7 @@ export function Home() {
         <bdi>{name}</bdi>
       </h1>
       {news.length > 0 && (
-        <Failure what="Recent activity">
+        <Failure title={t("Recent activity could not be shown")}>
           <Meanwhile>
             <WhileAway />
           </Meanwhile>
@@ -43,7 +44,7 @@ export function Home() {
       <div className="home-actions">
         {mayWrite && (
           <Button icon={<FileText aria-hidden />} onPress={make} isBusy={busy}>
-            New note
+            {t("New note")}
           </Button>
         )}
         {first !== undefined && (

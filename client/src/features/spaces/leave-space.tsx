@@ -3,6 +3,7 @@
  * It explains the effects of each.
  */
 import { useState } from "react";
+import { t } from "../../language/t.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { OfflineHostWarning } from "../common/offline-host-warning.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -73,14 +74,14 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
     <Dialog title={`Leave or delete ${name}`} size="wide" onClose={onClose}>
       <div className="dialog-content">
         {awaited !== undefined && <p className="field-problem">{awaited}</p>}
-        <section className="parting" aria-label="On this device">
+        <section className="parting" aria-label={t("On this device")}>
           <div>
-            <h3>Delete from this device</h3>
+            <h3>{t("Delete from this device")}</h3>
             <p className="parting-words">
               You stay a member, and your other devices keep the space.{" "}
               {losesUnsent
                 ? `You now have read-only access, so ${counted(lost, "change")} cannot be sent and will be lost.`
-                : "Unsent changes are sent before it is deleted."}{" "}
+                : t("Unsent changes are sent before it is deleted.")}{" "}
               You can reopen it from the list of spaces while a relay or another device has it.
               “Storage on the relay” in the sync panel says how long the relay keeps it.
               {hasPrivate &&
@@ -93,18 +94,22 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
             isDisabled={busy !== undefined}
             onPress={() => leave("here")}
           >
-            Delete here
+            {t("Delete here")}
           </Button>
         </section>
-        <section className="parting" aria-label="Everywhere">
+        <section className="parting" aria-label={t("Everywhere")}>
           <div>
-            <h3>Leave the space</h3>
+            <h3>{t("Leave the space")}</h3>
             <p className="parting-words">
               {isLoading
-                ? "Loading the members…"
+                ? t("Loading the members…")
                 : isAlone
-                  ? "You are the only member, so no one will be able to open this space again. It will be deleted from all your devices. The relay keeps only unreadable encrypted data."
-                  : "The space and its private conversations will be deleted from all your devices. Others will see that you left and keep what you wrote. Changes the relay rejects and unsent changes on your other devices will be lost. You will need an invite to rejoin."}
+                  ? t(
+                      "You are the only member, so no one will be able to open this space again. It will be deleted from all your devices. The relay keeps only unreadable encrypted data.",
+                    )
+                  : t(
+                      "The space and its private conversations will be deleted from all your devices. Others will see that you left and keep what you wrote. Changes the relay rejects and unsent changes on your other devices will be lost. You will need an invite to rejoin.",
+                    )}
               {hasPrivate && " Your private notes will be deleted too."}
               {blocked > 0 &&
                 ` You will also lose ${counted(blocked, "conversation")} hidden by blocking.`}
@@ -123,32 +128,33 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
             isDisabled={busy !== undefined || isLoading || mustHandOver}
             onPress={() => leave("everywhere")}
           >
-            Leave
+            {t("Leave")}
           </Button>
         </section>
         {role === "owner" && others.length > 0 && ending === undefined && (
-          <section className="parting" aria-label="For everybody">
+          <section className="parting" aria-label={t("For everybody")}>
             <div>
-              <h3>Delete for everybody</h3>
+              <h3>{t("Delete for everybody")}</h3>
               <p className="parting-words">
-                Members are notified now, and their devices delete the space in seven days, with
-                everyone’s private notes. Until then, any owner can cancel and members can export
-                it. The relay deletes its encrypted copy a few weeks later. This cannot delete
-                copies people made, or data on devices that stay offline for more than five weeks.
+                {t(
+                  "Members are notified now, and their devices delete the space in seven days, with everyone’s private notes. Until then, any owner can cancel and members can export it. The relay deletes its encrypted copy a few weeks later. This cannot delete copies people made, or data on devices that stay offline for more than five weeks.",
+                )}
               </p>
             </div>
             <Button look="danger" isDisabled={busy !== undefined} onPress={end}>
-              Delete for all
+              {t("Delete for all")}
             </Button>
           </section>
         )}
-        {failed && <FormError>That could not be saved on this device. Please try again.</FormError>}
+        {failed && (
+          <FormError>{t("That could not be saved on this device. Please try again.")}</FormError>
+        )}
         <div className="dialog-actions">
           <Button look="quiet" onPress={() => show({ kind: "export" })}>
-            Export it first
+            {t("Export it first")}
           </Button>
           <Button onPress={onClose} startsFocused>
-            Cancel
+            {t("Cancel")}
           </Button>
         </div>
       </div>

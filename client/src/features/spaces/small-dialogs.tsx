@@ -1,4 +1,5 @@
 /** Small dialogs: create a space, join a space, link a device, and list the keyboard shortcuts. */
+import { t } from "../../language/t.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { shortcuts } from "../../ui/keys.ts";
 import { LinkDevice } from "../devices/link-device.tsx";
@@ -14,7 +15,7 @@ interface CloseProps {
 export function NewSpaceDialog({ onClose }: CloseProps) {
   const { go } = useAppNavigation();
   return (
-    <Dialog title="New space" onClose={onClose}>
+    <Dialog title={t("New space")} onClose={onClose}>
       <div className="dialog-content">
         <SpaceForm
           onFounded={({ space, welcome }) => {
@@ -34,7 +35,7 @@ export function NewSpaceDialog({ onClose }: CloseProps) {
 export function JoinDialog({ onClose, link }: CloseProps & { readonly link: string | undefined }) {
   const { go } = useAppNavigation();
   return (
-    <Dialog title={link === undefined ? "Join a space" : "You’re invited"} onClose={onClose}>
+    <Dialog title={link === undefined ? t("Join a space") : t("You’re invited")} onClose={onClose}>
       <div className="dialog-content">
         <JoinForm
           link={link}
@@ -55,7 +56,7 @@ export function LinkDeviceDialog({
   link,
 }: CloseProps & { readonly link: string | undefined }) {
   return (
-    <Dialog title="Link a device" onClose={onClose}>
+    <Dialog title={t("Link a device")} onClose={onClose}>
       <div className="dialog-content">
         <LinkDevice link={link} onClose={onClose} />
       </div>
@@ -65,7 +66,7 @@ export function LinkDeviceDialog({
 
 export function ShortcutsDialog({ onClose }: CloseProps) {
   return (
-    <Dialog title="Keyboard shortcuts" size="wide" onClose={onClose}>
+    <Dialog title={t("Keyboard shortcuts")} size="wide" onClose={onClose}>
       <div className="dialog-content shortcuts">
         {shortcuts.map(({ title, rows }) => (
           <section key={title} aria-label={title}>

@@ -1,5 +1,6 @@
 /** The form that names and creates a space. */
 import { useState } from "react";
+import { t } from "../../language/t.ts";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
@@ -22,16 +23,16 @@ export function SpaceForm({ onFounded }: { readonly onFounded: (founded: Created
       }}
     >
       <TextField
-        label="Name of the space"
+        label={t("Name of the space")}
         value={name}
         onChange={setName}
-        placeholder="Garden, Family, Team …"
+        placeholder={t("Garden, Family, Team …")}
         maxLength={60}
         startsFocused
-        problem={failed ? "The browser could not save the space. Please try again." : undefined}
+        problem={failed ? t("The browser could not save the space. Please try again.") : undefined}
       />
       <Button submits look="primary" wide isDisabled={trimmed === ""} isBusy={busy}>
-        Create space
+        {t("Create space")}
       </Button>
     </Form>
   );

@@ -1,5 +1,6 @@
 /** Lets an owner change the name and picture of the space. */
 import type { ReactNode } from "react";
+import { t } from "../../language/t.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
@@ -13,7 +14,7 @@ export function SpaceProfileDialog({ onClose }: { readonly onClose: () => void }
   const current = useObservable(name);
   const profiles = useProfiles(useApp());
   return (
-    <Dialog title="Name and picture" onClose={onClose}>
+    <Dialog title={t("Name and picture")} onClose={onClose}>
       <div className="dialog-content">
         <PictureField
           id={tag}
@@ -23,8 +24,8 @@ export function SpaceProfileDialog({ onClose }: { readonly onClose: () => void }
           <SpaceSign tag={tag} name={current} />
         </PictureField>
         <NameForm
-          label="Space name"
-          hint="Members see who renamed the space. Existing invites still show the old name."
+          label={t("Space name")}
+          hint={t("Members see who renamed the space. Existing invites still show the old name.")}
           autoComplete="off"
           current={current}
           onSave={(next) => profiles.renameSpace(tag, next)}

@@ -11,6 +11,7 @@ import {
   Plus,
   Users,
 } from "lucide-react";
+import { t } from "../../language/t.ts";
 import type { SpacePutAway } from "../../runtime/api/app.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -48,7 +49,7 @@ export function SpaceSwitcher() {
   }));
   const bringBack = async ({ tag }: SpacePutAway) => {
     if (await app.bringBack(tag)) go({ kind: "space", space: tag, list: undefined });
-    else showNotice("You left that space on another device.");
+    else showNotice(t("You left that space on another device."));
   };
   for (const removedSpace of away) {
     entries.push({
@@ -56,37 +57,38 @@ export function SpaceSwitcher() {
       label: removedSpace.name,
       icon: <SpaceSign tag={removedSpace.tag} name={removedSpace.name} />,
       aside: "not on this device",
-      onAction: () => attempt(bringBack(removedSpace), "It could not be opened. Please try again."),
+      onAction: () =>
+        attempt(bringBack(removedSpace), t("It could not be opened. Please try again.")),
     });
   }
   const more: MenuEntry[] = [
     {
       id: "new",
-      label: "New space",
+      label: t("New space"),
       icon: <Plus aria-hidden />,
       onAction: () => show({ kind: "new space" }),
     },
     {
       id: "join",
-      label: "Join with a link",
+      label: t("Join with a link"),
       icon: <Link2 aria-hidden />,
       onAction: () => show({ kind: "join", link: undefined }),
     },
     {
       id: "export",
-      label: "Export this space",
+      label: t("Export this space"),
       icon: <Download aria-hidden />,
       onAction: () => show({ kind: "export" }),
     },
     {
       id: "part",
-      label: "Leave or delete this space",
+      label: t("Leave or delete this space"),
       icon: <LogOut aria-hidden />,
       onAction: () => show({ kind: "part" }),
     },
     {
       id: "lab",
-      label: "Convergence lab",
+      label: t("Convergence lab"),
       icon: <FlaskConical aria-hidden />,
       onAction: () => location.assign("#/lab"),
     },
@@ -94,7 +96,7 @@ export function SpaceSwitcher() {
   if (role !== "reader") {
     more.splice(2, 0, {
       id: "import",
-      label: "Import notes",
+      label: t("Import notes"),
       icon: <FolderInput aria-hidden />,
       onAction: () => show({ kind: "import" }),
     });
@@ -102,19 +104,19 @@ export function SpaceSwitcher() {
   if (role === "owner") {
     more.splice(2, 0, {
       id: "profile",
-      label: "Name and picture",
+      label: t("Name and picture"),
       icon: <Pencil aria-hidden />,
       onAction: () => show({ kind: "space profile" }),
     });
     more.push({
       id: "history",
-      label: "Member history",
+      label: t("Member history"),
       icon: <Users aria-hidden />,
       onAction: () => show({ kind: "member history" }),
     });
   }
   return (
-    <Menu label="Spaces" groups={[entries, more]}>
+    <Menu label={t("Spaces")} groups={[entries, more]}>
       <BareButton className="switcher">
         <SpaceSign tag={space.tag} name={name} />
         <bdi className="row-label">{name}</bdi>

@@ -3,6 +3,7 @@
  * storage that the browser erased.
  */
 import { useState } from "react";
+import { t } from "../../language/t.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
@@ -18,23 +19,23 @@ export function StorageActions({ isErased }: { readonly isErased: boolean }) {
   const [isRestored, setRestored] = useState(false);
   const withText = (use: (text: string) => unknown) => (): void => {
     const text = app.unsavedText();
-    if (text === "") showNotice("There is no unsaved text.");
+    if (text === "") showNotice(t("There is no unsaved text."));
     else use(text);
   };
   const restore = async (): Promise<void> => {
     await app.restoreErased();
     setRestored(true);
-    showNotice("Device restored. Copy anything that had not synced, then reload.");
+    showNotice(t("Device restored. Copy anything that had not synced, then reload."));
   };
   return (
     <>
       {isUnsaved && (
         <>
           <Button size="small" onPress={withText(copy)}>
-            Copy unsaved text
+            {t("Copy unsaved text")}
           </Button>
           <Button size="small" onPress={withText(download)}>
-            Download
+            {t("Download")}
           </Button>
         </>
       )}
@@ -44,10 +45,10 @@ export function StorageActions({ isErased }: { readonly isErased: boolean }) {
           onPress={() =>
             isRestored
               ? location.reload()
-              : attempt(restore(), "The device could not be restored. Try again.")
+              : attempt(restore(), t("The device could not be restored. Try again."))
           }
         >
-          {isRestored ? "Reload" : "Restore this device"}
+          {isRestored ? t("Reload") : t("Restore this device")}
         </Button>
       )}
     </>
@@ -56,7 +57,9 @@ export function StorageActions({ isErased }: { readonly isErased: boolean }) {
 
 async function copy(text: string): Promise<void> {
   showNotice(
-    (await copyText(text)) ? "Copied." : "The browser blocked copying. Download the text instead.",
+    (await copyText(text))
+      ? t("Copied.")
+      : t("The browser blocked copying. Download the text instead."),
   );
 }
 

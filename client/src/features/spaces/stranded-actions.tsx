@@ -4,6 +4,7 @@
  */
 import { type ReactNode, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { SpaceContext, useApp } from "../common/app-context.ts";
@@ -17,7 +18,7 @@ export function StrandedActions({ tag }: { readonly tag: SpaceTag }): ReactNode 
   if (space === undefined) return null;
   const deleteCopy = (): void => {
     space.giveUpUnsent();
-    attempt(app.putAway(tag), "It could not be deleted. Try again.");
+    attempt(app.putAway(tag), t("It could not be deleted. Try again."));
     setOpen(false);
   };
   const afterwards = (
@@ -26,19 +27,19 @@ export function StrandedActions({ tag }: { readonly tag: SpaceTag }): ReactNode 
         Check that the archive has your unsent messages and note edits, and copy any drafts.
         Deleting removes them from this device.{" "}
         {space.within === undefined
-          ? "Then reopen the space from the list of spaces"
+          ? t("Then reopen the space from the list of spaces")
           : `Then wait for ${thisSpace(space.kind.get())} to return`}{" "}
         and add them again.
       </p>
       <Button look="danger" onPress={deleteCopy}>
-        Delete from this device
+        {t("Delete from this device")}
       </Button>
     </>
   );
   return (
     <SpaceContext value={space}>
       <Button size="small" onPress={() => setOpen(true)}>
-        Export and repair
+        {t("Export and repair")}
       </Button>
       {isOpen && <ExportDialog afterwards={afterwards} onClose={() => setOpen(false)} />}
     </SpaceContext>

@@ -1,6 +1,7 @@
 /** Asks for the operator's token, which a private relay requires before it accepts new spaces. */
 import { useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { TokenAnswer } from "../../runtime/api/app.ts";
 import { announce } from "../../ui/announce.tsx";
 import { useApp } from "../common/app-context.ts";
@@ -22,7 +23,7 @@ export function TokenDialog({ space, relay, onClose }: TokenDialogProps) {
   const [problem, setProblem] = useState<string>();
   const trimmed = token.trim();
   return (
-    <Dialog title="Relay token" onClose={onClose}>
+    <Dialog title={t("Relay token")} onClose={onClose}>
       <Form
         className="dialog-content"
         onSubmit={() => {
@@ -35,7 +36,7 @@ export function TokenDialog({ space, relay, onClose }: TokenDialogProps) {
               setBusy(false);
               setProblem(problems[result]);
               if (result !== "taken") return;
-              announce("The relay accepted the space.");
+              announce(t("The relay accepted the space."));
               onClose();
             })
             .catch(() => {});
@@ -48,12 +49,14 @@ export function TokenDialog({ space, relay, onClose }: TokenDialogProps) {
             setToken(text);
             setProblem(undefined);
           }}
-          hint="Ask the relay’s operator for it. It is saved on this device. People you invite do not need it."
+          hint={t(
+            "Ask the relay’s operator for it. It is saved on this device. People you invite do not need it.",
+          )}
           problem={problem}
           startsFocused
         />
         <SubmitAction isDisabled={trimmed === ""} isBusy={busy}>
-          Use token
+          {t("Use token")}
         </SubmitAction>
       </Form>
     </Dialog>
@@ -62,7 +65,7 @@ export function TokenDialog({ space, relay, onClose }: TokenDialogProps) {
 
 const problems: Readonly<Record<TokenAnswer, string | undefined>> = {
   taken: undefined,
-  "wrong token": "Incorrect token. Check that you copied all of it.",
-  "too fast": "Too many attempts. Wait a minute and try again.",
-  "relay unreachable": "The relay is not responding. Nothing is lost; try again in a moment.",
+  "wrong token": t("Incorrect token. Check that you copied all of it."),
+  "too fast": t("Too many attempts. Wait a minute and try again."),
+  "relay unreachable": t("The relay is not responding. Nothing is lost; try again in a moment."),
 };

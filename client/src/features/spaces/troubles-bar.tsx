@@ -1,6 +1,7 @@
 /** The bar above the main content that shows errors and notices, which are never pop-ups. */
 import { useEffect, useState, type ReactNode } from "react";
 import { MonitorSmartphone, X } from "lucide-react";
+import { t } from "../../language/t.ts";
 import type { Trouble } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { mayOfferNotifications } from "../common/notify-moment.ts";
@@ -47,7 +48,7 @@ export function ProblemsBar({
         <p className="trouble trouble-calm">
           <Shape of="clock" />
           <span className="trouble-words">
-            You’re in. Waiting for a member’s device; you can write now.
+            {t("You’re in. Waiting for a member’s device; you can write now.")}
           </span>
         </p>
       )}
@@ -165,20 +166,20 @@ function SpaceDeletionLine() {
       <Shape of="alert" />
       <span className="trouble-words">
         <b>
-          <bdi>{ending.by || "An owner"}</bdi> is deleting this space for everyone.
+          <bdi>{ending.by || t("An owner")}</bdi> is deleting this space for everyone.
         </b>{" "}
         It will be removed from your devices {onDay(ending.atMs, nowMs)}. That includes your private
         notes. Export what you want to keep.
       </span>
       <Button size="small" onPress={() => show({ kind: "export" })}>
-        Export
+        {t("Export")}
       </Button>
       {role === "owner" && (
         <Button
           size="small"
-          onPress={() => attempt(space.setEnding(false), "That could not be saved.")}
+          onPress={() => attempt(space.setEnding(false), t("That could not be saved."))}
         >
-          Keep the space
+          {t("Keep the space")}
         </Button>
       )}
     </BarLine>
@@ -203,12 +204,12 @@ function NewDevicesLine() {
       </span>
       {members.some(({ isMe }) => isMe) && (
         <Button size="small" onPress={() => show({ kind: "settings", section: "devices" })}>
-          Your devices
+          {t("Your devices")}
         </Button>
       )}
       <IconButton
-        label="Close"
-        onPress={() => attempt(space.knowDevices(), "That could not be saved.")}
+        label={t("Close")}
+        onPress={() => attempt(space.knowDevices(), t("That could not be saved."))}
       >
         <X aria-hidden />
       </IconButton>
@@ -271,7 +272,7 @@ export function ProblemList({ hasDetails, children }: ProblemListProps) {
         <BarLine>
           <Shape of="alert" />
           <span className="trouble-words">{storageCaution(storage)}</span>
-          <IconButton label="Close" onPress={() => close("private")}>
+          <IconButton label={t("Close")} onPress={() => close("private")}>
             <X aria-hidden />
           </IconButton>
         </BarLine>
@@ -328,7 +329,7 @@ function ProblemLine({
         </Button>
       )}
       {onClose && (
-        <IconButton label="Close" onPress={onClose}>
+        <IconButton label={t("Close")} onPress={onClose}>
           <X aria-hidden />
         </IconButton>
       )}

@@ -1,6 +1,7 @@
 /** Says which pastes, files, recordings and imports were not saved, until the user dismisses each. */
 import { type ReactNode, useEffect, useState } from "react";
 import { X } from "lucide-react";
+import { t } from "../../language/t.ts";
 import type { WorkJournal } from "../../runtime/api/work.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";
@@ -27,10 +28,10 @@ export function UnfinishedWorkLines(): ReactNode {
           size="small"
           onPress={() => saveBlob(new Blob([text], { type: "text/plain" }), "skein-unsaved.txt")}
         >
-          Download text
+          {t("Download text")}
         </Button>
       )}
-      <IconButton label="Dismiss" onPress={() => journal?.dismiss(id)}>
+      <IconButton label={t("Dismiss")} onPress={() => journal?.dismiss(id)}>
         <X aria-hidden />
       </IconButton>
     </BarLine>

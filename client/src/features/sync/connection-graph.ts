@@ -3,6 +3,7 @@
  * between two nodes passes through a third.
  */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { type MemberRow, disambiguatedName } from "../../runtime/api/members.ts";
 import type { DeviceConnections } from "../../runtime/api/sync.ts";
 import { formatNames } from "../../model/text/list-words.ts";
@@ -132,7 +133,7 @@ export function expectedConnections(members: readonly MemberRow[]): readonly Dev
 /** Returns a label such as "You" or "Ben, device 2". */
 export function nameOfDevice(member: MemberRow, index: number): string {
   const { isMe, devices } = member;
-  const whose = isMe ? "You" : disambiguatedName(member);
+  const whose = isMe ? t("You") : disambiguatedName(member);
   return devices.length > 1 ? `${whose}, device ${index + 1}` : whose;
 }
 

@@ -4,6 +4,7 @@
  */
 import { useEffect, useState } from "react";
 import { Server } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { counted } from "../../model/text/list-words.ts";
@@ -32,8 +33,8 @@ export function ConnectionPicture() {
   );
   const others = devicesOnline - devices.filter(({ isThis }) => !isThis).length;
   return (
-    <section className="panel-section" aria-label="Network map">
-      <h3 className="panel-heading">Network map</h3>
+    <section className="panel-section" aria-label={t("Network map")}>
+      <h3 className="panel-heading">{t("Network map")}</h3>
       <div className="net" style={{ width, height }}>
         <svg className="net-lines" viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
           {lines.map((line) => (
@@ -44,7 +45,7 @@ export function ConnectionPicture() {
           <span className="graph-relay">
             <Server />
           </span>
-          <span className="graph-name">Relay</span>
+          <span className="graph-name">{t("Relay")}</span>
         </div>
         <ul>
           {devices.map((device) => (
@@ -55,13 +56,13 @@ export function ConnectionPicture() {
       {others > 0 && <p className="panel-quiet">… and {counted(others, "other")}</p>}
       <p className="net-legend" aria-hidden="true">
         <span>
-          <i className="net-sample-this" /> This device
+          <i className="net-sample-this" /> {t("This device")}
         </span>
         <span>
-          <Sample way="direct" /> Direct
+          <Sample way="direct" /> {t("Direct")}
         </span>
         <span>
-          <Sample way="relay" /> Via relay
+          <Sample way="relay" /> {t("Via relay")}
         </span>
       </p>
     </section>
@@ -83,7 +84,7 @@ function Device({ nameWidth, ...device }: GraphDevice & { readonly nameWidth: nu
     >
       <Avatar id={id} name={name} size={32} presence={presence} />
       <span className="graph-name" title={whole} aria-hidden="true">
-        <bdi>{isMe ? "You" : disambiguatedName(member)}</bdi>
+        <bdi>{isMe ? t("You") : disambiguatedName(member)}</bdi>
         {number !== undefined && <span>{number}</span>}
       </span>
       <span className="visually-hidden">

@@ -1,4 +1,5 @@
 /** The sync panel's section for the relay, direct connections and the "Work offline" switch. */
+import { t } from "../../language/t.ts";
 import { parseUrl } from "../../platform/parse-url.ts";
 import type { Network } from "../../runtime/api/sync.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
@@ -22,8 +23,8 @@ export function Connection() {
   const network = isOff ? ofDevice : ofSpace;
   const nowMs = useNow(network.kind === "waiting" ? 500 : 60_000);
   return (
-    <section className="panel-section" aria-label="Connection">
-      <h3 className="panel-heading">Relay</h3>
+    <section className="panel-section" aria-label={t("Connection")}>
+      <h3 className="panel-heading">{t("Relay")}</h3>
       <p className="sync-line">
         <Shape of={shapeOf(network)} />
         <span className="sync-words">
@@ -32,7 +33,7 @@ export function Connection() {
         </span>
         {network.kind === "waiting" && (
           <Button size="small" onPress={() => app.connectNow()}>
-            Now
+            {t("Now")}
           </Button>
         )}
       </p>
@@ -41,8 +42,10 @@ export function Connection() {
         {devicesDirect > 0
           ? `Directly connected with ${counted(devicesDirect, "device")}. This works without a relay.`
           : relayOnly
-            ? "This device connects only through relays. You can change that in Settings, under Privacy."
-            : "No direct connections to other devices."}
+            ? t(
+                "This device connects only through relays. You can change that in Settings, under Privacy.",
+              )
+            : t("No direct connections to other devices.")}
       </p>
       {coming > 0 && (
         <p className="panel-quiet">
@@ -52,9 +55,9 @@ export function Connection() {
       )}
       <Switch
         isOn={isOff}
-        onChange={(off) => attempt(app.setOffline(off), "The setting could not be saved.")}
+        onChange={(off) => attempt(app.setOffline(off), t("The setting could not be saved."))}
       >
-        Work offline
+        {t("Work offline")}
       </Switch>
       <Button
         size="small"
@@ -64,15 +67,15 @@ export function Connection() {
           space.syncNow();
         }}
       >
-        Sync now
+        {t("Sync now")}
       </Button>
       {network.kind !== "connected" && network.kind !== "off" && (
         <Button size="small" onPress={() => show({ kind: "by hand", space: space.tag })}>
-          Connect without a relay
+          {t("Connect without a relay")}
         </Button>
       )}
       <Button size="small" onPress={() => show({ kind: "relay", space: space.tag })}>
-        Change relay
+        {t("Change relay")}
       </Button>
     </section>
   );
@@ -92,11 +95,11 @@ function shapeOf(network: Network): "equal" | "saving" | "alert" | "offline" {
 function networkStatusText(network: Network, nowMs: number): string {
   switch (network.kind) {
     case "off":
-      return "Working offline";
+      return t("Working offline");
     case "connecting":
-      return "Connecting";
+      return t("Connecting");
     case "connected":
-      return "Connected";
+      return t("Connected");
     case "waiting":
       return `Not reachable, next try in ${formatTimeUntil(network.retryAtMs, nowMs)}`;
     case "refused":

@@ -6,6 +6,7 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 import { Copy } from "lucide-react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import type { HandAnswer } from "../../runtime/api/sync.ts";
 import { QrCode } from "../../ui/qr-code.tsx";
@@ -56,7 +57,7 @@ function Steps({ space, given, onClose }: StepsProps) {
 
   useEffect(() => {
     if (devicesDirect <= before.current) return;
-    showNotice("The devices are connected.");
+    showNotice(t("The devices are connected."));
     onClose();
   }, [devicesDirect, onClose]);
 
@@ -82,7 +83,7 @@ function Steps({ space, given, onClose }: StepsProps) {
   }, [given, space, follow]);
 
   return (
-    <Dialog title="Connect without a relay" size="wide" onClose={onClose}>
+    <Dialog title={t("Connect without a relay")} size="wide" onClose={onClose}>
       <div className="dialog-content">
         <p className="panel-quiet">{instructionsOf(step)}</p>
         {"code" in step && <CodeCard code={step.code} />}
@@ -93,7 +94,7 @@ function Steps({ space, given, onClose }: StepsProps) {
             }}
           >
             <TextField
-              label="Code from the other device"
+              label={t("Code from the other device")}
               value={text}
               onChange={(next) => {
                 setText(next);
@@ -114,7 +115,7 @@ function Steps({ space, given, onClose }: StepsProps) {
           <div className="dialog-actions">
             {mayWrite && invitableRole !== undefined && (
               <Button isDisabled={busy} onPress={() => ask(space.inviteByHand(), "invited")}>
-                Create an invite code
+                {t("Create an invite code")}
               </Button>
             )}
             <Button
@@ -123,7 +124,7 @@ function Steps({ space, given, onClose }: StepsProps) {
               startsFocused
               onPress={() => ask(space.makeHandCode(), "offered")}
             >
-              Create a code
+              {t("Create a code")}
             </Button>
           </div>
         )}
@@ -135,14 +136,14 @@ function Steps({ space, given, onClose }: StepsProps) {
 function CodeCard({ code }: { readonly code: string }) {
   return (
     <div className="hand-code">
-      <QrCode text={code} label="QR code of this device" />
+      <QrCode text={code} label={t("QR code of this device")} />
       <TextField
-        label="This device’s code"
+        label={t("This device’s code")}
         value={code}
         isReadOnly
         after={
-          <Button icon={<Copy aria-hidden />} onPress={() => copyShown(code, "Code copied.")}>
-            Copy
+          <Button icon={<Copy aria-hidden />} onPress={() => copyShown(code, t("Code copied."))}>
+            {t("Copy")}
           </Button>
         }
       />
@@ -168,9 +169,9 @@ function instructionsOf(step: Step): string {
         "enter it as an invite link and give you a reply code."
       );
     case "answered":
-      return "Give this reply code to the other person. The devices connect when they enter it.";
+      return t("Give this reply code to the other person. The devices connect when they enter it.");
     case "connecting":
-      return step.name === "" ? "Connecting …" : `Connecting with ${step.name} …`;
+      return step.name === "" ? t("Connecting …") : `Connecting with ${step.name} …`;
   }
 }
 

@@ -1,18 +1,20 @@
 /** Interface text that explains why a manual connection code was rejected and what to do. */
+import { t } from "../../language/t.ts";
 import type { HandRefusal } from "../../runtime/api/sync.ts";
 
-const begin = "Start over: one of you creates a code and the other enters it.";
+const begin = t("Start over: one of you creates a code and the other enters it.");
 
 export const connectionCodeErrors: Readonly<Record<HandRefusal, string>> = {
-  "not a code": "That is not a connection code. Codes begin with “skein-”.",
-  damaged: "Part of the code is missing or changed. Copy all of it.",
-  "newer version": "The other device has a newer version of Skein. Reload yours when you can.",
-  "other space": "That code belongs to another space. Open the same space on both devices.",
-  "own code": "That is this device’s own code. Enter it on the other one.",
+  "not a code": t("That is not a connection code. Codes begin with “skein-”."),
+  damaged: t("Part of the code is missing or changed. Copy all of it."),
+  "newer version": t("The other device has a newer version of Skein. Reload yours when you can."),
+  "other space": t("That code belongs to another space. Open the same space on both devices."),
+  "own code": t("That is this device’s own code. Enter it on the other one."),
   "for another device": `That reply code is for another device. ${begin}`,
   outdated: `That reply is for a code that is no longer active. ${begin}`,
-  "switched off":
+  "switched off": t(
     "Direct connections are unavailable. Turn off “Work offline” and “Hide my IP address”, or try another browser.",
+  ),
   failed: `That did not work. ${begin}`,
 };
 

@@ -1,5 +1,6 @@
 /** Interface text, grouping and ordering for the outbox, the list of unsent changes. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import type { Network, OutboxItem } from "../../runtime/api/sync.ts";
 import { faultWords } from "../../runtime/api/trouble-words.ts";
@@ -8,22 +9,22 @@ import { formatTimeAgo, formatTimeUntil } from "../../ui/time-words.ts";
 
 /** The label for each kind of item, shown under the name of its conversation or note. */
 const kindLabels: Readonly<Record<OutboxItem["kind"], string>> = {
-  message: "Message",
-  amendment: "Message edit",
-  note: "Note edit",
-  structure: "Note or channel list change",
-  membership: "Membership change",
-  unreadable: "Damaged and cannot be sent",
+  message: t("Message"),
+  amendment: t("Message edit"),
+  note: t("Note edit"),
+  structure: t("Note or channel list change"),
+  membership: t("Membership change"),
+  unreadable: t("Damaged and cannot be sent"),
 };
 
 /** Labels for edits, deletions, reactions and the like, to show what the user is cancelling. */
 const amendmentLabels: Readonly<Partial<Record<NonNullable<OutboxItem["does"]>, string>>> = {
-  edit: "Edit",
-  delete: "Message deletion",
-  react: "Reaction",
-  unreact: "Reaction removed",
-  pin: "Message pinned",
-  unpin: "Message unpinned",
+  edit: t("Edit"),
+  delete: t("Message deletion"),
+  react: t("Reaction"),
+  unreact: t("Reaction removed"),
+  pin: t("Message pinned"),
+  unpin: t("Message unpinned"),
 };
 
 const whatOf = ({ kind, does }: OutboxItem): string =>
@@ -67,17 +68,17 @@ export const groupsOf = <Item extends OutboxItem>(items: readonly Item[]): reado
 
 export function waitingFilesText(files: readonly string[]): string {
   const names = formatNames(files.map((name) => `“${plainName(name)}”`));
-  return `${names || "A file"} ${files.length > 1 ? "wait" : "waits"}.`;
+  return `${names || t("A file")} ${files.length > 1 ? "wait" : "waits"}.`;
 }
 
 export function unsentReasonText(network: Network, nowMs: number): string {
   switch (network.kind) {
     case "off":
-      return "Will be sent when you turn off “Work offline”.";
+      return t("Will be sent when you turn off “Work offline”.");
     case "connecting":
-      return "Will be sent once connected.";
+      return t("Will be sent once connected.");
     case "connected":
-      return "Sending.";
+      return t("Sending.");
     case "waiting":
       return `The relay cannot be reached. Next try in ${formatTimeUntil(network.retryAtMs, nowMs)}.`;
     case "refused":

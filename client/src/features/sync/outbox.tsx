@@ -6,6 +6,7 @@
 import { type RefObject, useRef } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { StallReason } from "@skein/shared/device/file-transfers.ts";
+import { t } from "../../language/t.ts";
 import { describeStall } from "../../model/files/file-words.ts";
 import { useTryNow } from "../files/use-try-now.ts";
 import type { Space } from "../../runtime/api/space.ts";
@@ -54,7 +55,7 @@ export function Outbox() {
   const count = outbox.length === 0 ? Number(sendsFiles) : Math.max(outbox.length, waiting);
   const more = shown.reduce((rest, line) => rest - line.count, count);
   return (
-    <section className="panel-section" aria-label="Only on this device">
+    <section className="panel-section" aria-label={t("Only on this device")}>
       <h3 ref={heading} className="panel-heading" tabIndex={-1}>
         Only on this device ({count})
       </h3>
@@ -63,16 +64,18 @@ export function Outbox() {
           <Shape of="alert" />
           <span className="sync-words">
             {isRemoved
-              ? "Others may not see changes that you made just before you were removed."
-              : "Others may not see your last changes, because an owner made you a reader before receiving them. They will appear if you become an editor again."}
+              ? t("Others may not see changes that you made just before you were removed.")
+              : t(
+                  "Others may not see your last changes, because an owner made you a reader before receiving them. They will appear if you become an editor again.",
+                )}
           </span>
         </p>
       )}
       {outbox.length === 0 ? (
         <p className="panel-quiet" hidden={hasIgnoredChanges || isRemoved}>
           {sendsFiles
-            ? "All changes are sent. Some files are still waiting to upload."
-            : "Nothing is waiting. All your changes have been sent."}
+            ? t("All changes are sent. Some files are still waiting to upload.")
+            : t("Nothing is waiting. All your changes have been sent.")}
         </p>
       ) : (
         <>
@@ -122,8 +125,8 @@ function FileReason({ stands, heading }: ReasonProps & { readonly stands: StallR
       </span>
       {tryNow && (
         <Fleeting heir={heading}>
-          <Button size="small" label="Retry file uploads" onPress={tryNow}>
-            Try now
+          <Button size="small" label={t("Retry file uploads")} onPress={tryNow}>
+            {t("Try now")}
           </Button>
         </Fleeting>
       )}
@@ -153,7 +156,7 @@ function Reason({ heading }: ReasonProps) {
               space.syncNow();
             }}
           >
-            Try now
+            {t("Try now")}
           </Button>
         </Fleeting>
       )}
@@ -187,7 +190,7 @@ function Item({ item, space, onGoing }: ItemProps) {
             void cancelItem(space, item);
           }}
         >
-          Cancel
+          {t("Cancel")}
         </Button>
       )}
     </li>
@@ -199,24 +202,24 @@ async function cancelItem(space: Space, { key, document }: OutboxItem): Promise<
     const taken = await space.takeBack(key);
     if (taken.kind === "too late") {
       return showNotice(
-        "It may have reached somebody already. You can still delete it for everybody.",
+        t("It may have reached somebody already. You can still delete it for everybody."),
       );
     }
-    if (taken.text === undefined) return showNotice("Sending cancelled. No one received it.");
+    if (taken.text === undefined) return showNotice(t("Sending cancelled. No one received it."));
     const discardTimer =
       taken.files.length > 0
         ? setTimeout(() => void discardFiles(space, document, taken), undoForMs)
         : undefined;
-    showNotice("Sending cancelled. No one received it.", {
-      label: "Undo",
+    showNotice(t("Sending cancelled. No one received it."), {
+      label: t("Undo"),
       run: () => {
         // Stop the timer, so that a second cancellation gets its full undo period.
         clearTimeout(discardTimer);
-        attempt(writeAgain(space, document, taken), "It could not be restored.");
+        attempt(writeAgain(space, document, taken), t("It could not be restored."));
       },
     });
   } catch {
-    showNotice("Cancelling failed, so it will still be sent. Try again.");
+    showNotice(t("Cancelling failed, so it will still be sent. Try again."));
   }
 }
 
@@ -230,7 +233,7 @@ async function writeAgain(
   { text = "", edits, isReplaced, answers, files }: CancelledItem,
 ): Promise<void> {
   if (await isReplaced?.())
-    return showNotice("The message has since been edited and was left unchanged.");
+    return showNotice(t("The message has since been edited and was left unchanged."));
   const lost = files.length > 0 ? await (await space.files()).say(files) : [];
   if (lost.length > 0) throw new Error("The attachments are no longer on this device.");
   const channel = await space.openChannel(document);

@@ -4,6 +4,7 @@
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
+import { t } from "../../language/t.ts";
 import type { Trouble } from "../../runtime/api/app.ts";
 import type { Network, SyncState } from "../../runtime/api/sync.ts";
 import { counted } from "../../model/text/list-words.ts";
@@ -63,24 +64,26 @@ export function pillText(state: PillState, nowMs: number): string {
       return `Needs attention: ${state.what}`;
     case "offline":
       return state.waiting === 0
-        ? "Offline, nothing waiting"
+        ? t("Offline, nothing waiting")
         : `Offline, ${savedLocallyText(state.waiting)}`;
     case "retrying":
       return state.retryAtMs === undefined
-        ? "Connecting"
+        ? t("Connecting")
         : `Reconnecting, next try in ${formatTimeUntil(state.retryAtMs, nowMs)}`;
     case "syncing":
-      return state.left === 0 ? "Syncing" : `Syncing, ${state.left.toLocaleString("en-GB")} left`;
+      return state.left === 0
+        ? t("Syncing")
+        : `Syncing, ${state.left.toLocaleString("en-GB")} left`;
     case "equal":
       return `Up to date with ${counted(state.devices, "device")}`;
     case "alone":
-      return "Connected, nobody else online";
+      return t("Connected, nobody else online");
   }
 }
 
 /** The text for everyday screens. The sync panel shows `pillText`, which counts devices. */
 export const pillLabel = (state: PillState, nowMs: number): string =>
-  state.kind === "equal" || state.kind === "alone" ? "Up to date" : pillText(state, nowMs);
+  state.kind === "equal" || state.kind === "alone" ? t("Up to date") : pillText(state, nowMs);
 
 /** Whether nothing is wrong or held up. Every start begins by connecting. */
 export const isCalm = (state: PillState): boolean =>

@@ -1,6 +1,7 @@
 /** Changes a space's relay, and explains how to continue at an address that this page cannot reach. */
 import { type ComponentType, useEffect, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { SpaceRelay } from "../../runtime/api/relay.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -28,14 +29,14 @@ export function RelayDialog({ space, movedTo, Backup, onClose }: RelayDialogProp
     return <AddressDialog space={space} onUnreachable={setTarget} onClose={onClose} />;
   }
   return (
-    <Dialog title="Continue at the new address" onClose={onClose}>
+    <Dialog title={t("Continue at the new address")} onClose={onClose}>
       <div className="dialog-content relay-move">
         <p>
           This page cannot connect to <b>{target}</b>. Your browser stores data separately for each
           address, so take yours along in a backup.
         </p>
         <ol>
-          <li>Make a backup. It holds your identity, spaces, files and unsent changes.</li>
+          <li>{t("Make a backup. It holds your identity, spaces, files and unsent changes.")}</li>
           <li>
             Open{" "}
             <a href={target} target="_blank" rel="noreferrer">
@@ -44,19 +45,22 @@ export function RelayDialog({ space, movedTo, Backup, onClose }: RelayDialogProp
             . Do not enter a name. Choose “I use Skein on another device” and restore the backup.
           </li>
           <li>
-            From then on, use this space only there. Use spaces that have not moved only here.
+            {t(
+              "From then on, use this space only there. Use spaces that have not moved only here.",
+            )}
           </li>
         </ol>
         <p className="panel-quiet">
-          The site where you restore a backup can read all your spaces, not only this one. Continue
-          only if you trust whoever runs it.
+          {t(
+            "The site where you restore a backup can read all your spaces, not only this one. Continue only if you trust whoever runs it.",
+          )}
         </p>
         <div className="dialog-actions">
           <Button look="quiet" onPress={onClose}>
-            Done
+            {t("Done")}
           </Button>
           <Button look="primary" startsFocused onPress={() => setBackingUp(true)}>
-            Make a backup
+            {t("Make a backup")}
           </Button>
         </div>
       </div>
@@ -77,7 +81,9 @@ function AddressDialog({ space: tag, onUnreachable, onClose }: AddressDialogProp
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
   useEffect(() => {
-    space?.relay().then(setRelay, () => setProblem("This could not be loaded. Reload the page."));
+    space
+      ?.relay()
+      .then(setRelay, () => setProblem(t("This could not be loaded. Reload the page.")));
   }, [space]);
   const previous = relay?.previousAddress();
   const announces = isOwner && forEveryone;
@@ -85,9 +91,9 @@ function AddressDialog({ space: tag, onUnreachable, onClose }: AddressDialogProp
     const result = await (announces ? current.announce(address) : current.adopt(address));
     switch (result.kind) {
       case "invalid address":
-        return setProblem("Enter an address such as https://skein.example.org.");
+        return setProblem(t("Enter an address such as https://skein.example.org."));
       case "not an owner":
-        return setProblem("Only an owner can move the space for everyone.");
+        return setProblem(t("Only an owner can move the space for everyone."));
       case "unreachable":
         return onUnreachable(result.address);
       case "moved":
@@ -96,14 +102,14 @@ function AddressDialog({ space: tag, onUnreachable, onClose }: AddressDialogProp
     }
   };
   return (
-    <Dialog title="Change relay" onClose={onClose}>
+    <Dialog title={t("Change relay")} onClose={onClose}>
       <Form
         className="dialog-content relay-move"
         onSubmit={() => {
           if (relay === undefined || isBusy) return;
           setBusy(true);
           change(relay)
-            .catch(() => setProblem("The address could not be saved."))
+            .catch(() => setProblem(t("The address could not be saved.")))
             .finally(() => setBusy(false));
         }}
       >
@@ -113,7 +119,7 @@ function AddressDialog({ space: tag, onUnreachable, onClose }: AddressDialogProp
           move with it.
         </p>
         <TextField
-          label="New address"
+          label={t("New address")}
           value={address}
           onChange={(text) => {
             setAddress(text);
@@ -121,20 +127,24 @@ function AddressDialog({ space: tag, onUnreachable, onClose }: AddressDialogProp
           }}
           hint={
             announces
-              ? "Members are told through the current relay. If it is gone, send them the address yourself."
-              : "Applies to this device. Use only an address from an owner or the relay’s operator."
+              ? t(
+                  "Members are told through the current relay. If it is gone, send them the address yourself.",
+                )
+              : t(
+                  "Applies to this device. Use only an address from an owner or the relay’s operator.",
+                )
           }
           problem={problem}
           startsFocused
         />
         {isOwner && (
           <Switch isOn={forEveryone} onChange={setForEveryone}>
-            Move the space for all members
+            {t("Move the space for all members")}
           </Switch>
         )}
         <div className="dialog-actions">
           <Button look="quiet" onPress={onClose}>
-            Cancel
+            {t("Cancel")}
           </Button>
           <Button
             submits
@@ -142,7 +152,7 @@ function AddressDialog({ space: tag, onUnreachable, onClose }: AddressDialogProp
             isBusy={isBusy}
             isDisabled={relay === undefined || address.trim() === ""}
           >
-            Use this address
+            {t("Use this address")}
           </Button>
         </div>
       </Form>

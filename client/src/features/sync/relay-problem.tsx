@@ -1,6 +1,7 @@
 /** Explains a failed connection. Browsers hide WebSocket errors' causes, so it asks the relay. */
 import { useEffect, useState } from "react";
 import type { ConnectionProblem } from "@skein/shared/protocol/relay-reports.ts";
+import { t } from "../../language/t.ts";
 import type { Network } from "../../runtime/api/sync.ts";
 import { useSpace } from "../common/app-context.ts";
 import { FormError } from "../../ui/form.tsx";
@@ -23,9 +24,13 @@ export function RelayProblem({ network }: { readonly network: Network }) {
 function explanation(problem: ConnectionProblem): string {
   switch (problem) {
     case "upgrade":
-      return "A proxy in front of the relay drops the WebSocket Upgrade header (HTTP 426). The operator must forward the Upgrade and Connection headers.";
+      return t(
+        "A proxy in front of the relay drops the WebSocket Upgrade header (HTTP 426). The operator must forward the Upgrade and Connection headers.",
+      );
     case "host":
-      return "The relay does not recognise this address (HTTP 403). The operator must add it to SKEIN_ORIGIN, and any proxy must forward the Host header.";
+      return t(
+        "The relay does not recognise this address (HTTP 403). The operator must add it to SKEIN_ORIGIN, and any proxy must forward the Host header.",
+      );
     case "origin":
       return `The relay refuses pages from the origin ${location.origin} (HTTP 403). The operator must add it to SKEIN_ORIGIN.`;
   }

@@ -1,5 +1,6 @@
 /** Asks whether a restored space has moved to this address, or its members are still at the old one. */
 import { type ReactNode, useState } from "react";
+import { t } from "../../language/t.ts";
 import type { Trouble } from "../../runtime/api/app.ts";
 import { troubleWords } from "../../runtime/api/trouble-words.ts";
 import { Button } from "../../ui/button.tsx";
@@ -38,7 +39,7 @@ export function RelayQuestion({ trouble }: RelayQuestionProps): ReactNode {
         <b>{title}.</b> {advice}
       </span>
       <Button size="small" onPress={() => setState("asking")}>
-        Choose address
+        {t("Choose address")}
       </Button>
       {state !== "closed" && (
         <Dialog title={`Has ${name} moved here?`} onClose={close}>
@@ -57,15 +58,15 @@ export function RelayQuestion({ trouble }: RelayQuestionProps): ReactNode {
             </p>
             {state === "failed" && (
               <FormError>
-                The space could not be moved. Check your connection and try again.
+                {t("The space could not be moved. Check your connection and try again.")}
               </FormError>
             )}
             <div className="dialog-actions">
               <Button startsFocused onPress={close}>
-                Leave it there
+                {t("Leave it there")}
               </Button>
               <Button look="primary" isBusy={state === "moving"} onPress={move}>
-                It has moved here
+                {t("It has moved here")}
               </Button>
             </div>
           </div>

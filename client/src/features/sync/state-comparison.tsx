@@ -4,6 +4,7 @@
  */
 import { useEffect, useRef } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { ComparedDevice, Comparison } from "../../runtime/api/sync.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
@@ -46,8 +47,9 @@ export function StateComparison() {
   return (
     <>
       <p className="panel-quiet">
-        Compare hashes of every note and channel with the devices that are online. Matching hashes
-        mean identical content.
+        {t(
+          "Compare hashes of every note and channel with the devices that are online. Matching hashes mean identical content.",
+        )}
       </p>
       {comparison !== undefined && (
         <>
@@ -57,7 +59,9 @@ export function StateComparison() {
               <li key={device.replica} className="sync-line">
                 <Shape of={shapes[device.verdict]} />
                 <span className="sync-words">
-                  <bdi className="truncated">{names.get(device.replica) ?? "Unknown device"}</bdi>
+                  <bdi className="truncated">
+                    {names.get(device.replica) ?? t("Unknown device")}
+                  </bdi>
                   <span className="sync-aside">{verdictText(device, titleOf)}</span>
                 </span>
               </li>
@@ -73,11 +77,11 @@ export function StateComparison() {
           stop.current = space.compareStates();
         }}
       >
-        Verify convergence
+        {t("Verify convergence")}
       </Button>
       {comparison?.isOver === true && comparison.devices.length > 0 && (
         <Button size="small" onPress={() => void copyReport(comparison)}>
-          Copy report
+          {t("Copy report")}
         </Button>
       )}
     </>
@@ -90,13 +94,13 @@ function verdictText(
 ): string {
   switch (verdict) {
     case "asked":
-      return "Comparing";
+      return t("Comparing");
     case "same":
-      return "Matches this device";
+      return t("Matches this device");
     case "moving":
-      return "Still syncing with this device. Try again when it finishes.";
+      return t("Still syncing with this device. Try again when it finishes.");
     case "silent":
-      return "No response. It may be busy or running an older version.";
+      return t("No response. It may be busy or running an older version.");
     case "different":
       return `Differs in ${formatNames(different.map(({ document }) => titleOf(document)))}`;
   }
@@ -104,5 +108,5 @@ function verdictText(
 
 async function copyReport(comparison: Comparison): Promise<void> {
   const isCopied = await copyText(comparisonReport(comparison));
-  showNotice(isCopied ? "Report copied." : "The browser blocked clipboard access.");
+  showNotice(isCopied ? t("Report copied.") : t("The browser blocked clipboard access."));
 }

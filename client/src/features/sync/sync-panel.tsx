@@ -1,5 +1,6 @@
 /** The panel behind the sync status: connection, outbox, devices, storage and diagnostics. */
 import { useEffect, useState } from "react";
+import { t } from "../../language/t.ts";
 import { install } from "../common/install.ts";
 import {
   syncLagText,
@@ -30,7 +31,7 @@ const StateComparison = later(async () => (await import("./state-comparison.tsx"
 export function SyncPanel() {
   return (
     <>
-      <PanelHead title="Sync" />
+      <PanelHead title={t("Sync")} />
       <div className="panel-body">
         <Summary />
         <Connection />
@@ -47,7 +48,7 @@ export function SyncPanel() {
 function Summary() {
   const state = usePill();
   const isSettled = state.kind === "equal" || state.kind === "alone";
-  return <p className="panel-quiet">{isSettled ? pillText(state, 0) : "Not up to date yet"}</p>;
+  return <p className="panel-quiet">{isSettled ? pillText(state, 0) : t("Not up to date yet")}</p>;
 }
 
 export function Devices() {
@@ -57,8 +58,8 @@ export function Devices() {
   const nowMs = useNow(15_000);
   const tabs = useTabs();
   return (
-    <section className="panel-section" aria-label="Devices">
-      <h3 className="panel-heading">Devices</h3>
+    <section className="panel-section" aria-label={t("Devices")}>
+      <h3 className="panel-heading">{t("Devices")}</h3>
       <ul className="stack">
         {members.flatMap((member) =>
           member.devices.map((device, index) => (
@@ -102,10 +103,10 @@ function RelayStorage() {
   const { show } = useAppNavigation();
   const { tag } = useSpace();
   return (
-    <section className="panel-section" aria-label="Relay limits">
-      <h3 className="panel-heading">Relay limits</h3>
+    <section className="panel-section" aria-label={t("Relay limits")}>
+      <h3 className="panel-heading">{t("Relay limits")}</h3>
       <Button size="small" onPress={() => show({ kind: "relay storage", space: tag })}>
-        Storage on the relay
+        {t("Storage on the relay")}
       </Button>
     </section>
   );
@@ -117,10 +118,10 @@ function Storage() {
   const installs = useObservable(install);
   const [refused, setRefused] = useState(false);
   return (
-    <section className="panel-section" aria-label="Storage">
-      <h3 className="panel-heading">Storage on this device</h3>
+    <section className="panel-section" aria-label={t("Storage")}>
+      <h3 className="panel-heading">{t("Storage on this device")}</h3>
       <p className="panel-quiet">
-        {usedBytes === undefined ? "Storage used: unknown" : formatBytes(usedBytes)}
+        {usedBytes === undefined ? t("Storage used: unknown") : formatBytes(usedBytes)}
         {usedBytes !== undefined && " used"}
         {quotaBytes !== undefined && ` of ${formatBytes(quotaBytes)}`}
         {persistent ? ". The browser will not erase it." : "."}
@@ -130,7 +131,7 @@ function Storage() {
           <p className="panel-quiet">{storageCaution({ isPrivate, persistent })}</p>
           {refused && (
             <p className="panel-quiet">
-              The browser declined. Installing or bookmarking the app often helps.
+              {t("The browser declined. Installing or bookmarking the app often helps.")}
             </p>
           )}
           {!isPrivate && (
@@ -143,17 +144,17 @@ function Storage() {
                 );
               }}
             >
-              Make storage persistent
+              {t("Make storage persistent")}
             </Button>
           )}
         </>
       )}
       <Button size="small" onPress={() => show({ kind: "storage" })}>
-        Files on this device
+        {t("Files on this device")}
       </Button>
       {installs !== undefined && (
         <Button size="small" onPress={() => void installs()}>
-          Install Skein
+          {t("Install Skein")}
         </Button>
       )}
     </section>
@@ -163,10 +164,10 @@ function Storage() {
 function Diagnostics() {
   return (
     <details className="sync-diagnostics">
-      <summary className="panel-heading">Diagnostics</summary>
+      <summary className="panel-heading">{t("Diagnostics")}</summary>
       <ConnectionPicture />
-      <section className="panel-section" aria-label="Convergence">
-        <h3 className="panel-heading">Convergence</h3>
+      <section className="panel-section" aria-label={t("Convergence")}>
+        <h3 className="panel-heading">{t("Convergence")}</h3>
         <Meanwhile>
           <StateComparison />
         </Meanwhile>
@@ -179,22 +180,24 @@ function Diagnostics() {
 function Troubleshooting() {
   const { app } = useAppNavigation();
   return (
-    <section className="panel-section" aria-label="Troubleshooting">
-      <h3 className="panel-heading">Troubleshooting</h3>
+    <section className="panel-section" aria-label={t("Troubleshooting")}>
+      <h3 className="panel-heading">{t("Troubleshooting")}</h3>
       <p className="panel-quiet">
-        The report lists versions, counts and states. It has no content, names or keys.
+        {t("The report lists versions, counts and states. It has no content, names or keys.")}
       </p>
       <Button
         size="small"
         onPress={() => {
           copyText(app.diagnostics()).then(
             (copied) =>
-              showNotice(copied ? "Diagnostics copied." : "The browser blocked clipboard access."),
-            () => showNotice("Diagnostics could not be collected."),
+              showNotice(
+                copied ? t("Diagnostics copied.") : t("The browser blocked clipboard access."),
+              ),
+            () => showNotice(t("Diagnostics could not be collected.")),
           );
         }}
       >
-        Copy diagnostics
+        {t("Copy diagnostics")}
       </Button>
     </section>
   );

@@ -1,4 +1,5 @@
 /** User-facing text that explains why an invite link failed, and what to do about it. */
+import { t } from "../../language/t.ts";
 import type { InviteRefusal } from "./invites.ts";
 
 export interface Advice {
@@ -8,41 +9,42 @@ export interface Advice {
 
 const adviceByReason: Readonly<Record<InviteRefusal["reason"], Advice>> = {
   "not a link": {
-    title: "This is not an invite link",
-    advice: "Invite links contain “#/join/” followed by two codes. Copy the whole link again.",
+    title: t("This is not an invite link"),
+    advice: t("Invite links contain “#/join/” followed by two codes. Copy the whole link again."),
   },
   damaged: {
-    title: "Part of this link is missing",
-    advice: "Some apps cut links off. Copy it again, or ask for it as a QR code.",
+    title: t("Part of this link is missing"),
+    advice: t("Some apps cut links off. Copy it again, or ask for it as a QR code."),
   },
   "unknown or revoked": {
-    title: "This invite is no longer valid",
-    advice: "It was revoked or belongs to another relay. Ask for a new one.",
+    title: t("This invite is no longer valid"),
+    advice: t("It was revoked or belongs to another relay. Ask for a new one."),
   },
   removed: {
-    title: "You were removed from this space",
-    advice:
+    title: t("You were removed from this space"),
+    advice: t(
       "Ask an owner to choose “Restore access” under Members, then reload. Or leave the space, which deletes your private notes, and open a new invite.",
+    ),
   },
   "expired or used up": {
-    title: "This invite has expired",
-    advice: "It reached its time limit or maximum number of uses. Ask for a new one.",
+    title: t("This invite has expired"),
+    advice: t("It reached its time limit or maximum number of uses. Ask for a new one."),
   },
   "relay unreachable": {
-    title: "The relay is not responding",
-    advice: "Joining needs the relay. Check your connection and try again.",
+    title: t("The relay is not responding"),
+    advice: t("Joining needs the relay. Check your connection and try again."),
   },
   "other host unreachable": {
-    title: "This link leads to another host, which this page cannot reach",
-    advice: "Open the link in a new tab instead.",
+    title: t("This link leads to another host, which this page cannot reach"),
+    advice: t("Open the link in a new tab instead."),
   },
   "too fast": {
-    title: "Too many attempts",
-    advice: "Wait a minute and try again.",
+    title: t("Too many attempts"),
+    advice: t("Wait a minute and try again."),
   },
   "newer version": {
-    title: "This invite needs a newer version of Skein",
-    advice: "Reload the page to update, then open the link again.",
+    title: t("This invite needs a newer version of Skein"),
+    advice: t("Reload the page to update, then open the link again."),
   },
 };
 

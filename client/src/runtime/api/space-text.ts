@@ -1,4 +1,5 @@
 /** User-facing text that names a space and its readers. */
+import { t } from "../../language/t.ts";
 import { formatNames } from "../../model/text/list-words.ts";
 import type { KindOfSpace, SpaceDescription } from "./space-kind.ts";
 
@@ -10,13 +11,13 @@ export function spaceTitle({ kind, name, isDirect }: SpaceDescription): string {
     case "workspace":
       return name;
     case "conversation":
-      return isDirect ? `Conversation with ${name}` : name || "A private channel";
+      return isDirect ? t("Conversation with {name}", { name }) : name || t("A private channel");
     case "private notes":
-      return "Private notes";
+      return t("Private notes");
     case "guest copy":
-      return `Guest link to ${name}`;
+      return t("Guest link to {name}", { name });
     case "personal":
-      return "Your settings";
+      return t("Your settings");
   }
 }
 
@@ -40,17 +41,24 @@ export function thisSpace(kind: KindOfSpace): string {
 export function readersInWords({ kind, name, isDirect, others, former }: SpaceDescription): string {
   switch (kind) {
     case "workspace":
-      return `all current and future members of ${name}`;
+      return t("all current and future members of {name}", { name });
     case "conversation":
       return [
-        formatNames(["you", ...others.map(({ called }) => called)], readersMax),
-        ...(former.length > 0 ? [`possibly ${formatNames(former, readersMax)} (left)`] : []),
-        ...(isDirect ? [] : [`anyone added to ${name} later`]),
-      ].join(", and ");
+        formatNames(
+          [t("you", { context: "in a list of readers" }), ...others.map(({ called }) => called)],
+          readersMax,
+        ),
+        ...(former.length > 0
+          ? [t("possibly {names} (left)", { names: formatNames(former, readersMax) })]
+          : []),
+        ...(isDirect ? [] : [t("anyone added to {name} later", { name })]),
+      ].reduce((readers, moreReaders) =>
+        t("{readers}, and {moreReaders}", { readers, moreReaders }),
+      );
     case "guest copy":
-      return "anyone with its guest link";
+      return t("anyone with its guest link");
     case "private notes":
     case "personal":
-      return "only you";
+      return t("only you");
   }
 }

@@ -1,5 +1,6 @@
 /** User-facing text that describes a problem with this tab or device, and what to do about it. */
 import { codes } from "@skein/shared/protocol/codes.ts";
+import { t } from "../../language/t.ts";
 import type { KindOfSpace } from "./space-kind.ts";
 import type { Trouble } from "./app.ts";
 import type { SendingFault } from "./chat.ts";
@@ -17,9 +18,9 @@ export interface TroubleWords {
     | undefined;
 }
 
-const reload = { label: "Reload", does: "reload" } as const;
-const openSync = { label: "Details", does: "open sync" } as const;
-const enterToken = { label: "Enter token", does: "enter token" } as const;
+const reload = { label: t("Reload"), does: "reload" } as const;
+const openSync = { label: t("Details"), does: "open sync" } as const;
+const enterToken = { label: t("Enter token"), does: "enter token" } as const;
 
 const innerWords: Readonly<Record<KindOfSpace, string>> = {
   workspace: "",
@@ -41,86 +42,94 @@ export function troubleWords(
   switch (trouble.kind) {
     case "storage full":
       return {
-        title: "This device is out of storage",
-        advice:
+        title: t("This device is out of storage"),
+        advice: t(
           "Your changes are not saved yet. Keep this tab open and free some space; Skein will retry.",
+        ),
         weight: "serious",
         action: openSync,
       };
     case "storage failed":
       return {
-        title: "The browser cannot save right now",
+        title: t("The browser cannot save right now"),
         advice: `Your changes are not saved yet. Keep this tab open; Skein will retry. Error: ${trouble.detail}.`,
         weight: "serious",
         action: openSync,
       };
     case "left out":
       return {
-        title: "A change was too large to save",
-        advice:
+        title: t("A change was too large to save"),
+        advice: t(
           "Part of this note exceeded the size limit and was left out. Insert it in smaller parts.",
+        ),
         weight: "serious",
         action: undefined,
       };
     case "note damaged":
       return {
-        title: "This note is read-only on this device",
+        title: t("This note is read-only on this device"),
         advice: `Its copy on this device is damaged: ${trouble.detail}. What you see may be incomplete; other devices are not affected. Nothing that was saved is lost.`,
         weight: "serious",
         action: undefined,
       };
     case "not opened":
       return {
-        title: "A conversation could not be opened",
+        title: t("A conversation could not be opened"),
         advice: `Nothing was deleted, and everything else still works. Reload to try again. Error: ${trouble.detail}.`,
         weight: "serious",
         action: reload,
       };
     case "storage evicted":
       return {
-        title: "The browser erased Skein’s data on this device",
-        advice:
+        title: t("The browser erased Skein’s data on this device"),
+        advice: t(
           "Restore this device or rejoin your spaces to recover everything that had synced. To prevent this, make storage persistent in the sync panel.",
+        ),
         weight: "serious",
         action: openSync,
       };
     case "signed out":
       return {
-        title: "This device was signed out from another of your devices",
-        advice: "Your data was erased from it. To use it again, link it as a new device.",
+        title: t("This device was signed out from another of your devices"),
+        advice: t("Your data was erased from it. To use it again, link it as a new device."),
         weight: "calm",
         action: undefined,
       };
     case "update needed":
       return {
-        title: "A newer version of Skein is in use here",
-        advice: "This tab can no longer save changes. Reload to update. Your saved data is safe.",
+        title: t("A newer version of Skein is in use here"),
+        advice: t(
+          "This tab can no longer save changes. Reload to update. Your saved data is safe.",
+        ),
         weight: "serious",
         action: reload,
       };
     case "update ready":
       return {
-        title: "Update ready",
-        advice: "Reload when it suits you; this version keeps working until then.",
+        title: t("Update ready"),
+        advice: t("Reload when it suits you; this version keeps working until then."),
         weight: "calm",
         action: reload,
       };
     case "access ended":
       if (trouble.why === "revoked") {
         return {
-          title: "This device was revoked",
-          advice:
+          title: t("This device was revoked"),
+          advice: t(
             "It can no longer sync. To use it again, erase it in Settings and link it as a new device.",
+          ),
           weight: "serious",
           action: openSync,
         };
       }
       if (trouble.why === "removed") {
         return {
-          title: `${trouble.by ?? "An owner"} removed you from ${space}`,
+          title: `${trouble.by ?? t("An owner")} removed you from ${space}`,
           advice:
             kind === "conversation"
-              ? "You will receive nothing new. You can read existing messages until you leave, and export them. Unsent changes are listed under Details."
+              ? t(
+                  "You will receive nothing new. You can read existing messages until you leave, and export them. Unsent changes are listed under Details.",
+                )
               : `You will receive nothing new${kind === "workspace" ? ", except in one-to-one conversations" : ""}. You can still read and export what is on this device, including the unsent changes listed under Details.`,
           weight: "serious",
           action: openSync,
@@ -129,8 +138,9 @@ export function troubleWords(
       if (trouble.why === "new keys") {
         return {
           title: `${capitalize(space)} has new keys that this device has not received yet`,
-          advice:
+          advice: t(
             "They arrive when an owner’s device is online. You can keep working; your changes will be sent then.",
+          ),
           weight: "calm",
           action: openSync,
         };
@@ -151,14 +161,14 @@ export function troubleWords(
     case "relay moved":
       return {
         title: `${capitalize(space)} has moved to ${trouble.relay}`,
-        advice: "Members there may not see what you write here.",
+        advice: t("Members there may not see what you write here."),
         weight: "serious",
-        action: { label: "Continue there", does: "move" },
+        action: { label: t("Continue there"), does: "move" },
       };
     case "relay elsewhere":
       return {
         title: `${capitalize(space)} uses ${trouble.relay}`,
-        advice: "That relay cannot be reached from here, so your changes stay on this device.",
+        advice: t("That relay cannot be reached from here, so your changes stay on this device."),
         weight: "serious",
         action: undefined,
       };
@@ -185,9 +195,10 @@ function forkWords(
 ): TroubleWords {
   if (isStranded === true && isPersonal === true) {
     return {
-      title: "This device cannot sync your settings",
-      advice:
+      title: t("This device cannot sync your settings"),
+      advice: t(
         "It was restored from a copy that is too old to merge. Once your spaces have synced, sign this device out from another one, link it again and repeat your changes to settings and devices.",
+      ),
       weight: "serious",
       action: undefined,
     };
@@ -195,8 +206,9 @@ function forkWords(
   if (isStranded === true) {
     return {
       title: `This device cannot sync ${space}`,
-      advice:
+      advice: t(
         "It was restored from a copy that is too old to merge. Export your unsent changes, then delete the outdated copy from this device.",
+      ),
       weight: "serious",
       action: undefined,
     };
@@ -207,8 +219,8 @@ function forkWords(
       : `Two copies of ${author}’s device are active in ${space}`;
   if (author !== undefined) {
     const seen = healed
-      ? "You see changes from both"
-      : "You see changes from only one of them; nothing on this device is lost";
+      ? t("You see changes from both")
+      : t("You see changes from only one of them; nothing on this device is lost");
     return {
       title,
       advice: `${seen}. ${author} should use only one copy.`,
@@ -219,15 +231,17 @@ function forkWords(
   return healed
     ? {
         title,
-        advice:
+        advice: t(
           "A browser profile was copied or restored from a backup. Changes from both copies are kept and synced. Use only one from now on, because their read receipts may conflict.",
+        ),
         weight: "calm",
         action: openSync,
       }
     : {
         title,
-        advice:
+        advice: t(
           "A browser profile was copied or restored from a backup. Each copy keeps its own changes, but they have not synced with each other. Use only one from now on, and copy over what you need from the other.",
+        ),
         weight: "serious",
         action: openSync,
       };
@@ -243,10 +257,12 @@ function damagedWords(
     title: `This device’s copy of ${space} is damaged`,
     advice: [
       `${what} can no longer be read from its disk.`,
-      shown ? "Their content is still shown." : "Their content is not shown.",
+      shown ? t("Their content is still shown.") : t("Their content is not shown."),
       isLost
-        ? "They were never sent and cannot be recovered. Later changes from this device cannot sync either. Copy anything important and continue on another device."
-        : "They will be restored from the relay or another device when available.",
+        ? t(
+            "They were never sent and cannot be recovered. Later changes from this device cannot sync either. Copy anything important and continue on another device.",
+          )
+        : t("They will be restored from the relay or another device when available."),
     ].join(" "),
     weight: shown && !isLost ? "calm" : "serious",
     action: openSync,
@@ -256,17 +272,23 @@ function damagedWords(
 /** Explains why something cannot be sent, and what to do about it. */
 export function faultWords(fault: SendingFault): string {
   if (fault.kind === "damaged") {
-    return "Unsent changes on this device are corrupted. Copy anything important and continue on another device.";
+    return t(
+      "Unsent changes on this device are corrupted. Copy anything important and continue on another device.",
+    );
   }
-  if (fault.kind === "no recipient") return "Everyone else has left this conversation.";
+  if (fault.kind === "no recipient") return t("Everyone else has left this conversation.");
   if (fault.kind === "read only") {
-    return "You now have read-only access. This stays on your device and will be sent if an owner lets you write again.";
+    return t(
+      "You now have read-only access. This stays on your device and will be sent if an owner lets you write again.",
+    );
   }
   if (fault.kind === "announcements only") {
-    return "An owner made this channel announcement-only, so others do not see this. You can still copy it.";
+    return t(
+      "An owner made this channel announcement-only, so others do not see this. You can still copy it.",
+    );
   }
   if (fault.kind === "does not count") {
-    return "An owner made you a reader, so others may not see this until you can write again.";
+    return t("An owner made you a reader, so others may not see this until you can write again.");
   }
   if (fault.code === codes.unknownSpace) {
     return `${fault.relay} requires a token for new spaces. Enter it to send this.`;
@@ -277,11 +299,11 @@ export function faultWords(fault: SendingFault): string {
 function endedBecause(code: number): string {
   switch (code) {
     case codes.quota:
-      return "This space has reached its storage limit on the relay.";
+      return t("This space has reached its storage limit on the relay.");
     case codes.noCommonVersion:
-      return "The relay runs an incompatible version.";
+      return t("The relay runs an incompatible version.");
     default:
-      return "The relay no longer accepts this device for this space.";
+      return t("The relay no longer accepts this device for this space.");
   }
 }
 
@@ -290,8 +312,9 @@ export function storageCaution(storage: {
   readonly isPrivate: boolean;
   readonly persistent: boolean;
 }): string | undefined {
-  if (storage.isPrivate) return "Private window: unsent changes are lost when you close it.";
-  if (!storage.persistent) return "The browser may erase this device’s data when storage is low.";
+  if (storage.isPrivate) return t("Private window: unsent changes are lost when you close it.");
+  if (!storage.persistent)
+    return t("The browser may erase this device’s data when storage is low.");
   return undefined;
 }
 
@@ -301,14 +324,16 @@ export function storageCaution(storage: {
 export function furtherDevicesWords(members: readonly FurtherDevice[]) {
   const isMine = members.some(({ isMe }) => isMe);
   const names = [
-    ...(isMine ? ["You"] : []),
+    ...(isMine ? [t("You")] : []),
     ...members.flatMap(({ name, isMe }) => (isMe ? [] : name)),
   ];
   const verb = names.length > 1 || isMine ? "are" : "is";
   return {
     title: `${formatNames(names)} ${verb} using a new device.`,
     advice: isMine
-      ? "If you did not add it, someone else has your keys."
-      : "It can read everything they can. If in doubt, ask them outside Skein whether it is theirs.",
+      ? t("If you did not add it, someone else has your keys.")
+      : t(
+          "It can read everything they can. If in doubt, ask them outside Skein whether it is theirs.",
+        ),
   };
 }
