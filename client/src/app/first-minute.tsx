@@ -1,6 +1,7 @@
 /** Onboarding: the user enters a name, then creates or joins a space. No account is needed. */
 import { useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../language/t.ts";
 import { useApp, useAppNavigation } from "../features/common/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Avatar } from "../ui/avatar.tsx";
@@ -48,7 +49,7 @@ export function Onboarding({ link, onLinkDone }: OnboardingProps) {
     if (!isLinked && (device !== undefined || (isLinking && me === undefined))) {
       return (
         <>
-          <h1 className="first-title">Link your devices</h1>
+          <h1 className="first-title">{t("Link your devices")}</h1>
           <LinkDevice
             link={device}
             onClose={() => {
@@ -63,7 +64,7 @@ export function Onboarding({ link, onLinkDone }: OnboardingProps) {
     if (invite !== undefined || isJoining) {
       return (
         <>
-          <h1 className="first-title">{isJoining ? "Join a space" : "You’re invited"}</h1>
+          <h1 className="first-title">{isJoining ? t("Join a space") : t("You’re invited")}</h1>
           <JoinForm
             link={invite}
             startsFocused={invite === undefined}
@@ -93,7 +94,7 @@ export function Onboarding({ link, onLinkDone }: OnboardingProps) {
         <Meanwhile>{step()}</Meanwhile>
         {me === undefined && !isLinking && device === undefined && (
           <Button look="quiet" wide onPress={() => setLinking(true)}>
-            I use Skein on another device
+            {t("I use Skein on another device")}
           </Button>
         )}
         {me === undefined && !isLinking && <InstallHint link={link} />}
@@ -109,9 +110,9 @@ function NameStep() {
   const { busy, failed, run } = useAction(() => app.introduce(trimmed));
   return (
     <>
-      <h1 className="first-title">Welcome to Skein</h1>
+      <h1 className="first-title">{t("Welcome to Skein")}</h1>
       <p className="first-lead">
-        Notes and chat that live on your devices, work offline, and that no server can read.
+        {t("Notes and chat that live on your devices, work offline, and that no server can read.")}
       </p>
       <Form
         className="first-form"
@@ -123,7 +124,7 @@ function NameStep() {
           value={name}
           onChange={setName}
           failed={failed}
-          hint="Others will see this name. You can change it at any time."
+          hint={t("Others will see this name. You can change it at any time.")}
           after={
             <span className="first-avatar" aria-hidden="true">
               <Avatar id={trimmed === "" ? undefined : "000006"} name={trimmed} size={36} />
@@ -131,10 +132,10 @@ function NameStep() {
           }
         />
         <Button submits look="primary" wide isDisabled={trimmed === ""} isBusy={busy}>
-          Continue
+          {t("Continue")}
         </Button>
       </Form>
-      <p className="first-fine">No account, no e-mail address, no password.</p>
+      <p className="first-fine">{t("No account, no e-mail address, no password.")}</p>
     </>
   );
 }
@@ -157,7 +158,7 @@ function SpaceStep({ name, onJoin, onLinkDone }: SpaceStepProps) {
         Hello, <bdi>{name}</bdi>
       </h1>
       <p className="first-lead">
-        A space holds the notes and channels of a group, or just your own.
+        {t("A space holds the notes and channels of a group, or just your own.")}
       </p>
       <SpaceForm
         onFounded={({ space, welcome }) => {
@@ -174,7 +175,7 @@ function SpaceStep({ name, onJoin, onLinkDone }: SpaceStepProps) {
         <span>or</span>
       </div>
       <Button wide onPress={onJoin}>
-        Join with a link
+        {t("Join with a link")}
       </Button>
       <OwnJoinRequests />
       {away.map((removedSpace) => (
@@ -186,7 +187,7 @@ function SpaceStep({ name, onJoin, onLinkDone }: SpaceStepProps) {
               app.bringBack(removedSpace.tag).then((isRestored) => {
                 if (isRestored) open(removedSpace.tag);
               }),
-              "It could not be opened. Please try again.",
+              t("It could not be opened. Please try again."),
             )
           }
         >
