@@ -7,7 +7,7 @@ import { cpSync, existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { readManifest, root } from "../workspace.ts";
 import { dist } from "./compile.ts";
-import { adjustEntries, isNeeded } from "./trim.ts";
+import { adjustEntries, isNeeded, unusedPackages } from "./trim.ts";
 
 const { dependencies, optionalDependencies } = readManifest(root);
 const installedByNpm = { ...dependencies, ...optionalDependencies };
@@ -41,7 +41,7 @@ export function copyDependencies(packages: ReadonlyMap<string, string>): void {
       filter: (path) => isNeeded(name, relative(source, path).replaceAll("\\", "/")),
     });
     const needed = [
-      ...Object.keys(manifest.dependencies ?? {}),
+      ...Object.keys(manifest.dependencies ?? {}).filter((each) => !unusedPackages.has(each)),
       ...optional.filter((each) => lookUp(each, source, existsSync) !== undefined),
       ...Object.keys(manifest.peerDependencies ?? {}).filter(
         (each) => !manifest.peerDependenciesMeta?.[each]?.optional,

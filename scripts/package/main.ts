@@ -49,9 +49,14 @@ async function build(): Promise<void> {
   write("index.js", sdk);
   write("index.d.ts", sdk);
   for (const path of ["client/dist", "scripts/launch.mjs"]) {
-    cpSync(join(root, path), join(dist, path), { recursive: true });
+    cpSync(join(root, path), join(dist, path), { recursive: true, filter: isShipped });
   }
   writeStamp(dist, inputs);
+}
+
+/** The relay restores the largest assets from their compressed copies. */
+function isShipped(path: string): boolean {
+  return !/assets[\\/].*\.(json|wasm|html)$/.test(path) || !existsSync(`${path}.gz`);
 }
 
 function writeDeclarations(entries: readonly string[]): void {

@@ -30,6 +30,9 @@ const unneeded: Readonly<Record<string, RegExp>> = {
 /** Only ES modules import these, so their CommonJS builds never load. */
 const importedOnly = /^(@tiptap\/|prosemirror-|lib0$)/;
 
+/** Lingui depends on Babel for its macros, which Skein does not use. */
+export const unusedPackages: ReadonlySet<string> = new Set(["@lingui/babel-plugin-lingui-macro"]);
+
 const polyfills = polyfillPaths();
 
 /** The files of core-js that node20/globals.ts loads, with their folders. */

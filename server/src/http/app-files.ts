@@ -9,6 +9,7 @@ import { readdir, readFile } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { extname, join, relative, sep } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { gunzipSync } from "node:zlib";
 
 export interface AppFiles {
   /** Responds to a GET or HEAD request. Returns false if the app has no such path. */
@@ -63,6 +64,7 @@ const bytesMax = 268_435_456;
 export async function readAppFiles(folder: string): Promise<AppFiles | undefined> {
   const bytesByPath = await readConsistently(folder);
   if (bytesByPath === undefined) return undefined;
+  restoreOriginals(bytesByPath);
   const files = new Map<string, AppFile>();
   for (const [path, bytes] of bytesByPath) {
     const isCopy = Object.values(suffixes).some(
@@ -83,6 +85,16 @@ export async function readAppFiles(folder: string): Promise<AppFiles | undefined
       return true;
     },
   };
+}
+
+/** The npm package contains its largest assets only in their two compressed forms. */
+function restoreOriginals(bytesByPath: Map<string, Buffer>): void {
+  for (const [path, bytes] of bytesByPath) {
+    if (!path.endsWith(suffixes.gzip)) continue;
+    const original = path.slice(0, -suffixes.gzip.length);
+    if (bytesByPath.has(original) || !bytesByPath.has(original + suffixes.br)) continue;
+    bytesByPath.set(original, gunzipSync(bytes, { maxOutputLength: bytesMax }));
+  }
 }
 
 /** Retries if a build replaces the folder during the read, so that two builds are never mixed. */

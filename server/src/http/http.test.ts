@@ -116,6 +116,17 @@ describe("the app", () => {
     }
   });
 
+  test("serves a file that exists only in compressed forms, in every encoding", async () => {
+    const folder = newFolder();
+    writeApp(folder);
+    writeFileSync(join(folder, "words.json.gz"), gzipSync('["Wort"]'));
+    writeFileSync(join(folder, "words.json.br"), brotliCompressSync('["Wort"]'));
+    const { get } = await start({ app: await readAppFiles(folder) });
+    expect((await get("/words.json")).body.toString()).toBe('["Wort"]');
+    const { body } = await get("/words.json", { "accept-encoding": "br" });
+    expect(brotliDecompressSync(body).toString()).toBe('["Wort"]');
+  });
+
   /** Two versions of an app, one in place, and how a build puts the other one there. */
   function twoVersions(): { place: string; swap: () => void } {
     const parent = newFolder();
