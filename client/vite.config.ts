@@ -13,6 +13,7 @@ import { classicFirstLoad } from "./classic-first-load.ts";
 import manifest from "./package.json" with { type: "json" };
 import { katexWithinPolicy, mermaidPage } from "./renderers.ts";
 import { translation } from "./translation/plugin.ts";
+import { reactAriaLanguage } from "./translation/react-aria.ts";
 
 const icon = (size: number, purpose: "any" | "maskable" = "any") => ({
   src: `/icon-${purpose === "maskable" ? "maskable-" : ""}${size}.png`,
@@ -20,28 +21,6 @@ const icon = (size: number, purpose: "any" | "maskable" = "any") => ({
   type: "image/png",
   purpose,
 });
-
-/**
- * The app is English only. This removes React Aria's thirty other locales from the first load,
- * along with its locale detection, which costs 45 ms before the first paint.
- */
-function englishOnly(): Plugin {
-  const locale = `const english = { locale: "en-GB", direction: "ltr" };
-    export const getDefaultLocale = () => english, useDefaultLocale = () => english;`;
-  return {
-    name: "english-only",
-    enforce: "pre",
-    load(id) {
-      if (/[\\/]react-aria[^?]*[\\/]i18n[\\/]useDefaultLocale\.m?js$/.test(id)) return locale;
-      if (/[\\/]react-aria[^?]*[\\/]i18n[\\/]utils\.m?js$/.test(id)) {
-        return "export const isRTL = () => false;";
-      }
-      const isOther =
-        /[\\/]react-aria[^?]*[\\/]intl[^?]*[\\/](?!en-US)[a-z]{2}-[A-Z]{2}\.m?js$/.test(id);
-      return isOther ? "export default {};" : undefined;
-    },
-  };
-}
 
 /** The emoji picker's names and groups, in the folders where frimousse looks for them. */
 function emojiData(): Plugin {
@@ -138,7 +117,7 @@ export default defineConfig({
   worker: { format: "es" },
   plugins: [
     translation(),
-    englishOnly(),
+    reactAriaLanguage(),
     emojiData(),
     katexWithinPolicy(),
     mermaidPage(),
@@ -183,7 +162,7 @@ export default defineConfig({
       injectManifest: {
         rollupFormat: "iife",
         manifestTransforms: [(entries) => ({ manifest: entries.map(withIntegrity) })],
-        globPatterns: ["**/*.{html,js,css,svg,png,wasm,woff2}", "emoji/**/*.json"],
+        globPatterns: ["**/*.{html,js,css,svg,png,wasm,woff2}", "{emoji,assets}/**/*.json"],
         // The WebAssembly is over a megabyte. The service worker caches it when the page is idle.
         maximumFileSizeToCacheInBytes: 8_000_000,
       },

@@ -3,6 +3,7 @@ import { hash } from "node:crypto";
 import type { Plugin } from "vite";
 import { languages, pseudoLanguage } from "../src/language/languages.ts";
 import { compile, compileCatalog, readEntries, sourceEntries } from "./catalogs.ts";
+import { emojiNames } from "./emoji-names.ts";
 import { importsTranslation, messagesIn } from "./extract.ts";
 
 /** The contents of each file, by its path in the folder of languages. */
@@ -12,6 +13,7 @@ function languageFiles(): ReadonlyMap<string, string> {
     if (language === "en") continue;
     const entries = language === pseudoLanguage ? sourceEntries() : readEntries(language);
     files.set(`${language}/interface.json`, JSON.stringify(compileCatalog(language, entries)));
+    files.set(`${language}/emoji.json`, JSON.stringify(emojiNames(language)));
   }
   return files;
 }

@@ -7,6 +7,7 @@
  */
 import { createHandlerBoundToURL, precacheAndRoute } from "workbox-precaching";
 import { NavigationRoute, registerRoute } from "workbox-routing";
+import { deferredCache, languageOfFile } from "../language/downloads.ts";
 import type { ToWorker } from "../platform/messages.ts";
 import { listenForNotificationClicks } from "./notification-clicks.ts";
 import { listenForPushes } from "./push.ts";
@@ -20,9 +21,8 @@ interface PrecacheEntry {
 
 declare const self: ServiceWorkerGlobalScope;
 
-const deferredCache = "skein-rest";
-/** The formula and diagram renderers are cached when a note first needs them. */
-const isOnDemand = (url: string) => /katex|mermaid/i.test(url);
+/** Languages, and the formula and diagram renderers, are cached when they are first needed. */
+const isOnDemand = (url: string) => /katex|mermaid/i.test(url) || languageOfFile(url) !== undefined;
 const isDeferred = ({ url }: PrecacheEntry) => isOnDemand(url) || /automerge|\.wasm$/.test(url);
 
 // The build emits only objects, never the bare URL strings that Workbox also accepts.
@@ -52,8 +52,18 @@ const pageCachePrefix = "skein-page-";
 const pageCache = `${pageCachePrefix}${files.find(({ url }) => url === "index.html")?.revision}`;
 
 self.addEventListener("install", (event) => {
-  event.waitUntil(addStaticRoutes(event));
+  event.waitUntil(Promise.all([addStaticRoutes(event), cacheLanguages()]));
 });
+
+/** Caches this version's files for the languages that pages have loaded, so an update keeps them offline. */
+async function cacheLanguages(): Promise<void> {
+  const cache = await caches.open(deferredCache);
+  const used = new Set((await cache.keys()).map(({ url }) => languageOfFile(url)));
+  used.delete(undefined);
+  for (const path of deferredPaths.filter((each) => used.has(languageOfFile(each)))) {
+    if ((await cache.match(path)) === undefined) await cache.add(path);
+  }
+}
 
 /**
  * Registers static routes, with which a supporting browser serves the first load from the caches
@@ -66,7 +76,7 @@ async function addStaticRoutes(event: RoutingEvent): Promise<void> {
   const assets = [...text.matchAll(/"(\/assets\/[^"]+)"/g)].map(([, path = ""]) => path);
   // If the relay was upgraded meanwhile, it serves a page that does not match this worker.
   if (!assets.every((path) => files.some(({ url }) => path === `/${url}`))) {
-    throw new Error("The relay served a page from another version of the app.");
+    throw new Error("the relay served a page from another version of the app");
   }
   const cache = await caches.open(pageCache);
   await Promise.all([cache.put("/", page), cache.put("/theme.js", theme)]);
@@ -124,6 +134,7 @@ async function cacheDeferred(): Promise<void> {
   for (const path of deferredPaths.filter((each) => !isOnDemand(each))) {
     if ((await cache.match(path)) === undefined) await cache.add(path).catch(() => {});
   }
+  await cacheLanguages().catch(() => {});
 }
 
 async function deleteOldCaches(): Promise<void> {

@@ -2,7 +2,14 @@
  * The emoji picker, built on frimousse and loaded on first use. Its Emojibase data is served by the
  * relay that serves the app (vite.config.ts adds it to the build).
  */
-import { EmojiPicker, type SkinTone } from "frimousse";
+import {
+  defaultEmojiDataResolver,
+  type EmojiDataResolver,
+  EmojiPicker,
+  type SkinTone,
+} from "frimousse";
+import { translateEmoji } from "../../language/emoji.ts";
+import { t } from "../../language/t.ts";
 import { useApp } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { useObservable } from "../../ui/observable.ts";
@@ -11,13 +18,35 @@ import "./emoji-picker.css";
 /** The key of the skin tone setting, which is synced across the user's devices. */
 const toneSetting = "emoji-tone";
 const tones: readonly (readonly [SkinTone, hand: string, words: string])[] = [
-  ["none", "✋", "No skin tone"],
-  ["light", "✋🏻", "Light"],
-  ["medium-light", "✋🏼", "Medium light"],
-  ["medium", "✋🏽", "Medium"],
-  ["medium-dark", "✋🏾", "Medium dark"],
-  ["dark", "✋🏿", "Dark"],
+  ["none", "✋", t("No skin tone")],
+  ["light", "✋🏻", t("Light", { context: "skin tone" })],
+  ["medium-light", "✋🏼", t("Medium light")],
+  ["medium", "✋🏽", t("Medium", { context: "skin tone" })],
+  ["medium-dark", "✋🏾", t("Medium dark")],
+  ["dark", "✋🏿", t("Dark", { context: "skin tone" })],
 ];
+
+/** By Emojibase's group number. */
+const groupNames: Readonly<Record<number, string>> = {
+  0: t("Smileys & emotion"),
+  1: t("People & body"),
+  3: t("Animals & nature"),
+  4: t("Food & drink"),
+  5: t("Travel & places"),
+  6: t("Activities"),
+  7: t("Objects"),
+  8: t("Symbols"),
+  9: t("Flags"),
+};
+
+const resolveEmojiData: EmojiDataResolver = async (_, options) => {
+  const english = await defaultEmojiDataResolver("en", options);
+  const categories = english.categories.map(({ index, label }) => ({
+    index,
+    label: groupNames[index] ?? label,
+  }));
+  return { ...english, categories, emojis: await translateEmoji(english.emojis) };
+};
 
 export function Picker({ onPick }: { readonly onPick: (emoji: string) => void }) {
   const app = useApp();
@@ -29,14 +58,15 @@ export function Picker({ onPick }: { readonly onPick: (emoji: string) => void })
       columns={8}
       skinTone={tone}
       emojibaseUrl="/emoji"
+      resolveEmojiData={resolveEmojiData}
       onEmojiSelect={({ emoji }) => onPick(emoji)}
     >
       {/* Autofocus is appropriate, because the user opened the picker to choose an emoji. */}
       {/* oxlint-disable-next-line jsx-a11y/no-autofocus */}
-      <EmojiPicker.Search className="emoji-search" aria-label="Find an emoji" autoFocus />
+      <EmojiPicker.Search className="emoji-search" aria-label={t("Find an emoji")} autoFocus />
       <EmojiPicker.Viewport className="emoji-viewport">
-        <EmojiPicker.Loading className="emoji-note">Loading …</EmojiPicker.Loading>
-        <EmojiPicker.Empty className="emoji-note">No emoji found.</EmojiPicker.Empty>
+        <EmojiPicker.Loading className="emoji-note">{t("Loading …")}</EmojiPicker.Loading>
+        <EmojiPicker.Empty className="emoji-note">{t("No emoji found.")}</EmojiPicker.Empty>
         <EmojiPicker.List
           components={{
             CategoryHeader: ({ category, ...props }) => (
@@ -45,7 +75,8 @@ export function Picker({ onPick }: { readonly onPick: (emoji: string) => void })
               </div>
             ),
             Row: ({ children, "aria-rowindex": row, ...props }) => (
-              <div {...props} aria-rowindex={fromOne(row)} className="emoji-row">
+              // The arrow keys of frimousse assume left to right.
+              <div {...props} dir="ltr" aria-rowindex={fromOne(row)} className="emoji-row">
                 {children}
               </div>
             ),
@@ -60,7 +91,7 @@ export function Picker({ onPick }: { readonly onPick: (emoji: string) => void })
           }}
         />
       </EmojiPicker.Viewport>
-      <fieldset className="emoji-tones" aria-label="Skin tone">
+      <fieldset className="emoji-tones" aria-label={t("Skin tone")}>
         {tones.map(([each, hand, label]) => (
           <button
             key={each}
@@ -69,7 +100,7 @@ export function Picker({ onPick }: { readonly onPick: (emoji: string) => void })
             aria-label={label}
             aria-pressed={each === tone}
             onClick={() =>
-              attempt(app.setSetting(toneSetting, each), "The skin tone could not be saved.")
+              attempt(app.setSetting(toneSetting, each), t("The skin tone could not be saved."))
             }
           >
             {hand}

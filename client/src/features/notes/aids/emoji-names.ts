@@ -1,10 +1,8 @@
 /** Searches emoji by name, using the same Emojibase data as the emoji picker. */
+import { type NamedEmoji, translateEmoji } from "../../../language/emoji.ts";
 import { rankMatches } from "./completing.ts";
 
-interface Named {
-  readonly emoji: string;
-  readonly label: string;
-  readonly tags?: readonly string[];
+interface Named extends NamedEmoji {
   /** Absent for components of other emoji, such as the letters of flags. */
   readonly group?: number;
 }
@@ -13,10 +11,9 @@ let all: Promise<readonly Named[]> | undefined;
 
 async function load(): Promise<readonly Named[]> {
   const response = await fetch("/emoji/en/data.json");
-  if (!response.ok)
-    throw new Error(`The emoji names could not be loaded (HTTP ${response.status}).`);
+  if (!response.ok) throw new Error(`${response.url}: ${response.status}`);
   const named = (await response.json()) as readonly Named[];
-  return named.filter(({ group }) => group !== undefined);
+  return translateEmoji(named.filter(({ group }) => group !== undefined));
 }
 
 export async function emojiCalled(words: string, countMax: number): Promise<readonly Named[]> {
