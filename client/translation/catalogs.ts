@@ -45,10 +45,11 @@ export function sourceEntries(): Entries {
 /** A language's PO file with the source's messages, keeping its translations and comments. */
 export function updatedCatalog(language: Language, source: Entries): string {
   const known = readEntries(language);
-  const translated = Object.entries(source).map(
-    ([id, entry]) => [id, { ...entry, translation: "", ...known[id], origin: [] }] as const,
-  );
-  return po.serialize(language === "en" ? source : Object.fromEntries(translated), {
+  const translated: Entries = {};
+  for (const [id, entry] of Object.entries(source)) {
+    translated[id] = { ...entry, translation: "", ...known[id], origin: [] };
+  }
+  return po.serialize(language === "en" ? source : translated, {
     locale: language,
     sourceLocale: "en",
     filename: catalogPath(language),
