@@ -39,7 +39,7 @@ export function LabView({ path, go }: LabViewProps) {
   const scenario = parseScenario(path) ?? presets[0].scenario;
   const [turn, setTurn] = useState(0);
   return (
-    <div className="lab">
+    <div className="lab" lang="en" dir="ltr">
       <header className="lab-bar">
         <IconButton label="Back to your spaces" onPress={() => go("/")}>
           <ArrowLeft aria-hidden />
