@@ -3,6 +3,7 @@ import { useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../language/t.ts";
 import { useApp, useAppNavigation } from "../features/common/app-context.ts";
+import { rich } from "../ui/rich.tsx";
 import { attempt } from "../ui/attempt.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { Button } from "../ui/button.tsx";
@@ -154,9 +155,7 @@ function SpaceStep({ name, onJoin, onLinkDone }: SpaceStepProps) {
   };
   return (
     <>
-      <h1 className="first-title">
-        Hello, <bdi>{name}</bdi>
-      </h1>
+      <h1 className="first-title">{rich("Hello, {name}", { name: <bdi>{name}</bdi> })}</h1>
       <p className="first-lead">
         {t("A space holds the notes and channels of a group, or just your own.")}
       </p>
@@ -172,7 +171,7 @@ function SpaceStep({ name, onJoin, onLinkDone }: SpaceStepProps) {
         }}
       />
       <div className="first-or">
-        <span>or</span>
+        <span>{t("or")}</span>
       </div>
       <Button wide onPress={onJoin}>
         {t("Join with a link")}
@@ -191,7 +190,7 @@ function SpaceStep({ name, onJoin, onLinkDone }: SpaceStepProps) {
             )
           }
         >
-          Open {removedSpace.name} on this device
+          {t("Open {space} on this device", { space: removedSpace.name })}
         </Button>
       ))}
     </>

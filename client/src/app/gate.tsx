@@ -7,6 +7,7 @@
 import { NewerRecord } from "@skein/shared/device/records.ts";
 import { t } from "../language/t.ts";
 import { CannotOpenDatabase } from "../storage/cannot-open.ts";
+import { rich } from "../ui/rich.tsx";
 import { Mark } from "../ui/mark.tsx";
 import "./gate.css";
 
@@ -31,11 +32,11 @@ export function obstacleIn(globals: BrowserGlobals): Obstacle | undefined {
     return { kind: "insecure", host: globals.location.host };
   }
   const parts: readonly (readonly [name: string, there: unknown])[] = [
-    ["web cryptography", globals.crypto?.subtle],
-    ["web locks", globals.navigator.locks],
+    [t("web cryptography"), globals.crypto?.subtle],
+    [t("web locks"), globals.navigator.locks],
     ["IndexedDB", globals.indexedDB],
-    ["broadcast channels", globals.BroadcastChannel],
-    ["web sockets", globals.WebSocket],
+    [t("broadcast channels"), globals.BroadcastChannel],
+    [t("web sockets"), globals.WebSocket],
     [t("JavaScript features from 2024"), globals.Promise.withResolvers],
   ];
   const missing = parts.filter(([, there]) => there === undefined).map(([name]) => name);
@@ -46,31 +47,41 @@ export function Gate({ obstacle }: { readonly obstacle: Obstacle }) {
   return obstacle.kind === "insecure" ? (
     <Page title={t("This address is not secure")}>
       <p>
-        Skein encrypts everything in the browser, which only works on a secure page.{" "}
-        <b className="gate-host">http://{obstacle.host}</b> is not one.
+        {rich(
+          "Skein encrypts everything in the browser, which only works on a secure page. <b>{address}</b> is not one.",
+          { address: `http://${obstacle.host}`, b: <b className="gate-host" dir="ltr" /> },
+        )}
       </p>
       <h2>{t("Use one of these options")}</h2>
       <ul>
         <li>
-          <b>{t("On the same machine:")}</b> open{" "}
-          <code>http://localhost:{portOf(obstacle.host)}</code>.
+          {rich("<b>On the same machine:</b> open {address}.", {
+            b: <b />,
+            address: <code dir="ltr">http://localhost:{portOf(obstacle.host)}</code>,
+          })}
         </li>
         <li>
-          <b>{t("Over HTTPS:")}</b> start the relay with <code>SKEIN_TLS_CERT</code> and{" "}
-          <code>SKEIN_TLS_KEY</code>, or put it behind an HTTPS proxy.
+          {rich(
+            "<b>Over HTTPS:</b> start the relay with {certificate} and {key}, or put it behind an HTTPS proxy.",
+            { b: <b />, certificate: <code>SKEIN_TLS_CERT</code>, key: <code>SKEIN_TLS_KEY</code> },
+          )}
         </li>
         <li>
-          <b>{t("Through a tunnel:")}</b>{" "}
-          <code>
-            ssh -L {portOf(obstacle.host)}:localhost:{portOf(obstacle.host)} {nameOf(obstacle.host)}
-          </code>
-          , then open the first address.
+          {rich("<b>Through a tunnel:</b> {command}, then open the first address.", {
+            b: <b />,
+            command: (
+              <code dir="ltr">
+                ssh -L {portOf(obstacle.host)}:localhost:{portOf(obstacle.host)}{" "}
+                {nameOf(obstacle.host)}
+              </code>
+            ),
+          })}
         </li>
       </ul>
     </Page>
   ) : (
     <Page title={t("This browser is not supported")}>
-      <p>Missing: {obstacle.missing.join(", ")}.</p>
+      <p>{t("Missing: {features}.", { features: obstacle.missing.join(", ") })}</p>
       <p>
         {t(
           "Use Chrome or Edge 123, Firefox 128, Safari or iOS 17.5, or later. If this is a private window, try a normal one.",

@@ -83,7 +83,7 @@ function MeButton() {
       <Avatar id={me.member} name={me.name} size={24} />
       <bdi className="row-label">{me.name}</bdi>
       <Settings aria-hidden />
-      <span className="visually-hidden">, settings</span>
+      <span className="visually-hidden">, {t("settings")}</span>
     </BareButton>
   );
 }

@@ -1,9 +1,10 @@
 /** The app's keyboard shortcuts, and helpers for matching key events. */
-import { t } from "../language/t.ts";
+import { direction, t } from "../language/t.ts";
 
 const isMac = /Mac|iPhone|iPad/u.test(navigator.userAgent);
 
 /** "Ctrl K" or "⌘ K". */
+// Untranslated: the name of a key.
 export const mod = (key: string): string => (isMac ? `⌘ ${key}` : `Ctrl ${key}`);
 
 /** Whether the target is a text field, where single letters must not act as shortcuts. */
@@ -57,6 +58,7 @@ export const isSending = (event: KeyboardEvent): boolean =>
   (hasMod(event) || (isPlain(event) && !matchMedia("(pointer: coarse)").matches));
 
 /** All shortcuts, for the help dialog that "?" opens. */
+// Untranslated: the names of keys.
 export const shortcuts: readonly {
   readonly title: string;
   readonly rows: readonly (readonly [keys: string, what: string])[];
@@ -69,7 +71,12 @@ export const shortcuts: readonly {
       ["Shift F6", t("Previous region")],
       ["F2", t("In a list: rename a note or channel")],
       ["Delete", t("In a list: move a note to the trash, archive a channel")],
-      [mod("Shift ↑"), t("Move a note up (↓ down, → into the folder above, ← out of its folder)")],
+      [
+        mod("Shift ↑"),
+        direction === "rtl"
+          ? t("Move a note up (↓ down, ← into the folder above, → out of its folder)")
+          : t("Move a note up (↓ down, → into the folder above, ← out of its folder)"),
+      ],
       ["?", t("Show keyboard shortcuts")],
       ["Esc", t("Close a dialog, menu or panel")],
     ],

@@ -10,6 +10,7 @@
 import { afterFrames } from "./frames.ts";
 import { isInOverlay } from "./keys.ts";
 
+// Untranslated: a selector.
 const regions = 'main, section, [role="dialog"], [role="log"], [data-region]';
 
 /** Starts watching. Returns a function that stops it. */

@@ -56,7 +56,9 @@ export function MenuPopover({
               {...(entry.isCurrent && { "aria-current": "true" as const })}
             >
               {entry.icon}
-              <span className="row-label">{entry.label}</span>
+              <span className="row-label">
+                <bdi>{entry.label}</bdi>
+              </span>
               {entry.aside}
             </MenuItem>
           )),

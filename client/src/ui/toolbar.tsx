@@ -3,6 +3,7 @@
  * focus returns to the last one used.
  */
 import { type ReactNode, useRef } from "react";
+import { direction } from "../language/t.ts";
 
 export interface ToolbarProps {
   readonly label: string;
@@ -33,7 +34,7 @@ export function Toolbar({ label, className, children }: ToolbarProps) {
         if (step === undefined) return;
         event.preventDefault();
         event.stopPropagation();
-        buttons[buttons.indexOf(target) + step]?.focus();
+        buttons[buttons.indexOf(target) + (direction === "rtl" ? -step : step)]?.focus();
       }}
       onFocusCapture={({ currentTarget, relatedTarget, target }) => {
         const before = lastFocused.current;

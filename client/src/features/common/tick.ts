@@ -21,7 +21,10 @@ export interface Tick {
 export function tickOf(receipt: Receipt): Tick {
   const tick = tickOfMessage(receipt);
   if (receipt.waitsFor !== "change") return tick;
-  return { ...tick, sentence: `${tick.sentence}. Your change has not been sent yet` };
+  return {
+    ...tick,
+    sentence: t("{status}. Your change has not been sent yet", { status: tick.sentence }),
+  };
 }
 
 function tickOfMessage({ level, delivered, read, of, sharing, reason, waitsFor }: Receipt): Tick {
@@ -29,7 +32,7 @@ function tickOfMessage({ level, delivered, read, of, sharing, reason, waitsFor }
     return {
       glyph: "alert",
       label: t("Not sent"),
-      sentence: `Not sent. ${reason === undefined ? "" : faultWords(reason)}`.trimEnd(),
+      sentence: `${t("Not sent.")} ${reason === undefined ? "" : faultWords(reason)}`.trimEnd(),
     };
   }
   if (level === "saving") {
@@ -43,25 +46,45 @@ function tickOfMessage({ level, delivered, read, of, sharing, reason, waitsFor }
     return { glyph: "clock", label: t("Waiting"), sentence };
   }
   if (level === "read") {
-    return { glyph: "read", label: t("Read"), sentence: t("Read by everyone who shares receipts") };
+    return {
+      glyph: "read",
+      label: t("Read", { context: "message status" }),
+      sentence: t("Read by everyone who shares receipts"),
+    };
   }
-  const partly = `Delivered ${delivered}/${of}`;
-  const readPart = read > 0 ? `, read by ${read} of ${sharing}` : "";
+  const partly = t("Delivered {delivered}/{total}", { delivered, total: of });
+  const toSome =
+    read > 0
+      ? t("Delivered to {delivered} of {total}, read by {read} of {sharing}", {
+          delivered,
+          total: of,
+          read,
+          sharing,
+        })
+      : t("Delivered to {delivered} of {total}", { delivered, total: of });
   if (level === "delivered") {
     // More recipients may be discovered later. The double tick stays, but the sentence gives the
     // exact count.
-    const recipients = delivered < of ? `${delivered} of ${of}` : "everyone";
+    const toAll =
+      read > 0
+        ? t("Delivered to everyone, read by {read} of {sharing}", { read, sharing })
+        : t("Delivered to everyone");
     return {
       glyph: "double tick",
-      label: read > 0 ? `Read ${read}/${sharing}` : delivered < of ? partly : t("Delivered"),
-      sentence: `Delivered to ${recipients}${readPart}`,
+      label:
+        read > 0
+          ? t("Read {read}/{sharing}", { read, sharing })
+          : delivered < of
+            ? partly
+            : t("Delivered"),
+      sentence: delivered < of ? toSome : toAll,
     };
   }
   if (delivered > 0) {
     return {
       glyph: "tick",
       label: partly,
-      sentence: `Delivered to ${delivered} of ${of}${readPart}`,
+      sentence: toSome,
     };
   }
   return { glyph: "tick", label: t("Sent"), sentence: t("Sent") };

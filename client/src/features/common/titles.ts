@@ -16,7 +16,8 @@ export function useTitles(space: Space, other = t("This space")): (document: Doc
     if (channel !== undefined) return `#${channel.name}`;
     const holder = audienceWith(space, document)?.space ?? space;
     const commented = holder.noteCommentedIn(document);
-    if (commented !== undefined) return `Comments on ${commented.title || t("Untitled")}`;
+    if (commented !== undefined)
+      return t("Comments on {title}", { title: commented.title || t("Untitled") });
     const note = holder.notes.get().find(({ id }) => id === document);
     return note === undefined ? other : note.title || t("Untitled");
   };

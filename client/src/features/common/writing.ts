@@ -72,7 +72,11 @@ export function markNewestUnread(
       .get()
       .findLast(({ isMine, isDeleted, pending }) => !isMine && !isDeleted && !pending);
     if (newest !== undefined) return channel.markUnread(newest.key);
-    showNotice(`No one else has posted there ${channel.hasOlder.get() ? "lately" : "yet"}.`);
+    showNotice(
+      channel.hasOlder.get()
+        ? t("No one else has posted there lately.")
+        : t("No one else has posted there yet."),
+    );
   });
 }
 

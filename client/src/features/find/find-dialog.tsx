@@ -29,6 +29,7 @@ import {
 } from "lucide-react";
 import { t } from "../../language/t.ts";
 import { useSpace, useAppNavigation, type Overlay } from "../common/app-context.ts";
+import { rich } from "../../ui/rich.tsx";
 import { attempt } from "../../ui/attempt.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { isComposing } from "../../ui/keys.ts";
@@ -158,9 +159,17 @@ export function FindDialog({ typed: initialText = "", onClose }: FindDialogProps
       <output className="find-none">
         {found.length === 0 && result?.typed === typed && result.found?.isReading === false && (
           <span>
-            No results. You can filter with <code>from:ana</code>, <code>in:general</code>,{" "}
-            <code>tag:garden</code>, <code>before:2026-12-24</code>, <code>has:link</code> and{" "}
-            <code>has:file</code>.
+            {rich(
+              "No results. You can filter with {from}, {in}, {tag}, {before}, {link} and {file}.",
+              {
+                from: <code>from:ana</code>,
+                in: <code>in:general</code>,
+                tag: <code>tag:garden</code>,
+                before: <code>before:2026-12-24</code>,
+                link: <code>has:link</code>,
+                file: <code>has:file</code>,
+              },
+            )}
           </span>
         )}
         {isTyped && result !== undefined && <SearchLimits found={result.found} />}
@@ -199,11 +208,11 @@ function useTextRows(result: TextSearchResult | undefined): Row[] {
     if (text.kind === "message") {
       const note = holder.noteCommentedIn(document);
       if (note !== undefined && !note.trashed) {
-        const where = `Comments on ${noteLabel(holder.tree.get(), note.id)}`;
+        const where = t("Comments on {title}", { title: noteLabel(holder.tree.get(), note.id) });
         return [
           {
             ...row(`${document} ${text.message}`, where, text.authorName, text.atMs),
-            kind: t("Comment"),
+            kind: t("Comment", { context: "noun" }),
             icon: <MessageSquare aria-hidden />,
             run: () => {
               threadInList.set({ note: note.id, name: text.message });
@@ -268,13 +277,14 @@ function useEntries(): Entry[] {
     action: Overlay | (() => void),
     words = "",
   ): Entry => ({
-    id: `command ${label}`,
+    id: `command:${label}:${words}`,
     label,
     words,
     kind: t("Command"),
     icon: <Icon aria-hidden />,
     run: typeof action === "function" ? action : () => show(action),
   });
+  // Untranslated: the keywords of commands, which match in addition to their labels.
   return [
     ...audiences.flatMap((audience) =>
       audience.space.notes
@@ -284,7 +294,7 @@ function useEntries(): Entry[] {
           id,
           tags,
           label: noteLabel(audience.space.tree.get(), id),
-          kind: `Note${audienceSuffix(audience, outsidersOf(audience.space, id))}`,
+          kind: `${t("Note")}${audienceSuffix(audience, outsidersOf(audience.space, id))}`,
           icon: <FileText aria-hidden />,
           run: () => go({ kind: "note", space: audience.space.tag, note: id }),
         })),

@@ -6,6 +6,7 @@ import type { FoundTexts, Space } from "../../runtime/api/space.ts";
 import { type Names, textQuery } from "../../model/search/text-query.ts";
 import { marked } from "../../model/text/words.ts";
 import { useSpace } from "../common/app-context.ts";
+import { rich } from "../../ui/rich.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { formatNames } from "../../model/text/list-words.ts";
 import { useBlocked } from "../common/moderating.tsx";
@@ -98,19 +99,24 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
     <>
       {found.isCut && (
         <span>
-          There may be more results. Add a word, or <code>in:</code>, <code>from:</code> or{" "}
-          <code>before:</code>.
+          {rich("There may be more results. Add a word, or {in}, {from} or {before}.", {
+            in: <code dir="ltr">in:</code>,
+            from: <code dir="ltr">from:</code>,
+            before: <code dir="ltr">before:</code>,
+          })}
         </span>
       )}
       {found.isReading && (
         <span>
-          Still indexing messages and notes.{" "}
+          {t("Still indexing messages and notes.")}{" "}
           <progress className="find-progress" aria-label={t("Indexing")} value={found.progress} />
         </span>
       )}
       {failed.length > 0 && (
         <span>
-          <bdi>{formatNames(failed)}</bdi> cannot be searched right now. Keep typing to try again.
+          {t("{titles} cannot be searched right now. Keep typing to try again.", {
+            titles: formatNames(failed),
+          })}
         </span>
       )}
       {blocked.size > 0 && space.authors().some(({ id }) => blocked.has(id)) && (
@@ -118,7 +124,9 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
       )}
       {names.length > 0 && (
         <span>
-          Part of <bdi>{formatNames(names)}</bdi> is still syncing and was not searched.
+          {t("Part of {titles} is still syncing and was not searched.", {
+            titles: formatNames(names),
+          })}
         </span>
       )}
     </>

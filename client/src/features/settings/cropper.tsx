@@ -51,6 +51,7 @@ export function Cropper({ image, action, onDone, onCancel }: CropperProps): Reac
             {label}
             <input
               type="range"
+              dir="ltr"
               {...range}
               step={0.02}
               value={crop[name]}

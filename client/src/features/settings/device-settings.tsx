@@ -16,7 +16,10 @@ export function DeviceSettings() {
         <Choice
           label={t("Maximum file size")}
           value={String(largest)}
-          options={largestChoices.map((size) => ({ value: String(size), label: `${size} MB` }))}
+          options={largestChoices.map((size) => ({
+            value: String(size),
+            label: t("{size} MB", { size }),
+          }))}
           onChange={(size) =>
             attempt(app.setSetting(largestSetting, size), t("The size could not be saved."))
           }

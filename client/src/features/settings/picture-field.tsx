@@ -10,6 +10,21 @@ import { pickFiles } from "../../ui/pick-files.ts";
 import { Cropper } from "./cropper.tsx";
 import "./picture-field.css";
 
+const labels = {
+  photo: {
+    add: t("Add photo"),
+    change: t("Change photo"),
+    remove: t("Remove photo"),
+    use: t("Use photo"),
+  },
+  picture: {
+    add: t("Add picture"),
+    change: t("Change picture"),
+    remove: t("Remove picture"),
+    use: t("Use picture"),
+  },
+} as const;
+
 interface PictureFieldProps {
   /** A member id or a space tag. */
   readonly id: string;
@@ -42,12 +57,12 @@ export function PictureField({ id, noun, onSave, children }: PictureFieldProps):
       <div className="button-row">
         {children}
         <Button onPress={() => pickFiles(false, open, { accept: "image/*", multiple: false })}>
-          {hasPicture ? t("Change") : t("Add")} {noun}
+          {hasPicture ? labels[noun].change : labels[noun].add}
         </Button>
         {hasPicture && (
           <Button
             look="quiet"
-            label={`Remove ${noun}`}
+            label={labels[noun].remove}
             onPress={() => void onSave(undefined).then(finish, fail)}
           >
             {t("Remove")}
@@ -57,7 +72,7 @@ export function PictureField({ id, noun, onSave, children }: PictureFieldProps):
       {image && (
         <Cropper
           image={image}
-          action={`Use ${noun}`}
+          action={labels[noun].use}
           onCancel={finish}
           onDone={(crop) => void encodeCrop(image, crop).then(onSave).then(finish, fail)}
         />

@@ -2,6 +2,7 @@
 import { t } from "../../language/t.ts";
 import { useApp } from "../common/app-context.ts";
 import { useProfiles } from "../common/use-profiles.ts";
+import { rich } from "../../ui/rich.tsx";
 import { Avatar } from "../../ui/avatar.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { NameForm } from "./name-form.tsx";
@@ -25,7 +26,7 @@ export function ProfileSettings() {
         onSave={(name) => app.rename(name)}
       />
       <p className="settings-me">
-        Device ID: <code>{me.device.slice(0, 8)}</code>
+        {rich("Device ID: {id}", { id: <code dir="ltr">{me.device.slice(0, 8)}</code> })}
       </p>
     </>
   );

@@ -51,7 +51,7 @@ export function ArchiveView() {
             {notes.length > countMax && (
               <li>
                 <Button look="quiet" onPress={() => setCountMax(countMax + notesAtOnce)}>
-                  Show more ({notes.length - countMax})
+                  {t("Show more ({count})", { count: notes.length - countMax })}
                 </Button>
               </li>
             )}
@@ -91,7 +91,7 @@ function ArchivedNote({ note: { id, kind }, depth }: FlaggedRow) {
         <Button
           size="small"
           icon={<ArchiveRestore aria-hidden />}
-          label={`Restore ${name}`}
+          label={t("Restore {name}", { name })}
           onPress={() =>
             attempt(space.archiveNote(id, false), t("The note could not be restored. Try again."))
           }
@@ -124,14 +124,14 @@ function ArchivedRow(row: ArchivedRowProps) {
     <li className="trash-row">
       <a className="row-link" href={`#${pathOf(place)}`}>
         <bdi className={`row-label${wanted > 0 ? " row-unread" : ""}`}>{name}</bdi>
-        {isLeft && <span className="row-detail">you left</span>}
+        {isLeft && <span className="row-detail">{t("you left")}</span>}
         <Unread count={unread} isQuiet={wanted === 0} />
       </a>
       {(mayWrite || isLeft || conversation !== undefined) && (
         <Button
           size="small"
           icon={<ArchiveRestore aria-hidden />}
-          label={`Restore ${name}`}
+          label={t("Restore {name}", { name })}
           onPress={() => {
             const holder = app.space(place.space) ?? space;
             attempt(

@@ -6,7 +6,6 @@ import { type ReactNode, useState } from "react";
 import { X } from "lucide-react";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { t } from "../../language/t.ts";
-import { counted } from "../../model/text/list-words.ts";
 import type { CopiedSpace } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { ExportRefused } from "../../runtime/api/transfer.ts";
@@ -19,8 +18,6 @@ import { Shape } from "../../ui/shape.tsx";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { BarLine } from "../common/bar-line.tsx";
 import { beginWork } from "../common/work.ts";
-
-const inDigits = (count: number): string => count.toLocaleString("en-GB");
 
 export function DeviceLimitWarning({ used }: { readonly used: number }): ReactNode {
   const space = useSpace();
@@ -36,11 +33,17 @@ export function DeviceLimitWarning({ used }: { readonly used: number }): ReactNo
       <span className="trouble-words">
         <b>
           {isFull
-            ? `This space has reached its limit of ${inDigits(limits.logsMax)} devices.`
-            : `This space has had ${inDigits(used)} of at most ${inDigits(limits.logsMax)} devices.`}
+            ? t(
+                "This space has reached its limit of {limit, plural, one {# device} other {# devices}}.",
+                { limit: limits.logsMax },
+              )
+            : t(
+                "This space has had {used, number} of at most {limit, plural, one {# device} other {# devices}}.",
+                { used, limit: limits.logsMax },
+              )}
         </b>{" "}
-        Former devices count too. Devices beyond the limit cannot sync.
-        {!isOwner && " Ask an owner to continue in a new space."}
+        {t("Former devices count too. Devices beyond the limit cannot sync.")}
+        {!isOwner && ` ${t("Ask an owner to continue in a new space.")}`}
       </span>
       {isOwner && (
         <Button size="small" onPress={() => setToCopy(space)}>
@@ -70,7 +73,10 @@ function CopyDialog({
   const isTooLong = new TextEncoder().encode(name.trim()).length > limits.nameBytesMax;
   const isValid = name.trim() !== "" && !isTooLong;
   const copy = async (): Promise<void> => {
-    const unfinished = `Copying to “${name.trim()}” did not finish. Delete that space if it exists, and try again.`;
+    const unfinished = t(
+      "Copying to “{name}” did not finish. Delete that space if it exists, and try again.",
+      { name: name.trim() },
+    );
     const work = beginWork(app, space, unfinished);
     setBusy(true);
     setProblem(undefined);
@@ -108,10 +114,11 @@ function CopyDialog({
       ) : (
         <div className="dialog-content">
           <output>
-            The copy is ready. Create an invite there and post it in this space.
-            {copied.missing > 0 && ` ${counted(copied.missing, "file")} could not be downloaded.`}
+            {t("The copy is ready. Create an invite there and post it in this space.")}
+            {copied.missing > 0 &&
+              ` ${t("{count, plural, one {# file} other {# files}} could not be downloaded.", { count: copied.missing })}`}
             {copied.isBehind &&
-              " This device was not fully synced, so some changes may be missing."}
+              ` ${t("This device was not fully synced, so some changes may be missing.")}`}
           </output>
           <div className="dialog-actions">
             <Button

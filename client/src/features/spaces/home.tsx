@@ -38,8 +38,13 @@ export function Home() {
       )}
       <p className="home-lead">
         {waiting
-          ? `Notes and channels appear here as soon as they arrive.${mayWrite ? " You can start writing now." : ""}`
-          : `Choose a note or a channel on the left, or find one with ${mod("K")}.`}
+          ? mayWrite
+            ? t("Notes and channels appear here as soon as they arrive. You can start writing now.")
+            : t("Notes and channels appear here as soon as they arrive.")
+          : t("Choose a note or a channel on the left, or find one with {keys}.", {
+              keys: mod("K"),
+              context: "the sidebar is on the right in right-to-left languages",
+            })}
       </p>
       <div className="home-actions">
         {mayWrite && (
@@ -52,7 +57,7 @@ export function Home() {
             icon={<Hash aria-hidden />}
             onPress={() => go({ kind: "channel", space: space.tag, channel: first.id })}
           >
-            Open {first.name}
+            {t("Open {name}", { name: first.name })}
           </Button>
         )}
       </div>

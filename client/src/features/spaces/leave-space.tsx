@@ -8,7 +8,6 @@ import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { OfflineHostWarning } from "../common/offline-host-warning.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { counted } from "../../model/text/list-words.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import { pendingMembersWarning } from "../channels/awaited-words.ts";
@@ -53,8 +52,12 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
         onClose();
         showNotice(
           where === "here"
-            ? `${name} will be deleted from this device${losesUnsent ? "" : " once everything has synced"}.`
-            : `You left ${name}.`,
+            ? losesUnsent
+              ? t("{space} will be deleted from this device.", { space: name })
+              : t("{space} will be deleted from this device once everything has synced.", {
+                  space: name,
+                })
+            : t("You left {space}.", { space: name }),
         );
         const [next] = app.spaces.get();
         if (next !== undefined) go({ kind: "space", space: next.tag, list: undefined });
@@ -71,21 +74,25 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
   };
 
   return (
-    <Dialog title={`Leave or delete ${name}`} size="wide" onClose={onClose}>
+    <Dialog title={t("Leave or delete {space}", { space: name })} size="wide" onClose={onClose}>
       <div className="dialog-content">
         {awaited !== undefined && <p className="field-problem">{awaited}</p>}
         <section className="parting" aria-label={t("On this device")}>
           <div>
             <h3>{t("Delete from this device")}</h3>
             <p className="parting-words">
-              You stay a member, and your other devices keep the space.{" "}
+              {t("You stay a member, and your other devices keep the space.")}{" "}
               {losesUnsent
-                ? `You now have read-only access, so ${counted(lost, "change")} cannot be sent and will be lost.`
+                ? t(
+                    "You now have read-only access, so {lost, plural, one {# change} other {# changes}} cannot be sent and will be lost.",
+                    { lost },
+                  )
                 : t("Unsent changes are sent before it is deleted.")}{" "}
-              You can reopen it from the list of spaces while a relay or another device has it.
-              “Storage on the relay” in the sync panel says how long the relay keeps it.
+              {t(
+                "You can reopen it from the list of spaces while a relay or another device has it. “Storage on the relay” in the sync panel says how long the relay keeps it.",
+              )}
               {hasPrivate &&
-                " Other members cannot keep your private notes for you. Unless another of your devices has them, include them in an export first."}
+                ` ${t("Other members cannot keep your private notes for you. Unless another of your devices has them, include them in an export first.")}`}
             </p>
           </div>
           <Button
@@ -110,15 +117,15 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
                   : t(
                       "The space and its private conversations will be deleted from all your devices. Others will see that you left and keep what you wrote. Changes the relay rejects and unsent changes on your other devices will be lost. You will need an invite to rejoin.",
                     )}
-              {hasPrivate && " Your private notes will be deleted too."}
+              {hasPrivate && ` ${t("Your private notes will be deleted too.")}`}
               {blocked > 0 &&
-                ` You will also lose ${counted(blocked, "conversation")} hidden by blocking.`}
+                ` ${t("You will also lose {blocked, plural, one {# conversation} other {# conversations}} hidden by blocking.", { blocked })}`}
               {others.length > 0 &&
                 isLastOwner &&
                 !mustHandOver &&
-                " You are the only owner, so the longest-standing member will become an owner."}
+                ` ${t("You are the only owner, so the longest-standing member will become an owner.")}`}
               {mustHandOver &&
-                " You are the primary owner. Before you leave, open Members and make another owner the primary owner."}
+                ` ${t("You are the primary owner. Before you leave, open Members and make another owner the primary owner.")}`}
             </p>
             <OfflineHostWarning />
           </div>

@@ -75,7 +75,7 @@ export function ShortcutsDialog({ onClose }: CloseProps) {
               {rows.map(([keys, what]) => (
                 <div key={keys} className="shortcut">
                   <dt>{what}</dt>
-                  <dd>
+                  <dd dir="ltr">
                     {keys.split(" ").map((key) => (
                       <kbd key={key}>{key}</kbd>
                     ))}

@@ -42,7 +42,10 @@ export function SpaceSwitcher() {
       ) : entry.unread > 0 ? (
         <span className="row-count">
           {entry.unread}
-          <span className="visually-hidden"> unread</span>
+          <span className="visually-hidden">
+            {" "}
+            {t("{count, plural, one {unread} other {unread}}", { count: entry.unread })}
+          </span>
         </span>
       ) : undefined,
     onAction: () => go({ kind: "space", space: entry.tag, list: undefined }),
@@ -56,7 +59,7 @@ export function SpaceSwitcher() {
       id: removedSpace.tag,
       label: removedSpace.name,
       icon: <SpaceSign tag={removedSpace.tag} name={removedSpace.name} />,
-      aside: "not on this device",
+      aside: t("not on this device"),
       onAction: () =>
         attempt(bringBack(removedSpace), t("It could not be opened. Please try again.")),
     });
@@ -123,11 +126,11 @@ export function SpaceSwitcher() {
         {unreadElsewhere && (
           <>
             <span className="switcher-dot" aria-hidden="true" />
-            <span className="visually-hidden">, unread in other spaces</span>
+            <span className="visually-hidden">, {t("unread in other spaces")}</span>
           </>
         )}
         <ChevronsUpDown aria-hidden />
-        <span className="visually-hidden">, switch space</span>
+        <span className="visually-hidden">, {t("switch space")}</span>
       </BareButton>
     </Menu>
   );

@@ -9,7 +9,7 @@ import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { SpaceContext, useApp } from "../common/app-context.ts";
 import { ExportDialog } from "../export/export-dialog.tsx";
-import { thisSpace } from "../../runtime/api/space-text.ts";
+import type { KindOfSpace } from "../../runtime/api/space-kind.ts";
 
 export function StrandedActions({ tag }: { readonly tag: SpaceTag }): ReactNode {
   const app = useApp();
@@ -24,12 +24,10 @@ export function StrandedActions({ tag }: { readonly tag: SpaceTag }): ReactNode 
   const afterwards = (
     <>
       <p>
-        Check that the archive has your unsent messages and note edits, and copy any drafts.
-        Deleting removes them from this device.{" "}
-        {space.within === undefined
-          ? t("Then reopen the space from the list of spaces")
-          : `Then wait for ${thisSpace(space.kind.get())} to return`}{" "}
-        and add them again.
+        {t(
+          "Check that the archive has your unsent messages and note edits, and copy any drafts. Deleting removes them from this device.",
+        )}{" "}
+        {nextStep(space.within === undefined ? "workspace" : space.kind.get())}
       </p>
       <Button look="danger" onPress={deleteCopy}>
         {t("Delete from this device")}
@@ -44,4 +42,18 @@ export function StrandedActions({ tag }: { readonly tag: SpaceTag }): ReactNode 
       {isOpen && <ExportDialog afterwards={afterwards} onClose={() => setOpen(false)} />}
     </SpaceContext>
   );
+}
+
+function nextStep(kind: KindOfSpace): string {
+  switch (kind) {
+    case "conversation":
+      return t("Then wait for this conversation to return and add them again.");
+    case "private notes":
+      return t("Then wait for your private notes to return and add them again.");
+    case "guest copy":
+      return t("Then wait for this guest copy to return and add them again.");
+    case "workspace":
+    case "personal":
+      return t("Then reopen the space from the list of spaces and add them again.");
+  }
 }

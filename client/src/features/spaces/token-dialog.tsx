@@ -43,7 +43,7 @@ export function TokenDialog({ space, relay, onClose }: TokenDialogProps) {
         }}
       >
         <TextField
-          label={`Token for new spaces at ${relay}`}
+          label={t("Token for new spaces at {relay}", { relay })}
           value={token}
           onChange={(text) => {
             setToken(text);

@@ -166,10 +166,12 @@ function SpaceDeletionLine() {
       <Shape of="alert" />
       <span className="trouble-words">
         <b>
-          <bdi>{ending.by || t("An owner")}</bdi> is deleting this space for everyone.
+          {ending.by
+            ? t("{name} is deleting this space for everyone.", { name: ending.by })
+            : t("An owner is deleting this space for everyone.")}
         </b>{" "}
-        It will be removed from your devices {onDay(ending.atMs, nowMs)}. That includes your private
-        notes. Export what you want to keep.
+        {removalText(ending.atMs, nowMs)}{" "}
+        {t("That includes your private notes. Export what you want to keep.")}
       </span>
       <Button size="small" onPress={() => show({ kind: "export" })}>
         {t("Export")}
@@ -217,8 +219,10 @@ function NewDevicesLine() {
   );
 }
 
-const onDay = (atMs: number, nowMs: number): string =>
-  atMs <= nowMs || sameDay(atMs, nowMs) ? "today" : `on ${formatDay(atMs, nowMs)}`;
+const removalText = (atMs: number, nowMs: number): string =>
+  atMs <= nowMs || sameDay(atMs, nowMs)
+    ? t("It will be removed from your devices today.")
+    : t("It will be removed from your devices on {day}.", { day: formatDay(atMs, nowMs) });
 
 export interface ProblemListProps {
   readonly hasDetails: boolean;
@@ -302,7 +306,7 @@ function ProblemLine({
     <BarLine weight={weight}>
       <Shape of={weight === "calm" ? "syncing" : "alert"} />
       <span className="trouble-words">
-        <b>{title}.</b> {advice}
+        <b>{t("{sentence}.", { sentence: title })}</b> {advice}
       </span>
       {stopsSaving(trouble) && (
         <Meanwhile>

@@ -1,6 +1,7 @@
 /** The content of a new space's welcome note, as editor nodes. */
 import * as Y from "yjs";
-import { tutorialItems } from "../../model/tasks/tutorial.ts";
+import { t } from "../../language/t.ts";
+import { isTutorialItem } from "../../model/tasks/tutorial.ts";
 
 /** A node's name, its attributes, and its text or children. */
 type Node = readonly [name: string, attributes: Attributes, inside: string | readonly Node[]];
@@ -19,20 +20,31 @@ const bullets = (...items: string[]): Node => [
   items.map((text): Node => ["listItem", {}, [paragraph(text)]]),
 ];
 
+const firstSteps = [
+  t("Invite someone with the button in the sidebar"),
+  t("Say hello in the general channel"),
+  t("Go offline and keep writing: nothing gets lost"),
+];
+
 const welcome: readonly Node[] = [
   paragraph(
-    "This space holds notes and channels for you and the people you invite. Nobody else can read them, not even the server that carries them.",
+    t(
+      "This space holds notes and channels for you and the people you invite. Nobody else can read them, not even the server that carries them.",
+    ),
   ),
   paragraph(
-    "Everything you write is saved on this device first, and syncs with the others as soon as you are connected. The status at the bottom of the sidebar shows whether you are up to date.",
+    t(
+      "Everything you write is saved on this device first, and syncs with the others as soon as you are connected. The status at the bottom of the sidebar shows whether you are up to date.",
+    ),
   ),
-  heading("Get started"),
-  tasks(...tutorialItems),
-  heading("While you write"),
+  heading(t("Get started")),
+  // Task lists skip only the English steps, so translated ones would become everybody's tasks.
+  firstSteps.every(isTutorialItem) ? tasks(...firstSteps) : bullets(...firstSteps),
+  heading(t("While you write")),
   bullets(
-    "Start a line with # for a heading, - for a list, [ ] for a task, > for a quote",
-    "**Bold**, *italic* and `code` are formatted as you type",
-    "Press ? outside a text field for all shortcuts",
+    t("Start a line with # for a heading, - for a list, [ ] for a task, > for a quote"),
+    t("**Bold**, *italic* and `code` are formatted as you type"),
+    t("Press ? outside a text field for all shortcuts"),
   ),
 ];
 

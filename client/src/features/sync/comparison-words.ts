@@ -8,18 +8,29 @@ export function comparisonSummary({ devices, isOver, documents, notAsked }: Comp
   const count = (verdict: string) => devices.filter((each) => each.verdict === verdict).length;
   const [same, different] = [count("same"), count("different")];
   if (different > 0) {
-    const others = counted(different, "device shows", "devices show");
-    return `${others} different content. If this device differs from all the others, reloading may fix it. See the report for details.`;
+    return t(
+      "{different, plural, one {# device shows} other {# devices show}} different content. If this device differs from all the others, reloading may fix it. See the report for details.",
+      { different },
+    );
   }
   if (!isOver) return t("Comparing …");
   if (same < devices.length)
-    return `${same} of ${counted(devices.length + notAsked, "device")} could be compared, and ${same === 1 ? "shows" : "show"} the same.`;
+    return t(
+      "{same} of {total, plural, one {# device} other {# devices}} could be compared, and {same, plural, one {shows} other {show}} the same.",
+      { same, total: devices.length + notAsked },
+    );
   if (notAsked > 0)
-    return `${same} of ${counted(same + notAsked, "other device")} were checked and match this one in ${counted(documents, "document")}. Verify again to check others.`;
-  const all = same === 1 ? t("The other device shows") : `All ${same} other devices show`;
-  return `${all} the same as this one, in ${counted(documents, "document")}.`;
+    return t(
+      "{same} of {total, plural, one {# other device} other {# other devices}} were checked and match this one in {documents, plural, one {# document} other {# documents}}. Verify again to check others.",
+      { same, total: same + notAsked, documents },
+    );
+  return t(
+    "{same, plural, =1 {The other device shows} other {All # other devices show}} the same as this one, in {documents, plural, one {# document} other {# documents}}.",
+    { same, documents },
+  );
 }
 
+// Untranslated: a report for developers.
 export function comparisonReport({ atMs, documents, devices, notAsked }: Comparison): string {
   const lines = devices.flatMap(({ replica, verdict, different }) => [
     `device ${replica}: ${verdict}`,

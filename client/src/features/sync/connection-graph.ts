@@ -134,13 +134,17 @@ export function expectedConnections(members: readonly MemberRow[]): readonly Dev
 export function nameOfDevice(member: MemberRow, index: number): string {
   const { isMe, devices } = member;
   const whose = isMe ? t("You") : disambiguatedName(member);
-  return devices.length > 1 ? `${whose}, device ${index + 1}` : whose;
+  return devices.length > 1
+    ? t("{name}, device {number}", { name: whose, number: index + 1 })
+    : whose;
 }
 
 function nameInSentence(member: MemberRow, index: number): string {
   const [{ isMe, devices }, name] = [member, disambiguatedName(member)];
-  if (devices.length === 1) return isMe ? "you" : name;
-  return `${isMe ? "your" : `${name}’s`} device ${index + 1}`;
+  if (devices.length === 1) return isMe ? t("you", { context: "connected directly with" }) : name;
+  return isMe
+    ? t("your device {number}", { number: index + 1 })
+    : t("{name}’s device {number}", { name, number: index + 1 });
 }
 
 function describeConnections(
@@ -148,10 +152,14 @@ function describeConnections(
   neighbours: readonly string[],
   hasReported: boolean,
 ): string {
-  const ways = hasRelay ? ["with the relay"] : [];
-  if (neighbours.length > 0) ways.push(`directly with ${formatNames(neighbours, 12)}`);
-  if (ways.length > 0) return `connected ${ways.join(", and ")}`;
-  return hasReported ? "not connected to any device shown" : "connections not reported yet";
+  if (neighbours.length > 0) {
+    const names = formatNames(neighbours, 12);
+    return hasRelay
+      ? t("connected with the relay, and directly with {names}", { names })
+      : t("connected directly with {names}", { names });
+  }
+  if (hasRelay) return t("connected with the relay");
+  return hasReported ? t("not connected to any device shown") : t("connections not reported yet");
 }
 
 const idOf = (...ends: readonly [ReplicaId, ReplicaId]): string => ends.toSorted().join(" ");

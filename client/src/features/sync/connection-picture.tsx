@@ -7,7 +7,6 @@ import { Server } from "lucide-react";
 import { t } from "../../language/t.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
-import { counted } from "../../model/text/list-words.ts";
 import { useObservable } from "../../ui/observable.ts";
 import {
   connectionGraph,
@@ -35,7 +34,7 @@ export function ConnectionPicture() {
   return (
     <section className="panel-section" aria-label={t("Network map")}>
       <h3 className="panel-heading">{t("Network map")}</h3>
-      <div className="net" style={{ width, height }}>
+      <div className="net" dir="ltr" style={{ width, height }}>
         <svg className="net-lines" viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
           {lines.map((line) => (
             <Line key={line.id} {...line} />
@@ -53,7 +52,11 @@ export function ConnectionPicture() {
           ))}
         </ul>
       </div>
-      {others > 0 && <p className="panel-quiet">… and {counted(others, "other")}</p>}
+      {others > 0 && (
+        <p className="panel-quiet">
+          {t("… and {others, plural, one {# other} other {# others}}", { others })}
+        </p>
+      )}
       <p className="net-legend" aria-hidden="true">
         <span>
           <i className="net-sample-this" /> {t("This device")}
@@ -89,7 +92,7 @@ function Device({ nameWidth, ...device }: GraphDevice & { readonly nameWidth: nu
       </span>
       <span className="visually-hidden">
         {whole}
-        {isThis && ", this device"}: {words}
+        {isThis && `, ${t("this device")}`}: {words}
       </span>
     </li>
   );

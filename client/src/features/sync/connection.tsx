@@ -6,7 +6,6 @@ import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Switch } from "../../ui/field.tsx";
-import { counted } from "../../model/text/list-words.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
 import { formatTimeUntil } from "../../ui/time-words.ts";
@@ -40,7 +39,10 @@ export function Connection() {
       {network.kind !== "connected" && !isOff && <RelayProblem key={space.tag} network={network} />}
       <p className="panel-quiet">
         {devicesDirect > 0
-          ? `Directly connected with ${counted(devicesDirect, "device")}. This works without a relay.`
+          ? t(
+              "Directly connected with {count, plural, one {# device} other {# devices}}. This works without a relay.",
+              { count: devicesDirect },
+            )
           : relayOnly
             ? t(
                 "This device connects only through relays. You can change that in Settings, under Privacy.",
@@ -49,8 +51,10 @@ export function Connection() {
       </p>
       {coming > 0 && (
         <p className="panel-quiet">
-          {counted(coming, "part")} of this space’s history {coming === 1 ? "is" : "are"} still
-          syncing. You can keep working.
+          {t(
+            "{count, plural, one {# part of this space’s history is} other {# parts of this space’s history are}} still syncing. You can keep working.",
+            { count: coming },
+          )}
         </p>
       )}
       <Switch
@@ -101,8 +105,12 @@ function networkStatusText(network: Network, nowMs: number): string {
     case "connected":
       return t("Connected");
     case "waiting":
-      return `Not reachable, next try in ${formatTimeUntil(network.retryAtMs, nowMs)}`;
+      return t("Not reachable, next try in {duration}", {
+        duration: formatTimeUntil(network.retryAtMs, nowMs),
+      });
     case "refused":
-      return `Refused: ${network.reason || `code ${network.code}`}`;
+      return network.reason
+        ? t("Refused: {reason}", { reason: network.reason })
+        : t("Refused: code {code}", { code: network.code });
   }
 }

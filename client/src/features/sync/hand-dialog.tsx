@@ -105,7 +105,7 @@ function Steps({ space, given, onClose }: StepsProps) {
               autoComplete="off"
               after={
                 <Button submits isDisabled={text.trim() === ""} isBusy={busy}>
-                  Enter
+                  {t("Enter", { context: "submit a code" })}
                 </Button>
               }
             />
@@ -154,24 +154,23 @@ function CodeCard({ code }: { readonly code: string }) {
 function instructionsOf(step: Step): string {
   switch (step.kind) {
     case "begin":
-      return (
-        "Connect two devices in this space directly, for example on the same network. " +
-        "One of you creates a code and the other enters it."
+      return t(
+        "Connect two devices in this space directly, for example on the same network. One of you creates a code and the other enters it.",
       );
     case "offered":
-      return (
-        "Let the other person scan this code, or send it to them. They " +
-        "enter it and give you a reply code. It works only for members of this space."
+      return t(
+        "Let the other person scan this code, or send it to them. They enter it and give you a reply code. It works only for members of this space.",
       );
     case "invited":
-      return (
-        "Anyone with this code can join the space, so share it with that person only. They " +
-        "enter it as an invite link and give you a reply code."
+      return t(
+        "Anyone with this code can join the space, so share it with that person only. They enter it as an invite link and give you a reply code.",
       );
     case "answered":
       return t("Give this reply code to the other person. The devices connect when they enter it.");
     case "connecting":
-      return step.name === "" ? t("Connecting …") : `Connecting with ${step.name} …`;
+      return step.name === ""
+        ? t("Connecting …")
+        : t("Connecting with {name} …", { name: step.name });
   }
 }
 

@@ -10,12 +10,12 @@ export const connectionCodeErrors: Readonly<Record<HandRefusal, string>> = {
   "newer version": t("The other device has a newer version of Skein. Reload yours when you can."),
   "other space": t("That code belongs to another space. Open the same space on both devices."),
   "own code": t("That is this device’s own code. Enter it on the other one."),
-  "for another device": `That reply code is for another device. ${begin}`,
-  outdated: `That reply is for a code that is no longer active. ${begin}`,
+  "for another device": `${t("That reply code is for another device.")} ${begin}`,
+  outdated: `${t("That reply is for a code that is no longer active.")} ${begin}`,
   "switched off": t(
     "Direct connections are unavailable. Turn off “Work offline” and “Hide my IP address”, or try another browser.",
   ),
-  failed: `That did not work. ${begin}`,
+  failed: `${t("That did not work.")} ${begin}`,
 };
 
 /** @public Former names, for programs written against earlier releases. */

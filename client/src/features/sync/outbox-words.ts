@@ -19,7 +19,7 @@ const kindLabels: Readonly<Record<OutboxItem["kind"], string>> = {
 
 /** Labels for edits, deletions, reactions and the like, to show what the user is cancelling. */
 const amendmentLabels: Readonly<Partial<Record<NonNullable<OutboxItem["does"]>, string>>> = {
-  edit: t("Edit"),
+  edit: t("Edit", { context: "noun" }),
   delete: t("Message deletion"),
   react: t("Reaction"),
   unreact: t("Reaction removed"),
@@ -67,8 +67,13 @@ export const groupsOf = <Item extends OutboxItem>(items: readonly Item[]): reado
   }));
 
 export function waitingFilesText(files: readonly string[]): string {
-  const names = formatNames(files.map((name) => `“${plainName(name)}”`));
-  return `${names || t("A file")} ${files.length > 1 ? "wait" : "waits"}.`;
+  const names = formatNames(files.map((name) => t("“{name}”", { name: plainName(name) })));
+  return names === ""
+    ? t("A file waits.")
+    : t("{count, plural, =1 {{names} waits.} other {{names} wait.}}", {
+        names,
+        count: files.length,
+      });
 }
 
 export function unsentReasonText(network: Network, nowMs: number): string {
@@ -80,7 +85,9 @@ export function unsentReasonText(network: Network, nowMs: number): string {
     case "connected":
       return t("Sending.");
     case "waiting":
-      return `The relay cannot be reached. Next try in ${formatTimeUntil(network.retryAtMs, nowMs)}.`;
+      return t("The relay cannot be reached. Next try in {duration}.", {
+        duration: formatTimeUntil(network.retryAtMs, nowMs),
+      });
     case "refused":
       return faultWords({ kind: "refused", code: network.code, relay: network.relay });
   }

@@ -57,7 +57,7 @@ export function Outbox() {
   return (
     <section className="panel-section" aria-label={t("Only on this device")}>
       <h3 ref={heading} className="panel-heading" tabIndex={-1}>
-        Only on this device ({count})
+        {t("Only on this device ({count})", { count })}
       </h3>
       {(hasIgnoredChanges || isRemoved) && (
         <p className="sync-line">
@@ -99,7 +99,7 @@ export function Outbox() {
               </ul>
             </section>
           ))}
-          {more > 0 && <p className="panel-quiet">and {more} more</p>}
+          {more > 0 && <p className="panel-quiet">{t("and {count} more", { count: more })}</p>}
         </>
       )}
       {/* When offline, the reason above also covers the files. */}
@@ -121,7 +121,7 @@ function FileReason({ stands, heading }: ReasonProps & { readonly stands: StallR
   return (
     <p className="sync-line">
       <span className="sync-words">
-        {waitingFilesText(names)} {describeStall(stands, "out")}.
+        {waitingFilesText(names)} {t("{sentence}.", { sentence: describeStall(stands, "out") })}
       </span>
       {tryNow && (
         <Fleeting heir={heading}>
@@ -172,7 +172,10 @@ interface ItemProps {
 
 function Item({ item, space, onGoing }: ItemProps) {
   const nowMs = useNow(5_000);
-  const label = item.count > 1 ? `${item.count} note edits` : labelOf(item);
+  const label =
+    item.count > 1
+      ? t("{count, plural, one {# note edit} other {# note edits}}", { count: item.count })
+      : labelOf(item);
   return (
     <li className="sync-line">
       <Shape of={item.kind === "unreadable" ? "alert" : "clock"} />
@@ -184,7 +187,7 @@ function Item({ item, space, onGoing }: ItemProps) {
         <Button
           size="small"
           look="quiet"
-          label={`Do not send “${label}”`}
+          label={t("Do not send “{label}”", { label })}
           onPress={() => {
             onGoing();
             void cancelItem(space, item);

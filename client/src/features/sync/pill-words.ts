@@ -7,7 +7,6 @@ import { codes } from "@skein/shared/protocol/codes.ts";
 import { t } from "../../language/t.ts";
 import type { Trouble } from "../../runtime/api/app.ts";
 import type { Network, SyncState } from "../../runtime/api/sync.ts";
-import { counted } from "../../model/text/list-words.ts";
 import { formatTimeUntil } from "../../ui/time-words.ts";
 import type { SteadyRules } from "../common/steady.ts";
 
@@ -31,7 +30,11 @@ export function pillState(
   isUnsaved = false,
 ): PillState {
   const what = problemText(troubles, sync.network);
-  if (isUnsaved) return { kind: "trouble", what: `${what ?? "storage failed"}, unsaved changes` };
+  if (isUnsaved)
+    return {
+      kind: "trouble",
+      what: t("{problem}, unsaved changes", { problem: what ?? t("storage failed") }),
+    };
   if (what !== undefined) return { kind: "trouble", what };
   const { network, waiting } = sync;
   if (network.kind === "off") return { kind: "offline", waiting, byChoice: true };
@@ -43,11 +46,11 @@ export function pillState(
     const retryAtMs = network.kind === "waiting" ? network.retryAtMs : undefined;
     return { kind: "retrying", retryAtMs, waiting };
   }
-  if (sync.mayOnlyRead === true) return { kind: "trouble", what: "changes cannot be sent" };
-  if (sync.hasIgnoredChanges === true) return { kind: "trouble", what: "changes not accepted" };
+  if (sync.mayOnlyRead === true) return { kind: "trouble", what: t("changes cannot be sent") };
+  if (sync.hasIgnoredChanges === true) return { kind: "trouble", what: t("changes not accepted") };
   // A stalled file is an error rather than "syncing", unless it only lacks a connection.
   if (sync.filesStand !== undefined && sync.filesStand !== "offline") {
-    return { kind: "trouble", what: "a file cannot be sent" };
+    return { kind: "trouble", what: t("a file cannot be sent") };
   }
   const [left, devices] = [waiting + sync.missing, sync.devicesOnline];
   if (left > 0 || sync.coming > 0 || !sync.equal) return { kind: "syncing", left, devices };
@@ -61,21 +64,27 @@ export const troublesOf = (space: SpaceTag, troubles: readonly Trouble[]): reado
 export function pillText(state: PillState, nowMs: number): string {
   switch (state.kind) {
     case "trouble":
-      return `Needs attention: ${state.what}`;
+      return t("Needs attention: {problem}", { problem: state.what });
     case "offline":
       return state.waiting === 0
         ? t("Offline, nothing waiting")
-        : `Offline, ${savedLocallyText(state.waiting)}`;
+        : t("Offline, {count, plural, one {# change} other {# changes}} saved on this device", {
+            count: state.waiting,
+          });
     case "retrying":
       return state.retryAtMs === undefined
         ? t("Connecting")
-        : `Reconnecting, next try in ${formatTimeUntil(state.retryAtMs, nowMs)}`;
+        : t("Reconnecting, next try in {duration}", {
+            duration: formatTimeUntil(state.retryAtMs, nowMs),
+          });
     case "syncing":
       return state.left === 0
         ? t("Syncing")
-        : `Syncing, ${state.left.toLocaleString("en-GB")} left`;
+        : t("Syncing, {count, number} left", { count: state.left });
     case "equal":
-      return `Up to date with ${counted(state.devices, "device")}`;
+      return t("Up to date with {count, plural, one {# device} other {# devices}}", {
+        count: state.devices,
+      });
     case "alone":
       return t("Connected, nobody else online");
   }
@@ -99,7 +108,7 @@ export function pillAside(state: PillState): string | undefined {
 }
 
 function savedLocallyText(count: number): string {
-  return `${counted(count, "change")} saved on this device`;
+  return t("{count, plural, one {# change} other {# changes}} saved on this device", { count });
 }
 
 /**
@@ -132,11 +141,11 @@ function isPresenceOutdated(shown: PillState, state: PillState): boolean {
 
 function problemText(troubles: readonly Trouble[], network: Network): string | undefined {
   for (const trouble of troubles.toReversed()) {
-    const text = blocksOwn(trouble) ? "changes cannot be sent" : textByProblem[trouble.kind];
+    const text = blocksOwn(trouble) ? t("changes cannot be sent") : textByProblem[trouble.kind];
     if (text !== undefined) return text;
   }
   if (network.kind !== "refused") return undefined;
-  return textByCode.get(network.code) ?? "the relay refused this device";
+  return textByCode.get(network.code) ?? t("the relay refused this device");
 }
 
 /** Whether the problem stops this device's changes from reaching others, despite retries. */
@@ -147,17 +156,17 @@ function blocksOwn(trouble: Trouble): boolean {
 
 /** Undefined for problems that are reported elsewhere and do not affect replication. */
 const textByProblem: Readonly<Record<Trouble["kind"], string | undefined>> = {
-  "storage full": "storage full",
-  "storage failed": "storage failed",
-  "storage evicted": "data was erased",
+  "storage full": t("storage full"),
+  "storage failed": t("storage failed"),
+  "storage evicted": t("data was erased"),
   "signed out": undefined,
-  "update needed": "update needed",
+  "update needed": t("update needed"),
   "update ready": undefined,
   "left out": undefined,
-  "access ended": "access ended",
-  "token needed": "relay token required",
-  "relay moved": "a space has moved",
-  "relay elsewhere": "at another address",
+  "access ended": t("access ended"),
+  "token needed": t("relay token required"),
+  "relay moved": t("a space has moved"),
+  "relay elsewhere": t("at another address"),
   fork: undefined,
   "snapshot disputed": undefined,
   damaged: undefined,
@@ -166,11 +175,11 @@ const textByProblem: Readonly<Record<Trouble["kind"], string | undefined>> = {
 };
 
 const textByCode: ReadonlyMap<number, string> = new Map([
-  [codes.noCommonVersion, "update needed"],
-  [codes.unproven, "access ended"],
-  [codes.forbidden, "access ended"],
-  [codes.unknownSpace, "space not found on the relay"],
-  [codes.quota, "the relay is full"],
+  [codes.noCommonVersion, t("update needed")],
+  [codes.unproven, t("access ended")],
+  [codes.forbidden, t("access ended")],
+  [codes.unknownSpace, t("space not found on the relay")],
+  [codes.quota, t("the relay is full")],
 ]);
 
 /** @public Former names, for programs written against earlier releases. */

@@ -3,6 +3,7 @@ import { type ComponentType, useEffect, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { SpaceRelay } from "../../runtime/api/relay.ts";
+import { rich } from "../../ui/rich.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Switch, TextField } from "../../ui/field.tsx";
@@ -32,17 +33,24 @@ export function RelayDialog({ space, movedTo, Backup, onClose }: RelayDialogProp
     <Dialog title={t("Continue at the new address")} onClose={onClose}>
       <div className="dialog-content relay-move">
         <p>
-          This page cannot connect to <b>{target}</b>. Your browser stores data separately for each
-          address, so take yours along in a backup.
+          {rich(
+            "This page cannot connect to <b>{address}</b>. Your browser stores data separately for each address, so take yours along in a backup.",
+            { address: target, b: <b dir="ltr" /> },
+          )}
         </p>
         <ol>
           <li>{t("Make a backup. It holds your identity, spaces, files and unsent changes.")}</li>
           <li>
-            Open{" "}
-            <a href={target} target="_blank" rel="noreferrer">
-              {target}
-            </a>
-            . Do not enter a name. Choose “I use Skein on another device” and restore the backup.
+            {rich(
+              "Open {address}. Do not enter a name. Choose “I use Skein on another device” and restore the backup.",
+              {
+                address: (
+                  <a href={target} target="_blank" rel="noreferrer" dir="ltr">
+                    {target}
+                  </a>
+                ),
+              },
+            )}
           </li>
           <li>
             {t(
@@ -97,7 +105,7 @@ function AddressDialog({ space: tag, onUnreachable, onClose }: AddressDialogProp
       case "unreachable":
         return onUnreachable(result.address);
       case "moved":
-        showNotice(`The relay is set to ${result.address}.`);
+        showNotice(t("The relay is set to {address}.", { address: result.address }));
         return onClose();
     }
   };
@@ -114,9 +122,13 @@ function AddressDialog({ space: tag, onUnreachable, onClose }: AddressDialogProp
         }}
       >
         <p className="panel-quiet">
-          This space syncs through {relay?.address()}
-          {previous !== undefined && ` (previously ${previous})`}. Its conversations and invites
-          move with it.
+          {previous === undefined
+            ? t("This space syncs through {address}.", { address: relay?.address() ?? "" })
+            : t("This space syncs through {address} (previously {previous}).", {
+                address: relay?.address() ?? "",
+                previous,
+              })}{" "}
+          {t("Its conversations and invites move with it.")}
         </p>
         <TextField
           label={t("New address")}

@@ -32,6 +32,9 @@ function explanation(problem: ConnectionProblem): string {
         "The relay does not recognise this address (HTTP 403). The operator must add it to SKEIN_ORIGIN, and any proxy must forward the Host header.",
       );
     case "origin":
-      return `The relay refuses pages from the origin ${location.origin} (HTTP 403). The operator must add it to SKEIN_ORIGIN.`;
+      return t(
+        "The relay refuses pages from the origin {origin} (HTTP 403). The operator must add it to SKEIN_ORIGIN.",
+        { origin: location.origin },
+      );
   }
 }

@@ -3,6 +3,7 @@ import { type ReactNode, useState } from "react";
 import { t } from "../../language/t.ts";
 import type { Trouble } from "../../runtime/api/app.ts";
 import { troubleWords } from "../../runtime/api/trouble-words.ts";
+import { rich } from "../../ui/rich.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { FormError } from "../../ui/form.tsx";
@@ -36,25 +37,31 @@ export function RelayQuestion({ trouble }: RelayQuestionProps): ReactNode {
     <BarLine weight="serious">
       <Shape of="alert" />
       <span className="trouble-words">
-        <b>{title}.</b> {advice}
+        <b>{t("{sentence}.", { sentence: title })}</b> {advice}
       </span>
       <Button size="small" onPress={() => setState("asking")}>
         {t("Choose address")}
       </Button>
       {state !== "closed" && (
-        <Dialog title={`Has ${name} moved here?`} onClose={close}>
+        <Dialog title={t("Has {space} moved here?", { space: name })} onClose={close}>
           <div className="dialog-content relay-move">
             <p>
-              If its members still use{" "}
-              <a href={trouble.relay} target="_blank" rel="noreferrer">
-                {trouble.relay}
-              </a>
-              , open the space there. Your recovery words or backup work at that address too.
+              {rich(
+                "If its members still use {address}, open the space there. Your recovery words or backup work at that address too.",
+                {
+                  address: (
+                    <a href={trouble.relay} target="_blank" rel="noreferrer" dir="ltr">
+                      {trouble.relay}
+                    </a>
+                  ),
+                },
+              )}
             </p>
             <p>
-              Move it only if an owner or the relay’s operator says that everyone now uses{" "}
-              <b>{location.origin}</b>. Members who stay behind will not get what you write,
-              including in private conversations.
+              {rich(
+                "Move it only if an owner or the relay’s operator says that everyone now uses {address}. Members who stay behind will not get what you write, including in private conversations.",
+                { address: <b dir="ltr">{location.origin}</b> },
+              )}
             </p>
             {state === "failed" && (
               <FormError>

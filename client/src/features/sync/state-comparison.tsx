@@ -29,7 +29,7 @@ export function StateComparison() {
   const space = useSpace();
   const comparison = useObservable(space.comparison);
   const members = useObservable(space.members);
-  const titleOf = useTitles(useSpace(), "space metadata");
+  const titleOf = useTitles(useSpace(), t("space metadata"));
   const stop = useRef<() => void>(undefined);
   useEffect(() => () => stop.current?.(), []);
   const isRunning = comparison?.isOver === false;
@@ -102,7 +102,9 @@ function verdictText(
     case "silent":
       return t("No response. It may be busy or running an older version.");
     case "different":
-      return `Differs in ${formatNames(different.map(({ document }) => titleOf(document)))}`;
+      return t("Differs in {titles}", {
+        titles: formatNames(different.map(({ document }) => titleOf(document))),
+      });
   }
 }
 

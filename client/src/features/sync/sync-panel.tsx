@@ -13,7 +13,7 @@ import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
-import { formatBytes, counted } from "../../model/text/list-words.ts";
+import { formatBytes } from "../../model/text/list-words.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { showNotice } from "../../ui/notices.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
@@ -69,7 +69,9 @@ export function Devices() {
                 <bdi className="truncated">{nameOfDevice(member, index)}</bdi>
                 <span className="sync-aside">
                   {syncLagText(device)}
-                  {device.isThis && tabs > 1 && `, ${tabs} tabs`}
+                  {device.isThis &&
+                    tabs > 1 &&
+                    `, ${t("{tabs, plural, one {# tab} other {# tabs}}", { tabs })}`}
                   {!device.isThis && `, ${inSentence(devicePresenceText(device, nowMs))}`}
                   {device.path !== undefined && `, ${connectionPathText([device])}`}
                 </span>
@@ -80,8 +82,10 @@ export function Devices() {
       </ul>
       {sync.unknownDevices > 0 && (
         <p className="panel-quiet">
-          {counted(sync.unknownDevices, "unknown device")}: changes are stored and will appear once
-          their author is identified.
+          {t(
+            "{count, plural, one {# unknown device} other {# unknown devices}}: changes are stored and will appear once their author is identified.",
+            { count: sync.unknownDevices },
+          )}
         </p>
       )}
     </section>
@@ -112,6 +116,14 @@ function RelayStorage() {
   );
 }
 
+function usageText(usedBytes: number | undefined, quotaBytes: number | undefined): string {
+  if (usedBytes === undefined) return t("Storage used: unknown.");
+  const size = formatBytes(usedBytes);
+  return quotaBytes === undefined
+    ? t("{size} used.", { size })
+    : t("{size} used of {quota}.", { size, quota: formatBytes(quotaBytes) });
+}
+
 function Storage() {
   const { app, show } = useAppNavigation();
   const { usedBytes, quotaBytes, persistent, isPrivate } = useObservable(app.storage);
@@ -121,10 +133,8 @@ function Storage() {
     <section className="panel-section" aria-label={t("Storage")}>
       <h3 className="panel-heading">{t("Storage on this device")}</h3>
       <p className="panel-quiet">
-        {usedBytes === undefined ? t("Storage used: unknown") : formatBytes(usedBytes)}
-        {usedBytes !== undefined && " used"}
-        {quotaBytes !== undefined && ` of ${formatBytes(quotaBytes)}`}
-        {persistent ? ". The browser will not erase it." : "."}
+        {usageText(usedBytes, quotaBytes)}
+        {persistent && ` ${t("The browser will not erase it.")}`}
       </p>
       {!persistent && (
         <>

@@ -1,6 +1,8 @@
 /** The one-line sync status. Pressing it opens the sync panel. */
 import { useEffect, useRef } from "react";
+import { t } from "../../language/t.ts";
 import { clock } from "../../platform/clock.ts";
+import { rich } from "../../ui/rich.tsx";
 import { announce } from "../../ui/announce.tsx";
 import { useAppNavigation } from "../common/app-context.ts";
 import { useHasLinkEnded } from "../common/is-guest-space.ts";
@@ -39,7 +41,7 @@ function Pill() {
   useEffect(() => {
     if (spoken.current === topic) return;
     spoken.current = topic;
-    announce(`Sync: ${pillLabel(state, clock.now())}`);
+    announce(t("Sync: {status}", { status: pillLabel(state, clock.now()) }));
   }, [topic, state]);
   return (
     <div className={`pill pill-${kind}${isIcon ? " pill-calm" : ""}`}>
@@ -58,8 +60,9 @@ function Pill() {
       </BareButton>
       {!isIcon && state.kind === "retrying" && state.retryAtMs !== undefined && (
         <BareButton className="pill-now" onPress={() => app.connectNow()}>
-          Now
-          <span className="visually-hidden">, connect without waiting</span>
+          {rich("Now<hidden>, connect without waiting</hidden>", {
+            hidden: <span className="visually-hidden" />,
+          })}
         </BareButton>
       )}
     </div>

@@ -1,6 +1,9 @@
-/** The Welcome note's checklist. Task lists recognise it by its text, which existing notes have too. */
+/**
+ * The Welcome note's checklist.
+ * Untranslated: task lists recognise it by its English text, which existing notes have too.
+ */
 
-export const tutorialItems: readonly string[] = [
+const tutorialItems: readonly string[] = [
   "Invite someone with the button in the sidebar",
   "Say hello in the general channel",
   "Go offline and keep writing: nothing gets lost",

@@ -51,5 +51,10 @@ const adviceByReason: Readonly<Record<InviteRefusal["reason"], Advice>> = {
 export function refusalWords({ reason, detail }: InviteRefusal): Advice {
   const { title, advice } = adviceByReason[reason];
   const isNamed = reason === "other host unreachable" && detail !== "";
-  return { title: isNamed ? title.replace("another host", detail) : title, advice };
+  return {
+    title: isNamed
+      ? t("This link leads to {host}, which this page cannot reach", { host: detail })
+      : title,
+    advice,
+  };
 }

@@ -1,11 +1,11 @@
 /** User-facing text that describes a problem with this tab or device, and what to do about it. */
 import { codes } from "@skein/shared/protocol/codes.ts";
-import { t } from "../../language/t.ts";
+import { locale, t } from "../../language/t.ts";
 import type { KindOfSpace } from "./space-kind.ts";
 import type { Trouble } from "./app.ts";
 import type { SendingFault } from "./chat.ts";
 import type { FurtherDevice } from "./members.ts";
-import { counted, formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 
 export interface TroubleWords {
   readonly title: string;
@@ -22,13 +22,12 @@ const reload = { label: t("Reload"), does: "reload" } as const;
 const openSync = { label: t("Details"), does: "open sync" } as const;
 const enterToken = { label: t("Enter token"), does: "enter token" } as const;
 
-const innerWords: Readonly<Record<KindOfSpace, string>> = {
-  workspace: "",
-  conversation: "a conversation in ",
-  "private notes": "your private notes in ",
-  "guest copy": "a guest link in ",
-  personal: "",
-};
+function spaceLabel(name: string | undefined, kind: KindOfSpace): string {
+  const space = name === undefined ? t("a space") : t("“{name}”", { name });
+  if (kind === "conversation") return t("a conversation in {space}", { space });
+  if (kind === "private notes") return t("your private notes in {space}", { space });
+  return kind === "guest copy" ? t("a guest link in {space}", { space }) : space;
+}
 
 /** @param inner the kind of the affected space inside the named one. `true` is a conversation. */
 export function troubleWords(
@@ -36,9 +35,8 @@ export function troubleWords(
   spaceName: string | undefined,
   inner: KindOfSpace | boolean = false,
 ): TroubleWords {
-  const whole = spaceName === undefined ? "a space" : `“${spaceName}”`;
   const kind = inner === true ? "conversation" : inner || "workspace";
-  const space = innerWords[kind] + whole;
+  const space = spaceLabel(spaceName, kind);
   switch (trouble.kind) {
     case "storage full":
       return {
@@ -52,7 +50,10 @@ export function troubleWords(
     case "storage failed":
       return {
         title: t("The browser cannot save right now"),
-        advice: `Your changes are not saved yet. Keep this tab open; Skein will retry. Error: ${trouble.detail}.`,
+        advice: t(
+          "Your changes are not saved yet. Keep this tab open; Skein will retry. Error: {detail}.",
+          { detail: trouble.detail },
+        ),
         weight: "serious",
         action: openSync,
       };
@@ -68,14 +69,20 @@ export function troubleWords(
     case "note damaged":
       return {
         title: t("This note is read-only on this device"),
-        advice: `Its copy on this device is damaged: ${trouble.detail}. What you see may be incomplete; other devices are not affected. Nothing that was saved is lost.`,
+        advice: t(
+          "Its copy on this device is damaged: {detail}. What you see may be incomplete; other devices are not affected. Nothing that was saved is lost.",
+          { detail: trouble.detail },
+        ),
         weight: "serious",
         action: undefined,
       };
     case "not opened":
       return {
         title: t("A conversation could not be opened"),
-        advice: `Nothing was deleted, and everything else still works. Reload to try again. Error: ${trouble.detail}.`,
+        advice: t(
+          "Nothing was deleted, and everything else still works. Reload to try again. Error: {detail}.",
+          { detail: trouble.detail },
+        ),
         weight: "serious",
         action: reload,
       };
@@ -124,20 +131,31 @@ export function troubleWords(
       }
       if (trouble.why === "removed") {
         return {
-          title: `${trouble.by ?? t("An owner")} removed you from ${space}`,
+          title:
+            trouble.by === undefined
+              ? t("An owner removed you from {space}", { space })
+              : t("{name} removed you from {space}", { name: trouble.by, space }),
           advice:
             kind === "conversation"
               ? t(
                   "You will receive nothing new. You can read existing messages until you leave, and export them. Unsent changes are listed under Details.",
                 )
-              : `You will receive nothing new${kind === "workspace" ? ", except in one-to-one conversations" : ""}. You can still read and export what is on this device, including the unsent changes listed under Details.`,
+              : kind === "workspace"
+                ? t(
+                    "You will receive nothing new, except in one-to-one conversations. You can still read and export what is on this device, including the unsent changes listed under Details.",
+                  )
+                : t(
+                    "You will receive nothing new. You can still read and export what is on this device, including the unsent changes listed under Details.",
+                  ),
           weight: "serious",
           action: openSync,
         };
       }
       if (trouble.why === "new keys") {
         return {
-          title: `${capitalize(space)} has new keys that this device has not received yet`,
+          title: capitalize(
+            t("{space} has new keys that this device has not received yet", { space }),
+          ),
           advice: t(
             "They arrive when an owner’s device is online. You can keep working; your changes will be sent then.",
           ),
@@ -146,36 +164,42 @@ export function troubleWords(
         };
       }
       return {
-        title: `You can no longer sync ${space}`,
-        advice: `${endedBecause(trouble.code)} What is on this device stays readable.`,
+        title: t("You can no longer sync {space}", { space }),
+        advice: `${endedBecause(trouble.code)} ${t("What is on this device stays readable.")}`,
         weight: "serious",
         action: openSync,
       };
     case "token needed":
       return {
-        title: `${trouble.relay} requires a token for new spaces`,
-        advice: `Until you enter it, ${space} stays on this device and you cannot invite anyone.`,
+        title: t("{relay} requires a token for new spaces", { relay: trouble.relay }),
+        advice: t(
+          "Until you enter it, {space} stays on this device and you cannot invite anyone.",
+          { space },
+        ),
         weight: "serious",
         action: enterToken,
       };
     case "relay moved":
       return {
-        title: `${capitalize(space)} has moved to ${trouble.relay}`,
+        title: capitalize(t("{space} has moved to {relay}", { space, relay: trouble.relay })),
         advice: t("Members there may not see what you write here."),
         weight: "serious",
         action: { label: t("Continue there"), does: "move" },
       };
     case "relay elsewhere":
       return {
-        title: `${capitalize(space)} uses ${trouble.relay}`,
+        title: capitalize(t("{space} uses {relay}", { space, relay: trouble.relay })),
         advice: t("That relay cannot be reached from here, so your changes stay on this device."),
         weight: "serious",
         action: undefined,
       };
     case "snapshot disputed":
       return {
-        title: `A snapshot of ${space} is invalid`,
-        advice: `One of ${trouble.author}’s devices published a snapshot that does not match this device’s history. Skein ignores it and warns new devices. Your data is not affected. Let ${trouble.author} know.`,
+        title: t("A snapshot of {space} is invalid", { space }),
+        advice: t(
+          "One of {author}’s devices published a snapshot that does not match this device’s history. Skein ignores it and warns new devices. Your data is not affected. Let {author} know.",
+          { author: trouble.author },
+        ),
         weight: "calm",
         action: openSync,
       };
@@ -186,7 +210,9 @@ export function troubleWords(
   }
 }
 
-const capitalize = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
+/** For a sentence that may start with a space's label, after any isolation mark. */
+const capitalize = (sentence: string): string =>
+  sentence.replace(/^\u2068*./u, (start) => start.toLocaleUpperCase(locale));
 
 /** A fork: a copied or restored browser profile wrote conflicting entries. Most forks heal. */
 function forkWords(
@@ -205,7 +231,7 @@ function forkWords(
   }
   if (isStranded === true) {
     return {
-      title: `This device cannot sync ${space}`,
+      title: t("This device cannot sync {space}", { space }),
       advice: t(
         "It was restored from a copy that is too old to merge. Export your unsent changes, then delete the outdated copy from this device.",
       ),
@@ -215,15 +241,15 @@ function forkWords(
   }
   const title =
     author === undefined
-      ? `Two copies of this device are active in ${space}`
-      : `Two copies of ${author}’s device are active in ${space}`;
+      ? t("Two copies of this device are active in {space}", { space })
+      : t("Two copies of {author}’s device are active in {space}", { author, space });
   if (author !== undefined) {
     const seen = healed
-      ? t("You see changes from both")
-      : t("You see changes from only one of them; nothing on this device is lost");
+      ? t("You see changes from both.")
+      : t("You see changes from only one of them; nothing on this device is lost.");
     return {
       title,
-      advice: `${seen}. ${author} should use only one copy.`,
+      advice: `${seen} ${t("{author} should use only one copy.", { author })}`,
       weight: "calm",
       action: openSync,
     };
@@ -251,12 +277,19 @@ function damagedWords(
   { changes, author, shown, sent }: Extract<Trouble, { kind: "damaged" }>,
   space: string,
 ): TroubleWords {
-  const what = `${counted(changes, "change")} ${author === undefined ? "made here" : `by ${author}`}`;
   const isLost = author === undefined && !sent;
   return {
-    title: `This device’s copy of ${space} is damaged`,
+    title: t("This device’s copy of {space} is damaged", { space }),
     advice: [
-      `${what} can no longer be read from its disk.`,
+      author === undefined
+        ? t(
+            "{changes, plural, one {# change} other {# changes}} made here can no longer be read from its disk.",
+            { changes },
+          )
+        : t(
+            "{changes, plural, one {# change} other {# changes}} by {author} can no longer be read from its disk.",
+            { changes, author },
+          ),
       shown ? t("Their content is still shown.") : t("Their content is not shown."),
       isLost
         ? t(
@@ -291,9 +324,11 @@ export function faultWords(fault: SendingFault): string {
     return t("An owner made you a reader, so others may not see this until you can write again.");
   }
   if (fault.code === codes.unknownSpace) {
-    return `${fault.relay} requires a token for new spaces. Enter it to send this.`;
+    return t("{relay} requires a token for new spaces. Enter it to send this.", {
+      relay: fault.relay,
+    });
   }
-  return `${endedBecause(fault.code)} This stays on your device, where you can still copy it.`;
+  return `${endedBecause(fault.code)} ${t("This stays on your device, where you can still copy it.")}`;
 }
 
 function endedBecause(code: number): string {
@@ -327,9 +362,14 @@ export function furtherDevicesWords(members: readonly FurtherDevice[]) {
     ...(isMine ? [t("You")] : []),
     ...members.flatMap(({ name, isMe }) => (isMe ? [] : name)),
   ];
-  const verb = names.length > 1 || isMine ? "are" : "is";
   return {
-    title: `${formatNames(names)} ${verb} using a new device.`,
+    title:
+      isMine && names.length === 1
+        ? t("You are using a new device.")
+        : t("{count, plural, =1 {{names} is} other {{names} are}} using a new device.", {
+            names: formatNames(names),
+            count: names.length,
+          }),
     advice: isMine
       ? t("If you did not add it, someone else has your keys.")
       : t(
