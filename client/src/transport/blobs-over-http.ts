@@ -158,6 +158,7 @@ export class Passes {
     const statement = { suite: suite.id, mode: access.mode, untilMs };
     const message = blobPassMessage({ origin, space: access.tag }, statement);
     const signature = await suite.sign(access.accessKey, blobPassLabel, message);
+    // Untranslated: an HTTP header.
     this.#pass = `Skein ${encodeBlobPass({ ...statement, signature })}`;
     this.#untilMs = untilMs;
     return this.#pass;

@@ -114,6 +114,7 @@ export const SpaceContext = createContext<Space | undefined>(undefined);
 
 export function useAppNavigation(): AppNavigation {
   const navigation = useContext(AppNavigationContext);
+  // Untranslated: an error for developers.
   if (navigation === undefined) throw new Error("This component must be rendered inside the app.");
   return navigation;
 }
@@ -124,6 +125,7 @@ export function useApp(): App {
 
 export function useSpace(): Space {
   const space = useContext(SpaceContext);
+  // Untranslated: an error for developers.
   if (space === undefined) throw new Error("This component must be rendered inside a space.");
   return space;
 }

@@ -4,5 +4,6 @@ import { laterOf } from "../../ui/later.tsx";
 
 export const useProfiles = laterOf(
   (app: App): Promise<Profiles> =>
+    // Untranslated: an error for developers.
     app.profiles?.() ?? Promise.reject(new Error("This app does not support profiles.")),
 );

@@ -26,6 +26,7 @@ export const ConversingContext = createContext<Conversing | undefined>(undefined
 
 export function useConversing(): Conversing {
   const conversing = useContext(ConversingContext);
+  // Untranslated: an error for developers.
   if (conversing === undefined)
     throw new Error("A message must be rendered inside a conversation.");
   return conversing;

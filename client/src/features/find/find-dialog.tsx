@@ -195,7 +195,7 @@ function useTextRows(result: TextSearchResult | undefined): Row[] {
     const { document, excerpt } = text;
     const holder = audienceWith(space, document)?.space ?? space;
     const row = (id: string, where: string, who: string, atMs: number) => ({
-      id: `text ${id}`,
+      id: `text:${id}`,
       words: (
         <span className="find-text">
           <Excerpt text={excerpt} typed={words} />

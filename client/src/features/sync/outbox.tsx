@@ -238,6 +238,7 @@ async function writeAgain(
   if (await isReplaced?.())
     return showNotice(t("The message has since been edited and was left unchanged."));
   const lost = files.length > 0 ? await (await space.files()).say(files) : [];
+  // Untranslated: an error for developers.
   if (lost.length > 0) throw new Error("The attachments are no longer on this device.");
   const channel = await space.openChannel(document);
   const writing =

@@ -27,6 +27,7 @@ export interface Moderation {
 export async function requireModeration(space: {
   moderation?(): Promise<Moderation>;
 }): Promise<Moderation> {
+  // Untranslated: an error for developers.
   if (space.moderation === undefined) throw new Error("This space does not support moderation.");
   return space.moderation();
 }

@@ -26,6 +26,7 @@ export async function openDevice(
   const onBug = options.onBug ?? reportError;
   const name = databaseName(platform.replica);
   const relay = relayOrigin(platform.origin);
+  // Untranslated: an error for developers.
   if (relay === undefined)
     throw new Error(`No relay address can be derived from the origin ${platform.origin}.`);
   const troubles = new Troubles(platform.env.clock);
@@ -43,6 +44,7 @@ export async function openDevice(
   if (opening.kind !== "open") throw new CannotOpenDatabase(opening.kind, opening.detail);
   const {
     unlock = () =>
+      // Untranslated: an error for developers.
       Promise.reject(new Error("The device is locked, and no unlock handler was provided.")),
   } = options;
   const lock = await DeviceLock.open({

@@ -10,6 +10,7 @@ import type { SpaceRecord } from "./space-records.ts";
 export function foundingOf({ certificates: [first] }: SpaceRecord): Founding {
   const certificate = first && parseAccessCertificate(first);
   if (certificate === undefined || isMalformed(certificate)) {
+    // Untranslated: an error for developers.
     throw new Error("The space's first access certificate is missing or malformed.");
   }
   return { adminKey: certificate.adminKey, salt: certificate.salt };

@@ -1,5 +1,6 @@
 /** Warns the user about a write that was lost, and keeps its text for them to copy. */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
+import { t } from "../../language/t.ts";
 import { besideDatabase } from "./beside-database.ts";
 import type { SpaceCore } from "./space-core.ts";
 
@@ -38,8 +39,10 @@ const quotedCharactersMax = 300;
 
 /** Omit the text of a disappearing message, since the warning could outlast it. */
 export function unsentWarning(text?: string): string {
-  const warning = "You left Skein while a message was being saved. Check that it was sent";
-  if (text === undefined) return `${warning}.`;
+  if (text === undefined)
+    return t("You left Skein while a message was being saved. Check that it was sent.");
   const start = Array.from(text).slice(0, quotedCharactersMax).join("");
-  return `${warning}: “${start}${start === text ? "" : "…"}”`;
+  return t("You left Skein while a message was being saved. Check that it was sent: “{text}”", {
+    text: start === text ? text : `${start}…`,
+  });
 }

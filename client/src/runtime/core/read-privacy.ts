@@ -73,6 +73,7 @@ export class ReadPrivacy {
   async known(space: SpaceTag): Promise<Sharing> {
     await this.#opened.promise;
     const sharing = this.#read(space);
+    // Untranslated: an error for developers.
     if (sharing === undefined)
       throw new Error("The read receipt setting is unavailable after loading.");
     return sharing;
@@ -90,6 +91,7 @@ export class ReadPrivacy {
 
   /** Takes effect immediately, and resolves once it is stored. */
   async set(space: SpaceTag, shares: boolean): Promise<void> {
+    // Untranslated: an error for developers.
     if (this.#settings === undefined)
       throw new Error("Settings cannot be changed until the user has entered a name.");
     await this.#settings.set(this.#keyOf(space), shares ? "on" : sharingOff);

@@ -57,6 +57,7 @@ export const showToken = (
   relay: RelayOrigin,
   token: string,
   founding: Uint8Array,
+  // Untranslated: an HTTP header.
 ): Promise<RelayAnswer> => post(device, relay, `Bearer ${token}`, founding);
 
 /**

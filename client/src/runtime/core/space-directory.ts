@@ -44,6 +44,7 @@ export interface SpaceDirectory<Opened extends OpenSpace = OpenSpace> {
 export function personalSpace(held: SpaceDirectory): [SpaceCore, PersonalSettings] {
   const core = held.cores.get().find(({ record }) => record.get().kind === "personal");
   const settings = held.personal.get();
+  // Untranslated: an error for developers.
   if (core === undefined || settings === undefined) throw new Error("This device has no user yet.");
   return [core, settings];
 }

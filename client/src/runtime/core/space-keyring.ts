@@ -7,6 +7,7 @@ import type { SpaceRecord } from "./space-records.ts";
 
 export function keyringOf(device: Device, tag: SpaceTag, { contentKeys }: SpaceRecord): Keyring {
   const [first, ...later] = contentKeys;
+  // Untranslated: an error for developers.
   if (first === undefined) throw new Error(`Space ${tag} has no content key.`);
   const keyring = new Keyring(device.suite, tag, first);
   for (const key of later) keyring.use(keyring.add(key));

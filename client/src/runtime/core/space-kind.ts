@@ -6,6 +6,7 @@ import type { KindOfSpace } from "../api/space-kind.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 /** The name stored in the genesis of a user's private notes space. */
+// Untranslated: a stored marker.
 export const onlyMeName = "Only me";
 
 /** Can change when the membership is first read: until then, a guest's copy counts as a workspace. */

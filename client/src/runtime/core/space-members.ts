@@ -137,6 +137,7 @@ export class SpaceMembers {
     if (member === this.#core.me) return this.#core.identity().name;
     // Use the name from the enclosing space. Otherwise a member could impersonate someone who is
     // not in the conversation.
+    // Untranslated: names reach exports and the matching of mentions.
     if (this.#core.outer !== undefined && !hostsGuests(this.#core))
       return this.#core.outer()?.nameOf(member) || "Somebody";
     const outlined = this.#core.preview?.outline?.names.get(member);

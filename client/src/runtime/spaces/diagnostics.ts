@@ -31,6 +31,7 @@ export interface DiagnosticsInput {
 export async function diagnose(input: DiagnosticsInput): Promise<string> {
   const { device, cores, status, storage, troubles, isLeading } = input;
   const lines = [
+    // Untranslated: a report for developers.
     `Skein, protocol ${protocolVersion}, tabs ${tabsVersion}`,
     `at ${new Date(device.env.clock.now()).toISOString()}`,
     `browser: ${device.platform.describe()}`,

@@ -27,6 +27,7 @@ export async function untilFilesAreSent(
   scheduler = new Scheduler(),
 ): Promise<void> {
   const areSent = async (): Promise<boolean> => (await outgoingFiles(kv, tag)).every(isGivenUp);
+  // Untranslated: an error for developers.
   if (!(await scheduler.poll(pollEveryMs, areSent))) throw new Error("The tab was closed.");
 }
 

@@ -40,6 +40,7 @@ export class SpaceExit {
     await this.#host.openWithin(tag);
     const records = await this.#host.records.all();
     const itself = records.find(({ key, value }) => key === tag && value.kind !== "personal");
+    // Untranslated: an error for developers.
     if (itself === undefined) throw new Error(`The space ${tag} is not open on this device.`);
     const isChanged = after(itself.value, event).left !== itself.value.left;
     const inner = isChanged ? records.filter(({ value }) => value.within === tag) : [];

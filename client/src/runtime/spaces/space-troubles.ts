@@ -1,6 +1,7 @@
 /** Raises and clears the problems shown to the user, from the leader tab's status of a space. */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
+import { t } from "../../language/t.ts";
 import type { Network } from "../api/sync.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { HoleFact, SpaceStatus } from "../core/status.ts";
@@ -113,7 +114,7 @@ function reportDamage(core: SpaceCore, holes: readonly HoleFact[]): void {
 function othersName(core: SpaceCore, replica: ReplicaId): string | undefined {
   if (replica === core.replica) return undefined;
   const member = core.membership.get().memberByReplica.get(replica);
-  return member === undefined ? "somebody unknown" : core.nameOf(member);
+  return member === undefined ? t("somebody unknown") : core.nameOf(member);
 }
 
 /** @public Former names, for programs written against earlier releases. */
