@@ -15,6 +15,7 @@ import { InstallHint } from "../features/devices/install-hint.tsx";
 import { OwnJoinRequests } from "../features/invites/asked.tsx";
 import { JoinForm } from "../features/invites/join-form.tsx";
 import { linksDevice } from "../model/places/place.ts";
+import { LanguagePicker } from "../features/settings/language-picker.tsx";
 import { SpaceForm } from "../features/spaces/space-form.tsx";
 import { ProblemList } from "../features/spaces/troubles-bar.tsx";
 import { Form } from "../ui/form.tsx";
@@ -99,6 +100,7 @@ export function Onboarding({ link, onLinkDone }: OnboardingProps) {
           </Button>
         )}
         {me === undefined && !isLinking && <InstallHint link={link} />}
+        {(me === undefined || invite !== undefined) && !isLinking && <LanguagePicker link={link} />}
       </div>
     </main>
   );

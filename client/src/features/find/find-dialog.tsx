@@ -423,7 +423,7 @@ function useEntries(): Entry[] {
       t("Settings"),
       Settings,
       { kind: "settings" },
-      "name profile devices recovery notifications privacy appearance theme dark light",
+      "name profile devices recovery notifications privacy appearance theme dark light language",
     ),
     command(
       t("Link a device"),

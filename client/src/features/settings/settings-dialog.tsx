@@ -9,6 +9,7 @@ import type { SettingsSection } from "../common/app-context.ts";
 import { NotificationSettings } from "../unread/notification-settings.tsx";
 import { AppearanceSettings } from "./appearance-settings.tsx";
 import { DeviceSettings } from "./device-settings.tsx";
+import { LanguageSettings } from "./language-settings.tsx";
 import { PrivacySettings } from "./privacy-settings.tsx";
 import { ProfileSettings } from "./profile-settings.tsx";
 import { usePhone } from "../../ui/media.ts";
@@ -25,7 +26,16 @@ const sections: readonly Section[] = [
   { id: "devices", title: t("Devices and recovery"), content: <DeviceSettings /> },
   { id: "notifications", title: t("Notifications"), content: <NotificationSettings /> },
   { id: "privacy", title: t("Privacy"), content: <PrivacySettings /> },
-  { id: "appearance", title: t("Appearance"), content: <AppearanceSettings /> },
+  {
+    id: "appearance",
+    title: t("Appearance"),
+    content: (
+      <>
+        <AppearanceSettings />
+        <LanguageSettings />
+      </>
+    ),
+  },
 ];
 
 export interface SettingsDialogProps {
