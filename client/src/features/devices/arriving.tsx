@@ -1,5 +1,6 @@
 /** The first page on a newly linked device. It opens the first of the user's spaces to sync. */
 import { useEffect, useState } from "react";
+import { isolate, t } from "../../language/t.ts";
 import type { Observable } from "../../platform/observable.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
@@ -29,12 +30,12 @@ export function Arriving({ onSkip }: ArrivingProps) {
   return (
     <>
       <h1 className="first-title">
-        {arrival.kind === "nothing" ? "No spaces found" : "Syncing your spaces"}
+        {arrival.kind === "nothing" ? t("No spaces found") : t("Syncing your spaces")}
       </h1>
       <output className="first-lead">{statusText(arrival)}</output>
       {arrival.kind !== "coming" && (
         <Button wide look={arrival.kind === "nothing" ? "primary" : "plain"} onPress={onSkip}>
-          Start fresh
+          {t("Start fresh")}
         </Button>
       )}
     </>
@@ -44,12 +45,16 @@ export function Arriving({ onSkip }: ArrivingProps) {
 function statusText(arrival: Arrival): string {
   switch (arrival.kind) {
     case "coming":
-      return `${arrival.names.join(", ")}: opening …`;
+      return t("{spaces}: opening …", { spaces: arrival.names.map(isolate).join(", ") });
     case "nothing":
-      return "This relay has none of your spaces. If you used Skein at another address, open it there. If that address is gone, ask for a new invite: you rejoin as the same member. If you have only just linked this device, keep the other one open for a moment.";
+      return t(
+        "This relay has none of your spaces. If you used Skein at another address, open it there. If that address is gone, ask for a new invite: you rejoin as the same member. If you have only just linked this device, keep the other one open for a moment.",
+      );
     case "looking":
       return arrival.isConnected
-        ? "Looking for your spaces …"
-        : "Your spaces will sync when the relay responds. You can close this page and come back.";
+        ? t("Looking for your spaces …")
+        : t(
+            "Your spaces will sync when the relay responds. You can close this page and come back.",
+          );
   }
 }

@@ -1,5 +1,6 @@
 /** A dialog that downloads everything on this device as one file, encrypted with a passphrase. */
 import { useState } from "react";
+import { t } from "../../language/t.ts";
 import { saveBlob } from "../files/save-file.ts";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
@@ -19,7 +20,7 @@ const fileName = (): string => `skein-${isoDay(Date.now())}.backup`;
 
 type State =
   | { readonly kind: "asking"; readonly problem?: string }
-  | { readonly kind: "writing"; readonly what: string }
+  | { readonly kind: "writing"; readonly what?: string }
   | { readonly kind: "done"; readonly damage: string | undefined };
 
 export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
@@ -29,10 +30,11 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
   const [state, setState] = useState<State>({ kind: "asking" });
   const isWriting = state.kind === "writing";
   const make = async (secret: string | undefined) => {
-    setState({ kind: "writing", what: "the keys" });
+    setState({ kind: "writing" });
     if ((await app.recoveryWords(secret)) === undefined) {
-      const problem =
-        "Your identity was created before Skein supported backups. Link a second device or export your spaces instead.";
+      const problem = t(
+        "Your identity was created before Skein supported backups. Link a second device or export your spaces instead.",
+      );
       return setState({ kind: "asking", problem });
     }
     const onSpace = (what: string) => setState({ kind: "writing", what });
@@ -41,12 +43,13 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
     setState({ kind: "done", damage: backupDamageText(backup) });
   };
   return (
-    <Dialog title="Back up this device" onClose={onClose}>
+    <Dialog title={t("Back up this device")} onClose={onClose}>
       {state.kind === "done" ? (
         <div className="dialog-content">
           <output>
-            Your backup is downloading. Store it away from this device and keep the passphrase
-            separately. The file cannot be opened without it.
+            {t(
+              "Your backup is downloading. Store it away from this device and keep the passphrase separately. The file cannot be opened without it.",
+            )}
           </output>
           <FormError>{state.damage}</FormError>
           <DoneAction onPress={onClose} />
@@ -61,32 +64,37 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
                 make(secret).catch(() =>
                   setState({
                     kind: "asking",
-                    problem: "The backup could not be saved. Check that there is enough storage.",
+                    problem: t(
+                      "The backup could not be saved. Check that there is enough storage.",
+                    ),
                   }),
                 );
               }}
             >
               <p className="panel-quiet">
-                Save your keys and all spaces on this device, including private conversations and
-                files, in one encrypted file. Use it to continue as {me?.name} on a new device, even
-                without a relay.
+                {t(
+                  "Save your keys and all spaces on this device, including private conversations and files, in one encrypted file. Use it to continue as {name} on a new device, even without a relay.",
+                  { name: me?.name ?? "" },
+                )}
               </p>
               <TextField
-                label="Passphrase"
+                label={t("Passphrase")}
                 value={passphrase}
                 onChange={setPassphrase}
                 startsFocused
-                hint="Use at least 12 characters, such as four unrelated words."
+                hint={t("Use at least 12 characters, such as four unrelated words.")}
                 problem={state.kind === "asking" ? state.problem : undefined}
               />
               {isWriting && (
                 <output className="field-hint">
-                  Backing up <bdi>{state.what}</bdi> …
+                  {state.what === undefined
+                    ? t("Backing up the keys …")
+                    : t("Backing up {space} …", { space: state.what })}
                 </output>
               )}
               <div className="dialog-actions">
                 <Button look="quiet" onPress={onClose}>
-                  Not now
+                  {t("Not now")}
                 </Button>
                 <Button
                   submits
@@ -94,7 +102,7 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
                   isBusy={isWriting}
                   isDisabled={passphrase.trim().length < passphraseLengthMin}
                 >
-                  Create backup
+                  {t("Create backup")}
                 </Button>
               </div>
             </Form>

@@ -1,19 +1,20 @@
 /** Interface text that explains why a backup cannot be opened or is incomplete. */
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
+import { t } from "../../language/t.ts";
 import type { SealedFault } from "../../model/backup/sealed-file.ts";
 import { formatNames } from "../../model/text/list-words.ts";
 import type { Backup } from "../../runtime/api/transfer.ts";
 
 const unnamedSpaceLabels: Readonly<Partial<Record<SpaceKind, string>>> = {
-  personal: "your settings",
-  direct: "a direct conversation",
+  personal: t("your settings", { context: "name of a space in a backup" }),
+  direct: t("a direct conversation", { context: "name of a space in a backup" }),
 };
 
 const faultMessages: Readonly<Record<SealedFault, string>> = {
-  "no backup": "This file is not a Skein backup.",
-  "newer version": "This backup is from a newer version of Skein. Reload the page to update.",
-  "wrong passphrase": "Incorrect passphrase.",
-  damaged: "The file is damaged or incomplete. Try another copy.",
+  "no backup": t("This file is not a Skein backup."),
+  "newer version": t("This backup is from a newer version of Skein. Reload the page to update."),
+  "wrong passphrase": t("Incorrect passphrase."),
+  damaged: t("The file is damaged or incomplete. Try another copy."),
 };
 
 /** Returns undefined if the error was not caused by the file. */
@@ -26,9 +27,14 @@ export function faultOf(error: unknown): string | undefined {
 export function backupDamageText({ damaged }: Pick<Backup, "damaged">): string | undefined {
   if (damaged.length === 0) return undefined;
   const names = new Set(
-    damaged.map(({ kind, name, title }) => title ?? unnamedSpaceLabels[kind] ?? `“${name}”`),
+    damaged.map(
+      ({ kind, name, title }) => title ?? unnamedSpaceLabels[kind] ?? t("“{name}”", { name }),
+    ),
   );
-  return `This backup is incomplete. Part of the history of ${formatNames([...names])} is damaged on this device and has not been recovered yet. Keep your earlier backups, and back up again when a device with that history is online.`;
+  return t(
+    "This backup is incomplete. Part of the history of {spaces} is damaged on this device and has not been recovered yet. Keep your earlier backups, and back up again when a device with that history is online.",
+    { spaces: formatNames([...names]) },
+  );
 }
 
 /** @public Former names, for programs written against earlier releases. */

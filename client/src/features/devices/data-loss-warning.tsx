@@ -1,8 +1,10 @@
 /** Warns that Safari erases unused sites, and asks users to save recovery words that only one device stores. */
 import { useEffect, useState } from "react";
 import { X } from "lucide-react";
+import { t } from "../../language/t.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { OwnDevice } from "../../runtime/api/devices.ts";
+import { rich } from "../../ui/rich.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
@@ -33,27 +35,31 @@ export function DataLossWarning() {
     <BarLine>
       <Shape of="alert" />
       <span className="trouble-words">
-        {isToInstall ? (
-          <>
-            <b>Install Skein to keep your data.</b> This browser erases it after seven days without
-            a visit.
-          </>
-        ) : (
-          <>
-            <b>
-              {isOnlyDevice ? "This is your only device." : "You have only one managing device."}
-            </b>{" "}
-            Save your recovery words in case you lose it.
-          </>
-        )}
+        {isToInstall
+          ? rich(
+              "<b>Install Skein to keep your data.</b> This browser erases it after seven days without a visit.",
+              { b: <b /> },
+            )
+          : isOnlyDevice
+            ? rich(
+                "<b>This is your only device.</b> Save your recovery words in case you lose it.",
+                { b: <b /> },
+              )
+            : rich(
+                "<b>You have only one managing device.</b> Save your recovery words in case you lose it.",
+                { b: <b /> },
+              )}
       </span>
       <Button
         size="small"
         onPress={() => show({ kind: isToInstall ? "install" : "recovery words" })}
       >
-        {isToInstall ? "Install" : "Save words"}
+        {isToInstall ? t("Install") : t("Save words")}
       </Button>
-      <IconButton label="Remind me later" onPress={isToInstall ? postponeInstall : postponeWords}>
+      <IconButton
+        label={t("Remind me later")}
+        onPress={isToInstall ? postponeInstall : postponeWords}
+      >
         <X aria-hidden />
       </IconButton>
     </BarLine>

@@ -1,5 +1,6 @@
 /** Revoked devices with their progress, and signed-out devices, which can still be revoked. */
 import { type ReactNode, useEffect, useState } from "react";
+import { t } from "../../language/t.ts";
 import type { DeviceManager, FormerDevice, RevokedState } from "../../runtime/api/devices.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
@@ -12,14 +13,14 @@ export function FormerDevices(): ReactNode {
   const app = useApp();
   const [manager, setManager] = useState<DeviceManager>();
   useEffect(() => {
-    attempt(app.deviceManager().then(setManager), "Your devices could not be listed.");
+    attempt(app.deviceManager().then(setManager), t("Your devices could not be listed."));
   }, [app]);
   const devices = useMaybeObservable(manager?.former) ?? [];
   if (manager === undefined || devices.length === 0) return null;
   return (
     <section className="field" aria-labelledby="former-devices">
       <h3 className="field-label" id="former-devices">
-        Former devices
+        {t("Former devices")}
       </h3>
       <ul className="own-devices stack">
         {devices.map((former) => (
@@ -27,7 +28,11 @@ export function FormerDevices(): ReactNode {
             {former.isRevoked ? (
               <Revoked former={former} manager={manager} />
             ) : (
-              <Line former={former} aside="Signed out" action="Revoke" />
+              <Line
+                former={former}
+                aside={t("Signed out")}
+                action={{ text: t("Revoke …"), label: t("Revoke {name}", { name: former.name }) }}
+              />
             )}
           </li>
         ))}
@@ -39,7 +44,7 @@ export function FormerDevices(): ReactNode {
 interface LineProps {
   readonly former: FormerDevice;
   readonly aside: string;
-  readonly action?: string;
+  readonly action?: { readonly text: string; readonly label: string };
 }
 
 function Line({ former, aside, action }: LineProps): ReactNode {
@@ -54,10 +59,10 @@ function Line({ former, aside, action }: LineProps): ReactNode {
         <Button
           size="small"
           look="quiet"
-          label={`${action} ${former.name}`}
+          label={action.label}
           onPress={() => show({ kind: "revoke device", ...former })}
         >
-          {action} …
+          {action.text}
         </Button>
       )}
     </div>
@@ -80,7 +85,7 @@ function Revoked({
       const next = await manager.stateOf(device);
       if (turn === latest) setState(next);
     };
-    const refresh = (): void => attempt(read(), "The revocation could not be checked.");
+    const refresh = (): void => attempt(read(), t("The revocation could not be checked."));
     refresh();
     return manager.changed.subscribe(refresh);
   }, [manager, device]);
@@ -88,29 +93,34 @@ function Revoked({
   return (
     <div className="stack">
       {state.isListSafe ? (
-        <Line former={former} aside={`Revoked. ${remainingRisk(custody) ?? ""}`} />
+        <Line former={former} aside={`${t("Revoked.")} ${remainingRisk(custody) ?? ""}`} />
       ) : (
         <Line
           former={former}
-          aside="Revocation pending: your settings are waiting for new keys"
-          action="Finish revoking"
+          aside={t("Revocation pending: your settings are waiting for new keys")}
+          action={{
+            text: t("Finish revoking …"),
+            label: t("Finish revoking {name}", { name: former.name }),
+          }}
         />
       )}
       <RevocationProgress device={device} />
       {state.lost.map(({ tag, name }) => (
         <div className="own-device" key={tag}>
           <span className="own-device-words">
-            <bdi>{name || "A conversation"}</bdi>
+            <bdi>{name || t("A conversation")}</bdi>
             <span className="text-aside">
-              Left from that device. Restore it if that was not you
+              {t("Left from that device. Restore it if that was not you")}
             </span>
           </span>
           <Button
             size="small"
-            label={`Restore ${name || "conversation"}`}
-            onPress={() => attempt(manager.restoreSpace(device, tag), "That could not be saved.")}
+            label={name ? t("Restore {name}", { name }) : t("Restore conversation")}
+            onPress={() =>
+              attempt(manager.restoreSpace(device, tag), t("That could not be saved."))
+            }
           >
-            Restore
+            {t("Restore")}
           </Button>
         </div>
       ))}

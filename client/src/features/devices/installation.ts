@@ -1,3 +1,5 @@
+import { t } from "../../language/t.ts";
+
 /** The personal setting that is "1" once the user has looked at their recovery words. */
 export const recoverySeenKey = "recovery/seen";
 
@@ -13,12 +15,16 @@ export function installation(): Installation {
   const isWebKit = /iPhone|iPad|Macintosh/.test(userAgent) && !/Chrome\/|Firefox\//.test(userAgent);
   // An iPad's user agent says Macintosh, so detect it by touch support.
   const apple =
-    maxTouchPoints > 0 ? "Tap Share, then Add to Home Screen." : "Choose File, then Add to Dock.";
+    maxTouchPoints > 0
+      ? t("Tap Share, then Add to Home Screen.")
+      : t("Choose File, then Add to Dock.");
   return {
     isWebKit,
     isInstalled:
       matchMedia("(display-mode: standalone)").matches ||
       Reflect.get(navigator, "standalone") === true,
-    steps: isWebKit ? apple : "Open the browser’s menu and choose Install or Add to Home screen.",
+    steps: isWebKit
+      ? apple
+      : t("Open the browser’s menu and choose Install or Add to Home screen."),
   };
 }

@@ -5,7 +5,9 @@
  */
 import { useCallback, useEffect, useRef, useState } from "react";
 import { Copy } from "lucide-react";
+import { t } from "../../language/t.ts";
 import type { App } from "../../runtime/api/app.ts";
+import { rich } from "../../ui/rich.tsx";
 import { QrCode } from "../../ui/qr-code.tsx";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
@@ -68,7 +70,7 @@ function LinkingFlow({
         open.current = result;
         setLinking(result);
       })
-      .catch(() => setProblem("Linking failed in this browser. Please try again."))
+      .catch(() => setProblem(t("Linking failed in this browser. Please try again.")))
       .finally(() => setBusy(false));
   }, []);
   const begin = (linkOrWords: string | undefined) => {
@@ -107,16 +109,20 @@ function LinkingFlow({
       <div className="linking stack-loose">
         <p className="panel-quiet">
           {isNew
-            ? "This link came from your other device. Everything you have there will sync to this one."
-            : "The device that showed this link will get access to everything you have here. Continue only if it is yours and you have it with you."}
+            ? t(
+                "This link came from your other device. Everything you have there will sync to this one.",
+              )
+            : t(
+                "The device that showed this link will get access to everything you have here. Continue only if it is yours and you have it with you.",
+              )}
         </p>
         <FormError>{problem}</FormError>
         <div className="dialog-actions">
           <Button look="quiet" onPress={onClose}>
-            Not now
+            {t("Not now")}
           </Button>
           <Button look="primary" startsFocused isBusy={busy} onPress={() => begin(link)}>
-            {isNew ? "Link this device" : "Link that device"}
+            {isNew ? t("Link this device") : t("Link that device")}
           </Button>
         </div>
       </div>
@@ -159,18 +165,16 @@ function Entry({ busy, problem, onBegin, onRestore, onClose }: EntryProps) {
       }}
     >
       <p className="panel-quiet">
-        {recovers ? (
-          "Enter the twelve recovery words that you wrote down."
-        ) : (
-          <>
-            On your other device, open <b>Settings</b>, go to Devices and recovery, and choose{" "}
-            <b>Link a device</b>. Scan the QR code with this device’s camera, or enter the link.
-          </>
-        )}
+        {recovers
+          ? t("Enter the twelve recovery words that you wrote down.")
+          : rich(
+              "On your other device, open <b>Settings</b>, go to Devices and recovery, and choose <b>Link a device</b>. Scan the QR code with this device’s camera, or enter the link.",
+              { b: <b /> },
+            )}
       </p>
       <TextField
         key={String(recovers)}
-        label={recovers ? "Your recovery words" : "Link or one-time code"}
+        label={recovers ? t("Your recovery words") : t("Link or one-time code")}
         value={text}
         onChange={setText}
         startsFocused
@@ -178,11 +182,11 @@ function Entry({ busy, problem, onBegin, onRestore, onClose }: EntryProps) {
       />
       <div className="dialog-actions">
         <Button look="quiet" onPress={onClose}>
-          Back
+          {t("Back")}
         </Button>
         {!recovers && (
           <Button isDisabled={busy} onPress={() => onBegin(undefined)}>
-            Show a code here
+            {t("Show a code here")}
           </Button>
         )}
         <Button
@@ -191,7 +195,7 @@ function Entry({ busy, problem, onBegin, onRestore, onClose }: EntryProps) {
           isDisabled={text.trim() === ""}
           isBusy={busy}
         >
-          Continue
+          {t("Continue")}
         </Button>
       </div>
       <Button
@@ -203,10 +207,10 @@ function Entry({ busy, problem, onBegin, onRestore, onClose }: EntryProps) {
           setTried("");
         }}
       >
-        {recovers ? "Use a one-time code" : "Use recovery words"}
+        {recovers ? t("Use a one-time code") : t("Use recovery words")}
       </Button>
       <Button look="quiet" wide isDisabled={busy} onPress={onRestore}>
-        Restore from a backup
+        {t("Restore from a backup")}
       </Button>
     </Form>
   );
@@ -225,8 +229,8 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
     case "waiting":
       return linking.shown === undefined ? (
         <div className="linking stack-loose">
-          <output>Looking for the other device …</output>
-          <p className="panel-quiet">Keep Skein open there, with the code on its screen.</p>
+          <output>{t("Looking for the other device …")}</output>
+          <p className="panel-quiet">{t("Keep Skein open there, with the code on its screen.")}</p>
           <Cancel onClose={onClose} />
         </div>
       ) : (
@@ -237,10 +241,14 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
         <div className="linking stack-loose">
           <p>
             {state.agreed
-              ? "Now confirm on the other device."
-              : "Does your other device show the same six digits?"}
+              ? t("Now confirm on the other device.")
+              : t("Does your other device show the same six digits?")}
           </p>
-          <output className="linking-digits" aria-label={state.digits.replaceAll(/\d/g, "$& ")}>
+          <output
+            className="linking-digits"
+            dir="ltr"
+            aria-label={state.digits.replaceAll(/\d/g, "$& ")}
+          >
             {state.digits.slice(0, 3)} {state.digits.slice(3)}
           </output>
           {state.agreed ? (
@@ -248,10 +256,10 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
           ) : (
             <div className="dialog-actions">
               <Button look="danger" onPress={() => linking.compared(false)}>
-                No, they differ
+                {t("No, they differ")}
               </Button>
               <Button look="primary" onPress={() => linking.compared(true)}>
-                Yes, they match
+                {t("Yes, they match")}
               </Button>
             </div>
           )}
@@ -262,8 +270,8 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
         <div className="linking stack-loose">
           <output>
             {isNew
-              ? "This device is now linked."
-              : "The other device is now linked. Your spaces are syncing to it."}
+              ? t("This device is now linked.")
+              : t("The other device is now linked. Your spaces are syncing to it.")}
           </output>
           {!isNew && <SaveWordsPrompt />}
           <DoneAction onPress={onClose} />
@@ -274,8 +282,14 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
         <div className="linking stack-loose">
           <FormError>
             {state.needsToken
-              ? `The relay ${state.relay} is private. To link a device, first join a space there or enter the operator’s token. If you are a member, ask the operator to raise SKEIN_MEMBER_SPACES.`
-              : `The relay ${state.relay} is not responding, and both devices need it to link. Retrying automatically.`}
+              ? t(
+                  "The relay {relay} is private. To link a device, first join a space there or enter the operator’s token. If you are a member, ask the operator to raise SKEIN_MEMBER_SPACES.",
+                  { relay: state.relay },
+                )
+              : t(
+                  "The relay {relay} is not responding, and both devices need it to link. Retrying automatically.",
+                  { relay: state.relay },
+                )}
           </FormError>
           <Cancel onClose={onClose} />
         </div>
@@ -286,10 +300,10 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
           <FormError>{linkingEndedMessages[state.why]}</FormError>
           <div className="dialog-actions">
             <Button look="quiet" onPress={onClose}>
-              Close
+              {t("Close")}
             </Button>
             <Button look="primary" startsFocused onPress={onAgain}>
-              Start over
+              {t("Start over")}
             </Button>
           </div>
         </div>
@@ -308,28 +322,35 @@ function Code({ link, words, isNew, onClose }: CodeProps) {
   return (
     <div className="linking stack-loose">
       <p className="panel-quiet">
-        Scan this with {isNew ? "the device where you already use Skein" : "your new device"}, or
-        open the link there.
+        {isNew
+          ? t("Scan this with the device where you already use Skein, or open the link there.")
+          : t("Scan this with your new device, or open the link there.")}
       </p>
-      <QrCode text={link} label="QR code that links the other device" />
+      <QrCode text={link} label={t("QR code that links the other device")} />
       <TextField
-        label="Link"
+        label={t("Link")}
         value={link}
         isReadOnly
-        hint="Use this only for your own devices. It works once, for ten minutes, while this dialog is open."
+        hint={t(
+          "Use this only for your own devices. It works once, for ten minutes, while this dialog is open.",
+        )}
         after={
-          <Button icon={<Copy aria-hidden />} onPress={() => copyShown(link, "Link copied.")}>
-            Copy
+          <Button icon={<Copy aria-hidden />} onPress={() => copyShown(link, t("Link copied."))}>
+            {t("Copy")}
           </Button>
         }
       />
       {!isNew && (
-        <Disclosure label="Type a one-time code instead">
+        <Disclosure label={t("Type a one-time code instead")}>
           <p className="panel-quiet">
-            On the new device, choose <b>I use Skein on another device</b> and type this code. Do
-            not keep it: it cannot recover anything.
+            {rich(
+              "On the new device, choose <b>I use Skein on another device</b> and type this code. Do not keep it: it cannot recover anything.",
+              { b: <b /> },
+            )}
           </p>
-          <p className="linking-words">{oneTimeCode(words)}</p>
+          <p className="linking-words" dir="ltr">
+            {oneTimeCode(words)}
+          </p>
         </Disclosure>
       )}
       <Cancel onClose={onClose} />
@@ -340,7 +361,7 @@ function Code({ link, words, isNew, onClose }: CodeProps) {
 const Cancel = ({ onClose }: { readonly onClose: () => void }) => (
   <div className="dialog-actions">
     <Button look="quiet" onPress={onClose}>
-      Cancel
+      {t("Cancel")}
     </Button>
   </div>
 );

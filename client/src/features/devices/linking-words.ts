@@ -1,46 +1,57 @@
 /** Interface text that explains why linking failed and what the user can do. */
 import type { WhyEnded } from "@skein/shared/space/linking.ts";
 import { parseCarried } from "@skein/shared/space/linking-secret.ts";
+import { t } from "../../language/t.ts";
 import type { LinkingRefusal } from "../../runtime/api/devices.ts";
 
 export const linkingEndedMessages: Readonly<Record<WhyEnded, string>> = {
-  stopped: "Linking was cancelled. Nothing was shared.",
-  "stopped there": "The other device cancelled linking. Nothing was shared.",
-  "digits differ":
+  stopped: t("Linking was cancelled. Nothing was shared."),
+  "stopped there": t("The other device cancelled linking. Nothing was shared."),
+  "digits differ": t(
     "The digits did not match, so someone else may have seen the link. Nothing was shared. Start over and keep the code private.",
-  "somebody else":
+  ),
+  "somebody else": t(
     "A third device used this link, so it is no longer valid. Nothing was shared. Start over and keep the code private.",
-  forged:
+  ),
+  forged: t(
     "The other device sent an unexpected response. Nothing was shared. Start over and keep the code private.",
-  expired: "The link expired after ten minutes. Start over with both devices at hand.",
-  "both known":
+  ),
+  expired: t("The link expired after ten minutes. Start over with both devices at hand."),
+  "both known": t(
     "Both devices are already set up. Only a new device can be linked. Open Skein in a new browser profile on the device you want to add.",
-  "both new":
+  ),
+  "both new": t(
     "Both devices are new. On the device where you already use Skein, open Settings, Devices and recovery, Link a device.",
-  "newer version": "One device has a newer version of Skein. Reload both pages and start over.",
+  ),
+  "newer version": t("One device has a newer version of Skein. Reload both pages and start over."),
 };
 
 export function linkingRefusalText(refusal: LinkingRefusal): string {
   switch (refusal.reason) {
     case "neither":
-      return "That is too short. Check that you entered all of it.";
+      return t("That is too short. Check that you entered all of it.");
     case "damaged":
-      return "Part of this link is missing. Copy the whole link again.";
+      return t("Part of this link is missing. Copy the whole link again.");
     case "count":
-      return "There should be twelve words.";
+      return t("There should be twelve words.");
     case "word":
-      return `“${refusal.word ?? ""}” is not a valid word. Check its spelling.`;
+      return t("“{word}” is not a valid word. Check its spelling.", { word: refusal.word ?? "" });
     case "order":
-      return "These words are not valid together. Check their order and spelling.";
+      return t("These words are not valid together. Check their order and spelling.");
     case "not here":
-      return "These are recovery words. They only work on a device that has not been set up yet.";
+      return t(
+        "These are recovery words. They only work on a device that has not been set up yet.",
+      );
     case "not from here":
-      return "Linking needs your recovery words or a managing device, usually the one you set up first.";
+      return t(
+        "Linking needs your recovery words or a managing device, usually the one you set up first.",
+      );
   }
 }
 
-export const wrongRecoveryWordsText =
-  "These are not your recovery words. Check their order and spelling.";
+export const wrongRecoveryWordsText = t(
+  "These are not your recovery words. Check their order and spelling.",
+);
 
 /** Makes the linking words look unlike recovery words. Every version ignores case and hyphens. */
 export const oneTimeCode = (words: string): string => words.toUpperCase().replaceAll(" ", "-");
@@ -50,8 +61,10 @@ export function mixUpText(text: string, expected: "linking" | "recovery"): strin
   const { kind } = parseCarried(text);
   if (kind === expected || kind === "refusal") return undefined;
   return kind === "linking"
-    ? "This is a one-time code for linking a device, not your recovery words."
-    : "These are recovery words, not a one-time code. Choose “Use recovery words” to continue with them.";
+    ? t("This is a one-time code for linking a device, not your recovery words.")
+    : t(
+        "These are recovery words, not a one-time code. Choose “Use recovery words” to continue with them.",
+      );
 }
 
 /** @public Former names, for programs written against earlier releases. */

@@ -3,6 +3,7 @@
  * out of each space, then erases this device (see docs/design/devices.md).
  */
 import { useState } from "react";
+import { t } from "../../language/t.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { allAudiences } from "../../runtime/api/audiences.ts";
 import { useAppNavigation } from "../common/app-context.ts";
@@ -29,7 +30,7 @@ export function NewKeysDialog({ onClose }: { readonly onClose: () => void }) {
     const isCopied = await copyText(
       resetStepsText(spaces.flatMap((space) => resetStepOf(space) ?? [])),
     );
-    showNotice(isCopied ? "Steps copied." : "The steps could not be copied.");
+    showNotice(isCopied ? t("Steps copied.") : t("The steps could not be copied."));
   };
   const erase = () => {
     if (state === "reading") return setState("asking");
@@ -37,14 +38,14 @@ export function NewKeysDialog({ onClose }: { readonly onClose: () => void }) {
     app.lock.erase().catch(() => setState("failed"));
   };
   return (
-    <Dialog title="Reset identity" size="wide" onClose={onClose}>
+    <Dialog title={t("Reset identity")} size="wide" onClose={onClose}>
       <div className="dialog-content">
         <p>
-          Anyone with your unlocked device, your recovery words, or a backup and its passphrase can
-          read and write as you. You cannot take those keys back, but you can switch to a new
-          identity with new keys. They keep whatever they have already seen.
+          {t(
+            "Anyone with your unlocked device, your recovery words, or a backup and its passphrase can read and write as you. You cannot take those keys back, but you can switch to a new identity with new keys. They keep whatever they have already seen.",
+          )}
         </p>
-        <h3 className="new-keys-step">1. In each space, as soon as you can</h3>
+        <h3 className="new-keys-step">{t("1. In each space, as soon as you can")}</h3>
         <ul className="new-keys-spaces stack">
           {spaces.map((space) => (
             <ResetStepItem key={space.tag} space={space} />
@@ -52,33 +53,35 @@ export function NewKeysDialog({ onClose }: { readonly onClose: () => void }) {
           {away.map(({ tag, name }) => (
             <li key={tag}>
               <p>
-                <bdi className="new-keys-space">{name}</bdi> Not on this device. Open it from the
-                list of spaces, then check here again.
+                <bdi className="new-keys-space">{name}</bdi>{" "}
+                {t("Not on this device. Open it from the list of spaces, then check here again.")}
               </p>
             </li>
           ))}
         </ul>
         <p>{directConversationsText}</p>
-        <h3 className="new-keys-step">2. Create a new identity</h3>
+        <h3 className="new-keys-step">{t("2. Create a new identity")}</h3>
         <p>
-          Sign out your other devices and erase this one. Then enter your name, join with the new
-          invite links, write down your new recovery words and link your devices again. Your old
-          recovery words and backups restore only the old identity.
+          {t(
+            "Sign out your other devices and erase this one. Then enter your name, join with the new invite links, write down your new recovery words and link your devices again. Your old recovery words and backups restore only the old identity.",
+          )}
         </p>
         {state !== "reading" && (
           <FormError>
             {state === "failed"
-              ? "This device could not be erased. Please try again."
-              : "This erases everything on this device, including these steps and unsent changes. Have you exported what you need?"}
+              ? t("This device could not be erased. Please try again.")
+              : t(
+                  "This erases everything on this device, including these steps and unsent changes. Have you exported what you need?",
+                )}
           </FormError>
         )}
         <div className="dialog-actions">
           <Button look="quiet" onPress={() => void copy()}>
-            Copy the steps
+            {t("Copy the steps")}
           </Button>
-          <Button onPress={onClose}>Not now</Button>
+          <Button onPress={onClose}>{t("Not now")}</Button>
           <Button look="danger" isBusy={state === "busy"} onPress={erase}>
-            {state === "reading" ? "Erase this device …" : "Erase and start over"}
+            {state === "reading" ? t("Erase this device …") : t("Erase and start over")}
           </Button>
         </div>
       </div>
@@ -111,14 +114,14 @@ function ResetStepItem({ space }: { readonly space: Space }) {
       <p>
         <bdi className="new-keys-space">{name}</bdi>{" "}
         {step === undefined
-          ? "You were removed from this space. Ask for a new link."
+          ? t("You were removed from this space. Ask for a new link.")
           : resetStepText(step)}
         {hasPrivate &&
-          " Your new identity cannot open your private notes. Include them in an export now, and import it afterwards."}
+          ` ${t("Your new identity cannot open your private notes. Include them in an export now, and import it afterwards.")}`}
       </p>
       {(hasPrivate || step?.removers.length === 0) && (
-        <Button size="small" label={`Export ${name}`} onPress={exportIt}>
-          Export
+        <Button size="small" label={t("Export {name}", { name })} onPress={exportIt}>
+          {t("Export")}
         </Button>
       )}
     </li>

@@ -1,3 +1,6 @@
+import { formatList } from "../../language/format.ts";
+import { t } from "../../language/t.ts";
+
 /** Interface text for the steps that a user with stolen keys must take in each space. */
 export interface ResetStep {
   readonly space: string;
@@ -8,22 +11,29 @@ export interface ResetStep {
   readonly isLoading?: boolean;
 }
 
-const anyOf = new Intl.ListFormat("en", { type: "disjunction" });
 const namedMax = 3;
 
 export function resetStepText({ removers, isAlone, isLoading }: ResetStep): string {
-  if (isLoading) return "Its members have not loaded yet. Check again before erasing this device.";
+  if (isLoading)
+    return t("Its members have not loaded yet. Check again before erasing this device.");
   if (removers.length > 0) {
-    return `Ask ${anyOf.format(removers.slice(0, namedMax))}, in person or by phone, to remove you and anyone who has since joined with your links, and to send you a new link.`;
+    return t(
+      "Ask {names}, in person or by phone, to remove you and anyone who has since joined with your links, and to send you a new link.",
+      { names: formatList(removers.slice(0, namedMax), "disjunction") },
+    );
   }
-  const move = "Export it now. With your new identity, create a space and import the notes";
   return isAlone
-    ? `There is no other member who can remove you. ${move}; messages stay in the export.`
-    : `No one here can remove you permanently. ${move}; messages stay in the export. Invite the others to the new space, and tell them in person or by phone to stop using this one.`;
+    ? t(
+        "There is no other member who can remove you. Export it now. With your new identity, create a space and import the notes; messages stay in the export.",
+      )
+    : t(
+        "No one here can remove you permanently. Export it now. With your new identity, create a space and import the notes; messages stay in the export. Invite the others to the new space, and tell them in person or by phone to stop using this one.",
+      );
 }
 
-export const directConversationsText =
-  "Also tell everyone you have a direct conversation with: your old keys can still read those.";
+export const directConversationsText = t(
+  "Also tell everyone you have a direct conversation with: your old keys can still read those.",
+);
 
 /** All steps as text to copy elsewhere, because this device is about to be erased. */
 export const resetStepsText = (steps: readonly ResetStep[]): string =>

@@ -1,5 +1,6 @@
 /** The user's devices in Settings, with their status and actions to link, sign out and revoke. */
 import { type ReactNode, useEffect, useState } from "react";
+import { t } from "../../language/t.ts";
 import type { Observable } from "../../platform/observable.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -24,7 +25,7 @@ export function OwnDevices({ children }: { readonly children?: ReactNode }): Rea
   useEffect(() => {
     attempt(
       app.ownDevices().then((devices) => setSource(devices)),
-      "Your devices could not be listed.",
+      t("Your devices could not be listed."),
     );
   }, [app]);
   const devices = useMaybeObservable(source) ?? [];
@@ -37,7 +38,7 @@ export function OwnDevices({ children }: { readonly children?: ReactNode }): Rea
     <>
       <section className="field" aria-labelledby="own-devices">
         <h3 className="field-label" id="own-devices">
-          Your devices
+          {t("Your devices")}
         </h3>
         <ul className="own-devices stack">
           {devices.map((device) => (
@@ -46,29 +47,32 @@ export function OwnDevices({ children }: { readonly children?: ReactNode }): Rea
         </ul>
         <div className="button-row">
           <Button onPress={() => show({ kind: "link device", link: undefined })}>
-            Link a device
+            {t("Link a device")}
           </Button>
-          <Button onPress={() => show({ kind: "recovery words" })}>Recovery words</Button>
+          <Button onPress={() => show({ kind: "recovery words" })}>{t("Recovery words")}</Button>
         </div>
       </section>
       <Meanwhile>
         <FormerDevices />
       </Meanwhile>
-      <Disclosure label="Advanced">
+      <Disclosure label={t("Advanced")}>
         <div className="button-row">
-          <Button onPress={() => show({ kind: "backup" })}>Back up</Button>
+          <Button onPress={() => show({ kind: "backup" })}>{t("Back up")}</Button>
           {custody !== "keys" && (
-            <Button onPress={() => show({ kind: "protect words" })}>Protect words …</Button>
+            <Button onPress={() => show({ kind: "protect words" })}>{t("Protect words …")}</Button>
           )}
-          <Button onPress={() => show({ kind: "new keys" })}>Reset identity …</Button>
+          <Button onPress={() => show({ kind: "new keys" })}>{t("Reset identity …")}</Button>
         </div>
         <p className="field-hint">
-          Revoke a device that is lost or stolen. Protect your recovery words so that managing
-          devices can be fully revoked too. If someone else has the words, reset your identity.
+          {t(
+            "Revoke a device that is lost or stolen. Protect your recovery words so that managing devices can be fully revoked too. If someone else has the words, reset your identity.",
+          )}
         </p>
         {devices.map((device) => (
           <p key={device.device} className="row-text">
-            <bdi>{device.isThis ? `${device.name} (this one)` : device.name}</bdi>
+            <bdi>
+              {device.isThis ? t("{device} (this one)", { device: device.name }) : device.name}
+            </bdi>
             <span className="text-aside">{custodyText(device)}</span>
           </p>
         ))}
@@ -91,17 +95,20 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
             setDraft(undefined);
             const trimmed = draft.trim();
             if (trimmed === "" || trimmed === name) return;
-            attempt(app.setSetting(deviceNameKey(device), trimmed), "The name could not be saved.");
+            attempt(
+              app.setSetting(deviceNameKey(device), trimmed),
+              t("The name could not be saved."),
+            );
           }}
         >
           <TextField
-            label="Device name"
+            label={t("Device name")}
             hidesLabel
             startsFocused
             value={draft}
             onChange={setDraft}
             maxLength={60}
-            after={<Button submits>Save</Button>}
+            after={<Button submits>{t("Save")}</Button>}
           />
         </Form>
       </li>
@@ -113,35 +120,35 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
         <bdi>{name}</bdi>
         <span className="text-aside">{statusText(own, nowMs)}</span>
       </span>
-      <Button size="small" label={`Rename ${name}`} onPress={() => setDraft(name)}>
-        Rename
+      <Button size="small" label={t("Rename {name}", { name })} onPress={() => setDraft(name)}>
+        {t("Rename")}
       </Button>
       {!isThis && !isTold && (
         <Button
           size="small"
-          label={`Sign out ${name}`}
+          label={t("Sign out {name}", { name })}
           onPress={() => show({ kind: "sign out", device, name })}
         >
-          Sign out …
+          {t("Sign out …")}
         </Button>
       )}
       {!isThis && isTold && (
         <Button
           size="small"
-          label={`Cancel sign-out of ${name}`}
-          onPress={() => attempt(app.setSetting(outKey(device), ""), "That could not be saved.")}
+          label={t("Cancel sign-out of {name}", { name })}
+          onPress={() => attempt(app.setSetting(outKey(device), ""), t("That could not be saved."))}
         >
-          Cancel sign-out
+          {t("Cancel sign-out")}
         </Button>
       )}
       {!isThis && (
         <Button
           size="small"
           look="danger"
-          label={`Revoke ${name}`}
+          label={t("Revoke {name}", { name })}
           onPress={() => show({ kind: "revoke device", device, name, custody: own.custody })}
         >
-          Revoke …
+          {t("Revoke …")}
         </Button>
       )}
     </li>
@@ -149,8 +156,11 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
 }
 
 function statusText({ isThis, isHere, isTold, seenAtMs }: OwnDevice, nowMs: number): string {
-  if (isThis) return "This device";
-  if (isHere) return isTold ? "Signing out …" : "Online";
-  const seen = seenAtMs === undefined ? "Offline" : `Last seen ${formatTimeAgo(seenAtMs, nowMs)}`;
-  return isTold ? `${seen}. Signs out when it is next online` : seen;
+  if (isThis) return t("This device");
+  if (isHere) return isTold ? t("Signing out …") : t("Online");
+  const seen =
+    seenAtMs === undefined
+      ? t("Offline")
+      : t("Last seen {timeAgo}", { timeAgo: formatTimeAgo(seenAtMs, nowMs) });
+  return isTold ? t("{lastSeen}. Signs out when it is next online", { lastSeen: seen }) : seen;
 }

@@ -3,6 +3,7 @@
  * they have a copy.
  */
 import { type ReactNode, useState } from "react";
+import { t } from "../../language/t.ts";
 import type { Protection } from "../../runtime/api/devices.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -14,9 +15,9 @@ import { mixUpText, wrongRecoveryWordsText } from "./linking-words.ts";
 
 const charactersMin = 12;
 const options = [
-  { value: "passphrase", label: "Store them under a passphrase" },
-  { value: "none", label: "Do not store them" },
-  { value: "words", label: "Store them unprotected" },
+  { value: "passphrase", label: t("Store them under a passphrase") },
+  { value: "none", label: t("Do not store them") },
+  { value: "words", label: t("Store them unprotected") },
 ] as const;
 
 export function ProtectDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
@@ -43,43 +44,47 @@ export function ProtectDialog({ onClose }: { readonly onClose: () => void }): Re
       .catch(() => setState("failed"));
   };
   return (
-    <Dialog title="Protect recovery words" onClose={onClose}>
+    <Dialog title={t("Protect recovery words")} onClose={onClose}>
       <Form className="dialog-content" onSubmit={save}>
         <p className="panel-quiet">
-          A device can be fully revoked only if a thief cannot read your recovery words from it.
-          Once they are protected, Skein asks for them or their passphrase to link, revoke, sign out
-          or back up.
+          {t(
+            "A device can be fully revoked only if a thief cannot read your recovery words from it. Once they are protected, Skein asks for them or their passphrase to link, revoke, sign out or back up.",
+          )}
         </p>
         <TextField
-          label="Your recovery words"
+          label={t("Your recovery words")}
           value={words}
           onChange={setWords}
           startsFocused
-          hint="Type them from your paper copy. It may be the only one afterwards."
+          hint={t("Type them from your paper copy. It may be the only one afterwards.")}
           problem={
             state === "wrong" ? (mixUpText(words, "recovery") ?? wrongRecoveryWordsText) : undefined
           }
         />
-        <Choice label="On this device" value={kind} options={options} onChange={setKind} />
+        <Choice label={t("On this device")} value={kind} options={options} onChange={setKind} />
         {kind === "passphrase" && (
           <TextField
-            label="Recovery passphrase"
+            label={t("Recovery passphrase")}
             value={passphrase}
             onChange={setPassphrase}
             isSecret
-            hint="Use at least 12 characters, and do not save it on this device. If you forget it, use the words."
+            hint={t(
+              "Use at least 12 characters, and do not save it on this device. If you forget it, use the words.",
+            )}
           />
         )}
         <Switch isOn={removesElsewhere} onChange={setRemovesElsewhere}>
-          Delete unprotected copies on my other devices
+          {t("Delete unprotected copies on my other devices")}
         </Switch>
-        {state === "failed" && <FormError>That could not be saved. Please try again.</FormError>}
+        {state === "failed" && (
+          <FormError>{t("That could not be saved. Please try again.")}</FormError>
+        )}
         <div className="dialog-actions">
           <Button look="quiet" onPress={back}>
-            Not now
+            {t("Not now")}
           </Button>
           <Button submits look="primary" isBusy={state === "busy"} isDisabled={!isComplete}>
-            Save
+            {t("Save")}
           </Button>
         </div>
       </Form>

@@ -3,6 +3,7 @@
  * They appear only here, and only on request.
  */
 import { useState } from "react";
+import { t } from "../../language/t.ts";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -34,11 +35,12 @@ export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
   };
   if (useObservable(app.custody) === "none") {
     return (
-      <Dialog title="Recovery words" onClose={onClose}>
+      <Dialog title={t("Recovery words")} onClose={onClose}>
         <div className="dialog-content">
           <p>
-            This device does not store your recovery words, so that you can revoke it if it is lost.
-            View them on a managing device, usually the one you set up first.
+            {t(
+              "This device does not store your recovery words, so that you can revoke it if it is lost. View them on a managing device, usually the one you set up first.",
+            )}
           </p>
           <DoneAction onPress={onClose} />
         </div>
@@ -46,43 +48,52 @@ export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
     );
   }
   return (
-    <Dialog title="Recovery words" onClose={onClose}>
+    <Dialog title={t("Recovery words")} onClose={onClose}>
       <Unlocked to="see the words" onClose={onClose}>
         {(secret) => (
           <div className="dialog-content">
             <p className="panel-quiet">
-              If you lose all your devices, these twelve words restore your identity and every space
-              your relay still has. Write them on paper. Anyone who has them can read and write as
-              you.
+              {t(
+                "If you lose all your devices, these twelve words restore your identity and every space your relay still has. Write them on paper. Anyone who has them can read and write as you.",
+              )}
             </p>
             {shown.kind === "words" && app.isRecoveryRefused() && (
               <FormError>
-                The relay does not store your list of spaces yet, so these words would restore only
-                your identity. Join a space on this relay, or make a backup.
+                {t(
+                  "The relay does not store your list of spaces yet, so these words would restore only your identity. Join a space on this relay, or make a backup.",
+                )}
               </FormError>
             )}
             {shown.kind === "words" && (
-              <ol className="recovery-words" aria-label="Recovery words">
+              <ol
+                className="recovery-words"
+                dir="ltr"
+                translate="no"
+                aria-label={t("Recovery words")}
+              >
                 {shown.words.map((word, at) => (
                   // A word can occur twice, so its position is the key.
-                  <li key={at}>{word}</li>
+                  <li key={at} lang="en">
+                    {word}
+                  </li>
                 ))}
               </ol>
             )}
             {shown.kind === "none" && (
               <FormError>
-                Your identity was created before Skein supported recovery words. Link a second
-                device in case you lose this one.
+                {t(
+                  "Your identity was created before Skein supported recovery words. Link a second device in case you lose this one.",
+                )}
               </FormError>
             )}
             <div className="dialog-actions">
               {shown.kind === "asking" && (
                 <Button look="primary" startsFocused onPress={() => show(secret)}>
-                  Show the words
+                  {t("Show the words")}
                 </Button>
               )}
               <Button look={shown.kind === "asking" ? "quiet" : "primary"} onPress={onClose}>
-                {shown.kind === "asking" ? "Not now" : "Done"}
+                {shown.kind === "asking" ? t("Not now") : t("Done")}
               </Button>
             </div>
           </div>

@@ -1,5 +1,6 @@
 /** A form that restores the user's identity and spaces from a backup file. */
 import { useRef, useState } from "react";
+import { t } from "../../language/t.ts";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
@@ -19,12 +20,13 @@ export function RestoreForm({ onClose }: { readonly onClose: () => void }) {
       onSubmit={() => {
         if (file === undefined || doing !== undefined) return;
         setProblem(undefined);
-        setDoing("the keys");
-        app.restore(file, { passphrase, onSpace: setDoing }).catch((error: unknown) => {
+        setDoing(t("Restoring the keys …"));
+        const onSpace = (space: string): void => setDoing(t("Restoring {space} …", { space }));
+        app.restore(file, { passphrase, onSpace }).catch((error: unknown) => {
           setDoing(undefined);
           setProblem(
             faultOf(error) ??
-              "The backup could not be restored. Check that this device has enough storage.",
+              t("The backup could not be restored. Check that this device has enough storage."),
           );
         });
       }}
@@ -34,33 +36,31 @@ export function RestoreForm({ onClose }: { readonly onClose: () => void }) {
           ref={picker}
           type="file"
           hidden
-          aria-label="Backup file"
+          aria-label={t("Backup file")}
           onChange={({ target }) => setFile(target.files?.[0])}
         />
         <Button isDisabled={doing !== undefined} onPress={() => picker.current?.click()}>
-          {file === undefined ? "Choose file" : "Choose another"}
+          {file === undefined ? t("Choose file") : t("Choose another")}
         </Button>
         <bdi>{file?.name}</bdi>
       </div>
       <TextField
-        label="Passphrase"
+        label={t("Passphrase")}
         value={passphrase}
         onChange={setPassphrase}
         problem={problem}
-        hint="The passphrase you set for this backup."
+        hint={t("The passphrase you set for this backup.")}
       />
       <p className="field-hint">
-        If the backup is from another address, its spaces will sync through {location.host}. Members
-        who stay at the old address may not see your changes.
+        {t(
+          "If the backup is from another address, its spaces will sync through {host}. Members who stay at the old address may not see your changes.",
+          { host: location.host },
+        )}
       </p>
-      {doing !== undefined && (
-        <output className="field-hint">
-          Restoring <bdi>{doing}</bdi> …
-        </output>
-      )}
+      {doing !== undefined && <output className="field-hint">{doing}</output>}
       <div className="dialog-actions">
         <Button look="quiet" onPress={onClose} isDisabled={doing !== undefined}>
-          Back
+          {t("Back")}
         </Button>
         <Button
           submits
@@ -68,7 +68,7 @@ export function RestoreForm({ onClose }: { readonly onClose: () => void }) {
           isBusy={doing !== undefined}
           isDisabled={file === undefined || passphrase === ""}
         >
-          Restore backup
+          {t("Restore backup")}
         </Button>
       </div>
     </Form>

@@ -4,9 +4,11 @@
  */
 import { type ReactNode, useMemo, useState } from "react";
 import { X } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { formatNames } from "../../model/text/list-words.ts";
 import type { RevocationState } from "../../runtime/api/revocation.ts";
 import type { Space } from "../../runtime/api/space.ts";
+import { rich } from "../../ui/rich.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";
 import { useLate, useMaybeObservable, useObservable } from "../../ui/observable.ts";
@@ -15,7 +17,6 @@ import { useApp } from "../common/app-context.ts";
 import { BarLine } from "../common/bar-line.tsx";
 import { revocationStatusText } from "./revocation-text.ts";
 import { useRevocations } from "./use-revocations.ts";
-import { thisSpace } from "../../runtime/api/space-text.ts";
 
 export function RevocationLine({ space }: { readonly space: Space }): ReactNode {
   const revocations = useRevocations();
@@ -31,15 +32,18 @@ export function RevocationLine({ space }: { readonly space: Space }): ReactNode 
         <LateLine>
           <Shape of="alert" />
           <span className="trouble-words">
-            <b>Revocation pending.</b> A device that <bdi>{formatNames(status.of)}</bdi> revoked may
-            still read what is written here. {revocationStatusText(status)}
+            <b>{t("Revocation pending.")}</b>{" "}
+            {rich("A device that {names} revoked may still read what is written here.", {
+              names: <bdi>{formatNames(status.of)}</bdi>,
+            })}{" "}
+            {revocationStatusText(status)}
           </span>
           {isOwner && status.state === "outdated" && (
             <Button size="small" onPress={() => setExcluding(status.waitsFor)}>
-              Exclude older devices …
+              {t("Exclude older devices …")}
             </Button>
           )}
-          <IconButton label="Close" onPress={() => setClosed([...closed, key])}>
+          <IconButton label={t("Close")} onPress={() => setClosed([...closed, key])}>
             <X aria-hidden />
           </IconButton>
         </LateLine>
@@ -65,6 +69,7 @@ interface ExcludeProps {
 function ExcludeDialog({ space, members, onClose }: ExcludeProps): ReactNode {
   const app = useApp();
   const kind = useObservable(space.kind);
+  const names = members.map(({ name }) => name);
   const exclude = async (): Promise<void> => {
     const revocations = await app.revocations();
     await revocations.excludeOutdated(
@@ -74,31 +79,34 @@ function ExcludeDialog({ space, members, onClose }: ExcludeProps): ReactNode {
   };
   return (
     <ConfirmDialog
-      title="Exclude older devices?"
-      action="Exclude"
-      failureText="The keys could not be changed. Please try again."
+      title={t("Exclude older devices?")}
+      action={t("Exclude")}
+      failureText={t("The keys could not be changed. Please try again.")}
       onConfirm={exclude}
       onClose={onClose}
     >
       <p>
-        Older versions of Skein pass keys to revoked devices. To finish the revocation now, change
-        the keys without the older devices of{" "}
-        <bdi>
-          {formatNames(
-            members.map(({ name }) => name),
-            Infinity,
-          )}
-        </bdi>
-        .
+        {rich(
+          "Older versions of Skein pass keys to revoked devices. To finish the revocation now, change the keys without the older devices of {names}.",
+          { names: <bdi>{formatNames(names, Infinity)}</bdi> },
+        )}
       </p>
       <p>
-        Those devices stop syncing{" "}
-        {kind === "workspace"
-          ? "this space, and your conversations here that have a pending revocation"
-          : thisSpace(kind)}
-        . They lose nothing, and catch up once they are updated and an owner is online. They cannot
-        show the reason, so ask these people to update first.
+        {stopsSyncing[kind]}{" "}
+        {t(
+          "They lose nothing, and catch up once they are updated and an owner is online. They cannot show the reason, so ask these people to update first.",
+        )}
       </p>
     </ConfirmDialog>
   );
 }
+
+const stopsSyncing = {
+  workspace: t(
+    "Those devices stop syncing this space, and your conversations here that have a pending revocation.",
+  ),
+  conversation: t("Those devices stop syncing this conversation."),
+  "private notes": t("Those devices stop syncing your private notes."),
+  "guest copy": t("Those devices stop syncing this guest copy."),
+  personal: t("Those devices stop syncing your settings."),
+};

@@ -1,6 +1,7 @@
 /** Shows a device's recent changes before it is revoked, and the revocation's progress after. */
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import type { DeviceId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { DeviceAct } from "../../runtime/api/revocation.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Switch } from "../../ui/field.tsx";
@@ -16,7 +17,7 @@ export function RevocationReview({ device }: { readonly device: DeviceId }): Rea
   const [acts, setActs] = useState<readonly DeviceAct[]>([]);
   useEffect(() => {
     if (revocations === undefined) return;
-    attempt(revocations.review(device).then(setActs), "Its recent changes could not be listed.");
+    attempt(revocations.review(device).then(setActs), t("Its recent changes could not be listed."));
   }, [revocations, device]);
   if (revocations === undefined || acts.length === 0) return null;
   const choose = async (id: string, isUndone: boolean): Promise<void> => {
@@ -24,14 +25,14 @@ export function RevocationReview({ device }: { readonly device: DeviceId }): Rea
     setActs((all) => all.map((act) => (act.id === id ? { ...act, isUndone } : act)));
   };
   return (
-    <section className="field" aria-label="Undo changes that you did not make">
-      <h3 className="field-label">Undo changes that you did not make</h3>
+    <section className="field" aria-label={t("Undo changes that you did not make")}>
+      <h3 className="field-label">{t("Undo changes that you did not make")}</h3>
       <ul className="revocation-rows">
         {acts.map((act) => (
           <li key={act.id}>
             <Switch
               isOn={act.isUndone}
-              onChange={(isOn) => attempt(choose(act.id, isOn), "That could not be saved.")}
+              onChange={(isOn) => attempt(choose(act.id, isOn), t("That could not be saved."))}
             >
               <span className="revocation-row">
                 {deviceActionText(act)}
@@ -44,7 +45,7 @@ export function RevocationReview({ device }: { readonly device: DeviceId }): Rea
           </li>
         ))}
       </ul>
-      <p className="field-hint">Undoing an invite removes the people who joined by it.</p>
+      <p className="field-hint">{t("Undoing an invite removes the people who joined by it.")}</p>
     </section>
   );
 }
@@ -55,12 +56,12 @@ export function RevocationProgress({ device }: { readonly device: DeviceId }): R
   const rows = useMaybeObservable(source) ?? [];
   if (rows.length === 0) return null;
   return (
-    <ul className="revocation-rows revocation-progress" aria-label="Revocation progress">
+    <ul className="revocation-rows revocation-progress" aria-label={t("Revocation progress")}>
       {progressRows(rows).map((row) => (
         <li key={row.space} className="revocation-row">
           <bdi>{row.name}</bdi>
           <span className="text-aside">
-            {row.state !== "done" && <b>Revocation pending. </b>}
+            {row.state !== "done" && <b>{t("Revocation pending.")} </b>}
             {revocationStatusText(row)}
           </span>
         </li>

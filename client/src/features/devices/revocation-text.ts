@@ -1,5 +1,6 @@
 /** Interface text for device revocation. */
-import { counted, formatNames } from "../../model/text/list-words.ts";
+import { t } from "../../language/t.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import type { DeviceAct, RevocationRow, RevocationState } from "../../runtime/api/revocation.ts";
 
 /**
@@ -23,9 +24,9 @@ export function progressRows(rows: readonly RevocationRow[]): RevocationRow[] {
 function groupName({ kind, name }: RevocationRow, count: number): string {
   switch (kind) {
     case "conversation":
-      return counted(count, "conversation");
+      return t("{count, plural, one {# conversation} other {# conversations}}", { count });
     case "guest copy":
-      return counted(count, "guest link");
+      return t("{count, plural, one {# guest link} other {# guest links}}", { count });
     case "private notes":
     case "workspace":
     case "personal":
@@ -39,22 +40,31 @@ export function revocationStatusText({ state, waitsFor }: RevocationState): stri
     6,
   );
   return {
-    sending: "Waiting for this device to sync with the relay.",
-    owner: `Waiting for an owner to open Skein: ${names}.`,
-    outdated: `Waiting for ${names} to update Skein on every device.`,
-    away: "Not on this device. Open the space again to check it.",
-    removed: "You were removed. If an owner restores your access, reload Skein to finish revoking.",
-    done: "Revoked. The keys have changed.",
+    sending: t("Waiting for this device to sync with the relay."),
+    owner: t("Waiting for an owner to open Skein: {names}.", { names }),
+    outdated: t("Waiting for {names} to update Skein on every device.", { names }),
+    away: t("Not on this device. Open the space again to check it."),
+    removed: t(
+      "You were removed. If an owner restores your access, reload Skein to finish revoking.",
+    ),
+    done: t("Revoked. The keys have changed."),
   }[state];
 }
 
 export function deviceActionText({ kind, role, names }: DeviceAct): string {
   const who = formatNames(names, Infinity);
-  const article = role === "reader" ? "a" : "an";
-  return {
-    invited: `Created ${article} ${role} invite, ${who === "" ? "unused" : `used by ${who}`}`,
-    "let in": `Added ${who}`,
-    "given role": `Made ${who} ${article} ${role}`,
-    removed: `Removed ${who}`,
-  }[kind];
+  if (kind === "let in") return t("Added {who}", { who });
+  if (kind === "removed") return t("Removed {who}", { who });
+  if (kind === "given role") {
+    if (role === "owner") return t("Made {who} an owner", { who });
+    return role === "reader"
+      ? t("Made {who} a reader", { who })
+      : t("Made {who} an editor", { who });
+  }
+  const use =
+    who === ""
+      ? t("unused", { context: "invite" })
+      : t("used by {who}", { who, context: "invite" });
+  if (role === "owner") return `${t("Created an owner invite")}, ${use}`;
+  return `${role === "reader" ? t("Created a reader invite") : t("Created an editor invite")}, ${use}`;
 }

@@ -1,5 +1,6 @@
 /** Confirms the revocation of one of the person's devices. */
 import { type ReactNode, useState } from "react";
+import { t } from "../../language/t.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { FormError } from "../../ui/form.tsx";
@@ -13,9 +14,10 @@ interface RevokeDialogProps extends Extract<Overlay, { kind: "revoke device" }> 
 }
 
 const problems = {
-  offline:
+  offline: t(
     "Nothing was revoked, because this device is not connected to your relay. Connect and try again.",
-  failed: "That could not be saved on this device. Please try again.",
+  ),
+  failed: t("That could not be saved on this device. Please try again."),
 };
 
 export function RevokeDialog({ device, name, custody, onClose }: RevokeDialogProps): ReactNode {
@@ -31,18 +33,19 @@ export function RevokeDialog({ device, name, custody, onClose }: RevokeDialogPro
       .catch(() => setState("failed"));
   };
   return (
-    <Dialog title={`Revoke ${name}?`} onClose={onClose}>
+    <Dialog title={t("Revoke {name}?", { name })} onClose={onClose}>
       <Unlocked to="revoke a device" onClose={back}>
         {(secret) => (
           <div className="dialog-content">
             <p>
-              Your spaces and conversations get new keys. That device can then read nothing new and
-              write nothing. You keep your identity, roles, history and recovery words.
+              {t(
+                "Your spaces and conversations get new keys. That device can then read nothing new and write nothing. You keep your identity, roles, history and recovery words.",
+              )}
             </p>
             <p className="panel-quiet">
-              It keeps what it already has, and its unsent changes are never delivered. Spaces that
-              you do not own get new keys when an owner is online. Invite links that you created or
-              used stop working. Revoking cannot be undone.
+              {t(
+                "It keeps what it already has, and its unsent changes are never delivered. Spaces that you do not own get new keys when an owner is online. Invite links that you created or used stop working. Revoking cannot be undone.",
+              )}
             </p>
             <RevocationReview device={device} />
             <FormError>{remainingRisk(custody)}</FormError>
@@ -51,10 +54,10 @@ export function RevokeDialog({ device, name, custody, onClose }: RevokeDialogPro
             )}
             <div className="dialog-actions">
               <Button startsFocused onPress={back}>
-                Not now
+                {t("Not now")}
               </Button>
               <Button look="danger" isBusy={state === "busy"} onPress={() => revoke(secret)}>
-                Revoke device
+                {t("Revoke device")}
               </Button>
             </div>
           </div>

@@ -1,5 +1,6 @@
 /** Replaces the device list on a device that has been revoked. */
 import { type ReactNode, useState } from "react";
+import { t } from "../../language/t.ts";
 import { Button } from "../../ui/button.tsx";
 import { FormError } from "../../ui/form.tsx";
 import { useAction } from "../../ui/use-action.ts";
@@ -12,19 +13,20 @@ export function RevokedHere(): ReactNode {
   return (
     <div className="stack">
       <p>
-        Another of your devices revoked this one. You can still read and export what it has. To sync
-        again, erase it and link it as a new device.
+        {t(
+          "Another of your devices revoked this one. You can still read and export what it has. To sync again, erase it and link it as a new device.",
+        )}
       </p>
       {isAsked && (
         <FormError>
           {failed
-            ? "This device could not be erased. Please try again."
-            : "This erases everything on this device, including unsent changes."}
+            ? t("This device could not be erased. Please try again.")
+            : t("This erases everything on this device, including unsent changes.")}
         </FormError>
       )}
       <div className="button-row">
         <Button look="danger" isBusy={busy} onPress={isAsked ? run : () => setAsked(true)}>
-          {isAsked ? "Erase and start over" : "Erase this device …"}
+          {isAsked ? t("Erase and start over") : t("Erase this device …")}
         </Button>
       </div>
     </div>

@@ -1,5 +1,6 @@
 /** Shown after linking, when people tend to assume that either device is enough. */
 import type { ReactNode } from "react";
+import { t } from "../../language/t.ts";
 import { Button } from "../../ui/button.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useAppNavigation } from "../common/app-context.ts";
@@ -13,10 +14,11 @@ export function SaveWordsPrompt(): ReactNode {
   return (
     <>
       <p className="panel-quiet">
-        The new device does not store your recovery words. Write them down: if you lose this device,
-        you need them to link, revoke or back up.
+        {t(
+          "The new device does not store your recovery words. Write them down: if you lose this device, you need them to link, revoke or back up.",
+        )}
       </p>
-      <Button onPress={() => show({ kind: "recovery words" })}>Write down the words</Button>
+      <Button onPress={() => show({ kind: "recovery words" })}>{t("Write down the words")}</Button>
     </>
   );
 }

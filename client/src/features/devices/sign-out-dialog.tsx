@@ -1,5 +1,6 @@
 /** Confirms signing out another of the user's devices, and explains the limits of that. */
 import { useState } from "react";
+import { t } from "../../language/t.ts";
 import { type Overlay, useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -24,29 +25,31 @@ export function SignOutDialog({ device, name, onClose }: SignOutDialogProps) {
       );
   };
   return (
-    <Dialog title={`Sign out ${name}?`} onClose={onClose}>
+    <Dialog title={t("Sign out {name}?", { name })} onClose={onClose}>
       <Unlocked to="sign out a device" onClose={onClose}>
         {(secret) => (
           <div className="dialog-content">
             <p>
-              The next time Skein connects on that device, it erases all its spaces, keys, notes and
-              messages. It first tries for up to a minute to send unsent changes. Your other devices
-              keep everything.
+              {t(
+                "The next time Skein connects on that device, it erases all its spaces, keys, notes and messages. It first tries for up to a minute to send unsent changes. Your other devices keep everything.",
+              )}
             </p>
             <p className="panel-quiet">
-              Until then, anyone who can unlock that device can read its data. Signing out does not
-              change your keys, so anyone who copied them can still read and write as you. If the
-              device is lost or stolen, revoke it.
+              {t(
+                "Until then, anyone who can unlock that device can read its data. Signing out does not change your keys, so anyone who copied them can still read and write as you. If the device is lost or stolen, revoke it.",
+              )}
             </p>
             {state === "failed" && (
-              <FormError>That could not be saved on this device. Please try again.</FormError>
+              <FormError>
+                {t("That could not be saved on this device. Please try again.")}
+              </FormError>
             )}
             <div className="dialog-actions">
               <Button startsFocused onPress={() => show({ kind: "settings", section: "devices" })}>
-                Not now
+                {t("Not now")}
               </Button>
               <Button look="danger" isBusy={state === "busy"} onPress={() => signOut(secret)}>
-                Sign out
+                {t("Sign out")}
               </Button>
             </div>
           </div>

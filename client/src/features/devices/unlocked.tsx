@@ -3,6 +3,7 @@
  * question if this device can use the words by itself.
  */
 import { type ReactNode, useState } from "react";
+import { t } from "../../language/t.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { Form } from "../../ui/form.tsx";
@@ -10,9 +11,57 @@ import { useObservable } from "../../ui/observable.ts";
 import { useApp } from "../common/app-context.ts";
 import { mixUpText, wrongRecoveryWordsText } from "./linking-words.ts";
 
+type Purpose =
+  | "link a device"
+  | "sign out a device"
+  | "revoke a device"
+  | "make a backup"
+  | "see the words"
+  | "choose the primary owner";
+
+const prompts: Readonly<Record<Purpose, Record<"passphrase" | "words", string>>> = {
+  "link a device": {
+    passphrase: t("To link a device, enter the passphrase that protects your recovery words."),
+    words: t(
+      "To link a device, enter your recovery words or use a managing device, usually the one you set up first.",
+    ),
+  },
+  "sign out a device": {
+    passphrase: t("To sign out a device, enter the passphrase that protects your recovery words."),
+    words: t(
+      "To sign out a device, enter your recovery words or use a managing device, usually the one you set up first.",
+    ),
+  },
+  "revoke a device": {
+    passphrase: t("To revoke a device, enter the passphrase that protects your recovery words."),
+    words: t(
+      "To revoke a device, enter your recovery words or use a managing device, usually the one you set up first.",
+    ),
+  },
+  "make a backup": {
+    passphrase: t("To make a backup, enter the passphrase that protects your recovery words."),
+    words: t(
+      "To make a backup, enter your recovery words or use a managing device, usually the one you set up first.",
+    ),
+  },
+  "see the words": {
+    passphrase: t("To see the words, enter the passphrase that protects your recovery words."),
+    words: t(
+      "To see the words, enter your recovery words or use a managing device, usually the one you set up first.",
+    ),
+  },
+  "choose the primary owner": {
+    passphrase: t(
+      "To choose the primary owner, enter the passphrase that protects your recovery words.",
+    ),
+    words: t(
+      "To choose the primary owner, enter your recovery words or use a managing device, usually the one you set up first.",
+    ),
+  },
+};
+
 interface UnlockedProps {
-  /** Completes "To …", such as "link a device". */
-  readonly to: string;
+  readonly to: Purpose;
   readonly onClose: () => void;
   /** `secret` stays in memory only while this component is mounted. */
   readonly children: (secret: string | undefined) => ReactNode;
@@ -34,34 +83,30 @@ export function Unlocked({ to, onClose, children }: UnlockedProps): ReactNode {
       .recoveryWords(text)
       .then((words) => {
         setSecret(words);
-        const wrong = isSealed ? "Incorrect passphrase." : wrongRecoveryWordsText;
+        const wrong = isSealed ? t("Incorrect passphrase.") : wrongRecoveryWordsText;
         if (words === undefined) setProblem(mixUpText(text, "recovery") ?? wrong);
       })
-      .catch(() => setProblem("That could not be checked. Try again with your recovery words."))
+      .catch(() => setProblem(t("That could not be checked. Try again with your recovery words.")))
       .finally(() => setBusy(false));
   };
   return (
     <Form className="dialog-content unlock-form" onSubmit={unlock}>
-      <p className="panel-quiet">
-        {isSealed
-          ? `To ${to}, enter the passphrase that protects your recovery words.`
-          : `To ${to}, enter your recovery words or use a managing device, usually the one you set up first.`}
-      </p>
+      <p className="panel-quiet">{prompts[to][isSealed ? "passphrase" : "words"]}</p>
       <TextField
-        label={isSealed ? "Recovery passphrase" : "Your recovery words"}
+        label={isSealed ? t("Recovery passphrase") : t("Your recovery words")}
         value={text}
         onChange={setText}
         isSecret={isSealed}
         startsFocused
-        hint={isSealed ? "Your recovery words work too." : "This device will not store them."}
+        hint={isSealed ? t("Your recovery words work too.") : t("This device will not store them.")}
         problem={problem}
       />
       <div className="dialog-actions">
         <Button look="quiet" onPress={onClose}>
-          Not now
+          {t("Not now")}
         </Button>
         <Button submits look="primary" isBusy={isBusy} isDisabled={text === ""}>
-          Continue
+          {t("Continue")}
         </Button>
       </div>
     </Form>

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { t } from "../../language/t.ts";
 import type { Revocations } from "../../runtime/api/revocation.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { useApp } from "../common/app-context.ts";
@@ -8,7 +9,7 @@ export function useRevocations(): Revocations | undefined {
   const app = useApp();
   const [revocations, setRevocations] = useState<Revocations>();
   useEffect(() => {
-    attempt(app.revocations().then(setRevocations), "Revoked devices could not be checked.");
+    attempt(app.revocations().then(setRevocations), t("Revoked devices could not be checked."));
   }, [app]);
   return revocations;
 }

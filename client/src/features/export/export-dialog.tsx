@@ -1,10 +1,12 @@
 /** A dialog that downloads a space or conversation as a zip archive. */
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
+import { rich } from "../../ui/rich.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { counted, formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { saveBlob } from "../files/save-file.ts";
 import { createFileDownloader } from "../../runtime/api/bring-file.ts";
@@ -22,7 +24,6 @@ import {
   type ExportTarget,
 } from "../../runtime/api/transfer.ts";
 import { FormError } from "../../ui/form.tsx";
-import { thisSpace } from "../../runtime/api/space-text.ts";
 
 type State =
   | { readonly kind: "asking"; readonly problem?: string }
@@ -77,39 +78,40 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
   };
   const { skipped = [] } = state.kind === "done" ? state.exported : {};
   return (
-    <Dialog title={`Export ${name}`} onClose={onClose}>
+    <Dialog title={t("Export {name}", { name })} onClose={onClose}>
       <div className="dialog-content">
         {state.kind === "done" ? (
           <output>
-            Your export is downloading.
+            {t("Your export is downloading.")}
             {state.exported.missing > 0 &&
-              ` ${counted(state.exported.missing, "file")} could not be downloaded. The archive lists what is missing.`}
-            {state.exported.isBehind && " Some changes were still syncing and are not included."}
-            {skipped.length > 0 && ` Still syncing, and not included: ${formatNames(skipped, 10)}.`}
+              ` ${t("{count, plural, one {# file} other {# files}} could not be downloaded. The archive lists what is missing.", { count: state.exported.missing })}`}
+            {state.exported.isBehind &&
+              ` ${t("Some changes were still syncing and are not included.")}`}
+            {skipped.length > 0 &&
+              ` ${t("Still syncing, and not included: {names}.", { names: formatNames(skipped, 10) })}`}
           </output>
         ) : (
           <p>
-            Download{" "}
-            {kind === "workspace" ? "the notes and channels that all members see" : thisSpace(kind)}{" "}
-            as Markdown, with attachments, and as JSON for other programs. The archive is not
-            encrypted.
+            {offers[kind]} {t("The archive is not encrypted.")}
           </p>
         )}
         {state.kind === "done" && afterwards}
         {state.kind === "asking" && kind === "workspace" && (
           <Switch isOn={withPrivate} onChange={setWithPrivate}>
-            Include my private channels, direct conversations and private notes
+            {t("Include my private channels, direct conversations and private notes")}
           </Switch>
         )}
         {state.kind === "asking" && withPrivate && inner.some(({ isBlocked }) => isBlocked) && (
-          <p className="field-hint">Conversations hidden by blocking are included.</p>
+          <p className="field-hint">{t("Conversations hidden by blocking are included.")}</p>
         )}
         {state.kind === "asking" && inner.some((one) => one.kind === "guest copy") && (
-          <p className="field-hint">Guests’ comments are not included until their link ends.</p>
+          <p className="field-hint">
+            {t("Guests’ comments are not included until their link ends.")}
+          </p>
         )}
         {state.kind === "writing" && (
           <output className="field-hint">
-            Exporting <bdi>{state.what}</bdi>
+            {rich("Exporting {file}", { file: <bdi>{state.what}</bdi> })}
           </output>
         )}
         {state.kind === "asking" && state.problem !== undefined && (
@@ -118,7 +120,7 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
         <div className="dialog-actions">
           {state.kind === "done" ? (
             <Button look="primary" onPress={onClose}>
-              Close
+              {t("Close")}
             </Button>
           ) : (
             <Button
@@ -132,7 +134,7 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
                 });
               }}
             >
-              Export
+              {t("Export")}
             </Button>
           )}
         </div>
@@ -141,10 +143,28 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
   );
 }
 
+const offers = {
+  workspace: t(
+    "Download the notes and channels that all members see as Markdown, with attachments, and as JSON for other programs.",
+  ),
+  conversation: t(
+    "Download this conversation as Markdown, with attachments, and as JSON for other programs.",
+  ),
+  "private notes": t(
+    "Download your private notes as Markdown, with attachments, and as JSON for other programs.",
+  ),
+  "guest copy": t(
+    "Download this guest copy as Markdown, with attachments, and as JSON for other programs.",
+  ),
+  personal: t(
+    "Download your settings as Markdown, with attachments, and as JSON for other programs.",
+  ),
+};
+
 function errorText(error: unknown): string {
   if (error instanceof ExportRefused) return error.message;
   const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
   return isFull
-    ? "There is not enough storage on this device. Free some space and try again."
-    : "The export failed. Please try again.";
+    ? t("There is not enough storage on this device. Free some space and try again.")
+    : t("The export failed. Please try again.");
 }

@@ -2,12 +2,12 @@
 import { useState } from "react";
 import { ClipboardCopy, Code, FileText, Link2, Printer, Type } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { saveBlob } from "../files/save-file.ts";
 import { useSpace } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
 import { Dialog } from "../../ui/dialog.tsx";
-import { counted } from "../../model/text/list-words.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import {
   addressOfNote,
@@ -36,7 +36,7 @@ export function SaveNoteDialog({ note, isShown, onClose }: SaveNoteDialogProps) 
         onClose();
         if (notice !== undefined) showNotice(notice);
       },
-      () => setProblem("The note could not be fully loaded. Please try again."),
+      () => setProblem(t("The note could not be fully loaded. Please try again.")),
     );
   };
   const save = (as: (of: typeof space, id: DocumentId) => Promise<SavedAs>) =>
@@ -44,12 +44,15 @@ export function SaveNoteDialog({ note, isShown, onClose }: SaveNoteDialogProps) 
       const { name, blob, missing } = await as(space, note);
       saveBlob(blob, name);
       if (missing === 0) return undefined;
-      return `Saved “${name}” without ${counted(missing, "file")} missing from this device.`;
+      return t(
+        "Saved “{name}” without {count, plural, one {# file} other {# files}} missing from this device.",
+        { name, count: missing },
+      );
     });
   const copy = (text: () => string | Promise<string>, notice: string) =>
     run(async () => {
       const isCopied = await copyText(text());
-      return isCopied ? notice : "The browser blocked clipboard access.";
+      return isCopied ? notice : t("The browser blocked clipboard access.");
     });
   const print = () => {
     onClose();
@@ -57,49 +60,49 @@ export function SaveNoteDialog({ note, isShown, onClose }: SaveNoteDialogProps) 
     setTimeout(() => window.print(), 200);
   };
   return (
-    <Dialog title="Save, copy or print" onClose={onClose}>
+    <Dialog title={t("Save, copy or print")} onClose={onClose}>
       <div className="dialog-content">
         <div className="save-ways">
           <SaveOption
             icon={<Link2 aria-hidden />}
-            name="Copy link"
-            hint="Opens this note for members of the space"
-            onPress={copy(() => addressOfNote(space, note), "Link copied.")}
+            name={t("Copy link")}
+            hint={t("Opens this note for members of the space")}
+            onPress={copy(() => addressOfNote(space, note), t("Link copied."))}
           />
           <SaveOption
             icon={<ClipboardCopy aria-hidden />}
-            name="Copy as Markdown"
-            onPress={copy(() => copiedMarkdown(space, note), "Copied as Markdown.")}
+            name={t("Copy as Markdown")}
+            onPress={copy(() => copiedMarkdown(space, note), t("Copied as Markdown."))}
           />
           <SaveOption
             icon={<FileText aria-hidden />}
             name="Markdown"
-            hint="Saved as a zip if the note has files"
+            hint={t("Saved as a zip if the note has files")}
             onPress={save(savedMarkdown)}
           />
           <SaveOption
             icon={<Code aria-hidden />}
-            name="Web page"
-            hint="One file, including images"
+            name={t("Web page")}
+            hint={t("One file, including images")}
             onPress={save(savedPage)}
           />
           <SaveOption
             icon={<Type aria-hidden />}
-            name="Plain text"
-            hint="Without formatting"
+            name={t("Plain text")}
+            hint={t("Without formatting")}
             onPress={save(savedText)}
           />
           {isShown && (
             <SaveOption
               icon={<Printer aria-hidden />}
-              name="Print or PDF"
-              hint="Opens your browser’s print dialog"
+              name={t("Print or PDF")}
+              hint={t("Opens your browser’s print dialog")}
               onPress={print}
             />
           )}
         </div>
         <p className="field-hint">
-          Saved copies are not encrypted. Markdown does not keep table column widths.
+          {t("Saved copies are not encrypted. Markdown does not keep table column widths.")}
         </p>
         <FormError>{problem}</FormError>
       </div>

@@ -2,6 +2,7 @@
 import { DOMSerializer } from "@tiptap/pm/model";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { headBytes, pictureKind } from "../../model/files/picture-kind.ts";
@@ -188,7 +189,7 @@ async function imageDataUrl(blob: Blob): Promise<string | undefined> {
     const end = () =>
       typeof reader.result === "string"
         ? done(reader.result)
-        : failed(reader.error ?? new Error("The image could not be read."));
+        : failed(reader.error ?? new Error(t("The image could not be read.")));
     reader.addEventListener("loadend", end);
     reader.readAsDataURL(new Blob([blob], { type: kind.type }));
   });

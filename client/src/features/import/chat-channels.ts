@@ -2,6 +2,7 @@
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { sha256 } from "@skein/shared/crypto/sha256.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { SavedMessage } from "../../model/export/space-file.ts";
 import type { ImportedChat } from "../../model/import/chats/chat-export.ts";
 import type { App } from "../../runtime/api/app.ts";
@@ -72,6 +73,6 @@ async function privateChannel(app: App, space: Space, name: string): Promise<[Sp
   const own = app.space(await app.converse(space.tag, { kind: "private", name, others: [] }));
   const channel = own?.channels.get().find(({ general }) => general)?.id;
   if (own === undefined || channel === undefined)
-    throw new Error("The private channel could not be created.");
+    throw new Error(t("The private channel could not be created."));
   return [own, channel];
 }

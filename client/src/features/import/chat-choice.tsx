@@ -2,8 +2,9 @@
  * The confirmation step of a chat import. It says who will see the chats, and asks for the date
  * order if that is ambiguous.
  */
+import { formatList } from "../../language/format.ts";
+import { t } from "../../language/t.ts";
 import type { DateOrder } from "../../model/import/chats/chat-export.ts";
-import { counted } from "../../model/text/list-words.ts";
 import { Button } from "../../ui/button.tsx";
 import type { FoundChats } from "./import-chats.ts";
 
@@ -15,9 +16,9 @@ interface ChatChoiceProps {
 }
 
 const orderNames: Readonly<Record<DateOrder, string>> = {
-  "day first": "Day first",
-  "month first": "Month first",
-  "year first": "Year first",
+  "day first": t("Day first"),
+  "month first": t("Month first"),
+  "year first": t("Year first"),
 };
 
 export function ChatChoice({ found, onImport, onNotes, onBack }: ChatChoiceProps) {
@@ -35,36 +36,41 @@ export function ChatChoice({ found, onImport, onNotes, onBack }: ChatChoiceProps
   return (
     <>
       {chats.length === 0 ? (
-        <p role="alert">No messages can be imported.</p>
+        <p role="alert">{t("No messages can be imported.")}</p>
       ) : (
         <>
           <p>
-            This is a {[...new Set(chats.map(({ source }) => source))].join(" and ")} export.
+            {t("This is a {apps} export.", {
+              apps: formatList([...new Set(chats.map(({ source }) => source))]),
+            })}
             {hidden < chats.length &&
-              ` It adds ${counted(chats.length - hidden, "channel")} that everyone in this space can read.`}
+              ` ${t("It adds {count, plural, one {# channel} other {# channels}} that everyone in this space can read.", { count: chats.length - hidden })}`}
             {hidden > 0 &&
-              ` It adds ${counted(hidden, "private channel")} that only you can read until you add people.`}
+              ` ${t("It adds {count, plural, one {# private channel} other {# private channels}} that only you can read until you add people.", { count: hidden })}`}
           </p>
           <p>
-            If you imported a chat before, its new messages go to the same channel, where everyone
-            in that channel can read them.
+            {t(
+              "If you imported a chat before, its new messages go to the same channel, where everyone in that channel can read them.",
+            )}
           </p>
         </>
       )}
       <Warnings warnings={warnings} />
       <OtherFiles found={found} onNotes={onNotes} />
-      {unclear[0] && <p>What comes first in the date {unclear[0].ambiguousDate}?</p>}
+      {unclear[0] && (
+        <p>{t("What comes first in the date {date}?", { date: unclear[0].ambiguousDate ?? "" })}</p>
+      )}
       {assumed && orders.size === 0 && (
         <>
-          <p>Skein assumes that the date {assumed} ends with the year.</p>
-          <Button onPress={() => onImport("year first")}>Import with the year first</Button>
+          <p>{t("Skein assumes that the date {date} ends with the year.", { date: assumed })}</p>
+          <Button onPress={() => onImport("year first")}>{t("Import with the year first")}</Button>
         </>
       )}
       <div className="dialog-actions">
-        {onBack && orders.size === 0 && <Button onPress={onBack}>Back</Button>}
+        {onBack && orders.size === 0 && <Button onPress={onBack}>{t("Back")}</Button>}
         {chats.length > 0 && orders.size === 0 && (
           <Button look="primary" onPress={() => onImport("day first")}>
-            Import messages
+            {t("Import messages")}
           </Button>
         )}
         {Array.from(orders, (order) => (
@@ -81,7 +87,12 @@ export function OtherFiles({ found, onNotes }: Pick<ChatChoiceProps, "found" | "
   const count = found.notes?.files.length ?? 0;
   return (
     count > 0 && (
-      <Button onPress={onNotes}>Import {counted(count, "other file")} as notes for everyone</Button>
+      <Button onPress={onNotes}>
+        {t(
+          "Import {count, plural, one {# other file} other {# other files}} as notes for everyone",
+          { count },
+        )}
+      </Button>
     )
   );
 }
@@ -90,7 +101,7 @@ export function Warnings({ warnings }: { readonly warnings: readonly string[] })
   return (
     warnings.length > 0 && (
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it.
-      <ul className="import-remarks" aria-label="Files to check" tabIndex={0}>
+      <ul className="import-remarks" aria-label={t("Files to check")} tabIndex={0}>
         {[...new Set(warnings)].map((text) => (
           <li key={text}>{text}</li>
         ))}

@@ -1,4 +1,5 @@
 /** Finds the chats in a selection, and imports each into its channel. */
+import { t } from "../../language/t.ts";
 import type { SavedFile } from "../../model/export/space-file.ts";
 import type { DateOrder, ImportedChat } from "../../model/import/chats/chat-export.ts";
 import { readSelection } from "../../model/import/chats/selection.ts";
@@ -43,7 +44,9 @@ export async function importChats(
     signal.throwIfAborted();
     if (blob?.size) return blob;
     warnings.push(
-      `${name} is ${isLarge ? "larger than your settings allow" : "empty or damaged"}.`,
+      isLarge
+        ? t("{file} is larger than your settings allow.", { file: name })
+        : t("{file} is empty or damaged.", { file: name }),
     );
     return undefined;
   };

@@ -1,10 +1,12 @@
 /** A dialog that imports notes and chats from other apps, from a local folder or archive. */
 import { useEffect, useState } from "react";
 import { FileArchive, Folder } from "lucide-react";
+import { formatNumber } from "../../language/format.ts";
+import { t } from "../../language/t.ts";
 import { useApp, useSpace, useAppNavigation } from "../common/app-context.ts";
+import { rich } from "../../ui/rich.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { counted } from "../../model/text/list-words.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { ChatChoice, OtherFiles, Warnings } from "./chat-choice.tsx";
 import { ImportJob } from "./import-job.ts";
@@ -28,7 +30,7 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
 
   return (
     <Dialog
-      title="Import notes"
+      title={t("Import notes")}
       onClose={() => {
         // Stay open while importing, so that a stray click outside does not dismiss the dialog.
         if (!isReading) onClose();
@@ -38,16 +40,16 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
         {state.kind === "asking" && (
           <>
             <p>
-              Import notes from Obsidian, Notion, Logseq, Evernote or Google Keep, or Markdown,
-              TextBundle, HTML and CSV files. Everybody in <bdi>{job.space.name.get()}</bdi> will
-              see them, except for the private notes of a Skein export. You can also choose a Slack,
-              Telegram or WhatsApp export.
+              {rich(
+                "Import notes from Obsidian, Notion, Logseq, Evernote or Google Keep, or Markdown, TextBundle, HTML and CSV files. Everybody in {space} will see them, except for the private notes of a Skein export. You can also choose a Slack, Telegram or WhatsApp export.",
+                { space: <bdi>{job.space.name.get()}</bdi> },
+              )}
             </p>
             <FormError>{state.problem}</FormError>
             <div className="dialog-actions">
               {"webkitdirectory" in HTMLInputElement.prototype && (
                 <Button icon={<Folder aria-hidden />} onPress={() => pickFiles(true, run)}>
-                  Choose a folder
+                  {t("Choose a folder")}
                 </Button>
               )}
               <Button
@@ -55,7 +57,7 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
                 icon={<FileArchive aria-hidden />}
                 onPress={() => pickFiles(false, run)}
               >
-                Choose a zip or files
+                {t("Choose a zip or files")}
               </Button>
             </div>
           </>
@@ -71,7 +73,9 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
         {state.kind === "chats done" && (
           <>
             <output>
-              Imported {counted(state.report.messages, "message")}.
+              {t("Imported {count, plural, one {# message} other {# messages}}.", {
+                count: state.report.messages,
+              })}
               {skippedText(state.report.skipped)}
             </output>
             <Warnings warnings={[...state.report.warnings, ...state.found.warnings]} />
@@ -83,7 +87,7 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
           <>
             <Progress progress={state.progress} />
             <div className="dialog-actions">
-              <Button onPress={() => job.stop()}>Stop</Button>
+              <Button onPress={() => job.stop()}>{t("Stop")}</Button>
             </div>
           </>
         )}
@@ -91,7 +95,12 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
           <>
             <Result report={state.report} />
             {state.privateNotes !== undefined && (
-              <p>Added {counted(state.privateNotes, "private note")} under “Only me”.</p>
+              <p>
+                {t(
+                  "Added {count, plural, one {# private note} other {# private notes}} under “Only me”.",
+                  { count: state.privateNotes },
+                )}
+              </p>
             )}
             <div className="dialog-actions">
               {state.report.remarksNote !== undefined && (
@@ -102,11 +111,11 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
                     if (note !== undefined) go({ kind: "note", space: job.space.tag, note });
                   }}
                 >
-                  Open the report
+                  {t("Open the report")}
                 </Button>
               )}
               <Button look="primary" startsFocused onPress={onClose}>
-                Done
+                {t("Done")}
               </Button>
             </div>
           </>
@@ -122,12 +131,10 @@ function Progress({ progress }: { readonly progress: ImportProgress | undefined 
     <>
       <progress
         className="import-progress"
-        aria-label="Notes and files read"
+        aria-label={t("Notes and files read")}
         {...(progress !== undefined && { value: done, max: total })}
       />
-      <span className="field-hint">
-        Reading <bdi>{name}</bdi>
-      </span>
+      <span className="field-hint">{rich("Reading {file}", { file: <bdi>{name}</bdi> })}</span>
     </>
   );
 }
@@ -135,21 +142,25 @@ function Progress({ progress }: { readonly progress: ImportProgress | undefined 
 const skippedText = (count = 0): string =>
   count === 0
     ? ""
-    : ` ${count.toLocaleString("en-GB")} ${count === 1 ? "was" : "were"} already imported.`;
+    : ` ${t("{count, plural, one {# was} other {# were}} already imported.", { count })}`;
 
 function Result({ report: { notes, files, skipped, remarks } }: { readonly report: ImportReport }) {
   const groups = Map.groupBy(remarks, ({ kind }) => kind);
   return (
     <>
       <output>
-        {counted(notes, "note")} and {counted(files, "file")} came in.{skippedText(skipped)}
-        {remarks.length > 0 && " The report lists what to check:"}
+        {t(
+          "{notes, plural, one {# note} other {# notes}} and {files, plural, one {# file} other {# files}} came in.",
+          { notes, files },
+        )}
+        {skippedText(skipped)}
+        {remarks.length > 0 && ` ${t("The report lists what to check:")}`}
       </output>
       {remarks.length > 0 && (
         <ul className="import-remarks">
           {[...groups].map(([kind, group]: readonly [Remark["kind"], readonly Remark[]]) => (
             <li key={kind}>
-              {remarkTitles[kind]}: {group.length.toLocaleString("en-GB")}
+              {remarkTitles[kind]}: {formatNumber(group.length)}
             </li>
           ))}
         </ul>

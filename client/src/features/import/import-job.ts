@@ -2,6 +2,7 @@
  * The state of an import into one space. The import continues if its dialog closes, and a reopened
  * dialog shows its progress.
  */
+import { t } from "../../language/t.ts";
 import { detectSource } from "../../model/import/detect-source.ts";
 import type { DateOrder } from "../../model/import/chats/chat-export.ts";
 import { notesOfSpace } from "../../model/import/space-export.ts";
@@ -26,7 +27,7 @@ type State =
   | { readonly kind: "chats done"; readonly report: ChatReport; readonly found: FoundChats }
   | { readonly kind: "done"; readonly report: ImportReport; readonly privateNotes?: number };
 
-const notesStopped = "The notes imported so far are in the trash.";
+const notesStopped = t("The notes imported so far are in the trash.");
 
 const nothing: ImportReport = {
   top: undefined,
@@ -62,7 +63,7 @@ export class ImportJob {
     return () => {
       this.#isShown = false;
       if (this.state.get().kind === "reading")
-        showNotice("The import continues. Keep this tab open.");
+        showNotice(t("The import continues. Keep this tab open."));
       else this.state.set({ kind: "asking" });
     };
   }
@@ -81,7 +82,10 @@ export class ImportJob {
       const { usedBytes = 0, quotaBytes = Number.POSITIVE_INFINITY } = this.#app.storage.get();
       if (bytes > quotaBytes - usedBytes) {
         const free = formatBytes(Math.max(0, quotaBytes - usedBytes));
-        const problem = `It needs ${formatBytes(bytes)}, and there is room for ${free} on this device.`;
+        const problem = t("It needs {size}, and there is room for {free} on this device.", {
+          size: formatBytes(bytes),
+          free,
+        });
         return { kind: "asking", problem };
       }
       const found = await findChats(vault, options.signal);
@@ -107,7 +111,7 @@ export class ImportJob {
   }
 
   importAsChats(found: FoundChats, order: DateOrder): Promise<void> {
-    return this.#step("The messages imported so far stay.", async (options) => ({
+    return this.#step(t("The messages imported so far stay."), async (options) => ({
       kind: "chats done",
       found,
       report: await importChats(this.#app, this.space, found, { ...options, order }),
@@ -134,7 +138,7 @@ export class ImportJob {
     let count = 0;
     options.signal.addEventListener("abort", () => {
       if (count > 0)
-        showNotice("Private notes that were imported completely stay under “Only me”.");
+        showNotice(t("Private notes that were imported completely stay under “Only me”."));
     });
     for (const part of parts)
       count += (await mine.importNotes(await notesOfSpace(part), options)).notes;
@@ -143,11 +147,14 @@ export class ImportJob {
 
   async #step(stopped: string, run: (options: ImportOptions) => Promise<State>): Promise<void> {
     const { signal } = (this.#abort = new AbortController());
-    const subject = `The import into “${this.space.name.get()}”`;
+    const space = this.space.name.get();
     const work = beginWork(
       this.#app,
       this.space,
-      `${subject} was interrupted. What was imported so far stays. Import the same files again to add the rest.`,
+      t(
+        "The import into “{space}” was interrupted. What was imported so far stays. Import the same files again to add the rest.",
+        { space },
+      ),
     );
     let isRunning = true;
     const onProgress = (progress?: ImportProgress): void => {
@@ -156,15 +163,15 @@ export class ImportJob {
     const fileBytesMax = largestOf(this.#app.setting(largestSetting).get()) * 1e6;
     onProgress();
     const state = await run({ signal, onProgress, fileBytesMax }).catch((error: unknown): State => {
-      if (signal.aborted) showNotice(`The import was stopped. ${stopped}`);
+      if (signal.aborted) showNotice(`${t("The import was stopped.")} ${stopped}`);
       return { kind: "asking", ...(!signal.aborted && { problem: errorText(error) }) };
     });
     isRunning = false;
     this.state.set(state);
     if (this.#isShown || signal.aborted) return work.end();
     const missing = missingAfter(state);
-    work.end(missing && `${subject} is incomplete. ${missing}`);
-    if (missing === undefined) showNotice(`${subject} is finished.`);
+    work.end(missing && `${t("The import into “{space}” is incomplete.", { space })} ${missing}`);
+    if (missing === undefined) showNotice(t("The import into “{space}” is finished.", { space }));
   }
 }
 
@@ -180,14 +187,16 @@ function missingAfter(state: State): string | undefined {
     case "asking":
       return state.problem;
     case "chats":
-      return "Chats need your confirmation. Open “Import notes” again.";
+      return t("Chats need your confirmation. Open “Import notes” again.");
     case "chats done": {
       const [first, ...others] = state.report.warnings;
-      return others.length > 0 ? `${others.length + 1} files were left out. ${first}` : first;
+      return others.length > 0
+        ? `${t("{count, plural, one {# file was} other {# files were}} left out.", { count: others.length + 1 })} ${first}`
+        : first;
     }
     case "done":
       return state.report.remarks.some(({ kind }) => kind === "left out")
-        ? "The note “Import report” lists the files that were left out."
+        ? t("The note “Import report” lists the files that were left out.")
         : undefined;
     case "reading":
       return undefined;
@@ -198,6 +207,6 @@ function errorText(error: unknown): string {
   if (error instanceof NoArchive || error instanceof Unreadable) return error.message;
   const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
   return isFull
-    ? "There is no more room on this device. What was imported so far stays."
-    : "It could not be read to the end. What was imported so far stays.";
+    ? t("There is no more room on this device. What was imported so far stays.")
+    : t("It could not be read to the end. What was imported so far stays.");
 }

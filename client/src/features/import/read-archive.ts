@@ -9,6 +9,7 @@ import {
   type FileEntry,
   ZipReader,
 } from "@zip.js/zip.js/lib/zip-core-native.js";
+import { t } from "../../language/t.ts";
 import {
   chosenVault,
   cleanPath,
@@ -87,7 +88,10 @@ async function withoutPrivateArchives(vault: Vault): Promise<Vault> {
     if (entries.some(({ filename }) => marksConversation(filename))) found.add(file);
   }
   if (found.size === 0) return withChatArchivesMarked(vault);
-  const reason = `${privateLeftOut.reason}. So are the archives that contain them`;
+  const reason = t(
+    "are left out, because everyone in the space could read them. So are the archives that contain them",
+    { context: "remark after “Private conversations”" },
+  );
   return withChatArchivesMarked({
     ...vault,
     files: vault.files.filter((file) => !found.has(file)),
@@ -221,23 +225,30 @@ async function entriesOf(archive: Blob): Promise<readonly Entry[]> {
     for await (const entry of reader.getEntriesGenerator()) {
       if (entries.length === filesMax) {
         throw new NoArchive(
-          `It has more than ${filesMax.toLocaleString()} files. Import it in parts.`,
+          t("It has more than {count, plural, one {# file} other {# files}}. Import it in parts.", {
+            count: filesMax,
+          }),
         );
       }
       entries.push(entry);
     }
   } catch (error) {
     if (error instanceof NoArchive) throw error;
-    throw new NoArchive("It is not a zip archive, or it is damaged.", { cause: error });
+    throw new NoArchive(t("It is not a zip archive, or it is damaged."), { cause: error });
   }
   return entries;
 }
 
 function faultOf({ encrypted, symlink, compressedSize, uncompressedSize: size }: Entry) {
-  if (encrypted) return "is protected by a password; unpack the archive and choose the folder";
-  if (symlink) return "is a link to another file";
+  if (encrypted)
+    return t("is protected by a password; unpack the archive and choose the folder", {
+      context: "remark after a file name",
+    });
+  if (symlink) return t("is a link to another file", { context: "remark after a file name" });
   const isBomb = size > ratioCountsFrom && size > compressedSize * ratioMax;
-  return isBomb ? "would unpack to far more than there is in it" : undefined;
+  return isBomb
+    ? t("would unpack to far more than there is in it", { context: "remark after a file name" })
+    : undefined;
 }
 
 async function unpacked(entry: FileEntry, signal: AbortSignal): Promise<Blob> {
@@ -246,7 +257,10 @@ async function unpacked(entry: FileEntry, signal: AbortSignal): Promise<Blob> {
   const writable = new WritableStream<Uint8Array<ArrayBuffer>>({
     write(bytes) {
       size += bytes.length;
-      if (size > entry.uncompressedSize) throw new Unreadable("is larger than the archive says");
+      if (size > entry.uncompressedSize)
+        throw new Unreadable(
+          t("is larger than the archive says", { context: "remark after a file name" }),
+        );
       // Blobs let the browser move the data to disk.
       parts.push(new Blob([bytes]));
     },
@@ -256,7 +270,9 @@ async function unpacked(entry: FileEntry, signal: AbortSignal): Promise<Blob> {
   } catch (error) {
     signal.throwIfAborted();
     if (error instanceof Unreadable) throw error;
-    throw new Unreadable("is damaged", { cause: error });
+    throw new Unreadable(t("is damaged", { context: "remark after a file name" }), {
+      cause: error,
+    });
   }
   return new Blob(parts);
 }

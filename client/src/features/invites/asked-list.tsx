@@ -1,4 +1,5 @@
 /** Lists the user's requests to join spaces, with the status of each. */
+import { t } from "../../language/t.ts";
 import type { AskedRow } from "../../runtime/api/invites.ts";
 import { useApp } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -10,7 +11,7 @@ export function JoinRequestList() {
   const app = useApp();
   const asked = useObservable(app.asked);
   return (
-    <ul className="stack" aria-label="Spaces you asked to join">
+    <ul className="stack" aria-label={t("Spaces you asked to join")}>
       {asked.map((row) => (
         <li key={row.id} className="asked-row">
           <div>
@@ -20,12 +21,16 @@ export function JoinRequestList() {
           <Button
             size="small"
             look="quiet"
-            label={isOpen(row) ? `Cancel request to join ${row.space}` : `Remove ${row.space}`}
+            label={
+              isOpen(row)
+                ? t("Cancel request to join {space}", { space: row.space })
+                : t("Remove {name}", { name: row.space })
+            }
             onPress={() =>
-              attempt(app.forgetAsked(row.id), "That could not be saved. Please try again.")
+              attempt(app.forgetAsked(row.id), t("That could not be saved. Please try again."))
             }
           >
-            {isOpen(row) ? "Cancel request" : "Remove"}
+            {isOpen(row) ? t("Cancel request") : t("Remove")}
           </Button>
         </li>
       ))}
@@ -38,13 +43,16 @@ const isOpen = ({ state }: AskedRow): boolean => state === "new" || state === "w
 function joinRequestText({ state, inviter }: Pick<AskedRow, "state" | "inviter">): string {
   switch (state) {
     case "new":
-      return "Not sent yet. Your request will be sent when this device connects.";
+      return t("Not sent yet. Your request will be sent when this device connects.");
     case "waiting":
-      return `Waiting for ${inviter} or another owner to approve. You will join automatically, so you can close this page.`;
+      return t(
+        "Waiting for {inviter} or another owner to approve. You will join automatically, so you can close this page.",
+        { inviter },
+      );
     case "declined":
-      return "An owner declined. You can ask again with the same link.";
+      return t("An owner declined. You can ask again with the same link.");
     case "closed":
-      return "No one responded, and this link is no longer valid. Ask for a new one.";
+      return t("No one responded, and this link is no longer valid. Ask for a new one.");
   }
 }
 

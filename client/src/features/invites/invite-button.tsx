@@ -1,5 +1,6 @@
 /** The Invite button. It has the primary style only while the user is alone in the space. */
 import { UserPlus } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
@@ -23,7 +24,7 @@ export function InviteButton() {
       icon={<UserPlus aria-hidden />}
       onPress={() => show({ kind: "invite" })}
     >
-      Invite
+      {t("Invite")}
     </Button>
   );
 }

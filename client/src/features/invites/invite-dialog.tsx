@@ -5,13 +5,13 @@
 import { useEffect, useEffectEvent, useState } from "react";
 import { Copy, Share2 } from "lucide-react";
 import { mayInvite } from "@skein/shared/space/membership.ts";
+import { t } from "../../language/t.ts";
 import type { InviteRow } from "../../runtime/api/invites.ts";
 import type { Role } from "../../runtime/api/members.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { copyShown } from "../../ui/clipboard.ts";
 import { Choice, TextField } from "../../ui/field.tsx";
-import { counted } from "../../model/text/list-words.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -25,26 +25,26 @@ import "./invite-dialog.css";
 
 const hourMs = 3_600_000;
 const lifetimes = [
-  { value: "day", label: "1 day", ms: 24 * hourMs },
-  { value: "week", label: "7 days", ms: 7 * 24 * hourMs },
-  { value: "month", label: "30 days", ms: 30 * 24 * hourMs },
+  { value: "day", label: t("1 day"), ms: 24 * hourMs },
+  { value: "week", label: t("7 days"), ms: 7 * 24 * hourMs },
+  { value: "month", label: t("30 days"), ms: 30 * 24 * hourMs },
   // The longest time for which a relay stores an invite.
-  { value: "year", label: "1 year", ms: 365 * 24 * hourMs },
+  { value: "year", label: t("1 year"), ms: 365 * 24 * hourMs },
 ] as const;
 const uses = [
-  { value: "1", label: "Once", count: 1 },
-  { value: "10", label: "10 times", count: 10 },
-  { value: "100", label: "100 times", count: 100 },
-  { value: "any", label: "No limit", count: undefined },
+  { value: "1", label: t("Once"), count: 1 },
+  { value: "10", label: t("10 times"), count: 10 },
+  { value: "100", label: t("100 times"), count: 100 },
+  { value: "any", label: t("No limit"), count: undefined },
 ] as const;
 const approvalOptions = [
-  { value: "open", label: "Not required" },
-  { value: "asks", label: "Required" },
+  { value: "open", label: t("Not required") },
+  { value: "asks", label: t("Required") },
 ] as const;
 const roles = [
-  { value: "reader", label: "Reader: can read" },
-  { value: "editor", label: "Editor: can edit" },
-  { value: "owner", label: "Owner: full access" },
+  { value: "reader", label: t("Reader: can read") },
+  { value: "editor", label: t("Editor: can edit") },
+  { value: "owner", label: t("Owner: full access") },
 ] as const;
 
 export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
@@ -100,39 +100,39 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
 
   if (invitableRole === undefined) {
     return (
-      <Dialog title={`Invite to ${name}`} onClose={onClose}>
-        <p className="dialog-content">Ask an owner to invite people to this space.</p>
+      <Dialog title={t("Invite to {name}", { name })} onClose={onClose}>
+        <p className="dialog-content">{t("Ask an owner to invite people to this space.")}</p>
       </Dialog>
     );
   }
   return (
-    <Dialog title={`Invite to ${name}`} size="wide" onClose={onClose}>
+    <Dialog title={t("Invite to {name}", { name })} size="wide" onClose={onClose}>
       <div className="dialog-content">
         {showsOptions ? (
           <>
             <div className="invite-choices">
               <Choice
-                label="Role"
+                label={t("Role")}
                 value={role}
                 options={roles.filter(({ value }) => mayInvite(invitableRole, value))}
                 onChange={setRole}
               />
               <Choice
-                label="Expires after"
+                label={t("Expires after")}
                 value={lifetime}
                 options={lifetimes}
                 onChange={setLifetime}
               />
               {myRole === "owner" && (
                 <Choice
-                  label="Approval"
+                  label={t("Approval")}
                   value={approval}
                   options={approvalOptions}
                   onChange={setApproval}
                 />
               )}
               {approval === "open" && (
-                <Choice label="Can be used" value={count} options={uses} onChange={setCount} />
+                <Choice label={t("Can be used")} value={count} options={uses} onChange={setCount} />
               )}
             </div>
             <FormError>{problem}</FormError>
@@ -147,13 +147,13 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
                 isBusy={busy}
                 startsFocused
               >
-                {busy ? "Creating …" : "Create link"}
+                {busy ? t("Creating …") : t("Create link")}
               </Button>
             </div>
             {myRole === "owner" && <InvitePolicy />}
             {invites.length > 0 && (
-              <section className="invite-list" aria-label="Existing invites">
-                <h3 className="panel-heading">Existing invites</h3>
+              <section className="invite-list" aria-label={t("Existing invites")}>
+                <h3 className="panel-heading">{t("Existing invites")}</h3>
                 <ul>
                   {invites.map((invite) => (
                     <InviteLine
@@ -169,14 +169,14 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
             )}
           </>
         ) : shown?.url === undefined ? (
-          <output>Creating a link …</output>
+          <output>{t("Creating a link …")}</output>
         ) : (
           <LinkCard
             url={shown.url}
             name={name}
             summary={
               missing.includes(shown.id)
-                ? "This link does not work at the moment. Create another under Options."
+                ? t("This link does not work at the moment. Create another under Options.")
                 : inviteSummary(shown, nowMs)
             }
             onOptions={() => setShowsOptions(true)}
@@ -188,8 +188,9 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 function failureText(detail: string): string {
-  const why = detail === "" ? "" : ` (${detail})`;
-  return `The link could not be created${why}. Try again when you are connected.`;
+  return detail === ""
+    ? t("The link could not be created. Try again when you are connected.")
+    : t("The link could not be created ({detail}). Try again when you are connected.", { detail });
 }
 
 interface LinkCardProps {
@@ -202,31 +203,31 @@ interface LinkCardProps {
 function LinkCard({ url, name, summary, onOptions }: LinkCardProps) {
   return (
     <div className="invite-link">
-      <QrCode text={url} label={`QR code of the invite to ${name}`} />
+      <QrCode text={url} label={t("QR code of the invite to {name}", { name })} />
       <div className="stack-loose">
-        <TextField label="Invite link" value={url} isReadOnly hint={summary} />
+        <TextField label={t("Invite link")} value={url} isReadOnly hint={summary} />
         <div className="button-row">
           <Button
             look="primary"
             startsFocused
             icon={<Copy aria-hidden />}
-            onPress={() => copyShown(url, "Link copied.")}
+            onPress={() => copyShown(url, t("Link copied."))}
           >
-            Copy link
+            {t("Copy link")}
           </Button>
           {"share" in navigator && (
             <Button
               icon={<Share2 aria-hidden />}
               onPress={() => {
                 // A rejection means that the user closed the share sheet.
-                navigator.share({ title: `Join ${name}`, url }).catch(() => {});
+                navigator.share({ title: t("Join {space}", { space: name }), url }).catch(() => {});
               }}
             >
-              Share
+              {t("Share")}
             </Button>
           )}
           <Button look="quiet" onPress={onOptions}>
-            Options
+            {t("Options")}
           </Button>
         </div>
       </div>
@@ -249,24 +250,30 @@ function InviteLine({ invite, isMissing, nowMs, onShow }: InviteLineProps) {
   const state = inviteState(invite, nowMs);
   const { id, url } = invite;
   const validity = isMissing
-    ? "does not work: the relay does not have this link"
+    ? t("does not work: the relay does not have this link")
     : formatInviteExpiry(invite.expiresMs, nowMs);
+  const stateText = {
+    open: validity,
+    revoked: t("revoked", { context: "invite" }),
+    expired: t("expired"),
+    "used up": t("used up", { context: "invite" }),
+  }[state];
   return (
     <li className="invite-line">
       <span className="row-text">
         <span>
-          {roleWords(invite.role)}, {invite.asks ? "needs approval" : inviteUses(invite)}
+          {roleWords(invite.role)}, {invite.asks ? t("needs approval") : inviteUses(invite)}
         </span>
         <span className="text-aside">
-          {state === "open" ? validity : state}
+          {stateText}
           {invite.usesAllowed !== undefined &&
             invite.usesMade > invite.usesAllowed &&
-            `; used ${counted(invite.usesMade - invite.usesAllowed, "time")} more than allowed`}
+            `; ${t("used {count, plural, one {# time} other {# times}} more than allowed", { count: invite.usesMade - invite.usesAllowed })}`}
         </span>
       </span>
       {state === "open" && !isMissing && url !== undefined && (
         <Button size="small" look="quiet" onPress={() => onShow(id)}>
-          Show
+          {t("Show")}
         </Button>
       )}
       {state === "open" && mayRevoke && (
@@ -274,18 +281,18 @@ function InviteLine({ invite, isMissing, nowMs, onShow }: InviteLineProps) {
           size="small"
           look="danger"
           isBusy={busy}
-          label="Revoke this invite"
+          label={t("Revoke this invite")}
           onPress={() => {
             setBusy(true);
             const failed = () =>
-              showNotice("The invite could not be revoked. Try again when you are connected.");
+              showNotice(t("The invite could not be revoked. Try again when you are connected."));
             space
               .revokeInvite(id)
               .then((result) => result.kind === "failed" && failed(), failed)
               .finally(() => setBusy(false));
           }}
         >
-          Revoke
+          {t("Revoke")}
         </Button>
       )}
     </li>

@@ -1,5 +1,6 @@
 /** An owner's switch for who may invite. */
 import type { ReactNode } from "react";
+import { t } from "../../language/t.ts";
 import { Switch } from "../../ui/field.tsx";
 import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
@@ -15,17 +16,17 @@ export function InvitePolicy(): ReactNode {
         showNotice(
           error instanceof RangeError
             ? error.message
-            : "That could not be saved on this device. Please try again.",
+            : t("That could not be saved on this device. Please try again."),
         ),
       );
   };
   return (
     <div>
       <Switch isOn={onlyOwnersInvite} onChange={change}>
-        Only owners can invite
+        {t("Only owners can invite")}
       </Switch>
       <p className="panel-quiet">
-        Links made by editors stop working. Everyone in your member list stays.
+        {t("Links made by editors stop working. Everyone in your member list stays.")}
       </p>
     </div>
   );

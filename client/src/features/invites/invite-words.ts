@@ -1,6 +1,6 @@
 /** The status of an invite, and interface text for it. */
+import { t } from "../../language/t.ts";
 import type { InviteRow } from "../../runtime/api/invites.ts";
-import { counted } from "../../model/text/list-words.ts";
 import { formatInviteExpiry } from "../../ui/time-words.ts";
 
 export type InviteState = "open" | "revoked" | "expired" | "used up";
@@ -34,16 +34,34 @@ export const reusableInvite = (
 export function inviteSummary(invite: InviteRow, nowMs: number): string {
   const { asks, role, usesAllowed, usesMade, expiresMs } = invite;
   const state = inviteState(invite, nowMs);
-  if (state !== "open") return `This link is ${state}. Create another under Options.`;
-  const joins = `${asks ? "ask to join" : "join"} as ${role === "reader" ? "a" : "an"} ${role}`;
-  const left = usesAllowed === undefined ? "" : `${counted(usesAllowed - usesMade, "use")} left, `;
-  return `Anyone with this link can ${joins} (${left}${formatInviteExpiry(expiresMs, nowMs)}).`;
+  if (state === "revoked") return t("This link is revoked. Create another under Options.");
+  if (state === "expired") return t("This link is expired. Create another under Options.");
+  if (state === "used up") return t("This link is used up. Create another under Options.");
+  const left =
+    usesAllowed === undefined
+      ? []
+      : [t("{count, plural, one {# use} other {# uses}} left", { count: usesAllowed - usesMade })];
+  const limits = [...left, formatInviteExpiry(expiresMs, nowMs)].join(", ");
+  if (asks)
+    return {
+      reader: t("Anyone with this link can ask to join as a reader ({limits}).", { limits }),
+      editor: t("Anyone with this link can ask to join as an editor ({limits}).", { limits }),
+      owner: t("Anyone with this link can ask to join as an owner ({limits}).", { limits }),
+    }[role];
+  return {
+    reader: t("Anyone with this link can join as a reader ({limits}).", { limits }),
+    editor: t("Anyone with this link can join as an editor ({limits}).", { limits }),
+    owner: t("Anyone with this link can join as an owner ({limits}).", { limits }),
+  }[role];
 }
 
 /** "used 2 of 10 times", "used once", "not used yet". */
 export function inviteUses({ usesAllowed, usesMade }: InviteRow): string {
-  if (usesMade === 0) return "not used yet";
+  if (usesMade === 0) return t("not used yet");
   if (usesAllowed !== undefined && usesAllowed > 1)
-    return `used ${usesMade} of ${usesAllowed} times`;
-  return usesMade === 1 ? "used once" : `used ${usesMade} times`;
+    return t("used {usesMade, number} of {usesAllowed, plural, one {# time} other {# times}}", {
+      usesMade,
+      usesAllowed,
+    });
+  return t("{count, plural, =1 {used once} other {used # times}}", { count: usesMade });
 }

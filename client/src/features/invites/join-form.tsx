@@ -5,6 +5,7 @@
  */
 import { useEffect, useRef, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { Place } from "../../model/places/place.ts";
 import { usePhone } from "../../ui/media.ts";
 import { retryWhileBusy } from "../../runtime/api/invite-retry.ts";
@@ -140,15 +141,16 @@ export function JoinForm({
       }}
     >
       <TextField
-        label="Invite link"
+        label={t("Invite link")}
         value={link}
         onChange={(text) => {
           attempt.current?.abort();
           setLink(text);
           setStep({ kind: "link" });
         }}
+        // Untranslated: the form of a link.
         placeholder="https://…/#/join/…"
-        hint="Paste the whole invite link, or a connection code from someone nearby."
+        hint={t("Paste the whole invite link, or a connection code from someone nearby.")}
         problem={advice && `${advice.title}. ${advice.advice}`}
         startsFocused={startsFocused}
       />
@@ -157,7 +159,7 @@ export function JoinForm({
       <div className="dialog-actions">
         {onCancel !== undefined && (
           <Button look="quiet" onPress={onCancel}>
-            Not now
+            {t("Not now")}
           </Button>
         )}
         <Button
@@ -167,10 +169,10 @@ export function JoinForm({
           isBusy={step.kind === "reading"}
         >
           {step.kind === "reading"
-            ? "Checking …"
+            ? t("Checking …")
             : refusal === undefined
-              ? "View invite"
-              : "Try again"}
+              ? t("View invite")
+              : t("Try again")}
         </Button>
       </div>
     </Form>

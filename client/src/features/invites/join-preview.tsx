@@ -1,7 +1,9 @@
 /** Shows who invites the user to what, and asks a new user for their name. */
 import { type ReactNode, useState } from "react";
+import { t } from "../../language/t.ts";
 import { parseUrl } from "../../platform/parse-url.ts";
 import type { InvitePreview } from "../../runtime/api/invites.ts";
+import { rich } from "../../ui/rich.tsx";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";
 import { NewNameField } from "../common/new-name-field.tsx";
@@ -42,30 +44,24 @@ export function JoinPreview({ preview, waitMs, onBack, onJoin }: JoinPreviewProp
           <p className="join-space">
             <bdi>{preview.space}</bdi>
           </p>
-          <p className="join-by">
-            {preview.mine === undefined ? (
-              <>
-                <bdi>{preview.inviter}</bdi> {offerText(preview)}.
-              </>
-            ) : (
-              `You ${preview.isNote ? "already have this note" : "are already in this space"}.`
-            )}
-          </p>
+          <p className="join-by">{offerText(preview)}</p>
         </div>
       </div>
       {asksName && <NewNameField value={name} onChange={setName} failed={joining.failed} />}
       <p className="join-fine">
-        {preview.asks && "Owners will see your name and can approve your request. "}
+        {preview.asks && `${t("Owners will see your name and can approve your request.")} `}
         {preview.role === "reader"
-          ? "You will have read-only access. Others there see your name."
-          : "Others there see your name and what you write."}
-        {host === undefined && " You will connect directly, without a relay."}
-        {host !== undefined && host !== location.host && ` It is hosted at ${host}.`}
+          ? t("You will have read-only access. Others there see your name.")
+          : t("Others there see your name and what you write.")}
+        {host === undefined && ` ${t("You will connect directly, without a relay.")}`}
+        {host !== undefined &&
+          host !== location.host &&
+          ` ${t("It is hosted at {host}.", { host })}`}
       </p>
       {waitMs !== undefined && <JoinWait waitMs={waitMs} />}
       <div className="dialog-actions">
         <Button look="quiet" onPress={onBack} isDisabled={isBusy && waitMs === undefined}>
-          Back
+          {t("Back")}
         </Button>
         <Button
           submits
@@ -81,14 +77,30 @@ export function JoinPreview({ preview, waitMs, onBack, onJoin }: JoinPreviewProp
   );
 }
 
-function offerText({ isNote, asks, role }: InvitePreview): string {
-  if (isNote) return `invites you to ${role === "reader" ? "read" : "edit"} this note`;
-  return `${asks ? "lets you ask to join" : "invites you"} as ${role}`;
+function offerText({ isNote, asks, role, mine, inviter }: InvitePreview): ReactNode {
+  if (mine !== undefined)
+    return isNote ? t("You already have this note.") : t("You are already in this space.");
+  const name = <bdi>{inviter}</bdi>;
+  if (isNote)
+    return role === "reader"
+      ? rich("{name} invites you to read this note.", { name })
+      : rich("{name} invites you to edit this note.", { name });
+  if (asks)
+    return {
+      reader: rich("{name} lets you ask to join as reader.", { name }),
+      editor: rich("{name} lets you ask to join as editor.", { name }),
+      owner: rich("{name} lets you ask to join as owner.", { name }),
+    }[role];
+  return {
+    reader: rich("{name} invites you as reader.", { name }),
+    editor: rich("{name} invites you as editor.", { name }),
+    owner: rich("{name} invites you as owner.", { name }),
+  }[role];
 }
 
 function actionText({ isNote, mine, asks, space }: InvitePreview, isBusy: boolean): string {
-  if (isNote) return "Open the note";
-  if (mine !== undefined) return "Open";
-  if (asks) return isBusy ? "Asking …" : "Ask to join";
-  return isBusy ? "Joining …" : `Join ${space}`;
+  if (isNote) return t("Open the note");
+  if (mine !== undefined) return t("Open");
+  if (asks) return isBusy ? t("Asking …") : t("Ask to join");
+  return isBusy ? t("Joining …") : t("Join {space}", { space });
 }

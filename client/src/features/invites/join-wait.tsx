@@ -1,5 +1,6 @@
 /** Counts down to the next attempt while a busy relay makes a newcomer wait. */
 import { type ReactNode, useEffect, useState } from "react";
+import { t } from "../../language/t.ts";
 
 export function JoinWait({ waitMs }: { readonly waitMs: number }): ReactNode {
   const [passedMs, setPassedMs] = useState(0);
@@ -10,10 +11,12 @@ export function JoinWait({ waitMs }: { readonly waitMs: number }): ReactNode {
   }, []);
   return (
     <div className="join-wait">
-      <output>The relay is busy. Keep this page open; Skein will continue by itself.</output>
-      <progress aria-label="Waiting for the relay" value={passedMs} max={waitMs} />
+      <output>{t("The relay is busy. Keep this page open; Skein will continue by itself.")}</output>
+      <progress aria-label={t("Waiting for the relay")} value={passedMs} max={waitMs} />
       <span className="field-hint">
-        Next attempt in {Math.max(1, Math.ceil((waitMs - passedMs) / 1_000))} s
+        {t("Next attempt in {seconds, number} s", {
+          seconds: Math.max(1, Math.ceil((waitMs - passedMs) / 1_000)),
+        })}
       </span>
     </div>
   );

@@ -1,6 +1,7 @@
 /** Reports approved and declined join requests. During onboarding, it opens the approved space. */
 import { useEffect, useRef } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { AskedRow } from "../../runtime/api/invites.ts";
 import { showNotice } from "../../ui/notices.tsx";
@@ -21,7 +22,7 @@ export function useJoinRequestOutcomes(
     for (const row of last?.rows ?? []) {
       const now = asked.find(({ id }) => id === row.id);
       if (now?.state === "declined" && row.state !== "declined") {
-        showNotice(`Your request to join ${row.space} was declined.`);
+        showNotice(t("Your request to join {space} was declined.", { space: row.space }));
       }
       // The space appears before the request is removed, so compare with the spaces known earlier.
       const joined =
@@ -29,7 +30,11 @@ export function useJoinRequestOutcomes(
       if (joined === undefined || joined === false) continue;
       known = tags;
       if (isOnboarding) open(joined.tag);
-      else showNotice(`You joined ${joined.name}.`, { label: "Open", run: () => open(joined.tag) });
+      else
+        showNotice(t("You joined {space}.", { space: joined.name }), {
+          label: t("Open"),
+          run: () => open(joined.tag),
+        });
     }
     before.current = { rows: asked, spaces: asked.length === 0 ? tags : known };
   }, [asked, spaces, isOnboarding, open]);

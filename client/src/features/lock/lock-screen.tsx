@@ -1,5 +1,6 @@
 /** The lock screen of a device with a passphrase. The user's data is still encrypted here. */
 import { useEffect, useState } from "react";
+import { t } from "../../language/t.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { Mark } from "../../ui/mark.tsx";
@@ -24,7 +25,7 @@ export function LockScreen({
   return (
     <main className="lock">
       <Mark size={44} />
-      <h1>Skein is locked</h1>
+      <h1>{t("Skein is locked")}</h1>
       {state === "forgotten" ? (
         <Forgotten door={door} onBack={() => setState("closed")} />
       ) : (
@@ -39,7 +40,7 @@ export function LockScreen({
           }}
         >
           <TextField
-            label="Device passphrase"
+            label={t("Device passphrase")}
             value={passphrase}
             onChange={(typed) => {
               setPassphrase(typed);
@@ -50,17 +51,17 @@ export function LockScreen({
             startsFocused
             problem={
               state === "wrong"
-                ? "Incorrect passphrase."
+                ? t("Incorrect passphrase.")
                 : state === "failed"
-                  ? "This device’s storage could not be read. Reload the page and try again."
+                  ? t("This device’s storage could not be read. Reload the page and try again.")
                   : undefined
             }
           />
           <Button submits look="primary" wide isBusy={state === "trying"}>
-            {state === "trying" ? "Unlocking …" : "Open"}
+            {state === "trying" ? t("Unlocking …") : t("Open")}
           </Button>
           <Button look="quiet" wide onPress={() => setState("forgotten")}>
-            Forgot passphrase?
+            {t("Forgot passphrase?")}
           </Button>
         </Form>
       )}
@@ -74,17 +75,20 @@ function Forgotten({ door, onBack }: { readonly door: LockedDoor; readonly onBac
   return (
     <div className="lock-forgotten">
       <p>
-        No one can unlock this device without its passphrase, including the relay’s operator and
-        Skein’s developers.
+        {t(
+          "No one can unlock this device without its passphrase, including the relay’s operator and Skein’s developers.",
+        )}
       </p>
       <p>
-        You can erase this device and restore your identity from another device, your recovery words
-        or a backup. Your spaces then sync from the relay. Unsent changes will be lost.
+        {t(
+          "You can erase this device and restore your identity from another device, your recovery words or a backup. Your spaces then sync from the relay. Unsent changes will be lost.",
+        )}
       </p>
       {isSure && (
         <p role="alert">
-          Do you have another device, your recovery words or a backup? Without one, you will start
-          with a new identity and need new invites.
+          {t(
+            "Do you have another device, your recovery words or a backup? Without one, you will start with a new identity and need new invites.",
+          )}
         </p>
       )}
       <Button
@@ -97,10 +101,10 @@ function Forgotten({ door, onBack }: { readonly door: LockedDoor; readonly onBac
           void door.erase();
         }}
       >
-        {isSure ? "Erase it now" : "Erase this device"}
+        {isSure ? t("Erase it now") : t("Erase this device")}
       </Button>
       <Button wide onPress={onBack}>
-        Try again
+        {t("Try again")}
       </Button>
     </div>
   );

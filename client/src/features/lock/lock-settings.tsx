@@ -1,4 +1,5 @@
 /** The passphrase section of Settings: the idle timeout, locking now, and changing it. */
+import { t } from "../../language/t.ts";
 import { useApp, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
@@ -6,10 +7,10 @@ import { Choice } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
 
 const idleOptions = [
-  { value: "5", label: "5 minutes of inactivity" },
-  { value: "15", label: "15 minutes of inactivity" },
-  { value: "60", label: "1 hour of inactivity" },
-  { value: "never", label: "Closing the browser only" },
+  { value: "5", label: t("5 minutes of inactivity") },
+  { value: "15", label: t("15 minutes of inactivity") },
+  { value: "60", label: t("1 hour of inactivity") },
+  { value: "never", label: t("Closing the browser only") },
 ] as const;
 
 export function LockSettings() {
@@ -19,30 +20,30 @@ export function LockSettings() {
   return (
     <section className="field" aria-labelledby="lock-settings">
       <h3 className="field-label" id="lock-settings">
-        Device passphrase
+        {t("Device passphrase")}
       </h3>
       {hasPassphrase && (
         <Choice
-          label="Lock after"
+          label={t("Lock after")}
           value={idleOptions.find(({ value }) => value === String(idleMinutes))?.value ?? "never"}
           options={idleOptions}
           onChange={(value) =>
             attempt(
               lock.setIdleMinutes(value === "never" ? undefined : Number(value)),
-              "That could not be saved.",
+              t("That could not be saved."),
             )
           }
         />
       )}
       <p className="field-hint">
         {hasPassphrase
-          ? "Data on this device is encrypted. Unlocking one tab unlocks them all."
-          : "Without a passphrase, anyone using this browser can read your data."}
+          ? t("Data on this device is encrypted. Unlocking one tab unlocks them all.")
+          : t("Without a passphrase, anyone using this browser can read your data.")}
       </p>
       <div className="button-row">
-        {hasPassphrase && <Button onPress={() => void lock.lockNow()}>Lock now</Button>}
+        {hasPassphrase && <Button onPress={() => void lock.lockNow()}>{t("Lock now")}</Button>}
         <Button onPress={() => show({ kind: "passphrase" })}>
-          {hasPassphrase ? "Change or remove" : "Set a passphrase"}
+          {hasPassphrase ? t("Change or remove") : t("Set a passphrase")}
         </Button>
       </div>
     </section>

@@ -1,5 +1,6 @@
 /** A dialog to set, change or remove this device's passphrase. */
 import { useState } from "react";
+import { t } from "../../language/t.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -32,7 +33,7 @@ export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) 
       if (what === "remove") await lock.removePassphrase();
       else await lock.setPassphrase(passphrase);
       onClose();
-      showNotice(what === "remove" ? "Passphrase removed." : "Passphrase saved.");
+      showNotice(what === "remove" ? t("Passphrase removed.") : t("Passphrase saved."));
     };
     run()
       .catch(() => setProblem("failed"))
@@ -40,7 +41,7 @@ export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) 
   };
 
   return (
-    <Dialog title={hadOne ? "Device passphrase" : "Set a passphrase"} onClose={onClose}>
+    <Dialog title={hadOne ? t("Device passphrase") : t("Set a passphrase")} onClose={onClose}>
       <Form
         className="dialog-content"
         onSubmit={() => {
@@ -49,53 +50,53 @@ export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) 
       >
         {!hadOne && (
           <p className="panel-quiet">
-            The passphrase encrypts messages, notes, files and keys on this device. While Skein is
-            locked, no one can read them and no message previews appear. It does not protect against
-            malware or someone using this device while Skein is unlocked.
+            {t(
+              "The passphrase encrypts messages, notes, files and keys on this device. While Skein is locked, no one can read them and no message previews appear. It does not protect against malware or someone using this device while Skein is unlocked.",
+            )}
           </p>
         )}
         {hadOne && (
           <TextField
-            label="Current passphrase"
+            label={t("Current passphrase")}
             value={before}
             onChange={setBefore}
             isSecret
             startsFocused
             autoComplete="current-password"
-            problem={problem === "before" ? "Incorrect passphrase." : undefined}
+            problem={problem === "before" ? t("Incorrect passphrase.") : undefined}
           />
         )}
         <TextField
-          label={hadOne ? "New passphrase" : "Passphrase"}
+          label={hadOne ? t("New passphrase") : t("Passphrase")}
           value={passphrase}
           onChange={setPassphrase}
           isSecret
           startsFocused={!hadOne}
           autoComplete="new-password"
-          hint="Use at least 8 characters, such as four unrelated words."
+          hint={t("Use at least 8 characters, such as four unrelated words.")}
         />
         <TextField
-          label="Confirm passphrase"
+          label={t("Confirm passphrase")}
           value={again}
           onChange={setAgain}
           isSecret
           autoComplete="new-password"
-          problem={problem === "again" ? "The passphrases do not match." : undefined}
+          problem={problem === "again" ? t("The passphrases do not match.") : undefined}
         />
         {!hadOne && (
           <p className="panel-quiet">
-            A forgotten passphrase cannot be reset. Write down your recovery words first.
+            {t("A forgotten passphrase cannot be reset. Write down your recovery words first.")}
           </p>
         )}
         {problem === "failed" && (
           <FormError>
-            The change could not be saved. Check that this device has enough storage.
+            {t("The change could not be saved. Check that this device has enough storage.")}
           </FormError>
         )}
         <div className="dialog-actions">
           {!hadOne && (
             <Button look="quiet" onPress={() => show({ kind: "recovery words" })}>
-              Recovery words
+              {t("Recovery words")}
             </Button>
           )}
           {hadOne && (
@@ -105,7 +106,7 @@ export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) 
               isDisabled={before === "" || busy === "set"}
               onPress={() => change("remove")}
             >
-              Remove passphrase
+              {t("Remove passphrase")}
             </Button>
           )}
           <Button
@@ -114,7 +115,11 @@ export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) 
             isBusy={busy === "set"}
             isDisabled={passphrase.length < passphraseLengthMin || busy === "remove"}
           >
-            {busy === "set" ? "Encrypting …" : hadOne ? "Change passphrase" : "Set passphrase"}
+            {busy === "set"
+              ? t("Encrypting …")
+              : hadOne
+                ? t("Change passphrase")
+                : t("Set passphrase")}
           </Button>
         </div>
       </Form>

@@ -1,5 +1,6 @@
 /** The list of pending join requests, which owners can approve or decline. */
 import { useState } from "react";
+import { t } from "../../language/t.ts";
 import type { AskerRow } from "../../runtime/api/invites.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
@@ -12,8 +13,8 @@ export function JoinRequests() {
   const askers = useObservable(useSpace().askers);
   const nowMs = useNow(30_000);
   return (
-    <section className="panel-section" aria-label="Join requests">
-      <h3 className="panel-heading">Join requests</h3>
+    <section className="panel-section" aria-label={t("Join requests")}>
+      <h3 className="panel-heading">{t("Join requests")}</h3>
       <ul className="members stack">
         {askers.map((asker) => (
           <JoinRequestItem key={asker.id} asker={asker} nowMs={nowMs} />
@@ -30,12 +31,17 @@ function JoinRequestItem({ asker, nowMs }: { readonly asker: AskerRow; readonly 
   const respond = (approves: boolean) => {
     setBusy(approves ? "in" : "out");
     const failed = () =>
-      showNotice("The relay is not responding. Try again when you are connected.");
+      showNotice(t("The relay is not responding. Try again when you are connected."));
     space
       .answerAsker(id, approves)
       .then((isDelivered) => {
         if (!isDelivered) failed();
-        else showNotice(approves ? `${name} can now join.` : `${name} will see that you declined.`);
+        else
+          showNotice(
+            approves
+              ? t("{name} can now join.", { name })
+              : t("{name} will see that you declined.", { name }),
+          );
       }, failed)
       .finally(() => setBusy(undefined));
   };
@@ -45,33 +51,36 @@ function JoinRequestItem({ asker, nowMs }: { readonly asker: AskerRow; readonly 
       <div className="row-text">
         <bdi className="truncated member-name">{name}</bdi>
         <span className="truncated member-aside">
-          {role === "reader" ? "as reader" : `as an ${role}`}, {formatTimeAgo(atMs, nowMs)}
+          {{ reader: t("as reader"), editor: t("as an editor"), owner: t("as an owner") }[role]},{" "}
+          {formatTimeAgo(atMs, nowMs)}
         </span>
         {wasHere !== undefined && (
           <span className="truncated member-aside">
-            {wasHere === "removed" ? "Was removed from this space" : "Was in this space before"}
+            {wasHere === "removed"
+              ? t("Was removed from this space")
+              : t("Was in this space before")}
           </span>
         )}
       </div>
       <div className="member-answers">
         <Button
           size="small"
-          label={`Approve ${name}`}
+          label={t("Approve {name}", { name })}
           isBusy={busy === "in"}
           isDisabled={busy !== undefined}
           onPress={() => respond(true)}
         >
-          Approve
+          {t("Approve")}
         </Button>
         <Button
           size="small"
           look="quiet"
-          label={`Decline ${name}`}
+          label={t("Decline {name}", { name })}
           isBusy={busy === "out"}
           isDisabled={busy !== undefined}
           onPress={() => respond(false)}
         >
-          Decline
+          {t("Decline")}
         </Button>
       </div>
     </li>

@@ -1,6 +1,8 @@
 /** Shown instead of the messages and notes of a conversation that a block hides. */
 import { type ReactNode, useEffect } from "react";
+import { t } from "../../language/t.ts";
 import { readersInWords, spaceTitle } from "../../runtime/api/space-text.ts";
+import { rich } from "../../ui/rich.tsx";
 import { Button } from "../../ui/button.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
@@ -31,20 +33,22 @@ export function BlockedConversation(): ReactNode {
           size="small"
           onPress={() => go({ kind: "space", space: within ?? tag, list: "channels" })}
         >
-          Close
+          {t("Close")}
         </Button>
       </header>
       <div className="blocked-conversation">
         <p>
-          This conversation is hidden because you blocked a member.{" "}
+          {t("This conversation is hidden because you blocked a member.")}{" "}
           {links && (
             <>
-              Its messages and notes are still visible to <bdi>{readersInWords(conversation)}</bdi>
-              .{" "}
+              {rich("Its messages and notes are still visible to {readers}.", {
+                readers: <bdi>{readersInWords(conversation)}</bdi>,
+              })}{" "}
             </>
           )}
-          {shared.size > 0 && "Anyone with a guest link below can also still open its note. "}
-          Unblock the member to open the conversation.
+          {shared.size > 0 &&
+            `${t("Anyone with a guest link below can also still open its note.")} `}
+          {t("Unblock the member to open the conversation.")}
         </p>
         <BlockedMembers />
         {Array.from(shared, (note) => (
@@ -56,12 +60,12 @@ export function BlockedConversation(): ReactNode {
 }
 
 function SharedNote({ note }: { readonly note: DocumentId }): ReactNode {
-  const title = useObservable(useSpace().tree).get(note)?.title.trim() || "Untitled";
+  const title = useObservable(useSpace().tree).get(note)?.title.trim() || t("Untitled");
   const sharing = useSharing(note);
   return (
     <section className="stack-loose">
       <h3 className="panel-heading">
-        Guest links to “<bdi>{title}</bdi>”
+        {rich("Guest links to “{title}”", { title: <bdi>{title}</bdi> })}
       </h3>
       {sharing && <LinkList sharing={sharing} mayRenew={false} isCreating={false} />}
     </section>

@@ -1,6 +1,7 @@
 /** Blocking and unblocking members. */
 import { Ban } from "lucide-react";
 import type { ReactNode } from "react";
+import { t } from "../../language/t.ts";
 import type { MemberRow } from "../../runtime/api/members.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -11,7 +12,7 @@ import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { requireModeration } from "../../runtime/api/moderation.ts";
 import { useBlocked } from "../common/moderating.tsx";
 
-const notSaved = "The setting could not be saved.";
+const notSaved = t("The setting could not be saved.");
 
 async function setBlocked(
   space: Space,
@@ -19,7 +20,11 @@ async function setBlocked(
   isBlocked: boolean,
 ): Promise<void> {
   await (await requireModeration(space)).setBlocked(id, isBlocked);
-  showNotice(isBlocked ? `You blocked ${name}. They are not told.` : `You unblocked ${name}.`);
+  showNotice(
+    isBlocked
+      ? t("You blocked {name}. They are not told.", { name })
+      : t("You unblocked {name}.", { name }),
+  );
 }
 
 export function useBlockEntry(member: MemberRow): MenuEntry {
@@ -34,7 +39,7 @@ export function useBlockEntry(member: MemberRow): MenuEntry {
   };
   return {
     id: "block",
-    label: isBlocked ? "Unblock" : "Block",
+    label: isBlocked ? t("Unblock") : t("Block", { context: "a person" }),
     icon: <Ban aria-hidden />,
     onAction: () => attempt(toggle(), notSaved),
   };
@@ -47,11 +52,12 @@ export function BlockedMembers(): ReactNode {
   const members = space.authors().filter(({ id }) => blocked.has(id));
   if (members.length === 0) return null;
   return (
-    <section className="panel-section" aria-label="Blocked by you">
-      <h3 className="panel-heading">Blocked by you</h3>
+    <section className="panel-section" aria-label={t("Blocked by you")}>
+      <h3 className="panel-heading">{t("Blocked by you")}</h3>
       <p className="panel-quiet">
-        While a blocked person is a member, nobody here sees what you have open, your typing or your
-        cursor.
+        {t(
+          "While a blocked person is a member, nobody here sees what you have open, your typing or your cursor.",
+        )}
       </p>
       <ul className="members stack">
         {members.map((member) => (
@@ -61,10 +67,10 @@ export function BlockedMembers(): ReactNode {
             </div>
             <Button
               size="small"
-              label={`Unblock ${member.name}`}
+              label={t("Unblock {name}", { name: member.name })}
               onPress={() => attempt(setBlocked(space, member, false), notSaved)}
             >
-              Unblock
+              {t("Unblock")}
             </Button>
           </li>
         ))}

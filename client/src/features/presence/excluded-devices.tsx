@@ -1,5 +1,7 @@
 import { type ReactNode, useMemo } from "react";
+import { t } from "../../language/t.ts";
 import { formatNames } from "../../model/text/list-words.ts";
+import { rich } from "../../ui/rich.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { useSpace } from "../common/app-context.ts";
 import { useRevocations } from "../devices/use-revocations.ts";
@@ -16,11 +18,12 @@ function Names(): ReactNode {
   const names = useMaybeObservable(source)?.excluded ?? [];
   if (names.length === 0) return null;
   return (
-    <section className="panel-section" aria-label="Excluded devices">
-      <h3 className="panel-heading">Excluded devices</h3>
+    <section className="panel-section" aria-label={t("Excluded devices")}>
+      <h3 className="panel-heading">{t("Excluded devices")}</h3>
       <p className="panel-quiet">
-        Older devices of <bdi>{formatNames(names, Infinity)}</bdi> do not sync here until they are
-        updated.
+        {rich("Older devices of {names} do not sync here until they are updated.", {
+          names: <bdi>{formatNames(names, Infinity)}</bdi>,
+        })}
       </p>
     </section>
   );

@@ -1,43 +1,81 @@
 /** Interface text for the member history. */
-import type { MemberEvent, PlaceTrace, Role } from "../../runtime/api/members.ts";
-import { counted } from "../../model/text/list-words.ts";
+import { t, withoutIsolates } from "../../language/t.ts";
+import { formatList } from "../../language/format.ts";
+import type { MemberEvent, PlaceTrace } from "../../runtime/api/members.ts";
 
-const asRole: Readonly<Record<Role, string>> = {
-  owner: "an owner",
-  editor: "an editor",
-  reader: "a reader",
-};
+/** `linkDay` says when the invite link was created, such as "yesterday". */
+type DatedEvent = MemberEvent & { readonly linkDay?: string | undefined };
 
 /**
  * Returns a sentence in parts. The parts at even indexes are names, which must be isolated because
  * they may be right-to-left.
  */
-export function memberEventParts(event: MemberEvent): readonly string[] {
-  const { kind, name, by = "", role } = event;
-  const given = role === undefined ? "" : asRole[role];
+export function memberEventParts(event: DatedEvent): readonly string[] {
+  const parts = withoutIsolates(sentence(event, "<name>", "<by>")).split(/<(name|by)>/);
+  if (parts.at(-1) === "") parts.pop();
+  const named = parts.map((part, at) =>
+    at % 2 === 0 ? part : (event[part as "name" | "by"] ?? ""),
+  );
+  return named[0] === "" ? named.slice(1) : ["", ...named];
+}
+
+function sentence({ kind, role, linkDay: onDay }: DatedEvent, name: string, actor: string): string {
   switch (kind) {
     case "founded":
-      return [name, " created the space"];
+      return t("{name} created the space", { name });
     case "joined":
-      return [name, ` joined as ${given} with a link that `, by, " created"];
+      if (onDay === undefined) {
+        if (role === "owner")
+          return t("{name} joined as an owner with a link that {actor} created", { name, actor });
+        return role === "reader"
+          ? t("{name} joined as a reader with a link that {actor} created", { name, actor })
+          : t("{name} joined as an editor with a link that {actor} created", { name, actor });
+      }
+      if (role === "owner")
+        return t("{name} joined as an owner with a link that {actor} created {onDay}", {
+          name,
+          actor,
+          onDay,
+        });
+      return role === "reader"
+        ? t("{name} joined as a reader with a link that {actor} created {onDay}", {
+            name,
+            actor,
+            onDay,
+          })
+        : t("{name} joined as an editor with a link that {actor} created {onDay}", {
+            name,
+            actor,
+            onDay,
+          });
     case "let in":
-      return [by, " added ", name, ` as ${given}`];
+      if (role === "owner") return t("{actor} added {name} as an owner", { actor, name });
+      return role === "reader"
+        ? t("{actor} added {name} as a reader", { actor, name })
+        : t("{actor} added {name} as an editor", { actor, name });
     case "given role":
-      return [by, " made ", name, ` ${given}`];
+      if (role === "owner") return t("{actor} made {name} an owner", { actor, name });
+      return role === "reader"
+        ? t("{actor} made {name} a reader", { actor, name })
+        : t("{actor} made {name} an editor", { actor, name });
     case "removed":
-      return [by, " removed ", name];
+      return t("{actor} removed {name}", { actor, name });
     case "left":
-      return [name, " left"];
+      return t("{name} left", { name });
   }
 }
 
 /** Summarises how much a device wrote in one document. */
 export function writtenText({ messages, changes }: Pick<PlaceTrace, "messages" | "changes">) {
   const parts = [
-    ...(messages > 0 ? [counted(messages, "message")] : []),
-    ...(changes > 0 ? [counted(changes, "change")] : []),
+    ...(messages > 0
+      ? [t("{count, plural, one {# message} other {# messages}}", { count: messages })]
+      : []),
+    ...(changes > 0
+      ? [t("{count, plural, one {# change} other {# changes}}", { count: changes })]
+      : []),
   ];
-  return parts.join(" and ");
+  return formatList(parts);
 }
 
 /** @public Former names, for programs written against earlier releases. */

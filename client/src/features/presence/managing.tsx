@@ -2,10 +2,11 @@
 import { UserMinus } from "lucide-react";
 import { useState } from "react";
 import type { MemberId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { MemberRow, Role } from "../../runtime/api/members.ts";
-import { roleWords } from "../common/role-words.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { inviteState } from "../invites/invite-words.ts";
+import { rich } from "../../ui/rich.tsx";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";
@@ -19,7 +20,7 @@ import "./members-panel.css";
 
 const roles: readonly Role[] = ["owner", "editor", "reader"];
 
-const notSaved = "That could not be saved on this device. Please try again.";
+const notSaved = t("That could not be saved on this device. Please try again.");
 
 /** The owner-only groups of a member's menu. Empty for non-owners and in direct conversations. */
 export function useManaging({ id, name, role }: MemberRow): readonly (readonly MenuEntry[])[] {
@@ -32,17 +33,23 @@ export function useManaging({ id, name, role }: MemberRow): readonly (readonly M
   if (!isOwner || isDirect) return [];
   const make = async (given: Role) => {
     await space.setRole(id, given);
-    showNotice(`${name} is ${given === "reader" ? "a reader" : `an ${given}`} now.`);
+    const notices = {
+      owner: t("{name} is an owner now.", { name }),
+      editor: t("{name} is an editor now.", { name }),
+      reader: t("{name} is a reader now.", { name }),
+    };
+    showNotice(notices[given]);
   };
   const others = roles.filter((each) => each !== role && (each !== "owner" || managesOwners));
   const handOver: MenuEntry = {
+    // Untranslated: an identifier.
     id: "hand over",
-    label: "Make primary owner…",
+    label: t("Make primary owner…"),
     onAction: () => show({ kind: "primary owner", space: space.tag, member: id }),
   };
   const remove: MenuEntry = {
     id: "remove",
-    label: kind === "conversation" ? "Remove from this channel…" : "Remove from the space…",
+    label: kind === "conversation" ? t("Remove from this channel…") : t("Remove from the space…"),
     icon: <UserMinus aria-hidden />,
     isDangerous: true,
     onAction: () => show({ kind: "remove member", space: space.tag, member: id }),
@@ -51,8 +58,9 @@ export function useManaging({ id, name, role }: MemberRow): readonly (readonly M
   return [
     ...(role === "owner" && primary !== undefined ? [[handOver]] : []),
     others.map((given) => ({
+      // Untranslated: an identifier.
       id: `make ${given}`,
-      label: `Make ${roleWords(given).toLowerCase()}`,
+      label: { owner: t("Make owner"), editor: t("Make editor"), reader: t("Make reader") }[given],
       onAction: () => attempt(make(given), notSaved),
     })),
     [remove],
@@ -68,42 +76,43 @@ export function RemovedMembers() {
   if (!isOwner || removed.length === 0) return null;
   const restoreAccess = async (id: MemberId, name: string) => {
     await space.setRole(id, "editor");
-    showNotice(`${name} is a member again. Access resumes when they next open Skein.`);
+    showNotice(t("{name} is a member again. Access resumes when they next open Skein.", { name }));
   };
   return (
-    <section className="panel-section" aria-label="Removed">
-      <h3 className="panel-heading">Removed</h3>
+    <section className="panel-section" aria-label={t("Removed")}>
+      <h3 className="panel-heading">{t("Removed")}</h3>
       <ul className="members stack">
         {removed.map(({ id, name, by }) => (
           <li key={id} className="member">
             <div className="row-text">
               <bdi className="truncated member-name">{name}</bdi>
               <span className="truncated member-aside">
-                by <bdi>{by}</bdi>
+                {rich("by {name}", { name: <bdi>{by}</bdi>, context: "removed by" })}
               </span>
             </div>
             <Button
               size="small"
-              label={`Restore access for ${name}`}
+              label={t("Restore access for {name}", { name })}
               onPress={() => setChosen({ id, name })}
             >
-              Restore access
+              {t("Restore access")}
             </Button>
           </li>
         ))}
       </ul>
       {chosen !== undefined && (
         <ConfirmDialog
-          title={`Restore access for ${chosen.name}?`}
-          action="Restore access"
+          title={t("Restore access for {name}?", { name: chosen.name })}
+          action={t("Restore access")}
           look="primary"
           onConfirm={() => restoreAccess(chosen.id, chosen.name)}
           onClose={() => setChosen(undefined)}
         >
           <p>
-            <bdi>{chosen.name}</bdi> returns as an editor and can read what was written since the
-            removal. Their own edits from that time, and messages that they see as “Not sent”, will
-            be delivered.
+            {rich(
+              "{name} returns as an editor and can read what was written since the removal. Their own edits from that time, and messages that they see as “Not sent”, will be delivered.",
+              { name: <bdi>{chosen.name}</bdi> },
+            )}
           </p>
         </ConfirmDialog>
       )}
@@ -136,45 +145,61 @@ export function RemoveMemberDialog({
     if (!space.removedMembers.get().some(({ id }) => id === member))
       await space.removeMember(member);
     if (deletes) await (await requireModeration(space)).deleteMessagesOf(member);
-    showNotice(`${name} was removed.`);
+    showNotice(t("{name} was removed.", { name }));
   };
   return (
     <ConfirmDialog
-      title={`Remove ${name} from ${where}?`}
-      action={deletes ? "Remove and delete messages" : "Remove"}
+      title={t("Remove {name} from {where}?", { name, where })}
+      action={deletes ? t("Remove and delete messages") : t("Remove")}
       onConfirm={remove}
       onClose={onClose}
     >
       <p>
-        Once everyone has synced, <bdi>{name}</bdi> cannot write here or read anything new
-        {conversation === undefined && ", except in one-to-one conversations"}.
+        {conversation === undefined
+          ? rich(
+              "Once everyone has synced, {name} cannot write here or read anything new, except in one-to-one conversations.",
+              { name: <bdi>{name}</bdi> },
+            )
+          : rich("Once everyone has synced, {name} cannot write here or read anything new.", {
+              name: <bdi>{name}</bdi>,
+            })}
       </p>
       {hasOpenLinks && (
         <p className="panel-quiet">
-          Any invite link that still works would let them read again. Revoke those that they may
-          know under Invite, Options.
+          {t(
+            "Any invite link that still works would let them read again. Revoke those that they may know under Invite, Options.",
+          )}
         </p>
       )}
       {reversible.includes(member) && (
         <p className="panel-quiet">
-          With a modified app, {name} could undo this removal. If you are worried about that, move
-          to a new {conversation === undefined ? "space" : "channel"}.
+          {conversation === undefined
+            ? t(
+                "With a modified app, {name} could undo this removal. If you are worried about that, move to a new space.",
+                { name },
+              )
+            : t(
+                "With a modified app, {name} could undo this removal. If you are worried about that, move to a new channel.",
+                { name },
+              )}
         </p>
       )}
-      <Disclosure label={conversation === undefined ? "Details and options" : "Details"}>
+      <Disclosure label={conversation === undefined ? t("Details and options") : t("Details")}>
         <p className="panel-quiet">
-          They keep what they have already received{!deletes && ", and what they wrote stays here"}.
+          {deletes
+            ? t("They keep what they have already received.")
+            : t("They keep what they have already received, and what they wrote stays here.")}
           {conversation === undefined &&
-            " The invite links they used stop working, and they are removed from this space’s private channels."}
+            ` ${t("The invite links they used stop working, and they are removed from this space’s private channels.")}`}
         </p>
         {conversation === undefined && (
           <div className="field">
             <Switch isOn={deletes} onChange={setDeletes}>
-              Also delete their messages and comments
+              {t("Also delete their messages and comments")}
             </Switch>
             <p className="field-hint">
-              This cannot be undone. Notes and private conversations stay.
-              {isLoading && " Wait until the history has loaded."}
+              {t("This cannot be undone. Notes and private conversations stay.")}
+              {isLoading && ` ${t("Wait until the history has loaded.")}`}
             </p>
           </div>
         )}

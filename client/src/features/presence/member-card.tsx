@@ -1,6 +1,7 @@
 /** A member's photo, role and presence in the workspace, with a way to message them. */
 import type { ReactNode } from "react";
 import type { MemberId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -22,7 +23,7 @@ export function MemberCard({ id, onClose }: MemberCardProps): ReactNode {
   const { show } = useAppNavigation();
   const space = useSpace();
   const member = useObservable(space.members).find((each) => each.id === id);
-  const name = space.authors().find((each) => each.id === id)?.name || "Somebody";
+  const name = space.authors().find((each) => each.id === id)?.name || t("Somebody");
   const isBlocked = useBlocked(space).has(id);
   const message = useDirectMessage(id, onClose);
   const nowMs = useNow(15_000);
@@ -34,18 +35,18 @@ export function MemberCard({ id, onClose }: MemberCardProps): ReactNode {
         <p className="panel-quiet">
           {member
             ? `${roleWords(member.role)} · ${presenceText(member, nowMs)}`
-            : "Not a member of this space"}
-          {isBlocked && " · Blocked by you"}
+            : t("Not a member of this space")}
+          {isBlocked && ` · ${t("Blocked by you")}`}
         </p>
         {warning && <p>{warning}</p>}
         {member?.isMe && (
           <Button wide onPress={() => show({ kind: "settings", section: "profile" })}>
-            Edit profile
+            {t("Edit profile")}
           </Button>
         )}
         {member?.isMe === false && message && (
           <Button wide look="primary" startsFocused onPress={message}>
-            Message
+            {t("Message", { context: "verb" })}
           </Button>
         )}
       </div>

@@ -1,5 +1,6 @@
 /** Shows owners who joined and left, who invited or removed them, and where each device wrote. */
 import { useEffect, useState } from "react";
+import { t } from "../../language/t.ts";
 import type {
   DeviceTrace,
   MemberEvent,
@@ -11,9 +12,8 @@ import { useSpace } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { counted } from "../../model/text/list-words.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
-import { formatDay, formatDateTime } from "../../ui/time-words.ts";
+import { formatDay, sameDay, formatDateTime } from "../../ui/time-words.ts";
 import { useTitles } from "../common/titles.ts";
 import { memberEventParts, writtenText } from "./history-words.ts";
 import "./member-history.css";
@@ -38,10 +38,10 @@ export function MemberHistoryDialog({ onClose }: { readonly onClose: () => void 
     };
   }, [space, who]);
   return (
-    <Dialog title="Member history" size="wide" onClose={onClose}>
+    <Dialog title={t("Member history")} size="wide" onClose={onClose}>
       <div className="dialog-content">
         {history === "failed" ? (
-          <p role="alert">The activity could not be loaded. Close this and try again.</p>
+          <p role="alert">{t("The activity could not be loaded. Close this and try again.")}</p>
         ) : history !== undefined ? (
           <>
             <ol className="history-events">
@@ -51,13 +51,13 @@ export function MemberHistoryDialog({ onClose }: { readonly onClose: () => void 
             </ol>
             {history.events.length > countMax && (
               <Button look="quiet" onPress={() => setCountMax(countMax + eventsAtOnce)}>
-                Show earlier ({history.events.length - countMax})
+                {t("Show earlier ({count, number})", { count: history.events.length - countMax })}
               </Button>
             )}
             {history.people.length < 2 && (
-              <p className="panel-quiet">No one else has joined yet.</p>
+              <p className="panel-quiet">{t("No one else has joined yet.")}</p>
             )}
-            <h3 className="history-title">Devices</h3>
+            <h3 className="history-title">{t("Devices")}</h3>
             <ul className="history-people">
               {history.people.map((person) => (
                 <Person key={person.id} what={person} nowMs={nowMs} />
@@ -77,14 +77,16 @@ interface ItemProps<What> {
 
 function EventLine({ what: event, nowMs }: ItemProps<MemberEvent>) {
   const { atMs, link } = event;
+  const linkDay = link?.madeMs === undefined ? undefined : onDay(link.madeMs, nowMs);
   return (
     <li className="history-event">
       <span className="history-words">
-        {memberEventParts(event).map((part, at) =>
+        {memberEventParts({ ...event, linkDay }).map((part, at) =>
           at % 2 === 0 ? <bdi key={at}>{part}</bdi> : part,
         )}
-        {link?.madeMs !== undefined && ` ${onDay(link.madeMs, nowMs)}`}
-        {link !== undefined && link.uses > 1 && ` (used ${link.uses} times)`}
+        {link !== undefined &&
+          link.uses > 1 &&
+          ` (${t("{count, plural, =1 {used once} other {used # times}}", { count: link.uses })})`}
       </span>
       <span className="history-aside text-aside">
         {atMs === undefined ? "" : formatDateTime(atMs, nowMs)}
@@ -102,11 +104,11 @@ function Person({ what: { id, name, role, isHere, devices }, nowMs }: ItemProps<
           <bdi>{name}</bdi>
           <span className="history-aside text-aside">
             {" "}
-            {isHere ? roleWords(role) : "no longer a member"}
+            {isHere ? roleWords(role) : t("no longer a member")}
           </span>
         </span>
         {devices.length === 0 && (
-          <span className="history-aside text-aside">Has not joined yet</span>
+          <span className="history-aside text-aside">{t("Has not joined yet")}</span>
         )}
         {devices.map((device) => (
           <Device key={device.replica} what={device} nowMs={nowMs} />
@@ -123,9 +125,13 @@ function Device({ what: device, nowMs }: ItemProps<TracedDevice>) {
   const [isOpen, setIsOpen] = useState(false);
   const text = (
     <>
-      Device {replica.slice(0, 6)}: {counted(changes, "change")}
-      {sinceMs !== undefined && `, starting ${onDay(sinceMs, nowMs)}`}
-      {ignored > 0 && `; ${ignored} later ignored`}
+      {t("Device {id}: {count, plural, one {# change} other {# changes}}", {
+        id: replica.slice(0, 6),
+        count: changes,
+      })}
+      {sinceMs !== undefined && `, ${t("starting {onDay}", { onDay: onDay(sinceMs, nowMs) })}`}
+      {ignored > 0 &&
+        `; ${t("{changes, plural, one {# later ignored} other {# later ignored}}", { changes: ignored })}`}
     </>
   );
   if (changes === 0) return <span className="history-aside text-aside">{text}</span>;
@@ -156,21 +162,25 @@ function Places({ what: { replica, changes }, nowMs }: ItemProps<TracedDevice>) 
     };
   }, [space, replica]);
   if (trace === undefined) return null;
-  if (trace === "failed") return <p role="alert">This could not be read from the device.</p>;
+  if (trace === "failed") return <p role="alert">{t("This could not be read from the device.")}</p>;
   return (
     <ul className="history-places">
       {trace.places.map(({ document, lastMs, ...counts }) => (
         <li key={document}>
           <bdi>{titleOf(document)}</bdi>: {writtenText(counts)}
-          {lastMs !== undefined && `, most recently ${onDay(lastMs, nowMs)}`}
+          {lastMs !== undefined &&
+            `, ${t("most recently {onDay}", { onDay: onDay(lastMs, nowMs) })}`}
         </li>
       ))}
-      {trace.looked < changes && <li>Earlier changes are not included.</li>}
+      {trace.looked < changes && <li>{t("Earlier changes are not included.")}</li>}
     </ul>
   );
 }
 
 const onDay = (atMs: number, nowMs: number): string => {
-  const text = formatDay(atMs, nowMs);
-  return text === "Today" || text === "Yesterday" ? text.toLowerCase() : `on ${text}`;
+  if (sameDay(atMs, nowMs)) return t("today");
+  const now = new Date(nowMs);
+  return sameDay(atMs, now.setDate(now.getDate() - 1))
+    ? t("yesterday")
+    : t("on {day}", { day: formatDay(atMs, nowMs) });
 };

@@ -1,5 +1,6 @@
 /** The menu of actions on a member. */
 import { MoreHorizontal, ShieldCheck } from "lucide-react";
+import { t } from "../../language/t.ts";
 import type { MemberRow } from "../../runtime/api/members.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -14,13 +15,13 @@ export function MemberMenu({ member }: { readonly member: MemberRow }) {
   const { id, name } = member;
   return (
     <Menu
-      label={`Options for ${name}`}
+      label={t("Options for {name}", { name })}
       placement="bottom end"
       groups={[
         [
           {
             id: "compare",
-            label: "Compare safety number",
+            label: t("Compare safety number"),
             icon: <ShieldCheck aria-hidden />,
             onAction: () => show({ kind: "compare", member: id }),
           },
@@ -29,7 +30,7 @@ export function MemberMenu({ member }: { readonly member: MemberRow }) {
         ...managing,
       ]}
     >
-      <BareButton className="icon-button" aria-label={`Options for ${name}`}>
+      <BareButton className="icon-button" aria-label={t("Options for {name}", { name })}>
         <MoreHorizontal aria-hidden />
       </BareButton>
     </Menu>

@@ -1,4 +1,6 @@
 /** The short member list in the sidebar. The full list is in members-panel.tsx. */
+import { compareText } from "../../language/format.ts";
+import { t } from "../../language/t.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { ListTitle } from "../common/list-title.tsx";
 import { Avatar } from "../../ui/avatar.tsx";
@@ -35,10 +37,10 @@ export function MembersList({ heading = false }: { readonly heading?: boolean })
     </li>
   );
   return (
-    <section aria-label="Members">
+    <section aria-label={t("Members")}>
       <div className="list-head">
         <ListTitle section="members" heading={heading}>
-          Members
+          {t("Members")}
         </ListTitle>
       </div>
       <ul>
@@ -47,15 +49,19 @@ export function MembersList({ heading = false }: { readonly heading?: boolean })
         {programs.length > 0 && (
           <li>
             <div className="list-head" aria-hidden>
-              <span className="list-title">Programs</span>
+              <span className="list-title">{t("Programs")}</span>
             </div>
-            <ul aria-label="Programs">{programs.map(row)}</ul>
+            <ul aria-label={t("Programs")}>{programs.map(row)}</ul>
           </li>
         )}
         {members.length > listed.length && (
           <li className="row">
             <BareButton className="row-link" onPress={() => setSide({ kind: "members" })}>
-              <span className="row-label">{members.length - listed.length} more</span>
+              <span className="row-label">
+                {t("{members, plural, one {# more} other {# more}}", {
+                  members: members.length - listed.length,
+                })}
+              </span>
             </BareButton>
           </li>
         )}
@@ -78,6 +84,6 @@ export function inOrder<T extends ShownMember>(members: readonly T[]): T[] {
       Number(b.isMe) - Number(a.isMe) ||
       Number(a.isProgram === true) - Number(b.isProgram === true) ||
       rank[a.presence] - rank[b.presence] ||
-      a.name.localeCompare(b.name),
+      compareText(a.name, b.name),
   );
 }

@@ -1,5 +1,6 @@
 /** The side panel that lists a space's members with their roles, presence and devices. */
 import { MessageSquare, ShieldCheck } from "lucide-react";
+import { t } from "../../language/t.ts";
 import type { ConversationRow } from "../../runtime/api/chat.ts";
 import type { MemberRow } from "../../runtime/api/members.ts";
 import { InviteButton } from "../invites/invite-button.tsx";
@@ -38,17 +39,24 @@ export function MembersPanel() {
   const kind = useObservable(space.kind);
   const showsRoles = kind === "workspace" || kind === "guest copy";
   const nowMs = useNow(15_000);
-  const locationText = ({ where, isMe, presence }: MemberRow): string | undefined => {
-    if (where === undefined || isMe || presence === "offline") return undefined;
+  const statusText = (member: MemberRow): string => {
+    const { where, isMe, presence } = member;
+    const status = presenceText(member, nowMs);
+    if (where === undefined || isMe || presence === "offline") return status;
     const note = notes.find(({ id }) => id === where);
-    if (note !== undefined) return note.title.trim() || "Untitled";
     const channel = channels.find(({ id }) => id === where);
-    if (channel === undefined) return undefined;
-    return kind === "conversation" ? "this conversation" : `#${channel.name}`;
+    const place = note ? note.title.trim() || t("Untitled") : channel && `#${channel.name}`;
+    if (place === undefined) return status;
+    if (note === undefined && kind === "conversation")
+      return presence === "away"
+        ? t("Away in this conversation")
+        : t("Online in this conversation");
+    return presence === "away"
+      ? t("Away in {place}", { place })
+      : t("Online in {place}", { place });
   };
   const programs = members.filter(({ isProgram }) => isProgram);
   const row = (member: MemberRow) => {
-    const where = locationText(member);
     return (
       <li key={member.id} className="member">
         <Avatar id={member.id} name={member.name} size={32} presence={member.presence} />
@@ -56,23 +64,15 @@ export function MembersPanel() {
           <span className="member-line">
             <bdi className="truncated member-name">{member.name}</bdi>
             {member.isVerified && (
-              <ShieldCheck className="member-verified" aria-label="Safety number verified" />
+              <ShieldCheck className="member-verified" aria-label={t("Safety number verified")} />
             )}
             {member.role !== "editor" && showsRoles && (
               <span className="member-role">
-                {member.id === primary ? "Primary owner" : roleWords(member.role)}
+                {member.id === primary ? t("Primary owner") : roleWords(member.role)}
               </span>
             )}
           </span>
-          <span className="truncated member-aside">
-            {presenceText(member, nowMs)}
-            {where !== undefined && (
-              <>
-                {" "}
-                in <bdi>{where}</bdi>
-              </>
-            )}
-          </span>
+          <span className="truncated member-aside">{statusText(member)}</span>
         </div>
         {!member.isMe && <DirectMessageButton member={member} />}
         {!member.isMe && <MemberMenu member={member} />}
@@ -82,7 +82,7 @@ export function MembersPanel() {
   };
   return (
     <>
-      <PanelHead title="Members" />
+      <PanelHead title={t("Members")} />
       <div className="panel-body">
         {conversation === undefined ? <InviteButton /> : <OnlyThese row={conversation} />}
         {askers.length > 0 && (
@@ -92,8 +92,8 @@ export function MembersPanel() {
         )}
         <ul className="stack">{members.filter(({ isProgram }) => !isProgram).map(row)}</ul>
         {programs.length > 0 && (
-          <section className="panel-section" aria-label="Programs">
-            <h3 className="panel-heading">Programs</h3>
+          <section className="panel-section" aria-label={t("Programs")}>
+            <h3 className="panel-heading">{t("Programs")}</h3>
             <ul className="stack">{programs.map(row)}</ul>
           </section>
         )}
@@ -107,7 +107,7 @@ export function MembersPanel() {
             size="small"
             onPress={() => show({ kind: "compare", member: undefined })}
           >
-            Safety number of all members
+            {t("Safety number of all members")}
           </Button>
         )}
       </div>
@@ -124,7 +124,7 @@ function Namesake({ member }: { readonly member: MemberRow }) {
     <p className="member-namesake">
       <bdi>{text}</bdi>
       <Button size="small" onPress={() => show({ kind: "compare", member: member.id })}>
-        Compare
+        {t("Compare")}
       </Button>
     </p>
   );
@@ -142,13 +142,16 @@ function OnlyThese({ row }: { readonly row: ConversationRow }) {
     <>
       {links && (
         <p className="panel-quiet">
-          Only these members can read this
-          {isAnyShared && ", except for notes that have guest links or are published"}.
+          {isAnyShared
+            ? t(
+                "Only these members can read this, except for notes that have guest links or are published.",
+              )
+            : t("Only these members can read this.")}
         </p>
       )}
       {row.kind === "private" && mayWrite && (
         <Button onPress={() => show({ kind: "converse", conversation: row.space })}>
-          Add members
+          {t("Add members")}
         </Button>
       )}
     </>
@@ -159,7 +162,7 @@ function DirectMessageButton({ member: { id, name } }: { readonly member: Member
   const open = useDirectMessage(id);
   if (open === undefined) return null;
   return (
-    <IconButton label={`Send ${name} a direct message`} onPress={open}>
+    <IconButton label={t("Send {name} a direct message", { name })} onPress={open}>
       <MessageSquare aria-hidden />
     </IconButton>
   );

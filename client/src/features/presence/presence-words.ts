@@ -1,17 +1,18 @@
 /** Interface text for the presence and sync status of members and devices. */
+import { formatList } from "../../language/format.ts";
+import { language, t } from "../../language/t.ts";
 import type { DeviceRow, MemberRow } from "../../runtime/api/members.ts";
 import { formatTimeAgo } from "../../ui/time-words.ts";
-import { counted } from "../../model/text/list-words.ts";
 
 export function presenceText(
   { presence, lastSeen, isMe }: Pick<MemberRow, "presence" | "lastSeen" | "isMe">,
   nowMs: number,
 ): string {
-  if (isMe) return "You";
-  if (presence === "online") return "Online";
-  if (presence === "away") return "Away";
-  if (lastSeen === undefined) return "Offline";
-  return `Last seen ${formatTimeAgo(lastSeen.atMs, nowMs)}`;
+  if (isMe) return t("You");
+  if (presence === "online") return t("Online");
+  if (presence === "away") return t("Away");
+  if (lastSeen === undefined) return t("Offline");
+  return t("Last seen {timeAgo}", { timeAgo: formatTimeAgo(lastSeen.atMs, nowMs) });
 }
 
 /** For the sync panel. It also names the member who last heard from an offline device. */
@@ -19,35 +20,43 @@ export function devicePresenceText(
   device: Pick<DeviceRow, "presence" | "lastSeen">,
   nowMs: number,
 ): string {
-  const text = presenceText({ ...device, isMe: false }, nowMs);
-  const via = device.presence === "offline" ? device.lastSeen?.via : undefined;
-  return via === undefined ? text : `${text} via ${via}`;
+  const { presence, lastSeen } = device;
+  if (presence !== "offline" || lastSeen?.via === undefined)
+    return presenceText({ ...device, isMe: false }, nowMs);
+  return t("Last seen {timeAgo} via {source}", {
+    timeAgo: formatTimeAgo(lastSeen.atMs, nowMs),
+    source: lastSeen.via,
+  });
 }
 
-/** Lowercases the first character for use inside a sentence. Names in the text keep their case. */
-export const inSentence = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
+/** Lowercases the first character of English text, for use inside a sentence. */
+export const inSentence = (text: string): string =>
+  language === "en" ? text.charAt(0).toLowerCase() + text.slice(1) : text;
 
 const pathLabels = {
-  direct: "directly connected",
-  relay: "through the relay",
-  "other devices": "through other devices",
+  direct: t("directly connected"),
+  relay: t("through the relay"),
+  "other devices": t("through other devices"),
 } as const;
 
 /** Names each kind of connection that the devices use, once. Empty if none is connected. */
 export function connectionPathText(devices: readonly Pick<DeviceRow, "path">[]): string {
   const paths = new Set(devices.flatMap(({ path }) => path ?? []));
-  return [...paths].map((path) => pathLabels[path]).join(" and ");
+  return formatList([...paths].map((path) => pathLabels[path]));
 }
 
 /** Describes how far a device is behind this one, based only on what it has reported. */
 export function syncLagText({ behind, isThis }: Pick<DeviceRow, "behind" | "isThis">): string {
-  if (isThis) return "This device";
-  if (behind === undefined) return "No sync status yet";
+  if (isThis) return t("This device");
+  if (behind === undefined) return t("No sync status yet");
   const { count, of } = behind;
-  if (of === "everybody") return count === 0 ? "Up to date" : `${counted(count, "change")} behind`;
+  if (of === "everybody")
+    return count === 0
+      ? t("Up to date")
+      : t("{count, plural, one {# change} other {# changes}} behind", { count });
   return count === 0
-    ? "Has all your changes"
-    : `Missing ${counted(count, "change")} from this device`;
+    ? t("Has all your changes")
+    : t("Missing {count, plural, one {# change} other {# changes}} from this device", { count });
 }
 
 /** @public Former names, for programs written against earlier releases. */

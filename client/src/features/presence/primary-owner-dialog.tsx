@@ -1,6 +1,8 @@
 /** Confirms handing over the primary role, asking for it, or agreeing to another owner's request. */
 import { type ReactNode, useState } from "react";
 import type { MemberId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
+import { rich } from "../../ui/rich.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { FormError } from "../../ui/form.tsx";
@@ -25,41 +27,44 @@ export function PrimaryOwnerDialog({ member, onClose }: PrimaryOwnerDialogProps)
     setBusy(true);
     space.namePrimary(member, secret).then(onClose, (error: unknown) => {
       setBusy(false);
-      setProblem(`That could not be saved. ${error instanceof Error ? error.message : ""}`);
+      setProblem(`${t("That could not be saved.")} ${error instanceof Error ? error.message : ""}`);
     });
   };
   return (
     <Dialog
-      title={isMe ? "Become the primary owner?" : `Make ${name} the primary owner?`}
+      title={isMe ? t("Become the primary owner?") : t("Make {name} the primary owner?", { name })}
       onClose={onClose}
     >
       <Unlocked to="choose the primary owner" onClose={onClose}>
         {(secret) => (
           <div className="dialog-content">
             <p>
-              Only the primary owner can appoint and remove owners, or hand the role to someone
-              else. No one can remove them.
+              {t(
+                "Only the primary owner can appoint and remove owners, or hand the role to someone else. No one can remove them.",
+              )}
             </p>
             {isHandOver ? (
               <p>
-                You stay an owner, and <bdi>{name}</bdi> will be able to remove you. Existing owner
-                links stop working. You cannot undo this.
+                {rich(
+                  "You stay an owner, and {name} will be able to remove you. Existing owner links stop working. You cannot undo this.",
+                  { name: <bdi>{name}</bdi> },
+                )}
               </p>
             ) : (
               <p>
-                {hasOtherOwners && "This takes effect when every owner has agreed. "}You cannot undo
-                this.
+                {hasOtherOwners && `${t("This takes effect when every owner has agreed.")} `}
+                {t("You cannot undo this.")}
               </p>
             )}
             <FormError>{problem}</FormError>
             <div className="dialog-actions">
-              <Button onPress={onClose}>Cancel</Button>
+              <Button onPress={onClose}>{t("Cancel")}</Button>
               <Button
                 look={isMe ? "primary" : "danger"}
                 isBusy={isBusy}
                 onPress={() => confirm(secret)}
               >
-                {isHandOver ? "Hand over" : "Confirm"}
+                {isHandOver ? t("Hand over") : t("Confirm")}
               </Button>
             </div>
           </div>

@@ -4,11 +4,12 @@
  */
 import type { ReactNode } from "react";
 import type { MemberId } from "@skein/shared/id/id.ts";
+import { formatList } from "../../language/format.ts";
+import { t } from "../../language/t.ts";
+import { rich } from "../../ui/rich.tsx";
 import { Button } from "../../ui/button.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
-
-const allOf = new Intl.ListFormat("en");
 
 export function PrimaryOwner(): ReactNode {
   const { show } = useAppNavigation();
@@ -21,8 +22,10 @@ export function PrimaryOwner(): ReactNode {
   if (me === undefined || !(isContested || (needsOwners && me.role === "owner"))) return null;
   const names = (ids: readonly MemberId[]): ReactNode => (
     <bdi>
-      {allOf.format(
-        members.flatMap(({ id, name, isMe }) => (ids.includes(id) ? (isMe ? "you" : name) : [])),
+      {formatList(
+        members.flatMap(({ id, name, isMe }) =>
+          ids.includes(id) ? (isMe ? t("you", { context: "in a list of names" }) : name) : [],
+        ),
       )}
     </bdi>
   );
@@ -36,43 +39,53 @@ export function PrimaryOwner(): ReactNode {
     </Button>
   );
   return (
-    <section className="panel-section stack" aria-label="Primary owner">
-      <h3 className="panel-heading">Primary owner</h3>
+    <section className="panel-section stack" aria-label={t("Primary owner")}>
+      <h3 className="panel-heading">{t("Primary owner")}</h3>
       {isContested && (
         <p className="field-problem">
-          There are conflicting records of who became the primary owner. Devices keep the first one
-          they saw, so newer devices may show other members. Move to a new space.
+          {t(
+            "There are conflicting records of who became the primary owner. Devices keep the first one they saw, so newer devices may show other members. Move to a new space.",
+          )}
         </p>
       )}
       {isGone && (
         <p className="panel-quiet">
-          The primary owner has left, so no one can appoint or remove owners. Invite them back to
-          hand the role over, or move to a new space.
+          {t(
+            "The primary owner has left, so no one can appoint or remove owners. Invite them back to hand the role over, or move to a new space.",
+          )}
         </p>
       )}
       {primary === undefined && (
         <p className="panel-quiet">
-          This space has no primary owner, so its owners can remove each other.
+          {t("This space has no primary owner, so its owners can remove each other.")}
         </p>
       )}
       {outdated.length > 0 && (
         <p className="panel-quiet">
-          Older versions of Skein ignore the primary owner. Devices belonging to {names(outdated)}{" "}
-          need to be updated, or revoked if no longer used.
+          {rich(
+            "Older versions of Skein ignore the primary owner. Devices belonging to {names} need to be updated, or revoked if no longer used.",
+            { names: names(outdated) },
+          )}
         </p>
       )}
       {proposals.map(({ primary: id, awaited }) => (
         <div key={id} className="stack">
           <p>
-            {id === me.id ? "You" : names([id])} asked to become the primary owner. Waiting for{" "}
-            {names(awaited)}.
+            {id === me.id
+              ? rich("You asked to become the primary owner. Waiting for {names}.", {
+                  names: names(awaited),
+                })
+              : rich("{name} asked to become the primary owner. Waiting for {names}.", {
+                  name: names([id]),
+                  names: names(awaited),
+                })}
           </p>
-          {awaited.includes(me.id) && button(id, "Review request…")}
+          {awaited.includes(me.id) && button(id, t("Review request…"))}
         </div>
       ))}
       {primary === undefined &&
         proposals.every((each) => each.primary !== me.id) &&
-        button(me.id, "Become primary owner…")}
+        button(me.id, t("Become primary owner…"))}
     </section>
   );
 }

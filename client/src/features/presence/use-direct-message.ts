@@ -1,4 +1,5 @@
 import type { MemberId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { useAppNavigation, useSpace } from "../common/app-context.ts";
@@ -24,5 +25,5 @@ export function useDirectMessage(
     onOpened?.();
     if (channel !== undefined) go({ kind: "channel", space: tag, channel });
   };
-  return () => attempt(open(), "The conversation could not be opened. Please try again.");
+  return () => attempt(open(), t("The conversation could not be opened. Please try again."));
 }

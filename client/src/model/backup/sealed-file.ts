@@ -34,6 +34,7 @@ export class CannotOpen extends Error {
   override readonly name = "CannotOpen";
   readonly fault: SealedFault;
   constructor(fault: SealedFault) {
+    // Untranslated: an error for developers.
     super(`The backup cannot be opened: ${fault}.`);
     this.fault = fault;
   }

@@ -15,6 +15,7 @@ export function fileNames(): (title: string, folder?: string, ending?: string) =
       .slice(0, nameCharsMax)
       .join("")
       .replace(/[. ]+$/u, "");
+    // Untranslated: exports are the same in every language.
     const base = short === "" ? "Untitled" : short.replace(windowsDevice, "$&_");
     for (let number = 1; ; number++) {
       const name = `${number === 1 ? base : `${base} ${number}`}${ending}`;

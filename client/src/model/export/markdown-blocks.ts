@@ -47,6 +47,7 @@ function piecesOf(tokens: readonly Token[]): readonly Piece[] {
     else if (token.nesting === 0) siblings.push({ open: token, inside: [], close: undefined });
     else {
       const closed = open.pop();
+      // Untranslated: an error for developers.
       if (closed === undefined) throw new Error(`The token ${token.type} has no opening token.`);
       const piece = { open: closed.token, inside: closed.inside, close: token };
       (open.at(-1)?.inside ?? root).push(piece);

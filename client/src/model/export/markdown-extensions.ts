@@ -4,6 +4,7 @@
  * imported files, which have `surroundings` (a link resolver and the import's report).
  */
 import MarkdownIt, { type StateBlock, type StateInline } from "markdown-it";
+import { t } from "../../language/t.ts";
 import { sourceAt } from "../note/source-syntax.ts";
 import type { Environment } from "./surroundings.ts";
 
@@ -19,7 +20,9 @@ export function markdownExtensions({ block, inline }: MarkdownIt): void {
   inline.ruler.before("escape", "source", inlineSource);
 }
 
-export const commentRemark = "has hidden comments, which every member can now read";
+export const commentRemark = t("has hidden comments, which every member can now read", {
+  context: "remark after a file name",
+});
 
 const surroundingsOf = ({ env }: StateBlock | StateInline) => (env as Environment).surroundings;
 
@@ -159,6 +162,9 @@ const table: BlockRule = (state, start, end, silent) => {
   if (rows.every((row) => row <= width)) return true;
   state.tokens.length = tokenCount;
   state.push("source_block", "", 0).content = content;
-  surroundingsOf(state)?.remark?.("kept", "has a table with a row longer than its header");
+  surroundingsOf(state)?.remark?.(
+    "kept",
+    t("has a table with a row longer than its header", { context: "remark after a file name" }),
+  );
   return true;
 };

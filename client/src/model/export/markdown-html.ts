@@ -4,6 +4,7 @@
  */
 import type { Mark, Node } from "@tiptap/pm/model";
 import MarkdownIt, { type Token } from "markdown-it";
+import { t } from "../../language/t.ts";
 import { textColours, markerColours, plainMarker } from "../note/colour-marks.ts";
 import { isLinkAddress } from "../note/links.ts";
 import type { NewToken } from "./markdown-blocks.ts";
@@ -29,7 +30,9 @@ export const textColourTag = (color: unknown): string | undefined =>
   typeof color === "string" && textColours.has(color) ? `<span style="color:${color}">` : undefined;
 
 export const htmlRemark = (html: string): string =>
-  html.startsWith("<!--") ? commentRemark : "has HTML that Skein does not display";
+  html.startsWith("<!--")
+    ? commentRemark
+    : t("has HTML that Skein does not display", { context: "remark after a file name" });
 
 const tag = /^<(\/?)(u|mark|span|sub|sup|strong|b|em|i|s|del|a)(?:\s[^>]*)?>$/iu;
 

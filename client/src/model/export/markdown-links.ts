@@ -4,6 +4,7 @@
  * Pasted text has none.
  */
 import type { Token } from "markdown-it";
+import { t } from "../../language/t.ts";
 import { isLinkAddress } from "../note/links.ts";
 import type { FileAttributes } from "../note/note-file.ts";
 import type { NewToken } from "./markdown-blocks.ts";
@@ -52,7 +53,13 @@ export class LinkReader {
     }
     if (this.#surroundings === undefined) return inside;
     if (/^[a-z][a-z\d+.-]*:/iu.test(href)) {
-      this.#surroundings.remark?.("kept", `has a link that Skein does not open: ${href}`);
+      this.#surroundings.remark?.(
+        "kept",
+        t("has a link that Skein does not open: {href}", {
+          href,
+          context: "remark after a file name",
+        }),
+      );
     }
     const end = this.#token("source", `]${destination(href, title)}`);
     return [this.#token("source", "["), ...text, end, ...files];
@@ -73,7 +80,10 @@ export class LinkReader {
     // Opening a note never fetches anything from another server.
     if (this.#surroundings !== undefined) {
       if (isLinkAddress(href)) {
-        this.#surroundings.remark?.("kept", "has images on other servers, shown as links");
+        this.#surroundings.remark?.(
+          "kept",
+          t("has images on other servers, shown as links", { context: "remark after a file name" }),
+        );
       }
       return [this.#token("source", `![${token.content}]${destination(src, title)}`)];
     }
@@ -99,7 +109,11 @@ export class LinkReader {
   }
 
   #wikiNode(found: Found, anchor: string | null, label: string, isEmbed: boolean): Token {
-    if (isEmbed) this.#surroundings?.remark?.("changed", "has embedded notes, which became links");
+    if (isEmbed)
+      this.#surroundings?.remark?.(
+        "changed",
+        t("has embedded notes, which became links", { context: "remark after a file name" }),
+      );
     const syntax = isEmbed ? "embed" : "wiki";
     return this.#node("note_link", { ...found, anchor, label: label || null, syntax });
   }

@@ -1,4 +1,7 @@
-/** Exports a channel as Markdown, with authors, times and links to the exported files. */
+/**
+ * Exports a channel as Markdown, with authors, times and links to the exported files.
+ * Untranslated: exports are the same in every language.
+ */
 import { isVoice } from "../files/voice.ts";
 import type { Inline } from "../chat/inlines.ts";
 import { type Block, blocksOf } from "../chat/markdown.ts";

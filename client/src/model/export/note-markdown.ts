@@ -106,6 +106,7 @@ const paragraph: WriteNode = (state, node, parent) => {
 
 /** `- ---` would parse as a rule instead of an item that contains one. */
 const horizontalRule: WriteNode = (state, node, parent) => {
+  // Untranslated: a node type.
   state.write(parent.type.name.endsWith("Item") ? "___" : "---");
   state.closeBlock(node);
 };
@@ -137,6 +138,7 @@ const orderedList: WriteNode = (state, node, parent, place) => {
   const { start } = node.attrs as { readonly start?: number };
   const first = start ?? Number(node.attrs["firstNumber"] ?? 1);
   // Only a list that starts at 1 can follow a paragraph without a blank line.
+  // Untranslated: a node type.
   if (first !== 1 && place > 0 && parent.type.name.endsWith("Item")) state.write();
   const indent = " ".repeat(String(first + node.childCount - 1).length + 2);
   state.renderList(node, indent, (index) => `${first + index}${mark} `.padEnd(indent.length));

@@ -7,6 +7,7 @@ import { getSchema } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
 import MarkdownIt, { type Token } from "markdown-it";
 import { MarkdownParser } from "prosemirror-markdown";
+import { t } from "../../language/t.ts";
 import { noteKit } from "../note/note-kit.ts";
 import { type NewToken, noteBlocks } from "./markdown-blocks.ts";
 import { noteInlineTokens } from "./markdown-words.ts";
@@ -39,7 +40,12 @@ tokenizer.core.ruler.after("block", "blocks of a note", (state) => {
     surroundings?.remark,
   );
   state.tokens = gridsAsLines(blocks, newToken, () =>
-    surroundings?.remark?.("changed", "has a table with too many cells; its rows became lines"),
+    surroundings?.remark?.(
+      "changed",
+      t("has a table with too many cells; its rows became lines", {
+        context: "remark after a file name",
+      }),
+    ),
   );
 });
 tokenizer.inline.ruler.before("link", "names of notes", readWikiLink);

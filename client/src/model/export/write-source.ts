@@ -22,6 +22,7 @@ export interface Addresses {
 export function noteLinkRun(attributes: Attributes, addresses: Addresses): Run {
   const get = (name: string) => stringOf(attributes[name]);
   const [note, anchor, label] = [get("note"), get("anchor"), get("label")];
+  // Untranslated: exports are the same in every language.
   const title = get("title") || "Untitled";
   const isLocal = note === addresses.self && anchor !== "";
   const name = isLocal ? "" : addresses.wikiName?.(note);

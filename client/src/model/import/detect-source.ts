@@ -1,4 +1,6 @@
 /** Decides from file names whether a selection without chats is imported as notes, or why not. */
+import { t } from "../../language/t.ts";
+import { fileRemark } from "./remarks.ts";
 import { slackRoots } from "./chats/slack.ts";
 import type { Vault } from "./vault-file.ts";
 import { nameOf } from "./vault-map.ts";
@@ -17,45 +19,88 @@ export function detectSource({ files, leftOut }: Vault): DetectedSource {
   const refused = (message: string): DetectedSource => ({ kind: "refused", message });
   const paths = files.map(({ path }) => path);
   if (paths.some((path) => nameOf(path) === "_chat.txt") || slackRoots(paths).length > 0)
-    return refused("This contains a Slack or WhatsApp export, which is not imported as notes.");
+    return refused(t("This contains a Slack or WhatsApp export, which is not imported as notes."));
   if (paths.some((path) => noteFile.test(path))) return { kind: "notes" };
   const [first] = leftOut;
   if (paths.length === 0) {
     return refused(
-      first ? `Nothing can be imported: ${nameOf(first.path)} ${first.reason}.` : "It is empty.",
+      first
+        ? t("Nothing can be imported: {problem}.", {
+            problem: fileRemark(nameOf(first.path), first.reason),
+          })
+        : t("It is empty."),
     );
   }
   for (const path of paths) {
     const advice = adviceFor(path) ?? otherFormats.find(([form]) => form.test(path))?.[1];
-    if (advice !== undefined) return refused(`${nameOf(path)} ${advice}.`);
+    if (advice !== undefined) return refused(`${fileRemark(nameOf(path), advice)}.`);
   }
   // Pictures and documents alone become attachments, and the report says so.
   return { kind: "notes" };
 }
 
 const noteFormats: readonly (readonly [RegExp, string])[] = [
-  [/\.(?:one|onepkg|onetoc2)$/iu, "is a OneNote file: convert it to Markdown or HTML first"],
-  [/\.jex$/iu, "is a Joplin archive: export from Joplin as Markdown instead"],
-  [/\.org$/iu, "is an Org file: convert it to Markdown first, for example with Pandoc"],
-  [/\.opml$/iu, "is an OPML outline: export it as Markdown or plain text instead"],
+  [
+    /\.(?:one|onepkg|onetoc2)$/iu,
+    t("is a OneNote file: convert it to Markdown or HTML first", {
+      context: "remark after a file name",
+    }),
+  ],
+  [
+    /\.jex$/iu,
+    t("is a Joplin archive: export from Joplin as Markdown instead", {
+      context: "remark after a file name",
+    }),
+  ],
+  [
+    /\.org$/iu,
+    t("is an Org file: convert it to Markdown first, for example with Pandoc", {
+      context: "remark after a file name",
+    }),
+  ],
+  [
+    /\.opml$/iu,
+    t("is an OPML outline: export it as Markdown or plain text instead", {
+      context: "remark after a file name",
+    }),
+  ],
   [
     /\.(?:canvas|base)$/iu,
-    "is an Obsidian canvas or base: export it as an image or CSV to see it here",
+    t("is an Obsidian canvas or base: export it as an image or CSV to see it here", {
+      context: "remark after a file name",
+    }),
   ],
   [
     /\.(?:docx?|odt|rtf|pages)$/iu,
-    "is a word processor document: save it as HTML to import it as a note",
+    t("is a word processor document: save it as HTML to import it as a note", {
+      context: "remark after a file name",
+    }),
   ],
-  [/\.(?:mht|mhtml|webarchive)$/iu, "is a web archive: save the page as HTML instead"],
+  [
+    /\.(?:mht|mhtml|webarchive)$/iu,
+    t("is a web archive: save the page as HTML instead", { context: "remark after a file name" }),
+  ],
 ];
 
 /** These are ordinary attachments when they come with notes. */
 const otherFormats: typeof noteFormats = [
-  [/\.(?:xlsx?|ods|numbers)$/iu, "is a spreadsheet: save it as CSV to import it as a table"],
-  [/\.(?:7z|rar|tar|t?gz|bz2|xz)$/iu, "is not a zip archive: unpack it and choose the folder"],
+  [
+    /\.(?:xlsx?|ods|numbers)$/iu,
+    t("is a spreadsheet: save it as CSV to import it as a table", {
+      context: "remark after a file name",
+    }),
+  ],
+  [
+    /\.(?:7z|rar|tar|t?gz|bz2|xz)$/iu,
+    t("is not a zip archive: unpack it and choose the folder", {
+      context: "remark after a file name",
+    }),
+  ],
   [
     /\.(?:json|edn|xml|sqlite|db)$/iu,
-    "holds another app's data: if these are notes, export them as Markdown or HTML",
+    t("holds another app's data: if these are notes, export them as Markdown or HTML", {
+      context: "remark after a file name",
+    }),
   ],
 ];
 

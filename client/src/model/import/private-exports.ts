@@ -1,4 +1,5 @@
 /** Keeps exported private conversations out of imported notes, which everyone in the space can read. */
+import { t } from "../../language/t.ts";
 import { conversationFileName } from "../export/private-layout.ts";
 import { spaceFileName } from "../export/space-file.ts";
 import type { LeftOut, Vault } from "./vault-file.ts";
@@ -8,8 +9,10 @@ export const marksConversation = (path: string): boolean =>
 
 /** The import report is a note too, so it names no conversation. */
 export const privateLeftOut: LeftOut = {
-  path: "Private conversations",
-  reason: "are left out, because everyone in the space could read them",
+  path: t("Private conversations"),
+  reason: t("are left out, because everyone in the space could read them", {
+    context: "remark after “Private conversations”",
+  }),
 };
 
 /** At any depth: an export may lie in a folder with other things. */

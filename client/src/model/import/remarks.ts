@@ -1,5 +1,6 @@
 /** Builds the import report: notes that list what could not be imported unchanged ("remarks"). */
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { isolate, language, t, withoutIsolates } from "../../language/t.ts";
 import type { SavedNode } from "../export/space-file.ts";
 import { nameOf } from "./vault-map.ts";
 import { textNode } from "./foreign-text.ts";
@@ -14,14 +15,20 @@ export interface Remark {
 }
 
 export const remarkTitles: Readonly<Record<Remark["kind"], string>> = {
-  "left out": "Files that were not imported",
-  long: "Imported as attachments",
-  changed: "Imported in another form",
-  kept: "Kept as source text",
-  links: "Links whose target is missing",
-  properties: "Properties that could not be read",
-  letters: "Guessed character encodings",
+  "left out": t("Files that were not imported"),
+  long: t("Imported as attachments"),
+  changed: t("Imported in another form"),
+  kept: t("Kept as source text"),
+  links: t("Links whose target is missing"),
+  properties: t("Properties that could not be read"),
+  letters: t("Guessed character encodings"),
 };
+
+/** In English a remark continues the file's name as a sentence. Other languages set it apart. */
+const separator = language === "en" ? " " : ": ";
+
+export const fileRemark = (file: string, remark: string): string =>
+  isolate(file) + separator + remark;
 
 export function remarksAsNote(remarks: readonly Remark[]): SavedNode[] {
   const groups = Map.groupBy(remarks, ({ kind }) => kind);
@@ -31,7 +38,12 @@ export function remarksAsNote(remarks: readonly Remark[]): SavedNode[] {
     const heading = { type: "heading", attrs: { level: 2 }, content: [textNode(title)] };
     const items = Array.from(Map.groupBy(group, ({ of }) => of).values(), (same) => {
       const shown = same.slice(0, shownMax).map(({ words }) => words.slice(0, 300).toWellFormed());
-      if (same.length > shownMax) shown.push(`and ${same.length - shownMax} more`);
+      if (same.length > shownMax)
+        shown.push(
+          t("{remarks, plural, one {and # more} other {and # more}}", {
+            remarks: same.length - shownMax,
+          }),
+        );
       return itemOf({ ...(same[0] as Remark), words: shown.join("; ") });
     });
     return [heading, { type: "bulletList", content: items }];
@@ -63,6 +75,6 @@ function itemOf({ kind, of, words, note }: Remark): SavedNode {
             ...(kind === "long" && { label: name }),
           },
         };
-  const detail = textNode(kind === "links" ? `: ${words}` : ` ${words}`);
+  const detail = textNode((kind === "links" ? ": " : separator) + withoutIsolates(words));
   return { type: "listItem", content: [{ type: "paragraph", content: [subject, detail] }] };
 }

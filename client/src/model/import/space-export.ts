@@ -1,4 +1,5 @@
 /** Selects the notes of Skein's own export, with their attachments and comments. */
+import { t } from "../../language/t.ts";
 import { readSpaceFile, spaceFileName } from "../export/space-file.ts";
 import { FileLedger } from "./file-ledger.ts";
 import type { CommentedNote, Vault, VaultFile } from "./vault-file.ts";
@@ -22,11 +23,19 @@ export async function notesOfSpace(vault: Vault): Promise<Vault> {
     const [folder] = file.path.split("/");
     // Previews are drawn again, and comments come from the space file.
     if (folder === "previews" || (folder === "comments" && notes)) ledger.use(file);
-    else if (folder === "comments") ledger.skip(file, "has comments, which could not be read");
-    else if (folder === "channels") ledger.skip(file, "was said in a channel");
-    else if (folder === "files") ledger.skip(file, "was sent in a channel");
+    else if (folder === "comments")
+      ledger.skip(
+        file,
+        t("has comments, which could not be read", { context: "remark after a file name" }),
+      );
+    else if (folder === "channels")
+      ledger.skip(file, t("was said in a channel", { context: "remark after a file name" }));
+    else if (folder === "files")
+      ledger.skip(file, t("was sent in a channel", { context: "remark after a file name" }));
   }
-  const lost = ledger.leftOut("is not part of the exported space");
+  const lost = ledger.leftOut(
+    t("is not part of the exported space", { context: "remark after a file name" }),
+  );
   return { ...vault, files, leftOut: [...vault.leftOut, ...lost], ...(notes && { notes }) };
 }
 

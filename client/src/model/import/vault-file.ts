@@ -1,5 +1,6 @@
 /** The input of an import. A vault is a list of files with paths, from a folder or an archive. */
 
+import { t } from "../../language/t.ts";
 import type { SavedComment } from "../export/space-file.ts";
 
 export interface VaultFile {
@@ -45,6 +46,7 @@ export interface CommentedNote {
 
 /** The message is shown to the user after the file name, for example "is encrypted". */
 export class Unreadable extends Error {
+  // Untranslated: an identifier.
   override readonly name = "Unreadable";
 }
 
@@ -69,8 +71,11 @@ const depthMax = 40;
 /** Why `cleanPath` refused a path. */
 export const pathFault = (path: string): string =>
   path.split(/[/\\]/u).length > depthMax
-    ? `lies too deep: the limit is ${depthMax} levels`
-    : "its name leads out of the archive";
+    ? t("lies too deep: the limit is {count, plural, one {# level} other {# levels}}", {
+        count: depthMax,
+        context: "remark after a file name",
+      })
+    : t("its name leads out of the archive", { context: "remark after a file name" });
 
 /** Hidden folders and system files. The name of a note may start with a dot, as may a folder like ".NET". */
 export const isHiddenOrSystemFile = (path: string): boolean =>

@@ -1,10 +1,10 @@
 /** Reads imported files (a "vault") as notes, attachments and remarks for the import report. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { clipped, tagsMax } from "@skein/shared/catalog/catalog-view.ts";
+import { t } from "../../language/t.ts";
 import { splitName } from "../export/file-names.ts";
 import type { SavedNode } from "../export/space-file.ts";
 import type { Found } from "../export/surroundings.ts";
-import { counted } from "../text/list-words.ts";
 import { readSelection } from "./chats/selection.ts";
 import { FileLedger } from "./file-ledger.ts";
 import { fileNode, importedCharsMax, tagsInText, type TextHead } from "./foreign-text.ts";
@@ -86,10 +86,23 @@ export class VaultReader {
     )) {
       const isLarge = folder !== undefined && inside.length > hiddenNamedMax;
       if (isLarge)
-        remark("left out", folder, `is a hidden folder with ${counted(inside.length, "file")}`);
+        remark(
+          "left out",
+          folder,
+          t("is a hidden folder with {count, plural, one {# file} other {# files}}", {
+            count: inside.length,
+            context: "remark after a file name",
+          }),
+        );
       for (const file of inside) {
         if (isLarge && !/\/(?!\._)[^/]+\.md$/iu.test(file.path)) ledger.use(file);
-        else ledger.skip(file, folder ? "is in a hidden folder" : "is a system file");
+        else
+          ledger.skip(
+            file,
+            folder
+              ? t("is in a hidden folder", { context: "remark after a file name" })
+              : t("is a system file", { context: "remark after a file name" }),
+          );
       }
     }
     const shown = all.filter(({ path }) => !isHiddenOrSystemFile(path));
@@ -100,15 +113,28 @@ export class VaultReader {
     for (const file of files) ledger.use(file);
     for (const { path, reason } of [
       ...leftOut,
-      ...ledger.leftOut("has nothing that Skein can import"),
+      ...ledger.leftOut(
+        t("has nothing that Skein can import", { context: "remark after a file name" }),
+      ),
     ])
       remark("left out", path, reason);
     for (const file of files) {
       const path = this.#add(file);
       if (path !== file.path)
-        remark("changed", path, "was renamed, because two files had its name");
+        remark(
+          "changed",
+          path,
+          t("was renamed, because two files had its name", { context: "remark after a file name" }),
+        );
       if (file.nameEncoding)
-        remark("letters", path, `has a name that was read as ${file.nameEncoding}`);
+        remark(
+          "letters",
+          path,
+          t("has a name that was read as {encoding}", {
+            encoding: file.nameEncoding,
+            context: "remark after a file name",
+          }),
+        );
     }
   }
 
@@ -122,9 +148,18 @@ export class VaultReader {
       this.#texts.set(path, text);
     }
     const head = format.head(path, text);
-    if (head.hasBrokenFront) this.remark("properties", path, "has invalid YAML, kept as typed");
+    if (head.hasBrokenFront)
+      this.remark(
+        "properties",
+        path,
+        t("has invalid YAML, kept as typed", { context: "remark after a file name" }),
+      );
     if (clipped(head.title) !== head.title)
-      this.remark("changed", path, "has a title that was shortened");
+      this.remark(
+        "changed",
+        path,
+        t("has a title that was shortened", { context: "remark after a file name" }),
+      );
     const aliases = [head.title, ...head.front.aliases];
     const inArchive = file.root === undefined ? path : path.slice(file.root.length + 1);
     const id = this.#newId([inArchive, head.front.yaml, file.revision, text].join("\0"));
@@ -146,11 +181,24 @@ export class VaultReader {
       remark: (kind, words) => this.remark(kind, path, words),
     });
     if (nodes === undefined)
-      this.remark("long", path, "is nested too deeply for a note, and came as a file");
+      this.remark(
+        "long",
+        path,
+        t("is nested too deeply for a note, and came as a file", {
+          context: "remark after a file name",
+        }),
+      );
     const inline = format.hasInlineTags && !head.front.isExported ? tagsInText(nodes ?? []) : [];
     const tags = [...new Set([...head.front.tags, ...inline])];
     if (tags.length > tagsMax)
-      this.remark("kept", path, `has more than ${tagsMax} tags; the rest are only text`);
+      this.remark(
+        "kept",
+        path,
+        t("has more than {count, plural, one {# tag} other {# tags}}; the rest are only text", {
+          count: tagsMax,
+          context: "remark after a file name",
+        }),
+      );
     return { nodes: nodes ?? [fileNode(path)], tags: tags.slice(0, tagsMax) };
   }
 
@@ -160,7 +208,13 @@ export class VaultReader {
       return await open(this.#signal);
     } catch (error) {
       this.#signal.throwIfAborted();
-      this.remark("left out", path, error instanceof Unreadable ? error.message : "cannot be read");
+      this.remark(
+        "left out",
+        path,
+        error instanceof Unreadable
+          ? error.message
+          : t("cannot be read", { context: "remark after a file name" }),
+      );
       return undefined;
     }
   }
@@ -207,17 +261,31 @@ export class VaultReader {
   async #textOf(file: SourceFile): Promise<string | undefined> {
     const { path, size, format } = file;
     const charsMax = format?.charsMax ?? importedCharsMax;
-    const attach = (cause: string): undefined => {
-      this.remark("long", path, `${cause}, and came as a file`);
+    const attach = (remark: string): undefined => {
+      this.remark("long", path, remark);
     };
-    if (size > charsMax * 4) return attach("is too long for a note");
+    if (size > charsMax * 4)
+      return attach(
+        t("is too long for a note, and came as a file", { context: "remark after a file name" }),
+      );
     const blob = await this.blobOf(file);
     if (blob === undefined) return undefined;
     const read = textOfBytes(new Uint8Array(await blob.arrayBuffer()));
-    if (read === undefined) return attach("is no text");
-    if (read.text.length > charsMax) return attach("is too long for a note");
+    if (read === undefined)
+      return attach(t("is no text, and came as a file", { context: "remark after a file name" }));
+    if (read.text.length > charsMax)
+      return attach(
+        t("is too long for a note, and came as a file", { context: "remark after a file name" }),
+      );
     if (read.guessed !== undefined) {
-      this.remark("letters", path, `was read as ${read.guessed}: look at letters with accents`);
+      this.remark(
+        "letters",
+        path,
+        t("was read as {encoding}: look at letters with accents", {
+          encoding: read.guessed,
+          context: "remark after a file name",
+        }),
+      );
     }
     return /\.(?:md|markdown|mdown)$/iu.test(path) ? withPlainSyntax(read.text) : read.text;
   }

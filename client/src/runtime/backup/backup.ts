@@ -13,6 +13,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { decodeKeys, encodeKeys } from "@skein/shared/space/invite-bundle.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
+import { t } from "../../language/t.ts";
 import { newPerson } from "../devices/beginnings.ts";
 import type { Device } from "../core/device.ts";
 import { identityRecords, type OwnIdentity, restoreIdentity } from "../core/identity.ts";
@@ -79,9 +80,13 @@ interface Head {
 function titleOf({ kind, name, within }: SpaceRecord | SpaceHead): string | undefined {
   switch (kind) {
     case "direct":
-      return name === onlyMeName ? "your private notes" : "a direct conversation";
+      return name === onlyMeName
+        ? t("your private notes", { context: "name of a space in a backup" })
+        : t("a direct conversation", { context: "name of a space in a backup" });
     case "shared":
-      return within === undefined ? undefined : `the guest link to “${name}”`;
+      return within === undefined
+        ? undefined
+        : t("the guest link to “{name}”", { name, context: "name of a space in a backup" });
     case "private":
     case "personal":
       return undefined;
@@ -95,6 +100,7 @@ export async function makeBackup(
   repairer: LogRepairer,
 ): Promise<Backup> {
   if (seed === undefined)
+    // Untranslated: an error for developers.
     throw new Error("A backup needs the recovery words, which this device does not have.");
   const { kv, suite, env } = device;
   const records = await spaceRecords(kv).all();
@@ -252,6 +258,7 @@ const writeIfUnused = (
 ): Promise<void> =>
   kv.write([stores.meta, ...scope], "strict", async (tx) => {
     if ((await identityRecords(kv).read(tx, "identity")) !== undefined) {
+      // Untranslated: an error for developers.
       throw new Error("This device is already in use. Restore the backup on an unused device.");
     }
     change(tx);

@@ -57,6 +57,7 @@ export class Account {
   /** Throws until the user has given a name. */
   get current(): OwnIdentity {
     const identity = this.identity.get();
+    // Untranslated: an error for developers.
     if (identity === undefined) throw new Error("This device has no identity yet.");
     return identity;
   }
@@ -78,6 +79,7 @@ export class Account {
     if (name === this.current.name) return;
     const identity = await this.record.rename(name);
     if (identity === undefined)
+      // Untranslated: an error for developers.
       throw new Error("The user cannot be renamed before this device has an identity.");
     this.identity.set(identity);
     this.#device.tabs.post({ kind: "records" });
@@ -91,6 +93,7 @@ export class Account {
   async unlocked(secret: string | undefined): Promise<OwnIdentity> {
     const seed = await this.#seed(secret);
     if (secret !== undefined && seed === undefined)
+      // Untranslated: an error for developers.
       throw new Error("wrong recovery words or passphrase");
     return { ...this.current, seed };
   }
@@ -108,6 +111,7 @@ export class Account {
   async setSetting(key: string, value: string): Promise<void> {
     const personal = this.#held.personal.get();
     if (personal === undefined)
+      // Untranslated: an error for developers.
       throw new Error("Settings cannot be changed before this device has an identity.");
     if (value === "" || !/^device\/\w+\/out$/u.test(key)) return personal.set(key, value);
     const { setSigned } = await import("./signed-settings.ts");

@@ -4,6 +4,7 @@
  */
 import type { DeviceId, SpaceTag } from "@skein/shared/id/id.ts";
 import { signRevocation } from "@skein/shared/space/membership-revocation.ts";
+import { t } from "../../language/t.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import {
   type DeviceManager,
@@ -59,6 +60,7 @@ export class LiveDeviceManager implements DeviceManager {
     if (!(await this.#untilSynced())) return "offline";
     const isRevoked = ownRevoked(core).some((each) => each.device === device);
     if (!isRevoked && !this.#devices().includes(device))
+      // Untranslated: an error for developers.
       throw new Error("That is not one of your devices.");
     if (isRevoked && (await isPersonalSafe(core))) return "revoked";
     const proof = await signRevocation(core.device.suite, member, device);
@@ -123,7 +125,7 @@ export class LiveDeviceManager implements DeviceManager {
     const erased = this.#devices().filter((device) => hasErasedItself(personal, device));
     return [...revoked, ...erased].map((device) => ({
       device,
-      name: personal.get(deviceNameKey(device)).get() ?? "A device",
+      name: personal.get(deviceNameKey(device)).get() ?? t("A device"),
       custody: reportedCustody(personal, device),
       isRevoked: revoked.includes(device),
     }));

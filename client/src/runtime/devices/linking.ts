@@ -256,6 +256,7 @@ async function partyOf(
       },
     });
   }
+  // Untranslated: an error for developers.
   if (personal === undefined) throw new Error("This device has an identity but no personal space.");
   const { memberKeys, name } = identity;
   const member = await memberOf(device, identity);
@@ -289,6 +290,7 @@ async function keep(
   const { kv, suite, env } = device;
   const chain = await verifyCertificateChain(suite, keys.certificates);
   if (chain.kind === "refused" || !(await fits(device, keys, chain.newest))) {
+    // Untranslated: an error for developers.
     throw new Error("The keys from the other device do not open the personal space.");
   }
   const record: SpaceRecord = {
@@ -304,6 +306,7 @@ async function keep(
   await kv.write(["meta", "spaces"], "strict", async (tx) => {
     const held = await identities.read(tx, "identity");
     if (held !== undefined)
+      // Untranslated: an error for developers.
       throw new Error("This device was set up with another identity in the meantime.");
     identities.put(tx, "identity", stored);
     spaceRecords(kv).put(tx, chain.space, record);
@@ -312,10 +315,12 @@ async function keep(
 
 /** Creates a device identity from the recovery words. No other device is needed. */
 async function restore({ device, onLinked }: LinkingPlace, seed: Uint8Array<ArrayBuffer>) {
-  // "Me" is a placeholder until the real name arrives in the personal space.
+  // Untranslated: a placeholder until the real name arrives in the personal space.
+  // Untranslated: a placeholder until the real name arrives in the personal space.
   const stored = await newPerson(device, "Me", seed);
   await identityRecords(device.kv).update("identity", (held) => {
     if (held !== undefined && !equalBytes(held.seed ?? new Uint8Array(), seed)) {
+      // Untranslated: an error for developers.
       throw new Error("This device was set up with another identity in the meantime.");
     }
     return held ?? { ...stored, isFurther: true };

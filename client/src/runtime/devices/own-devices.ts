@@ -3,6 +3,7 @@
  * space, the hidden space that only the user's devices share.
  */
 import type { DeviceId } from "@skein/shared/id/id.ts";
+import { t, withoutIsolates } from "../../language/t.ts";
 import type { Device } from "../core/device.ts";
 import { custodyOf } from "../core/identity.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
@@ -56,7 +57,7 @@ export function ownDevices(
         const custody = reportedCustody(personal, device);
         own.set(device, {
           device,
-          name: settings.get(deviceNameKey(device)) ?? "A device",
+          name: settings.get(deviceNameKey(device)) ?? t("A device"),
           isThis: replica === core.replica,
           isHere: replica === core.replica || (presenceFact?.presence ?? "offline") !== "offline",
           isTold: settings.has(outKey(device)),
@@ -82,6 +83,7 @@ export function reportedCustody(personal: PersonalSettings, device: DeviceId): C
   return (["words", "passphrase", "none", "keys"] as const).find((each) => each === value);
 }
 
+// Untranslated: product names.
 const browsers = [
   ["Firefox", /firefox\/|fxios\//i],
   ["Edge", /edga?\/|edgios\//i],
@@ -91,6 +93,7 @@ const browsers = [
   ["Safari", /safari\//i],
 ] as const;
 
+// Untranslated: product names.
 const systems = [
   ["Android", /android/i],
   ["iPhone", /iphone/i],
@@ -106,8 +109,10 @@ export function nameOfBrowser(userAgent: string): string {
   const find = (among: readonly (readonly [string, RegExp])[]) =>
     among.find(([, pattern]) => pattern.test(userAgent))?.[0];
   const [browser, system] = [find(browsers), find(systems)];
-  if (browser === undefined) return system ?? "A device";
-  return system === undefined ? browser : `${browser} on ${system}`;
+  if (browser === undefined) return system ?? t("A device");
+  return system === undefined
+    ? browser
+    : withoutIsolates(t("{browser} on {system}", { browser, system }));
 }
 
 /** @public Former names, for programs written against earlier releases. */

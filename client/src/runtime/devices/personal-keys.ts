@@ -76,6 +76,7 @@ export const rotateWithout = (
     // further ones could only cover a thief's entries.
     const [revocation] = revocationOperations(target, membership, core.vector.get());
     if (revocation === undefined)
+      // Untranslated: an error for developers.
       throw new Error("The revocation produced no operation to append.");
     core.announceKeys();
     const { head } = await core.appendMembership(revocation, [epoch]);
@@ -93,6 +94,7 @@ function nextKeys({ device, record }: SpaceCore, seed: Uint8Array | undefined): 
   if (seed !== undefined) return nextPersonalKeys(device.suite, seed, certificate);
   // An identity without a seed has the admin key on its first device.
   if (seeds.role !== "owner")
+    // Untranslated: an error for developers.
     throw new Error("This device lacks the admin key of the personal space.");
   return newKeys(device.suite, device.env.random, { certificate, admin: seeds.admin }, false);
 }

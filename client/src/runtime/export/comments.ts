@@ -79,10 +79,12 @@ export function commentsMarkdown(
   names: readonly string[],
 ): string {
   const threads = comments.map(({ about, resolved, messages }) => {
+    // Untranslated: exports are the same in every language.
     const head = about === undefined ? "The whole note" : `“${about.replaceAll(/\s+/gu, " ")}”`;
     const name = resolved === true ? `${head} (resolved)` : head;
     return channelMarkdown({ name, messages }, names, 2);
   });
+  // Untranslated: exports are the same in every language.
   const name = `Comments on ${title.trim() || "Untitled"}`;
   return [channelMarkdown({ name, messages: [] }, []), ...threads].join("\n");
 }

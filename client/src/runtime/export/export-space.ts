@@ -12,6 +12,7 @@ import { noteContent } from "@skein/shared/note/note-schema.ts";
 import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
+import { t } from "../../language/t.ts";
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { NoteFiles } from "../files/note-files.ts";
@@ -72,7 +73,7 @@ export async function exportSpace(
   const coming = await core.device.models.pending(space.tag);
   if (coming.length > 0 || space.waitingForFirst.get()) {
     throw new ExportRefused(
-      `“${name}” has not finished syncing. Keep this device connected and try again.`,
+      t("“{name}” has not finished syncing. Keep this device connected and try again.", { name }),
     );
   }
   const isBehind = lacksOwn || space.sync.get().missing + space.sync.get().coming > 0;
@@ -327,6 +328,7 @@ async function readNote(
   const marks = commentMarks(session.doc);
   live.close();
   session.close();
-  if (damage !== undefined) throw new ExportRefused(`A note cannot be read: ${damage}.`);
+  if (damage !== undefined)
+    throw new ExportRefused(t("A note cannot be read: {detail}.", { detail: damage }));
   return { content, marks };
 }

@@ -1,4 +1,5 @@
 /** Copies a space's notes and open channels into a new space, by exporting and importing them in one step. */
+import { t } from "../../language/t.ts";
 import { readSpaceFile, spaceFileName } from "../../model/export/space-file.ts";
 import { createFileDownloader } from "../api/bring-file.ts";
 import type { CopiedSpace } from "../api/app.ts";
@@ -26,7 +27,8 @@ export async function copySpace(
     { bring: createFileDownloader(), after: (files, object) => files.free([object]) },
   );
   const file = readSpaceFile((await written.get(spaceFileName)?.text()) ?? "");
-  if (typeof file === "string") throw new ExportRefused(`This space cannot be copied: ${file}`);
+  if (typeof file === "string")
+    throw new ExportRefused(t("This space cannot be copied: {detail}", { detail: file }));
   const copy = await createFromSaved(app, { ...file, name }, async (path) => written.get(path), {
     namesAuthors: true,
   });

@@ -1,4 +1,5 @@
 /** Reads the messages that earlier imports wrote into a channel. */
+import { t } from "../../language/t.ts";
 import { untilCurrent } from "./until-current.ts";
 import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
@@ -35,7 +36,7 @@ export async function earlierMessages(
     );
     if (pending !== undefined)
       throw new Unreadable(
-        "The channel has not finished syncing. Keep this device connected and try again.",
+        t("The channel has not finished syncing. Keep this device connected and try again."),
       );
     const [first] = messages;
     const files = Map.groupBy(

@@ -51,6 +51,7 @@ export async function writeFirstText(
   markInitialText(session.doc);
   session.flush();
   session.close();
+  // Untranslated: an error for developers.
   if (damage !== undefined) throw new Error(`The text cannot be stored in a note: ${damage}`);
   // These files belong to no message.
   const attached = files.map((file) => encodeFile({ ...file, back: 1, standsIn: false }));

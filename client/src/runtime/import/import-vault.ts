@@ -6,6 +6,7 @@
 import { type AttachedFile, fileNameOf } from "@skein/shared/chat/file.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t, withoutIsolates } from "../../language/t.ts";
 import { type SavedComment, type SavedNode, contentOf } from "../../model/export/space-file.ts";
 import { previewOf } from "../../model/files/preview.ts";
 import type { FileAttributes } from "../../model/note/note-file.ts";
@@ -250,7 +251,13 @@ class VaultImport {
       if (kept === undefined) {
         this.#reader.remark("links", notePath, path);
         const described = [attrs?.["alt"], attrs?.["caption"]].filter(Boolean).map(String);
-        placed.push(line([`${nameOf(path)} is missing`, ...described].join(": ")));
+        placed.push(
+          line(
+            [withoutIsolates(t("{file} is missing", { file: nameOf(path) })), ...described].join(
+              ": ",
+            ),
+          ),
+        );
         continue;
       }
       const { name, object, preview } = kept;
@@ -276,13 +283,22 @@ class VaultImport {
     const { path, size } = file;
     const { files } = this.#place;
     if (size > this.#options.fileBytesMax) {
-      this.#reader.remark("left out", path, "is larger than your settings allow");
+      this.#reader.remark(
+        "left out",
+        path,
+        t("is larger than your settings allow", { context: "remark after a file name" }),
+      );
       return undefined;
     }
     const blob = await this.#reader.blobOf(file);
     // The file is unreadable or empty.
     if (blob === undefined || blob.size === 0) {
-      if (blob !== undefined) this.#reader.remark("left out", path, "is empty");
+      if (blob !== undefined)
+        this.#reader.remark(
+          "left out",
+          path,
+          t("is empty", { context: "remark after a file name" }),
+        );
       return undefined;
     }
     const { signal } = this.#abort;
@@ -326,7 +342,7 @@ class VaultImport {
       for (const file of files.keys()) this.#holders.set(file, id);
       await this.#write([{ id, path: folder, nodes, tags: [], files: [...files.values()] }]);
       const { plans, parent } = this.#foldersTo(folder);
-      await this.#create([...plans, { id, title: "Files", parent }]);
+      await this.#create([...plans, { id, title: t("Files"), parent }]);
     }
     return left.length - unnamed.length;
   }
@@ -348,7 +364,9 @@ class VaultImport {
         this.#reader.remark(
           "changed",
           path,
-          "differs from an earlier import, so both versions are kept",
+          t("differs from an earlier import, so both versions are kept", {
+            context: "remark after a file name",
+          }),
         );
       plans.push({
         id,
@@ -393,6 +411,7 @@ class VaultImport {
       if (earlier === undefined) plans.push({ id, title, kind: "folder", parent });
       return id;
     };
+    // Untranslated: a later import, in any language, finds this folder by its title.
     let parent = folder("", this.#vault.name || "Imported notes", undefined);
     this.#top = parent;
     let key = "";
@@ -413,7 +432,13 @@ class VaultImport {
       if (this.#earlier.found.has(id)) continue;
       await writeFirstText(core, peers, id, { content: contentOf(remarksAsNote(page)), files: [] });
       const to = isAlone ? undefined : this.#foldersTo("");
-      const title = `Import report${pages.length > 1 ? ` ${ids.length} of ${pages.length}` : ""}`;
+      const title =
+        pages.length > 1
+          ? t("Import report {page, number} of {pages, number}", {
+              page: ids.length,
+              pages: pages.length,
+            })
+          : t("Import report");
       await this.#create([...(to?.plans ?? []), { id, title, parent: to?.parent }]);
     }
     return ids;
@@ -428,7 +453,9 @@ class VaultImport {
   }
 }
 
-const noNotes = "is not a note: export notes as Markdown, HTML, ENEX, TextBundle or CSV";
+const noNotes = t("is not a note: export notes as Markdown, HTML, ENEX, TextBundle or CSV", {
+  context: "remark after a file name",
+});
 
 const names = new Intl.Collator(undefined, { numeric: true });
 

@@ -52,6 +52,7 @@ export async function createFromSaved<Made extends NewSpace>(
 ): Promise<Made> {
   const tag: SpaceTag = await app.createSpace(file.name);
   const space = app.space(tag);
+  // Untranslated: an error for developers.
   if (space === undefined) throw new Error(`The space ${tag} is not open on this device.`);
   const notes = new Map<string, DocumentId>();
   // Assign all ids first, because notes link to each other.

@@ -41,6 +41,7 @@ import {
 import { type InviteId, inviteId } from "@skein/shared/space/membership-operation.ts";
 import { seedsFit } from "@skein/shared/space/rotation.ts";
 import { invitableRole, managesOwners, mayInvite } from "@skein/shared/space/membership.ts";
+import { t } from "../../language/t.ts";
 import {
   inviteAddress,
   type RelayOrigin,
@@ -75,7 +76,7 @@ const waitMs = { unstated: 10_000, max: 300_000, spread: 2_000 };
 /** Follows the name in a guest link's preview. Earlier versions display it as nothing. */
 const noteMark = "\u2063";
 
-const onlyOwners = "only owners can invite to this space";
+const onlyOwners = t("only owners can invite to this space");
 
 type Failed = { readonly kind: "failed"; readonly detail: string };
 
@@ -205,6 +206,7 @@ export async function inviteByHand(core: SpaceCore, link: LeaderLink): Promise<H
   });
   const carried = parseHandCode(offer.code);
   if (typeof carried === "string")
+    // Untranslated: an error for developers.
     throw new Error(`The connection offer could not be parsed: ${carried}.`);
   const code = formatHandInvite({ token, preview, keys, offer: encodeHandCode(carried) });
   return { kind: "code", code };

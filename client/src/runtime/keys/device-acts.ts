@@ -4,6 +4,7 @@
  */
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import type { DeviceId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { DeviceAct } from "../api/revocation.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -40,7 +41,7 @@ export async function recentActs(core: SpaceCore, device: DeviceId): Promise<rea
         ? offers.some(({ invite }) => invite === event.invite)
         : placeOf(event.id) === place,
     );
-    const names = effects.map(({ member }) => core.nameOf(member) || "Somebody");
+    const names = effects.map(({ member }) => core.nameOf(member) || t("Somebody"));
     const [[offer], [first]] = [offers, effects];
     if (offer !== undefined) return [{ id, atMs, names, kind: "invited", role: offer.role }];
     if (first?.kind === "removed") return [{ id, atMs, names, kind: first.kind, role: undefined }];

@@ -1,18 +1,19 @@
 /** Admits and removes members and changes their roles, loading key rotation on demand. */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { outranks } from "@skein/shared/space/membership.ts";
+import { t } from "../../language/t.ts";
 import type { Role } from "../api/members.ts";
 import { prepareRuling } from "../core/rulings.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** A newly appointed owner receives the owner keys shortly. */
 const noKeys = (): Error =>
-  new Error("This device has not received the owner keys yet. Try again shortly.");
+  new Error(t("This device has not received the owner keys yet. Try again shortly."));
 
 async function prepare(core: SpaceCore, member: MemberId, role?: Role): Promise<void> {
   await prepareRuling(core);
   if (!outranks(core.membership.get(), core.me, member, role)) {
-    throw new Error("Only the primary owner can appoint or remove owners.");
+    throw new Error(t("Only the primary owner can appoint or remove owners."));
   }
 }
 

@@ -7,6 +7,7 @@ import { charterFor, signCharter } from "@skein/shared/space/membership-charter.
 import { closingOfOwnerLinks } from "@skein/shared/space/membership-closing.ts";
 import { policyFor } from "@skein/shared/space/membership-restriction.ts";
 import { currentOwners } from "@skein/shared/space/membership.ts";
+import { t } from "../../language/t.ts";
 import { appendAndApply, prepareRuling, untilOwnApplied } from "../core/rulings.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { memberOf, unlockSeed } from "../devices/custody.ts";
@@ -29,11 +30,11 @@ export async function namePrimary(
   await prepareAsOwner(core);
   const { ranks, proposals } = membership.get();
   if (!currentOwners(membership.get()).includes(primary))
-    throw new Error("Only an owner can become the primary owner.");
+    throw new Error(t("Only an owner can become the primary owner."));
   if (ranks?.primary === primary) return;
   if (ranks !== undefined) {
     if (ranks.primary !== core.me)
-      throw new Error("Only the primary owner can hand the role over.");
+      throw new Error(t("Only the primary owner can hand the role over."));
     const closing = closingOfOwnerLinks(membership.get());
     if (closing !== undefined) await appendAndApply(core, closing);
   }
@@ -42,7 +43,7 @@ export async function namePrimary(
       ? charterFor(membership.get(), primary, vector.get())
       : proposals?.find((each) => each.charter.primary === primary)?.charter;
   if (charter === undefined)
-    throw new Error("That owner has to ask to become the primary owner first.");
+    throw new Error(t("That owner has to ask to become the primary owner first."));
   await appendAndApply(core, await signCharter(device.suite, signer, tag, charter));
 }
 
@@ -72,6 +73,6 @@ async function prepareAsOwner(core: SpaceCore): Promise<void> {
     core.record.get().kind !== "shared" ||
     !currentOwners(core.membership.get()).includes(core.me)
   ) {
-    throw new Error("Only an owner of a space can do this.");
+    throw new Error(t("Only an owner of a space can do this."));
   }
 }

@@ -1,5 +1,6 @@
 /** Derives the name and readers of a space from its membership. */
 import type { MemberId } from "@skein/shared/id/id.ts";
+import { t, withoutIsolates } from "../../language/t.ts";
 import { isBlockedConversation } from "../../model/settings/blocking.ts";
 import { derived, each, type Observable, sameValue } from "../../platform/observable.ts";
 import type { ConversationRow } from "../api/chat.ts";
@@ -31,11 +32,11 @@ export function describeSpace(core: SpaceCore, settings?: Settings): SpaceDescri
   });
   const names = [
     ...others.map(({ called }) => called),
-    ...gone.map((id) => `${core.nameOf(id)} (left)`),
+    ...gone.map((id) => withoutIsolates(t("{name} (left)", { name: core.nameOf(id) }))),
   ];
   return {
     ...common,
-    ...(isDirect && { name: names.join(", ") || "Only you" }),
+    ...(isDirect && { name: names.join(", ") || t("Only you") }),
     isDirect,
     others,
     former: left.map((id) => core.nameOf(id)),

@@ -34,6 +34,7 @@ export const profilesOf = (held: SpaceDirectory): Profiles => ({
 async function ownedSpace(held: SpaceDirectory, space: SpaceTag): Promise<SpaceCore> {
   const core = held.all.get().find(({ tag }) => tag === space)?.core;
   await core?.ready;
+  // Untranslated: an error for developers.
   if (!core?.rules.mayModerate) throw new Error("Only an owner of the space can do this.");
   return core;
 }

@@ -1,4 +1,5 @@
 /** The common form that Slack, Telegram and WhatsApp exports are read into, and shared helpers. */
+import { t } from "../../../language/t.ts";
 import type { ChatSource } from "../../chat/imported.ts";
 import { textBytesMax } from "../file-head.ts";
 import type { SavedMessage } from "../../export/space-file.ts";
@@ -48,9 +49,14 @@ export async function chatText(
   signal.throwIfAborted();
   const read = blob && lenientTextOf(repair(new Uint8Array(await blob.arrayBuffer())));
   if (read === undefined)
-    warn(`${path} is ${size > textBytesMax ? "over 200 MB" : "damaged"} and is skipped.`);
-  else if (read.text === "") warn(`${path} is empty.`);
-  else if (read.guessed !== undefined) warn(`${path} was read as ${read.guessed}.`);
+    warn(
+      size > textBytesMax
+        ? t("{path} is over 200 MB and is skipped.", { path })
+        : t("{path} is damaged and is skipped.", { path }),
+    );
+  else if (read.text === "") warn(t("{path} is empty.", { path }));
+  else if (read.guessed !== undefined)
+    warn(t("{path} was read as {encoding}.", { path, encoding: read.guessed }));
   return read?.text ?? "";
 }
 

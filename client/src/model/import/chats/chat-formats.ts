@@ -17,6 +17,7 @@ export type ChatFormat =
   | "too large";
 
 /** A file has the first format whose name and all of whose contents match. */
+// Untranslated: identifiers.
 const signatures: readonly (readonly [ChatFormat, name: RegExp, ...contents: RegExp[]])[] = [
   ["Discord", /\.json$/iu, /"guild"\s*:/u, /"channel"\s*:/u, /"messages"\s*:/u],
   ["Discord", /\.json$/iu, /"Timestamp"\s*:/u, /"Contents"\s*:/u, /"Attachments"\s*:/u],

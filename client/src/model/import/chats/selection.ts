@@ -1,4 +1,6 @@
 /** Divides chosen files into chats and notes. Every member reads notes, so nothing of a chat export may be among them. */
+import { t } from "../../../language/t.ts";
+import { fileRemark } from "../remarks.ts";
 import { FileLedger } from "../file-ledger.ts";
 import { isHiddenOrSystemFile, type LeftOut, type Vault, type VaultFile } from "../vault-file.ts";
 import { folderOf, nameOf } from "../vault-map.ts";
@@ -17,18 +19,32 @@ interface Selection {
 }
 
 const refusals: Partial<Record<ChatFormat, string>> = {
-  Discord: "is a Discord export. Skein does not import Discord chats",
-  "Telegram HTML": "is a Telegram export in HTML. Export it from Telegram Desktop as JSON",
-  Slack: "is part of a Slack export. Choose the whole export",
-  archive: "holds a chat. Choose it on its own to import the chat",
-  other: "is a chat from an app that Skein does not import",
-  "too large": "is over 200 MB. If it is a chat, export a shorter period",
+  Discord: t("is a Discord export. Skein does not import Discord chats", {
+    context: "remark after a file name",
+  }),
+  "Telegram HTML": t("is a Telegram export in HTML. Export it from Telegram Desktop as JSON", {
+    context: "remark after a file name",
+  }),
+  Slack: t("is part of a Slack export. Choose the whole export", {
+    context: "remark after a file name",
+  }),
+  archive: t("holds a chat. Choose it on its own to import the chat", {
+    context: "remark after a file name",
+  }),
+  other: t("is a chat from an app that Skein does not import", {
+    context: "remark after a file name",
+  }),
+  "too large": t("is over 200 MB. If it is a chat, export a shorter period", {
+    context: "remark after a file name",
+  }),
 };
 
 /** The import report is a note too, so it names no chat. */
 const chatsLeftOut: LeftOut = {
-  path: "Chats and their files",
-  reason: "are not imported as notes, because everyone in the space could read them",
+  path: t("Chats and their files"),
+  reason: t("are not imported as notes, because everyone in the space could read them", {
+    context: "remark after “Chats and their files”",
+  }),
 };
 
 export async function hasChats({ files }: Vault, signal: AbortSignal): Promise<boolean> {
@@ -68,13 +84,16 @@ export async function readSelection(vault: Vault, signal: AbortSignal): Promise<
   const isMedia = mediaTest(formats, unused);
   const files = unused.filter(({ path }) => !isMedia(path) && !isHiddenOrSystemFile(path));
   for (const file of used) ledger.use(file);
-  for (const file of files) ledger.skip(file, "is not part of a chat");
+  for (const file of files)
+    ledger.skip(file, t("is not part of a chat", { context: "remark after a file name" }));
   for (const [file, format] of formats) if (refusals[format]) ledger.skip(file, refusals[format]);
   for (const { path, reason } of [
     ...vault.leftOut,
-    ...ledger.leftOut("is left out, because no imported message has it"),
+    ...ledger.leftOut(
+      t("is left out, because no imported message has it", { context: "remark after a file name" }),
+    ),
   ])
-    warnings.push(`${path} ${reason}.`);
+    warnings.push(`${fileRemark(path, reason)}.`);
   return { chats, warnings, notes: { ...vault, files, leftOut: [chatsLeftOut] } };
 }
 

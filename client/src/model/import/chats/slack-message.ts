@@ -1,4 +1,7 @@
-/** Converts one message of a Slack export, with its blocks, attachments, files and reactions. */
+/**
+ * Converts one message of a Slack export, with its blocks, attachments, files and reactions.
+ * Untranslated: a later import, in any language, recognises messages by their text.
+ */
 import type { SavedMessage } from "../../export/space-file.ts";
 import { stringOf } from "../../note/source-syntax.ts";
 import { firstOf, type Json, listOf, recordOf, stringsIn } from "../json.ts";

@@ -1,4 +1,5 @@
 /** A Slack export: lists of users and conversations, and for each conversation a folder with a JSON file a day. */
+import { t } from "../../../language/t.ts";
 import { stringOf } from "../../note/source-syntax.ts";
 import { firstOf, type Json, listOf, parseJson, recordOf } from "../json.ts";
 import { isHiddenOrSystemFile, type Vault, type VaultFile } from "../vault-file.ts";
@@ -43,7 +44,7 @@ async function readExport(
     for (const file of paths.flatMap((path) => files.get(path) ?? [])) {
       const list = parseJson((await chatText(file, context)) || "[]");
       if (Array.isArray(list)) lists.push(list);
-      else context.warn(`${file.path} is not a valid JSON list and is skipped.`);
+      else context.warn(t("{file} is not a valid JSON list and is skipped.", { file: file.path }));
     }
     return lists.flat().map(recordOf);
   };
@@ -87,6 +88,7 @@ async function readExport(
       context.signal,
     );
     chats.push({
+      // Untranslated: a product name.
       source: "Slack",
       id: firstOf(about, "id"),
       name:

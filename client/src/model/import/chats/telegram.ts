@@ -1,4 +1,8 @@
-/** Reads Telegram Desktop's JSON export, of one chat or of a whole account. */
+/**
+ * Reads Telegram Desktop's JSON export, of one chat or of a whole account.
+ * Untranslated: a later import, in any language, recognises messages by their text.
+ */
+import { t } from "../../../language/t.ts";
 import type { SavedFile, SavedMessage } from "../../export/space-file.ts";
 import { firstOf, type Json, listOf, recordOf, stringsIn } from "../json.ts";
 import { cleanPath, type VaultFile } from "../vault-file.ts";
@@ -57,7 +61,9 @@ export async function telegramChats(
   }
   if (chats.length === 0)
     context.warn(
-      `${file.path} is a Telegram export that is damaged or has no messages. Export it again.`,
+      t("{file} is a Telegram export that is damaged or has no messages. Export it again.", {
+        file: file.path,
+      }),
     );
   return chats;
 }

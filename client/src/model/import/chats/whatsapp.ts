@@ -1,4 +1,5 @@
 /** Reads the output of WhatsApp's "Export chat", from Android and iOS. */
+import { t } from "../../../language/t.ts";
 import type { SavedMessage } from "../../export/space-file.ts";
 import { isHiddenOrSystemFile, type Vault, type VaultFile } from "../vault-file.ts";
 import { folderOf, nameOf } from "../vault-map.ts";
@@ -28,7 +29,10 @@ export async function whatsAppChats(vault: Vault, context: ChatContext): Promise
       );
       if (isMarkdown(file.path))
         context.warn(
-          `${file.path} looks like a chat. If it is a note, start it with a heading and leave "chat" and "WhatsApp" out of its name.`,
+          t(
+            '{file} looks like a chat. If it is a note, start it with a heading and leave "chat" and "WhatsApp" out of its name.',
+            { file: file.path },
+          ),
         );
       if (chat !== undefined) chats.push(chat);
     }
@@ -51,7 +55,10 @@ async function readChat(
   const [likely] = orders;
   if (likely === undefined) {
     context.warn(
-      `${file.path} looks like a WhatsApp chat, but its dates cannot be read. Export it with the phone set to English.`,
+      t(
+        "{file} looks like a WhatsApp chat, but its dates cannot be read. Export it with the phone set to English.",
+        { file: file.path },
+      ),
     );
     return undefined;
   }
@@ -80,7 +87,10 @@ async function readChat(
   );
   if (unread >= 0)
     context.warn(
-      `${file.path} has dates that cannot be read, first on line ${unread + 1}. Those lines stay in the message before them.`,
+      t(
+        "{file} has dates that cannot be read, first on line {line}. Those lines stay in the message before them.",
+        { file: file.path, line: unread + 1 },
+      ),
     );
   const [authored, markerIn] = [
     authorReader(

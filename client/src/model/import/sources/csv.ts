@@ -2,6 +2,7 @@
 // oxlint-disable-next-line typescript/triple-slash-reference -- other projects compile this file too.
 /// <reference path="./papaparse.d.ts" />
 import papa from "papaparse";
+import { t } from "../../../language/t.ts";
 import type { SavedNode } from "../../export/space-file.ts";
 import { pasteCellsMax } from "../../note/paste-slices.ts";
 import { fileNode, headOf, line, withBreaks } from "../foreign-text.ts";
@@ -21,10 +22,15 @@ export const csvFormat = (readCell: CellReader): NoteFormat => ({
     const { rows: all, isValid } = rowsOf(text);
     const width = all.reduce((most, row) => Math.max(most, row.findLastIndex(Boolean) + 1), 0);
     if (!isValid || width * all.length > pasteCellsMax) {
-      const cause = isValid
-        ? `more than ${pasteCellsMax.toLocaleString("en")} cells`
-        : "a misplaced quotation mark";
-      context.remark("changed", `has ${cause}, so the table is attached as a CSV file`);
+      const remark = isValid
+        ? t(
+            "has more than {count, plural, one {# cell} other {# cells}}, so the table is attached as a CSV file",
+            { count: pasteCellsMax, context: "remark after a file name" },
+          )
+        : t("has a misplaced quotation mark, so the table is attached as a CSV file", {
+            context: "remark after a file name",
+          });
+      context.remark("changed", remark);
       return [fileNode(path)];
     }
     if (width === 0) return [];

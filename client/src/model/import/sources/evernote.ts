@@ -2,6 +2,7 @@
 import { md5 } from "@noble/hashes/legacy.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { Parser } from "htmlparser2";
+import { t } from "../../../language/t.ts";
 import { fileNames, splitName } from "../../export/file-names.ts";
 import { type Property, yamlOf } from "../../note/properties.ts";
 import { frontOf } from "../front-matter.ts";
@@ -63,9 +64,20 @@ async function notebook(
     parser.write(withPlainTags(chunk));
   }
   parser.end();
-  if (hasBadBytes) remark("letters", file.path, "has characters that are invalid in its encoding");
+  if (hasBadBytes)
+    remark(
+      "letters",
+      file.path,
+      t("has characters that are invalid in its encoding", { context: "remark after a file name" }),
+    );
   if (!isComplete)
-    remark("long", file.path, "is cut off or is not an Evernote export: export it again");
+    remark(
+      "long",
+      file.path,
+      t("is cut off or is not an Evernote export: export it again", {
+        context: "remark after a file name",
+      }),
+    );
   if (files.length > 0) ledger?.use(file);
   return isComplete && !hasBadBytes ? files : [...files, file];
 }
@@ -75,6 +87,7 @@ function noteFiles(
   folder: string,
   nameFor: ReturnType<typeof fileNames>,
 ): SourceFile[] {
+  // Untranslated: a repeated import must produce the same note.
   const title = textIn(note, "title") || "Untitled";
   const name = nameFor(title, "", ".html");
   const attachments = new Map<string, SourceFile>();
@@ -127,11 +140,21 @@ function convertEnml(root: HTMLElement, { lookUp, remark }: ReadContext): void {
     const label = link.textContent.trim();
     const found = label === "" ? undefined : lookUp(label, true);
     if (found?.kind !== "note") continue;
-    remark("changed", "has links to other notes, which were matched by title");
+    remark(
+      "changed",
+      t("has links to other notes, which were matched by title", {
+        context: "remark after a file name",
+      }),
+    );
     link.replaceWith(elementBeside(link, "a", { "data-note": found.note }, found.title));
   }
   if (root.querySelector("en-crypt")) {
-    remark("kept", "has encrypted text: decrypt it in Evernote and export again");
+    remark(
+      "kept",
+      t("has encrypted text: decrypt it in Evernote and export again", {
+        context: "remark after a file name",
+      }),
+    );
   }
 }
 
@@ -144,7 +167,12 @@ function convertMedia(
   for (const media of root.querySelectorAll("en-media")) {
     const file = attachments.get(media.getAttribute("hash")?.toLowerCase() ?? "");
     if (file === undefined)
-      remark("changed", "has an attachment that is missing or damaged in the export");
+      remark(
+        "changed",
+        t("has an attachment that is missing or damaged in the export", {
+          context: "remark after a file name",
+        }),
+      );
     else {
       addFile(media, file.path, media.getAttribute("alt") ?? "");
       unused.delete(file);

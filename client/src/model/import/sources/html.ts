@@ -2,6 +2,7 @@
 import { getSchema } from "@tiptap/core";
 import { DOMParser, type Node } from "@tiptap/pm/model";
 import { DomUtils, parseDocument } from "htmlparser2";
+import { t } from "../../../language/t.ts";
 import type { SavedNode } from "../../export/space-file.ts";
 import { decodeAddress, encodeAddress } from "../../export/wiki-links.ts";
 import { markerColours } from "../../note/colour-marks.ts";
@@ -28,18 +29,31 @@ export const htmlFormat = (
     return { ...head, title: title || head.title };
   },
   read(path, text, head, context) {
-    const original = (cause: string): SavedNode[] => {
-      context.remark("changed", `${cause}, so the original is attached`);
+    const original = (remark: string): SavedNode[] => {
+      context.remark("changed", remark);
       return [fileNode(path)];
     };
     if (typeof document === "undefined")
-      return original("is HTML, which only a browser can import");
+      return original(
+        t("is HTML, which only a browser can import, so the original is attached", {
+          context: "remark after a file name",
+        }),
+      );
     const root = inertDom(text);
     if (root === undefined) return undefined;
-    if (root.textContent.length > importedCharsMax) return original("is too long for a note");
+    if (root.textContent.length > importedCharsMax)
+      return original(
+        t("is too long for a note, so the original is attached", {
+          context: "remark after a file name",
+        }),
+      );
     const tables = [...root.querySelectorAll("table")];
     if (tables.some((table) => table.querySelectorAll("td, th").length > pasteCellsMax)) {
-      return original("has a table with too many cells");
+      return original(
+        t("has a table with too many cells, so the original is attached", {
+          context: "remark after a file name",
+        }),
+      );
     }
     prepare(root, context);
     convertStructure(root);
@@ -54,7 +68,15 @@ export const htmlFormat = (
       nodes &&
       (isWhole
         ? nodes
-        : [...nodes, ...original("has scripts, drawings or other parts that a note cannot show")])
+        : [
+            ...nodes,
+            ...original(
+              t(
+                "has scripts, drawings or other parts that a note cannot show, so the original is attached",
+                { context: "remark after a file name" },
+              ),
+            ),
+          ])
     );
   },
 });
@@ -136,7 +158,11 @@ function convertImage(image: Element, { find, remark }: ReadContext): void {
   if (found?.kind === "file") addFile(image.closest("a") ?? image, found.file.file, alt);
   else if (src === "") image.after(alt);
   else {
-    if (isLinkAddress(src)) remark("kept", "has images on other servers, shown as links");
+    if (isLinkAddress(src))
+      remark(
+        "kept",
+        t("has images on other servers, shown as links", { context: "remark after a file name" }),
+      );
     const source = `![${alt.replaceAll(/[[\]\\<`]/gu, "\\$&")}](${encodeAddress(src)})`;
     image.after(elementBeside(image, "span", { "data-source": "" }, source));
   }
@@ -166,7 +192,14 @@ function convertLink(link: Element, { find, remark }: ReadContext): void {
     link.setAttribute("href", encodeAddress(href));
     if (label === "") link.append(href);
   } else {
-    if (href.includes(":")) remark("kept", `has a link that Skein does not open: ${href}`);
+    if (href.includes(":"))
+      remark(
+        "kept",
+        t("has a link that Skein does not open: {href}", {
+          href,
+          context: "remark after a file name",
+        }),
+      );
     link.after(` (${href})`);
     unwrap(link);
   }

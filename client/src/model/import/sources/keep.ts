@@ -1,4 +1,5 @@
 /** Google Keep in a Takeout: each note as JSON and again as HTML, beside its attachments. */
+import { t } from "../../../language/t.ts";
 import { splitName } from "../../export/file-names.ts";
 import type { SavedNode } from "../../export/space-file.ts";
 import { type Property, yamlOf } from "../../note/properties.ts";
@@ -58,7 +59,9 @@ export const keep: SourceAdapter = async (files, { signal, ledger }) => {
     const present = media.flatMap(({ found }) => found ?? []);
     if (note === "damaged" || note["isTrashed"] === true) {
       const reason =
-        note === "damaged" ? "is a damaged Google Keep note" : "was deleted in Google Keep";
+        note === "damaged"
+          ? t("is a damaged Google Keep note", { context: "remark after a file name" })
+          : t("was deleted in Google Keep", { context: "remark after a file name" });
       for (const each of [file, ...pages, ...present]) drop(each, reason);
       continue;
     }
@@ -75,9 +78,12 @@ export const keep: SourceAdapter = async (files, { signal, ledger }) => {
   const indexes = [...folders].flatMap((folder) => indexBeside(folder, files) ?? []);
   for (const file of folders.size > 0 ? files : []) {
     if (nameOf(file.path) === "archive_browser.html" || indexes.includes(file))
-      drop(file, "is the index of the Takeout");
+      drop(file, t("is the index of the Takeout", { context: "remark after a file name" }));
     if (nameOf(file.path) === "Labels.txt" && folders.has(folderOf(file.path)))
-      drop(file, "lists Google Keep's labels, which became tags");
+      drop(
+        file,
+        t("lists Google Keep's labels, which became tags", { context: "remark after a file name" }),
+      );
   }
   return files.flatMap((file) => {
     const format = formats.get(file);

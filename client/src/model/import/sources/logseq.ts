@@ -1,5 +1,6 @@
 /** A Logseq graph: outlines in `pages/` and `journals/`, with `key:: value` properties and block references. */
 import type { Token } from "markdown-it";
+import { t } from "../../../language/t.ts";
 import type { SavedNode } from "../../export/space-file.ts";
 import { decodeAddress } from "../../export/wiki-links.ts";
 import { type Property, yamlOf } from "../../note/properties.ts";
@@ -18,7 +19,11 @@ export const logseq: SourceAdapter = (files, { ledger }) => {
     roots.some((root) => path.startsWith(root + folder));
   const kept = files.filter(({ path }) => !isIn(path, "logseq/"));
   for (const file of files) {
-    if (isIn(file.path, "logseq/")) ledger?.skip(file, "is one of Logseq's settings and backups");
+    if (isIn(file.path, "logseq/"))
+      ledger?.skip(
+        file,
+        t("is one of Logseq's settings and backups", { context: "remark after a file name" }),
+      );
   }
   const format = graphFormat();
   return kept.map((file) =>
@@ -103,9 +108,12 @@ const boxes = [
 ] as const;
 
 const unsupported = [
-  [/^\s?[^\s:]+:: /mu, "block properties"],
-  [/\{\{\w/u, "queries, embeds or macros"],
-  [/^\s?(?:SCHEDULED:|DEADLINE:|:LOGBOOK:|#\+BEGIN_)/mu, "schedules or Org blocks"],
+  [/^\s?[^\s:]+:: /mu, t("has Logseq block properties", { context: "remark after a file name" })],
+  [/\{\{\w/u, t("has Logseq queries, embeds or macros", { context: "remark after a file name" })],
+  [
+    /^\s?(?:SCHEDULED:|DEADLINE:|:LOGBOOK:|#\+BEGIN_)/mu,
+    t("has Logseq schedules or Org blocks", { context: "remark after a file name" }),
+  ],
 ] as const;
 
 function convertBlocks(tokens: readonly Token[], { remark }: ReadContext): void {
@@ -117,7 +125,7 @@ function convertBlocks(tokens: readonly Token[], { remark }: ReadContext): void 
     // `^id` is the block anchor that links lead to, here and in Obsidian.
     token.content = token.content.replace(/^[ \t]*id:: ([\da-f-]{36})$/mu, "^$1");
     for (const [form, what] of unsupported) {
-      if (form.test(token.content)) remark("kept", `has Logseq ${what}`);
+      if (form.test(token.content)) remark("kept", what);
     }
   }
 }
@@ -140,7 +148,10 @@ const withReferences = (
       const block = blocks.get(id);
       const found = context.find(block === undefined ? part : `/${block.path}`, true);
       if (block === undefined || found?.kind !== "note") return { ...node, text: part };
-      context.remark("changed", "has block references, which became links");
+      context.remark(
+        "changed",
+        t("has block references, which became links", { context: "remark after a file name" }),
+      );
       const { note, title } = found;
       return {
         type: "noteLink",
