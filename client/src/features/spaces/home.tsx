@@ -41,9 +41,8 @@ export function Home() {
           ? mayWrite
             ? t("Notes and channels appear here as soon as they arrive. You can start writing now.")
             : t("Notes and channels appear here as soon as they arrive.")
-          : t("Choose a note or a channel on the left, or find one with {keys}.", {
+          : t("Choose a note or a channel in the sidebar, or find one with {keys}.", {
               keys: mod("K"),
-              context: "the sidebar is on the right in right-to-left languages",
             })}
       </p>
       <div className="home-actions">

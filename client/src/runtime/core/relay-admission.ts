@@ -52,12 +52,12 @@ export const rememberedToken = async (
  * Presents the operator's token. `founding` is certificate 0 of the space to register, or its whole
  * chain.
  */
+// Untranslated: an HTTP header.
 export const showToken = (
   device: Device,
   relay: RelayOrigin,
   token: string,
   founding: Uint8Array,
-  // Untranslated: an HTTP header.
 ): Promise<RelayAnswer> => post(device, relay, `Bearer ${token}`, founding);
 
 /**
