@@ -14,7 +14,7 @@ import type { ReceiptPart } from "../gossip/receipt-part.ts";
 import type { DocumentId, RegisterName, ReplicaId } from "../id/id.ts";
 import type { Plain } from "../log/plain.ts";
 import type { StoredRegister } from "../log/store.ts";
-import { decodeHandovers, type Handover } from "../space/handover.ts";
+import { decodeHandovers, type Handover } from "../space/handover-format.ts";
 import type { Profile } from "../space/member.ts";
 import {
   alwaysShared,

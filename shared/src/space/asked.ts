@@ -9,8 +9,8 @@ import { Writer } from "../bytes/writer.ts";
 import { numberOfRole, readRole, type Role, seedBytes } from "../crypto/access-keys.ts";
 import { publicKeyBytes } from "../log/replica-key.ts";
 import { limits } from "../protocol/limits.ts";
-import { addressBytesMax } from "./invite-bundle.ts";
 import {
+  addressBytesMax,
   inviteCodeBytes,
   inviteCodeHashBytes,
   inviteSecretBytes,

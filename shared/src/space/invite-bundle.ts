@@ -22,7 +22,7 @@ import type { Random } from "../env.ts";
 import { publicKeyBytes } from "../log/replica-key.ts";
 import { accessCertificateBytes } from "../protocol/access-certificate.ts";
 import { limits } from "../protocol/limits.ts";
-import type { InviteToken } from "./invite-link.ts";
+import { addressBytesMax, type InviteToken } from "./invite-link.ts";
 
 export const inviteLabels = {
   preview: "skein/invite-preview/1",
@@ -37,7 +37,7 @@ const nonceBytes = 12;
 const certificatesMax = 32;
 const contentKeysMax = 128;
 export const addressesMax = 8;
-export const addressBytesMax = 256;
+export { addressBytesMax };
 
 export interface InvitePreview {
   readonly spaceName: string;

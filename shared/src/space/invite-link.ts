@@ -11,6 +11,8 @@ import { type VerifyingSuite } from "../log/suite.ts";
 export const inviteCodeBytes = 8;
 export const inviteSecretBytes = 16;
 export const inviteCodeHashBytes = 16;
+/** The limit on the address of a relay. */
+export const addressBytesMax = 256;
 
 const inviteCodeLabel = "skein/invite-code";
 

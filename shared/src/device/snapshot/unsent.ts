@@ -1,9 +1,8 @@
 /** Protects unsent entries from a snapshot that contains what another copy of the device wrote. */
-import { seqOf } from "../../clock/version-vector.ts";
 import type { Stamp } from "../../crdt/crdt.ts";
 import type { ReplicaId } from "../../id/id.ts";
 import type { LogHead, VerifiedRun } from "../../log/store.ts";
-import { type Manifest, vectorOf } from "./manifest.ts";
+import type { Manifest } from "./manifest.ts";
 import { ambiguousLogs } from "./unplaced.ts";
 
 export interface OwnLogState {
@@ -54,5 +53,5 @@ export function replacesUnsent(
   // Such a log is compared with the snapshot's branches instead.
   if (ambiguousLogs(manifest, heads).has(replica)) return false;
   const to = heads.find((head) => head.replica === replica)?.to ?? 0;
-  return to > storedTo && seqOf(vectorOf(manifest), replica) > to;
+  return to > storedTo && manifest.logs.some((log) => log.replica === replica && log.to > to);
 }
