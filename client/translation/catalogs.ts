@@ -1,4 +1,5 @@
 /** Reads, updates and compiles the PO files in client/locales. */
+import { isUtf8 } from "node:buffer";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { formatter } from "@lingui/format-po";
@@ -16,15 +17,21 @@ type Entries = Awaited<ReturnType<typeof po.parse>>;
 
 export const catalogPath = (language: Language): string => join(client, `locales/${language}.po`);
 
-const readText = (language: Language): string =>
-  existsSync(catalogPath(language)) ? readFileSync(catalogPath(language), "utf8") : "";
+const readBytes = (language: Language): Buffer =>
+  existsSync(catalogPath(language)) ? readFileSync(catalogPath(language)) : Buffer.of();
 
-export const readEntries = (locale: Language): Entries =>
-  po.parse(readText(locale), {
-    locale,
-    sourceLocale: "en",
-    filename: catalogPath(locale),
-  }) as Entries;
+function decode(language: Language, bytes: Buffer): string {
+  if (!isUtf8(bytes) || bytes.includes(0)) throw new Error(`${language}.po must be saved as UTF-8`);
+  return new TextDecoder().decode(bytes).replaceAll(/\r\n?/g, "\n");
+}
+
+export function parseEntries(locale: Language, bytes: Buffer): Entries {
+  const file = { locale, sourceLocale: "en", filename: catalogPath(locale) };
+  return po.parse(decode(locale, bytes), file) as Entries;
+}
+
+export const readEntries = (language: Language): Entries =>
+  parseEntries(language, readBytes(language));
 
 /** Every message of the source, with the files that use it, in order of first use. */
 export function sourceEntries(): Entries {
@@ -53,7 +60,7 @@ export function updatedCatalog(language: Language, source: Entries): string {
     locale: language,
     sourceLocale: "en",
     filename: catalogPath(language),
-    existing: readText(language),
+    existing: decode(language, readBytes(language)),
   }) as string;
 }
 
@@ -61,11 +68,12 @@ export function updatedCatalog(language: Language, source: Entries): string {
 export const compile = (message: string): CompiledMessage | string =>
   message.includes("{") ? compileMessageOrThrow(message) : message;
 
-/** Omits missing translations. Throws if one is malformed or its placeholders differ. */
+/** Omits missing and fuzzy translations. Throws if one is malformed or its placeholders differ. */
 export function compileCatalog(language: Language, entries: Entries): Catalog["messages"] {
   const messages: Record<string, CompiledMessage | string> = {};
-  for (const { message = "", context, translation } of Object.values(entries)) {
-    if (!translation) continue;
+  for (const { message = "", context, translation, extra } of Object.values(entries)) {
+    const flags = (extra?.["flags"] ?? []) as readonly string[];
+    if (!translation || flags.includes("fuzzy")) continue;
     try {
       const expected = placeholdersOf(message).join(" ");
       if (placeholdersOf(translation).join(" ") !== expected) {

@@ -312,6 +312,40 @@ test("an update waits, the old tabs go on, and a reload brings it with all that 
   }
 });
 
+test("an update downloads the user's language, and no other, before it is offered", async ({
+  browser,
+}) => {
+  const built = process.env["SKEIN_APP"] ?? join(import.meta.dirname, "../../client/dist");
+  const folder = await mkdtemp(join(tmpdir(), "skein-app-"));
+  await cp(built, folder, { recursive: true });
+  const updated = await RelayProcess.start({ SKEIN_APP: folder });
+  try {
+    const context = await browser.newContext({ serviceWorkers: "allow", locale: "de-AT" });
+    const tab = await openTab(context, updated.origin);
+    await tab.keptForOffline();
+
+    await publishNext(folder);
+    const worker = join(folder, "service-worker.js");
+    const script = await readFile(worker, "utf8");
+    const [current = ""] = /assets\/languages-\w{10}/.exec(script) ?? [];
+    await cp(join(folder, current), join(folder, "assets/languages-next"), { recursive: true });
+    await writeFile(worker, script.replaceAll(current, "assets/languages-next"));
+    await updated.down("SIGTERM");
+    await updated.up();
+    const cached = await tab.page.evaluate(async () => {
+      const registration = await navigator.serviceWorker.ready;
+      await registration.update();
+      while (registration.waiting === null) await new Promise(requestAnimationFrame);
+      const requests = await (await caches.open("skein-rest")).keys();
+      return requests.flatMap(({ url }) => url.split("languages-next/")[1] ?? []);
+    });
+    expect(cached.toSorted()).toEqual(["de/emoji.json", "de/interface.json"]);
+  } finally {
+    await updated.remove();
+    await rm(folder, { recursive: true, force: true });
+  }
+});
+
 test("a worker without addRoutes refuses another version's page, and installs with its own", async ({
   browser,
 }) => {

@@ -44,6 +44,18 @@ describe("a chunk as a classic script", () => {
     expect(await load({ "d.js": code })).toEqual({ e: 1 });
   });
 
+  it("waits for an earlier script that awaits", async () => {
+    const page = createContext({ document: { currentScript: {} } });
+    for (const [name, code] of [
+      ["a.js", `await 0;await 0;var e=await 7;export{e};`],
+      ["b.js", `import{e}from"./a.js";globalThis.seen=e;`],
+    ] as const) {
+      runInContext(splitModule(name, code, true).script, page);
+    }
+    await runInContext("skeinChunks.running", page);
+    expect(page["seen"]).toBe(7);
+  });
+
   it.each([
     [`var e=0;function t(){e++}export{e,t};`, "exports e, which changes later"],
     [`var e,t=()=>{[e]=[1]};export{e,t};`, "exports e, which changes later"],

@@ -42,7 +42,7 @@ export function createTranslator({ language, messages, compile, isolates }: Cata
   const locale = locales[baseOf(language)] ?? language;
   const direction = language === "ar" ? "rtl" : "ltr";
   const translations = new Map(Object.entries(messages));
-  const i18n = setupI18n({ locale, messages: { [locale]: {} } });
+  const i18n = setupI18n();
 
   function isolate(text: string): string {
     const isMixed = direction === "rtl" || rightToLeft.test(text);
@@ -54,7 +54,10 @@ export function createTranslator({ language, messages, compile, isolates }: Cata
     const key = messageKey(english, values["context"]);
     const translation = translations.get(key) ?? english;
     if (typeof translation === "string") return translation;
-    i18n.load(locale, { [key]: translation });
+    i18n.loadAndActivate({
+      locale: translation === english ? "en-GB" : locale,
+      messages: { [key]: translation },
+    });
     const isolated = Object.entries(values).map(
       ([name, value]) => [name, typeof value === "string" ? isolate(value) : value] as const,
     );

@@ -1,0 +1,53 @@
+import { compileMessage } from "@lingui/message-utils/compileMessage";
+import { expect, it } from "vitest";
+import { type Language, matchLanguage } from "./languages.ts";
+import { t } from "./t.ts";
+import { createTranslator, messageKey } from "./translator.ts";
+
+const notes = "{count, plural, one {# note} other {# notes}}";
+const inPage = (language: Language, messages = {}) =>
+  createTranslator({ language, messages, compile: compileMessage, isolates: true }).t;
+
+it.each([
+  [["de-AT", "en"], "de"],
+  [["nl", "pt-PT", "en"], "pt-BR"],
+  [["en-US", "fr"], "en"],
+  [["ZH_cn"], "zh-Hans"],
+  [["nl", "constructor"], "en"],
+  [[], "en"],
+])("a browser that prefers %j gets %s", (preferred, language) => {
+  expect(matchLanguage(preferred)).toBe(language);
+});
+
+it("uses the plural forms and digit groups of the language", () => {
+  const forms = "{count, plural, one {# нотатка} few {# нотатки} other {# нотаток}}";
+  const translate = inPage("uk", { [messageKey(compileMessage(notes))]: compileMessage(forms) });
+  expect([21, 3, 12_000].map((count) => translate(notes, { count }))).toEqual([
+    "21 нотатка",
+    "3 нотатки",
+    "12\u00A0000 нотаток",
+  ]);
+});
+
+it("shows English for a missing translation, with English plural rules", () => {
+  expect(inPage("uk")("Archive")).toBe("Archive");
+  expect(inPage("uk")(notes, { count: 21 })).toBe("21 notes");
+  expect(inPage("ja")(notes, { count: 1 })).toBe("1 note");
+});
+
+it("tells meanings apart by their context", () => {
+  const translate = inPage("de", { Open: "Öffnen", [messageKey("Open", "task")]: "Offen" });
+  expect([translate("Open"), translate("Open", { context: "task" })]).toEqual(["Öffnen", "Offen"]);
+});
+
+it("isolates values in pages where directions can mix, and never for programs", () => {
+  expect(inPage("en")("{name} left", { name: "Ana" })).toBe("Ana left");
+  expect(inPage("en")("{name} left", { name: "ليلى" })).toBe("\u2068ليلى\u2069 left");
+  expect(inPage("ar")("{name} left", { name: "Ana" })).toBe("\u2068Ana\u2069 left");
+  expect(t("{name} left", { name: "ليلى" })).toBe("ليلى left");
+});
+
+it("leaves a user's text as it is", () => {
+  const name = String.raw`{count} # '{ $& \u0041`;
+  expect(t("{count, plural, other {# by {name}}}", { count: 2, name })).toBe(`2 by ${name}`);
+});

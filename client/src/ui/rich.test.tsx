@@ -1,0 +1,16 @@
+import { renderToStaticMarkup } from "react-dom/server";
+import { expect, it } from "vitest";
+import { rich } from "./rich.tsx";
+
+it("fills tags, elements and plurals, and keeps a user's tags as text", () => {
+  const node = rich("<b>{name} has {count, plural, other {<i>#</i> notes}}</b> < {mark}", {
+    name: "</b><mark/>",
+    count: 1_200,
+    b: <strong />,
+    i: <em />,
+    mark: <hr />,
+  });
+  expect(renderToStaticMarkup(node)).toBe(
+    "<strong>&lt;/b&gt;&lt;mark/&gt; has <em>1,200</em> notes</strong> &lt; <hr/>",
+  );
+});
