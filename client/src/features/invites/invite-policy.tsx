@@ -15,7 +15,7 @@ export function InvitePolicy(): ReactNode {
       .catch((error: unknown) =>
         showNotice(
           error instanceof RangeError
-            ? error.message
+            ? t("Too many people have joined this space to restrict inviting.")
             : t("That could not be saved on this device. Please try again."),
         ),
       );

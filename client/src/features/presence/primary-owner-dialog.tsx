@@ -27,7 +27,7 @@ export function PrimaryOwnerDialog({ member, onClose }: PrimaryOwnerDialogProps)
     setBusy(true);
     space.namePrimary(member, secret).then(onClose, (error: unknown) => {
       setBusy(false);
-      setProblem(`${t("That could not be saved.")} ${error instanceof Error ? error.message : ""}`);
+      setProblem(`${t("That could not be saved.")} ${reasonOf(error)}`);
     });
   };
   return (
@@ -72,4 +72,12 @@ export function PrimaryOwnerDialog({ member, onClose }: PrimaryOwnerDialogProps)
       </Unlocked>
     </Dialog>
   );
+}
+
+function reasonOf(error: unknown): string {
+  if (error instanceof RangeError)
+    return t(
+      "This space has had too many membership changes to change its primary owner. Export it and import it as a new space.",
+    );
+  return error instanceof Error ? error.message : "";
 }

@@ -1,11 +1,13 @@
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { namesakesIn } from "../members/safety.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { disambiguatedName } from "../api/members.ts";
 
 /** A member's name in an export. Duplicates are always marked, because an export has no ids. */
 export function savedName(core: SpaceCore, member: MemberId | undefined): string {
   if (member === undefined) return "";
   const namesake = namesakesIn(core).get(member);
-  return disambiguatedName({ name: core.nameOf(member), namesake, isVerified: false });
+  const name = core.nameOf(member);
+  if (namesake === undefined) return name;
+  // Untranslated: exports are the same in every language.
+  return namesake === "here" ? `another ${name}` : `${name} (different keys)`;
 }
