@@ -71,7 +71,7 @@ it("names the kind and the readers of every space, including someone who left", 
     ]);
   const mine = (await onlyMe(ana)).description.get();
   expect(visibleTo(mine, { hasGuests: true, isPublished: true })).toBe(
-    "you, and to anyone with a guest link or its published address",
+    "Visible to you, and to anyone with a guest link or its published address.",
   );
 
   await ben.tab.app.leave(theirs.space.tag);

@@ -2,6 +2,7 @@
 import { useCallback, useState } from "react";
 import { Bookmark, ChevronLeft } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -30,10 +31,12 @@ export function HistoryPanel({ note, startsAway }: HistoryPanelProps) {
   const history = useOpen(open, close);
   return (
     <>
-      <PanelHead title="History" />
+      <PanelHead title={t("History")} />
       <div className="panel-body">
         {history.kind === "failed" && (
-          <p className="panel-quiet">The history could not be loaded. Close it and try again.</p>
+          <p className="panel-quiet">
+            {t("The history could not be loaded. Close it and try again.")}
+          </p>
         )}
         {history.kind === "open" && <Versions history={history.value} startsAway={startsAway} />}
       </div>
@@ -73,7 +76,7 @@ function Versions({ history, startsAway }: VersionsProps) {
               setShown(undefined);
             }}
           >
-            All versions
+            {t("All versions")}
           </Button>
         </div>
         {version === undefined ? (
@@ -94,27 +97,28 @@ function Versions({ history, startsAway }: VersionsProps) {
     );
   }
   if (versions.length === 0) {
-    return <p className="panel-quiet">This note has no versions yet.</p>;
+    return <p className="panel-quiet">{t("This note has no versions yet.")}</p>;
   }
   return (
     <>
       {hasNew && (
         <div>
-          <Button onPress={() => setShown(allNew)}>What changed while you were away</Button>
+          <Button onPress={() => setShown(allNew)}>{t("What changed while you were away")}</Button>
         </div>
       )}
       {named.length > 0 && (
         <section className="panel-section" aria-labelledby="named-versions">
           <h3 id="named-versions" className="panel-heading">
-            Named versions
+            {t("Named versions")}
           </h3>
           <List versions={named} left={focusKey} onShow={setShown} />
         </section>
       )}
       <Days versions={versions} left={focusKey} onShow={setShown} />
       <p className="panel-quiet">
-        This device keeps every version from the last day, and fewer older ones. Named versions are
-        kept for everyone.
+        {t(
+          "This device keeps every version from the last day, and fewer older ones. Named versions are kept for everyone.",
+        )}
       </p>
     </>
   );
@@ -170,14 +174,18 @@ function List({ versions, left: focusKey, onShow }: ListProps) {
               )}
               <span className="row-text">
                 <bdi className="row-title">
-                  {name ?? formatNames(people.map((each) => each.name || "Somebody"))}
+                  {name ?? formatNames(people.map((each) => each.name || t("Somebody")))}
                 </bdi>
                 <span className="text-aside">
-                  {versionTimeText(version, nowMs)}
-                  {name !== undefined && `, named by ${authorsText(people)}`}
+                  {name === undefined
+                    ? versionTimeText(version, nowMs)
+                    : t("{time}, named by {names}", {
+                        time: versionTimeText(version, nowMs),
+                        names: authorsText(people),
+                      })}
                 </span>
               </span>
-              {isNew && <span className="version-new">New to you</span>}
+              {isNew && <span className="version-new">{t("New to you")}</span>}
             </BareButton>
           </li>
         );

@@ -1,9 +1,9 @@
 /** Renders a note version as the editor would, with insertions and deletions marked. */
 import { type ReactNode, useState } from "react";
+import { t } from "../../language/t.ts";
 import type { Attributes } from "../../model/content/content.ts";
 import { isAllowedAttribute } from "../../model/note/attributes.ts";
 import { hueClass } from "../../ui/hue.ts";
-import { counted } from "../../model/text/list-words.ts";
 import { type Change, isChanged, type Shown } from "../../model/history/compare.ts";
 import type { Author } from "../../runtime/api/history.ts";
 import "../notes/editor/editor.css";
@@ -23,7 +23,7 @@ const foldedMin = 3;
 export function ShownText({ shown, folds }: ShownTextProps) {
   const [open, setOpen] = useState<ReadonlySet<number>>(new Set());
   if (folds && !shown.some(isChanged)) {
-    return <p className="panel-quiet">No changes to the text.</p>;
+    return <p className="panel-quiet">{t("No changes to the text.")}</p>;
   }
   const near = shown.map((_, at) =>
     shown.slice(Math.max(0, at - besideMax), at + besideMax + 1).some(isChanged),
@@ -41,7 +41,9 @@ export function ShownText({ shown, folds }: ShownTextProps) {
           className="version-folded"
           onClick={() => setOpen(new Set([...open, from]))}
         >
-          {counted(end - at, "paragraph")} without changes
+          {t("{count, plural, one {# paragraph} other {# paragraphs}} without changes", {
+            count: end - at,
+          })}
         </button>,
       );
       at = end;
@@ -60,7 +62,7 @@ function One({ part }: { readonly part: Part | undefined }): ReactNode {
   const marked = Object.entries(run.marks).reduce<ReactNode>(withMark, run.text);
   const content = withChange(marked, change);
   if (!("author" in part)) return content;
-  const name = author?.name || "Somebody";
+  const name = author?.name || t("Somebody");
   return (
     <span className={`by ${personClass(author)}`} title={name}>
       {content}
@@ -118,13 +120,13 @@ function Block({ part }: { readonly part: Extract<Part, { readonly kind: "elemen
   const { name, attributes } = element;
   const inside = children.map((child, at) => <One key={at} part={child} />);
   const look = change === "same" ? undefined : `version-${change}`;
-  const turned = change === "turned" && <span className="visually-hidden">Changed: </span>;
+  const turned = change === "turned" && <span className="visually-hidden">{t("Changed:")} </span>;
   const content = (text: string) => withChange(text, change);
   switch (name) {
     case "paragraph":
     case "detailsSummary":
       return (
-        <p className={look}>
+        <p className={look} dir="auto">
           {turned}
           {inside}
         </p>
@@ -132,6 +134,7 @@ function Block({ part }: { readonly part: Extract<Part, { readonly kind: "elemen
     case "heading":
       return (
         <p
+          dir="auto"
           className={`version-heading version-heading-${Number(attributes["level"])} ${look ?? ""}`}
         >
           {turned}
@@ -154,7 +157,11 @@ function Block({ part }: { readonly part: Extract<Part, { readonly kind: "elemen
             checked={attributes["checked"] === true}
             readOnly
             disabled
-            aria-label={attributes["checked"] === true ? "Done" : "To do"}
+            aria-label={
+              attributes["checked"] === true
+                ? t("Done", { context: "task state" })
+                : t("To do", { context: "task state" })
+            }
           />
           <div>{inside}</div>
         </li>
@@ -163,7 +170,7 @@ function Block({ part }: { readonly part: Extract<Part, { readonly kind: "elemen
       return <blockquote className={look}>{inside}</blockquote>;
     case "codeBlock":
       return (
-        <pre className={look}>
+        <pre className={look} dir="ltr">
           <code>{inside}</code>
         </pre>
       );
@@ -202,7 +209,7 @@ function Block({ part }: { readonly part: Extract<Part, { readonly kind: "elemen
         </span>
       );
     case "file":
-      return <p>{content(`File: ${stringOrEmpty(attributes["name"])}`)}</p>;
+      return <p>{content(t("File: {name}", { name: stringOrEmpty(attributes["name"]) }))}</p>;
     case "footnote":
       return (
         <div className={look}>

@@ -1,6 +1,7 @@
 /** Shows one version of a note, with its changes or authors, and actions to restore or name it. */
 import { useEffect, useMemo, useState } from "react";
 import { Bookmark, BookmarkX, Pencil, RotateCcw } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Choice, TextField } from "../../ui/field.tsx";
@@ -10,7 +11,7 @@ import { useNow, useObservable } from "../../ui/observable.ts";
 import { formatDateTime } from "../../ui/time-words.ts";
 import { compare, type Shown, withAuthors } from "../../model/history/compare.ts";
 import { personClass, ShownText } from "./shown-text.tsx";
-import { authorsText, recordingDeviceText } from "./version-words.ts";
+import { authorsText, bylineText } from "./version-words.ts";
 import type {
   Author,
   NoteHistory,
@@ -28,10 +29,10 @@ import { growsPastLimit } from "../../model/note/note-size.ts";
 type ViewMode = "before" | "now" | "people" | "plain";
 
 const viewModeNames: Readonly<Record<ViewMode, string>> = {
-  before: "Changes in this version",
-  now: "Changes since",
-  people: "Authors",
-  plain: "Full text",
+  before: t("Changes in this version"),
+  now: t("Changes since"),
+  people: t("Authors"),
+  plain: t("Full text"),
 };
 
 interface VersionProps {
@@ -60,18 +61,9 @@ export function VersionView({ history, version, onGone }: VersionProps) {
     <article className="stack-loose" aria-labelledby="version-title">
       <header className="version-head">
         <h3 id="version-title" className="row-title">
-          <bdi>{version.name ?? (at === 0 ? "Now" : moment)}</bdi>
+          <bdi>{version.name ?? (at === 0 ? t("Now") : moment)}</bdi>
         </h3>
-        <p className="text-aside">
-          {version.name === undefined ? "By" : `${moment}, named by`}{" "}
-          <bdi>{authorsText(version.people)}</bdi>
-          {/* Name the source only if it is another member's device, whose record has to be taken on trust. */}
-          {typeof version.toldBy === "object" && (
-            <>
-              , as recorded by <bdi>{recordingDeviceText(version.toldBy)}</bdi>
-            </>
-          )}
-        </p>
+        <p className="text-aside">{bylineText(version, moment)}</p>
       </header>
       {mayWrite && (
         <VersionActions
@@ -83,7 +75,7 @@ export function VersionView({ history, version, onGone }: VersionProps) {
         />
       )}
       <Choice
-        label="Show"
+        label={t("Show")}
         value={look}
         options={modes.map((value) => ({ value, label: viewModeNames[value] }))}
         onChange={(value) => setChosen(modes.find((each) => each === value))}
@@ -108,10 +100,10 @@ export function UnseenChangesView({ history }: Pick<VersionProps, "history">) {
     <article className="stack-loose" aria-labelledby="version-title">
       <header className="version-head">
         <h3 id="version-title" className="row-title">
-          While you were away
+          {t("While you were away")}
         </h3>
         <p className="text-aside">
-          <bdi>{authorsText([...people.values()])}</bdi> changed this note.
+          {t("{names} changed this note.", { names: authorsText([...people.values()]) })}
         </p>
       </header>
       <Compared history={history} look="before" version={versions[0]?.key} other={seen?.key} />
@@ -147,14 +139,14 @@ function Compared({ history, look, version, other }: ComparedProps) {
     }
   }, [needsConfirmation, look, one, beside]);
   if (one === undefined) {
-    return <p className="panel-quiet">This version is not on this device any more.</p>;
+    return <p className="panel-quiet">{t("This version is not on this device any more.")}</p>;
   }
   if (needsConfirmation) {
     return (
       <>
-        <p>This text is very large, and may take minutes to show.</p>
+        <p>{t("This text is very large, and may take minutes to show.")}</p>
         <div className="button-row">
-          <Button onPress={() => setConfirmed(true)}>Show anyway</Button>
+          <Button onPress={() => setConfirmed(true)}>{t("Show anyway")}</Button>
         </div>
       </>
     );
@@ -184,7 +176,7 @@ function useContent(
     const reading = history.read(key).then((content) => {
       if (!isCancelled) setRead({ of: key, ...(content && { is: content }) });
     });
-    attempt(reading, "This version could not be read. Please try again.");
+    attempt(reading, t("This version could not be read. Please try again."));
     return () => {
       isCancelled = true;
     };
@@ -201,20 +193,20 @@ function People({ written }: { readonly written: NonNullable<VersionContent["wri
     { readonly author: Author | undefined; count: number }
   >();
   for (const [count, author] of written) {
-    const name = author?.name || "Somebody";
+    const name = author?.name || t("Somebody");
     const known = charactersByAuthor.get(author?.id ?? name);
     if (known === undefined) charactersByAuthor.set(author?.id ?? name, { author, count });
     else known.count += count;
   }
   const all = written.reduce((sum, [count]) => sum + count, 0);
   return (
-    <ul className="version-legend" aria-label="Contributions by author">
+    <ul className="version-legend" aria-label={t("Contributions by author")}>
       {[...charactersByAuthor]
         .toSorted(([, a], [, b]) => b.count - a.count)
         .map(([key, { author, count }]) => (
           <li key={key}>
-            <span className={`by ${personClass(author)}`}>{author?.name || "Somebody"}</span>{" "}
-            {Math.max(1, Math.round((100 * count) / all))} %
+            <bdi className={`by ${personClass(author)}`}>{author?.name || t("Somebody")}</bdi>{" "}
+            {t("{percent, number} %", { percent: Math.max(1, Math.round((100 * count) / all)) })}
           </li>
         ))}
     </ul>
@@ -237,11 +229,11 @@ function VersionActions({ history, version, isNow, moment, onGone }: VersionActi
   const isNamed = version.name !== undefined;
   const restore = async () => {
     const restored = await history.restore(version.key);
-    if (restored.kind === "refused") return showNotice("This note cannot be changed here.");
-    if (restored.kind === "same") return showNotice("The note already matches this version.");
-    const failed = "Undo failed. Please try again.";
-    showNotice(`Version restored: ${version.name ?? moment}.`, {
-      label: "Undo",
+    if (restored.kind === "refused") return showNotice(t("This note cannot be changed here."));
+    if (restored.kind === "same") return showNotice(t("The note already matches this version."));
+    const failed = t("Undo failed. Please try again.");
+    showNotice(t("Version restored: {version}.", { version: version.name ?? moment }), {
+      label: t("Undo"),
       run: () => attempt(restored.takeBack(), failed),
     });
   };
@@ -250,38 +242,42 @@ function VersionActions({ history, version, isNow, moment, onGone }: VersionActi
     write(undefined);
     if (isNamed) return;
     showNotice(
-      isKept ? "Version saved for everyone." : "This note is too large for a named version.",
+      isKept ? t("Version saved for everyone.") : t("This note is too large for a named version."),
     );
   };
   const unname = async () => {
     onGone();
     const undo = await history.unname(version.key);
-    showNotice(`The version name “${version.name}” was removed for everyone.`, {
-      label: "Undo",
-      run: () => attempt(undo(), "The name could not be restored. Please try again."),
-    });
+    showNotice(
+      t("The version name “{name}” was removed for everyone.", { name: version.name ?? "" }),
+      {
+        label: t("Undo"),
+        run: () => attempt(undo(), t("The name could not be restored. Please try again.")),
+      },
+    );
   };
   if (name !== undefined) {
     return (
       <Form
         onSubmit={() => {
-          if (name.trim() !== "") attempt(save(), "The name could not be saved. Please try again.");
+          if (name.trim() !== "")
+            attempt(save(), t("The name could not be saved. Please try again."));
         }}
       >
         <TextField
-          label="Version name"
+          label={t("Version name")}
           value={name}
           onChange={setName}
           startsFocused
           maxLength={60}
-          hint="Named versions are kept for everyone."
+          hint={t("Named versions are kept for everyone.")}
           after={
             <>
               <Button submits look="primary" isDisabled={name.trim() === ""}>
-                Save
+                {t("Save")}
               </Button>
               <Button look="quiet" onPress={() => write(undefined)}>
-                Cancel
+                {t("Cancel")}
               </Button>
             </>
           }
@@ -294,9 +290,11 @@ function VersionActions({ history, version, isNow, moment, onGone }: VersionActi
       {!isNow && (
         <Button
           icon={<RotateCcw aria-hidden />}
-          onPress={() => attempt(restore(), "The version could not be restored. Please try again.")}
+          onPress={() =>
+            attempt(restore(), t("The version could not be restored. Please try again."))
+          }
         >
-          Restore this version
+          {t("Restore this version")}
         </Button>
       )}
       {isNamed ? (
@@ -307,14 +305,14 @@ function VersionActions({ history, version, isNow, moment, onGone }: VersionActi
             icon={<Pencil aria-hidden />}
             onPress={() => write(version.name)}
           >
-            Rename
+            {t("Rename")}
           </Button>
           <Button
             look="quiet"
             icon={<BookmarkX aria-hidden />}
-            onPress={() => attempt(unname(), "The name could not be removed. Please try again.")}
+            onPress={() => attempt(unname(), t("The name could not be removed. Please try again."))}
           >
-            Remove the name
+            {t("Remove the name")}
           </Button>
         </>
       ) : (
@@ -324,7 +322,7 @@ function VersionActions({ history, version, isNow, moment, onGone }: VersionActi
           icon={<Bookmark aria-hidden />}
           onPress={() => write("")}
         >
-          Name this version
+          {t("Name this version")}
         </Button>
       )}
     </div>

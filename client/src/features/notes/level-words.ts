@@ -1,5 +1,6 @@
 /** The sync status of the user's latest edit, as shown in the note's header. */
 import type { MemberId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { NoteLevel } from "../../runtime/api/notes.ts";
 import { formatNames } from "../../model/text/list-words.ts";
 import type { SteadyRules } from "../common/steady.ts";
@@ -19,22 +20,22 @@ export function noteStatusLabel(
     case "none":
       return undefined;
     case "saving":
-      return { glyph: "saving", words: "Saving" };
+      return { glyph: "saving", words: t("Saving") };
     case "waiting":
-      return { glyph: "clock", words: "Saved, waiting to send" };
+      return { glyph: "clock", words: t("Saved, waiting to send") };
     case "sent":
-      return { glyph: "tick", words: "Sent" };
+      return { glyph: "tick", words: t("Sent") };
     case "does not count":
       return {
         glyph: "alert",
-        words: "Others may not see your last changes: you now have read-only access",
+        words: t("Others may not see your last changes: you now have read-only access"),
       };
     case "delivered":
       // Not "Delivered": the only recipient so far may be another of the user's own devices.
-      return { glyph: "double tick", words: "Synced" };
+      return { glyph: "double tick", words: t("Synced") };
     case "read": {
-      const names = seenBy.map((member) => nameOf(member) ?? "a former member");
-      return { glyph: "read", words: `Seen by ${formatNames(names)}` };
+      const names = seenBy.map((member) => nameOf(member) ?? t("a former member"));
+      return { glyph: "read", words: t("Seen by {names}", { names: formatNames(names) }) };
     }
   }
 }

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { Plus, X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { tagOf } from "@skein/shared/catalog/catalog-view.ts";
+import { t } from "../../language/t.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -10,7 +11,7 @@ import { isComposing } from "../../ui/keys.ts";
 import { useObservable } from "../../ui/observable.ts";
 import "./note-tags.css";
 
-const failed = "The tags could not be changed. Please try again.";
+const failed = t("The tags could not be changed. Please try again.");
 
 export function NoteTags({
   note,
@@ -33,19 +34,19 @@ export function NoteTags({
     if (add.length > 0) attempt(space.tagNote(note, { add }), failed);
   };
   return (
-    <ul className="note-tags" aria-label="Tags">
+    <ul className="note-tags" aria-label={t("Tags")}>
       {tags.map((tag) => (
         <li key={tag} className="note-tag">
           <BareButton
             className="note-tag-name"
             onPress={() => show({ kind: "find", typed: `tag:${tag}` })}
           >
-            #{tag}
+            <bdi>#{tag}</bdi>
           </BareButton>
           {!readOnly && (
             <BareButton
               className="note-tag-remove"
-              aria-label={`Remove the tag ${tag}`}
+              aria-label={t("Remove the tag {tag}", { tag })}
               onPress={() => attempt(space.tagNote(note, { remove: [tag] }), failed)}
             >
               <X aria-hidden />
@@ -59,7 +60,8 @@ export function NoteTags({
             <>
               <input
                 className="note-tag-input"
-                aria-label="New tag"
+                dir="auto"
+                aria-label={t("New tag")}
                 list="tags-of-space"
                 // oxlint-disable-next-line jsx-a11y/no-autofocus -- the person just asked for it
                 autoFocus
@@ -88,7 +90,7 @@ export function NoteTags({
             </>
           ) : (
             <BareButton className="note-tag-add" onPress={() => setAdding(true)}>
-              <Plus aria-hidden /> Tag
+              <Plus aria-hidden /> {t("Tag")}
             </BareButton>
           )}
         </li>

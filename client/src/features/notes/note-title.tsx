@@ -1,6 +1,7 @@
 /** The field for a note's title, which is saved in the space's note list, not with the text. */
 import { useCallback, useEffect, useRef, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { takeFresh } from "./tree/new-note.ts";
 import { useSpace } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -9,6 +10,7 @@ import { useGrowing } from "../../ui/growing.ts";
 import { Cell, derived } from "../../platform/observable.ts";
 import { attention } from "../../ui/attention.ts";
 import { guardUnsaved } from "../common/unsaved.ts";
+import { translatedTitle } from "../../model/note/note-labels.ts";
 
 interface TitleProps {
   /** Receives a function that focuses the field. */
@@ -37,7 +39,7 @@ export function Title({ onReady, note, title, readOnly, onEnter, onLeave }: Titl
   const pending = useRef<string>(undefined);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   const saved = useRef<string>(undefined);
-  const shown = typed ?? title;
+  const shown = typed ?? translatedTitle(title);
 
   const save = useCallback(() => {
     clearTimeout(timer.current);
@@ -57,7 +59,7 @@ export function Title({ onReady, note, title, readOnly, onEnter, onLeave }: Titl
       () => settle(false),
       () => settle(true),
     );
-    attempt(saving, "The title could not be saved. Please try again.");
+    attempt(saving, t("The title could not be saved. Please try again."));
   }, [space, note]);
   useEffect(() => save, [save]);
   // A phone may end a hidden page before the timer fires.
@@ -80,8 +82,8 @@ export function Title({ onReady, note, title, readOnly, onEnter, onLeave }: Titl
       className="note-title"
       rows={1}
       dir="auto"
-      aria-label="Title of the note"
-      placeholder="Untitled"
+      aria-label={t("Title of the note")}
+      placeholder={t("Untitled")}
       maxLength={200}
       readOnly={readOnly}
       value={shown}

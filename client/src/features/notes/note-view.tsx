@@ -17,6 +17,7 @@ import {
   X,
 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { NoteLevel, NoteRow, OpenNote, PublishedNote } from "../../runtime/api/notes.ts";
 import { troubleWords } from "../../runtime/api/trouble-words.ts";
 import { heldSteady } from "../common/held-steady.ts";
@@ -43,6 +44,7 @@ import { authorsShownIn, inReadingView, setReadingView } from "./reading.ts";
 import { Title, unsavedTitle } from "./note-title.tsx";
 import { useHasLinkEnded, useIsGuestSpace } from "../common/is-guest-space.ts";
 import { setTrashed, trashWithUndo } from "./trash-note.ts";
+import { shownTitle } from "../../model/note/note-labels.ts";
 import "./note-view.css";
 import "./print.css";
 
@@ -69,14 +71,14 @@ function DeletedNote() {
   return (
     <div className="note-scroll">
       <div className="note">
-        <h1 className="visually-hidden">Deleted note</h1>
+        <h1 className="visually-hidden">{t("Deleted note")}</h1>
         <div className="note-news">
-          <span>This note was permanently deleted.</span>
+          <span>{t("This note was permanently deleted.")}</span>
           <Button
             size="small"
             onPress={() => go({ kind: "space", space: within ?? tag, list: "notes" })}
           >
-            Back to notes
+            {t("Back to notes")}
           </Button>
         </div>
       </div>
@@ -123,7 +125,7 @@ function SyncingNotice() {
   if (!late || coming === 0) return null;
   return (
     <p className="note-news">
-      This note is still syncing. Stay connected and it will open automatically.
+      {t("This note is still syncing. Stay connected and it will open automatically.")}
     </p>
   );
 }
@@ -134,7 +136,7 @@ function close(note: OpenNote): void {
   // Changes that arrive while it stays open must not be marked as read.
   note.cover();
   const closing = isIdle() ? note.close() : until(tasks, isIdle).then(() => note.close());
-  attempt(closing, "Your last change to a note was not saved.");
+  attempt(closing, t("Your last change to a note was not saved."));
 }
 
 interface NoteBarProps {
@@ -153,7 +155,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
   const here = members.filter(
     ({ where, isMe, presence }) => where === id && !isMe && presence !== "offline",
   );
-  const name = row === undefined || row.title.trim() === "" ? "Untitled" : row.title;
+  const name = shownTitle(row?.title);
   useEffect(() => {
     // Switch an open side panel to this note.
     if (side === undefined || !("note" in side) || side.note === id) return;
@@ -161,7 +163,10 @@ function NoteBar({ id, row, note }: NoteBarProps) {
     setSide(kind === "history" ? { kind, note: id, isAway: false } : { kind, note: id });
   }, [side, id, setSide]);
   const newComments = useObservable(useMemo(() => space.newComments(id), [space, id]));
-  const commentWords = newComments === 0 ? "Comments" : `Comments (${newComments} new)`;
+  const commentWords =
+    newComments === 0
+      ? t("Comments")
+      : t("Comments ({count, plural, one {# new} other {# new}})", { count: newComments });
   const showsAuthors = useObservable(authorsShownIn) === id;
   const isJustRead = useObservable(inReadingView).has(id);
   const showComments = () => setSide({ kind: "comments", note: id });
@@ -169,20 +174,22 @@ function NoteBar({ id, row, note }: NoteBarProps) {
     [
       {
         id: "read",
-        label: isJustRead ? "Edit note" : "Reading view",
+        label: isJustRead ? t("Edit note") : t("Reading view"),
         icon: <BookOpen aria-hidden />,
         onAction: () => setReadingView(id, !isJustRead),
       },
       {
         id: "move",
-        label: "Move to a folder",
+        label: t("Move to a folder"),
         icon: <FolderInput aria-hidden />,
         onAction: () => show({ kind: "move note", note: id }),
       },
       {
         id: "publish",
         label:
-          row?.published === undefined ? "Publish to other apps" : "Published without encryption",
+          row?.published === undefined
+            ? t("Publish to other apps")
+            : t("Published without encryption"),
         icon: <Globe aria-hidden />,
         onAction: () => show({ kind: "publish", note: id }),
       },
@@ -190,7 +197,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
     [
       {
         id: "trash",
-        label: "Move to trash",
+        label: t("Move to trash"),
         icon: <Trash2 aria-hidden />,
         isDangerous: true,
         onAction: () => {
@@ -205,7 +212,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
       {phone && !isGuest && (
         <BareButton
           className="icon-button bar-back"
-          aria-label="Back to notes"
+          aria-label={t("Back to notes")}
           onPress={() => go({ kind: "space", space: space.within ?? space.tag, list: "notes" })}
         >
           <ChevronLeft aria-hidden />
@@ -224,7 +231,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
       {here.length > 0 && (
         <span className="note-here">
           <span className="visually-hidden">
-            {formatNames(here.map((member) => member.name))} in this note
+            {t("{names} in this note", { names: formatNames(here.map((member) => member.name)) })}
           </span>
           {here.slice(0, 4).map((member) => (
             <Avatar key={member.id} id={member.id} name={member.name} size={24} />
@@ -242,14 +249,14 @@ function NoteBar({ id, row, note }: NoteBarProps) {
         </IconButton>
       )}
       <IconButton
-        label={`Members (${members.length})`}
+        label={t("Members ({count})", { count: members.length })}
         isPressed={side?.kind === "members"}
         onPress={() => setSide(side?.kind === "members" ? undefined : { kind: "members" })}
       >
         <Users aria-hidden />
       </IconButton>
       <Menu
-        label="This note"
+        label={t("This note")}
         placement="bottom end"
         groups={[
           [
@@ -261,25 +268,25 @@ function NoteBar({ id, row, note }: NoteBarProps) {
             },
             {
               id: "history",
-              label: "History",
+              label: t("History"),
               icon: <History aria-hidden />,
               onAction: () => setSide({ kind: "history", note: id, isAway: false }),
             },
             {
               id: "authors",
-              label: showsAuthors ? "Hide authors" : "Show authors",
+              label: showsAuthors ? t("Hide authors") : t("Show authors"),
               icon: <Signature aria-hidden />,
               onAction: () => authorsShownIn.set(showsAuthors ? undefined : id),
             },
             {
               id: "mentions",
-              label: "Links to this note",
+              label: t("Links to this note"),
               icon: <Link2 aria-hidden />,
               onAction: () => setSide({ kind: "mentions", note: id }),
             },
             {
               id: "save",
-              label: "Save, copy or print",
+              label: t("Save, copy or print"),
               icon: <Download aria-hidden />,
               onAction: () => show({ kind: "save note", note: id, isShown: true }),
             },
@@ -287,7 +294,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
           ...(mayWrite && !isGuest ? changes : []),
         ]}
       >
-        <BareButton className="icon-button" aria-label="Note options">
+        <BareButton className="icon-button" aria-label={t("Note options")}>
           <MoreHorizontal aria-hidden />
         </BareButton>
       </Menu>
@@ -303,12 +310,12 @@ function WriteAgain({ note }: { readonly note: DocumentId }) {
   const write = () => setReadingView(note, false);
   const icon = <PenLine aria-hidden />;
   return phone ? (
-    <IconButton label="Edit note" onPress={write}>
+    <IconButton label={t("Edit note")} onPress={write}>
       {icon}
     </IconButton>
   ) : (
     <Button size="small" icon={icon} onPress={write}>
-      Edit note
+      {t("Edit note")}
     </Button>
   );
 }
@@ -326,11 +333,14 @@ function PublishedButton({
   const phone = usePhone();
   const carrier = useObservable(space.publishing.carriers).get(note);
   const { needsPerson } = publishingStatus(published, carrier, useObservable(space.members));
-  const words = needsPerson ? "Publishing paused" : "Not encrypted";
+  const words = needsPerson ? t("Publishing paused") : t("Not encrypted");
   const icon = needsPerson ? <Shape of="alert" /> : <Globe aria-hidden />;
   const open = () => show({ kind: "publish", note });
   return phone ? (
-    <IconButton label={`Published without encryption: ${words}`} onPress={open}>
+    <IconButton
+      label={t("Published without encryption: {status}", { status: words })}
+      onPress={open}
+    >
       {icon}
     </IconButton>
   ) : (
@@ -359,7 +369,7 @@ function SyncStatusLine({
     return (
       <p className="note-level">
         <span className="truncated">
-          {phone ? "Read-only" : "You have read-only access to this note."}
+          {phone ? t("Read-only") : t("You have read-only access to this note.")}
         </span>
       </p>
     );
@@ -412,18 +422,19 @@ function Opened({ note, row, me }: OpenedProps) {
     <>
       {trashed && (
         <div className="note-news">
-          <span>{trashedMessage("This note", row?.published)}</span>
+          <span>{trashedMessage(undefined, row?.published)}</span>
           {mayWrite && (
             <Button size="small" onPress={() => setTrashed(space, note.id, false)}>
-              Restore
+              {t("Restore")}
             </Button>
           )}
         </div>
       )}
       {(newer || hasUnknownContent) && (
         <p className="note-news">
-          A newer version of Skein edited this note. It is read-only until you update. Nothing is
-          lost.
+          {t(
+            "A newer version of Skein edited this note. It is read-only until you update. Nothing is lost.",
+          )}
         </p>
       )}
       <Meanwhile>
@@ -477,7 +488,7 @@ function ChangedWhileAway({ note }: Pick<OpenedProps, "note">) {
   return (
     <div className="note-news">
       <span>
-        While you were away, <bdi>{formatNames(names)}</bdi> changed this note.
+        {t("While you were away, {names} changed this note.", { names: formatNames(names) })}
       </span>
       <span className="note-news-acts">
         <Button
@@ -487,9 +498,9 @@ function ChangedWhileAway({ note }: Pick<OpenedProps, "note">) {
             setSide({ kind: "history", note: note.id, isAway: true });
           }}
         >
-          Show changes
+          {t("Show changes")}
         </Button>
-        <IconButton label="Dismiss" onPress={() => setDone(true)}>
+        <IconButton label={t("Dismiss")} onPress={() => setDone(true)}>
           <X aria-hidden />
         </IconButton>
       </span>
@@ -500,7 +511,7 @@ function ChangedWhileAway({ note }: Pick<OpenedProps, "note">) {
 function Skeleton() {
   const late = useLate();
   return (
-    <div className="note-skeleton" aria-busy="true" aria-label="Opening the note">
+    <div className="note-skeleton" aria-busy="true" aria-label={t("Opening the note")}>
       {late &&
         ["45%", "92%", "86%", "60%"].map((width) => (
           <span key={width} style={{ width }} aria-hidden="true" />

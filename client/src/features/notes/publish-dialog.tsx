@@ -6,8 +6,10 @@
 import { useCallback, useState } from "react";
 import { Copy, Globe } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { PublishedNote, RoomAddress, RoomOffer } from "../../runtime/api/notes.ts";
 import { useSpace } from "../common/app-context.ts";
+import { rich } from "../../ui/rich.tsx";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { copyShown } from "../../ui/clipboard.ts";
@@ -28,7 +30,7 @@ export interface PublishDialogProps {
   readonly onClose: () => void;
 }
 
-const notSaved = "That could not be saved. Please try again.";
+const notSaved = t("That could not be saved. Please try again.");
 
 export function PublishDialog({ note, onClose }: PublishDialogProps) {
   const published = useObservable(useSpace().notes).find(({ id }) => id === note)?.published;
@@ -37,20 +39,20 @@ export function PublishDialog({ note, onClose }: PublishDialogProps) {
   const [stopping, setStopping] = useState(false);
   if (left !== undefined && published === undefined) {
     return (
-      <Dialog title="No longer published" size="wide" onClose={onClose}>
+      <Dialog title={t("No longer published")} size="wide" onClose={onClose}>
         <RemainingCopy address={left} onClose={onClose} />
       </Dialog>
     );
   }
   if (published === undefined) {
     return (
-      <Dialog title="Publish to other apps" size="wide" onClose={onClose}>
+      <Dialog title={t("Publish to other apps")} size="wide" onClose={onClose}>
         <Offer note={note} />
       </Dialog>
     );
   }
   return stopping ? (
-    <Dialog title="Stop publishing" size="wide" onClose={onClose}>
+    <Dialog title={t("Stop publishing")} size="wide" onClose={onClose}>
       <Stop
         note={note}
         address={published.address}
@@ -59,7 +61,7 @@ export function PublishDialog({ note, onClose }: PublishDialogProps) {
       />
     </Dialog>
   ) : (
-    <Dialog title="Published without encryption" size="wide" onClose={onClose}>
+    <Dialog title={t("Published without encryption")} size="wide" onClose={onClose}>
       <Published note={note} published={published} onStop={() => setStopping(true)} />
     </Dialog>
   );
@@ -77,14 +79,16 @@ function Offer({ note }: { readonly note: DocumentId }) {
   const offer = answer.kind === "open" ? answer.value : undefined;
   switch (offer) {
     case undefined:
-      return <p className="dialog-content publish-wait">{late && "Contacting the relay …"}</p>;
+      return <p className="dialog-content publish-wait">{late && t("Contacting the relay …")}</p>;
     case "off":
       return (
         <div className="dialog-content">
-          <p>This note cannot be published because Yjs rooms are disabled on this relay.</p>
+          <p>{t("This note cannot be published because Yjs rooms are disabled on this relay.")}</p>
           <p className="text-aside">
-            The relay’s operator can enable them with <code>SKEIN_YJS=token</code> (token required)
-            or <code>SKEIN_YJS=open</code> (open to everyone).
+            {rich(
+              "The relay’s operator can enable them with <code>SKEIN_YJS=token</code> (token required) or <code>SKEIN_YJS=open</code> (open to everyone).",
+              { code: <code dir="ltr" /> },
+            )}
           </p>
         </div>
       );
@@ -92,11 +96,13 @@ function Offer({ note }: { readonly note: DocumentId }) {
       return (
         <div className="dialog-content">
           <p>
-            Publishing needs the relay, which cannot be reached. Try again when you are connected.
+            {t(
+              "Publishing needs the relay, which cannot be reached. Try again when you are connected.",
+            )}
           </p>
           <div className="dialog-actions">
             <Button look="primary" startsFocused onPress={() => setAsked((count) => count + 1)}>
-              Try again
+              {t("Try again")}
             </Button>
           </div>
         </div>
@@ -131,32 +137,36 @@ function Consent({
         );
       }}
     >
-      <p>Publishing lets people edit this note in other apps that support Yjs.</p>
+      <p>{t("Publishing lets people edit this note in other apps that support Yjs.")}</p>
       <div className="publish-warning">
         <p>
-          <b>The published copy is not encrypted.</b> The relay and anyone with the address can read
-          it.
+          <b>{t("The published copy is not encrypted.")}</b>{" "}
+          {t("The relay and anyone with the address can read it.")}
         </p>
         <p>
-          Anyone with the address can also edit this note for everyone, even if they are not a
-          member.
+          {t(
+            "Anyone with the address can also edit this note for everyone, even if they are not a member.",
+          )}
         </p>
         <p>
-          All current and future members can see the address, so read-only members can use it to
-          edit this note.
+          {t(
+            "All current and future members can see the address, so read-only members can use it to edit this note.",
+          )}
         </p>
       </div>
       <p className="text-aside">
-        The title, attached files, other notes and channels stay encrypted.
+        {t("The title, attached files, other notes and channels stay encrypted.")}
       </p>
       {needsToken && (
         <TextField
-          label="Relay token"
+          label={t("Relay token")}
           value={token}
           onChange={setToken}
           maxLength={500}
           startsFocused
-          hint="Ask the relay’s operator. The token opens every Yjs room on the relay, and everyone in this space will see it."
+          hint={t(
+            "Ask the relay’s operator. The token opens every Yjs room on the relay, and everyone in this space will see it.",
+          )}
         />
       )}
       <SubmitAction
@@ -165,7 +175,7 @@ function Consent({
         isBusy={busy}
         startsFocused={!needsToken}
       >
-        Publish without encryption
+        {t("Publish without encryption")}
       </SubmitAction>
     </Form>
   );
@@ -189,7 +199,6 @@ function Published({ note, published, onStop }: PublishedProps) {
   );
   const { address } = published;
   const howTo = connectionExample(address);
-  const copy = (text: string, what: string) => copyShown(text, `${what} was copied.`);
   return (
     <div className="dialog-content">
       <output className="publish-state">
@@ -199,15 +208,16 @@ function Published({ note, published, onStop }: PublishedProps) {
       {mayWrite && carrier?.kind === "asking" && (
         <div className="publish-warning">
           <p>
-            This may be deliberate, or an editor may have dropped task lists, tables or links that
-            it does not support. Syncing with the copy is paused until you choose.
+            {t(
+              "This may be deliberate, or an editor may have dropped task lists, tables or links that it does not support. Syncing with the copy is paused until you choose.",
+            )}
           </p>
           <div className="publish-actions">
             <Button look="primary" onPress={() => publishing.settle(note, "put back")}>
-              Restore it in the copy
+              {t("Restore it in the copy")}
             </Button>
             <Button onPress={() => publishing.settle(note, "take out")}>
-              Delete it from the note too
+              {t("Delete it from the note too")}
             </Button>
           </div>
         </div>
@@ -215,38 +225,44 @@ function Published({ note, published, onStop }: PublishedProps) {
       {mayWrite && needsPerson && !isOurs && (
         <div>
           <Button onPress={() => attempt(publishing.takeOver(note), notSaved)}>
-            Publish from this device
+            {t("Publish from this device")}
           </Button>
         </div>
       )}
       <dl className="publish-address">
-        <Part name="Server" value={address.server} />
-        <Part name="Room" value={address.room} />
-        {address.token !== undefined && <Part name="Token" value={address.token} />}
-        <Part name="Field" value="default" />
+        <Part name={t("Server")} value={address.server} />
+        <Part name={t("Room")} value={address.room} />
+        {address.token !== undefined && <Part name={t("Token")} value={address.token} />}
+        <Part name={t("Field")} value="default" />
       </dl>
       <p className="text-aside">
-        <b>Not encrypted.</b> Anyone with this address can read and edit this note.
+        <b>{t("Not encrypted.")}</b> {t("Anyone with this address can read and edit this note.")}
       </p>
-      <Disclosure label="Example for y-websocket">
-        <pre className="publish-how">{howTo}</pre>
-        <Button size="small" icon={<Copy aria-hidden />} onPress={() => copy(howTo, "The code")}>
-          Copy the code
+      <Disclosure label={t("Example for y-websocket")}>
+        <pre className="publish-how" dir="ltr">
+          {howTo}
+        </pre>
+        <Button
+          size="small"
+          icon={<Copy aria-hidden />}
+          onPress={() => copyShown(howTo, t("The code was copied."))}
+        >
+          {t("Copy the code")}
         </Button>
       </Disclosure>
       <div className="dialog-actions">
         {mayWrite && (
           <Button look="danger" onPress={onStop}>
-            Stop publishing
+            {t("Stop publishing")}
           </Button>
         )}
         <Button
           look={carrier?.kind === "asking" ? "plain" : "primary"}
           startsFocused
           icon={<Copy aria-hidden />}
-          onPress={() => copy(addressText(address), "The address")}
+          onPress={() => copyShown(addressText(address), t("The address was copied."))}
         >
-          Copy the address
+          {t("Copy the address")}
         </Button>
       </div>
     </div>
@@ -257,17 +273,17 @@ function Part({ name, value }: { readonly name: string; readonly value: string }
   return (
     <div>
       <dt>{name}</dt>
-      <dd>{value}</dd>
+      <dd dir="ltr">{value}</dd>
     </div>
   );
 }
 
 const addressText = ({ server, room, token }: RoomAddress): string =>
   [
-    `Server: ${server}`,
-    `Room: ${room}`,
-    ...(token === undefined ? [] : [`Token: ${token}`]),
-    "Field: default",
+    `${t("Server")}: ${server}`,
+    `${t("Room")}: ${room}`,
+    ...(token === undefined ? [] : [`${t("Token")}: ${token}`]),
+    `${t("Field")}: default`,
   ].join("\n");
 
 interface StopProps {
@@ -281,14 +297,15 @@ function Stop({ note, address, onBack, onLeft }: StopProps) {
   const { publishing } = useSpace();
   return (
     <div className="dialog-content">
-      <p>The note stays in this space and stops syncing with the published copy.</p>
+      <p>{t("The note stays in this space and stops syncing with the published copy.")}</p>
       <p>
-        The copy stays on the relay until its operator deletes it. You can empty it in the next
-        step.
+        {t(
+          "The copy stays on the relay until its operator deletes it. You can empty it in the next step.",
+        )}
       </p>
       <div className="dialog-actions">
         <Button look="quiet" onPress={onBack}>
-          Back
+          {t("Back")}
         </Button>
         <Button
           look="danger"
@@ -298,7 +315,7 @@ function Stop({ note, address, onBack, onLeft }: StopProps) {
             attempt(publishing.stop(note), notSaved);
           }}
         >
-          Stop publishing
+          {t("Stop publishing")}
         </Button>
       </div>
     </div>
@@ -324,8 +341,9 @@ function RemainingCopy({ address, onClose }: RemainingCopyProps) {
     return (
       <div className="dialog-content">
         <output>
-          The copy on the relay is empty. Relay backups and previous readers may still have its
-          content.
+          {t(
+            "The copy on the relay is empty. Relay backups and previous readers may still have its content.",
+          )}
         </output>
         <DoneAction onPress={onClose} />
       </div>
@@ -334,18 +352,19 @@ function RemainingCopy({ address, onClose }: RemainingCopyProps) {
   return (
     <div className="dialog-content">
       <p>
-        A copy is still on the relay. Anyone with the address can read and edit it, but that no
-        longer changes this note.
+        {t(
+          "A copy is still on the relay. Anyone with the address can read and edit it, but that no longer changes this note.",
+        )}
       </p>
       {state === "failed" && (
-        <FormError>The relay could not be reached, and the copy is still there.</FormError>
+        <FormError>{t("The relay could not be reached, and the copy is still there.")}</FormError>
       )}
       <div className="dialog-actions">
         <Button look="quiet" onPress={onClose}>
-          Keep the copy
+          {t("Keep the copy")}
         </Button>
         <Button look="primary" startsFocused isBusy={state === "emptying"} onPress={empty}>
-          {state === "emptying" ? "Emptying …" : "Empty the copy"}
+          {state === "emptying" ? t("Emptying …") : t("Empty the copy")}
         </Button>
       </div>
     </div>

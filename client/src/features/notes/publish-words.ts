@@ -1,4 +1,5 @@
 /** Status messages and connection instructions for a note published to external Yjs editors. */
+import { t } from "../../language/t.ts";
 import type { MemberRow } from "../../runtime/api/members.ts";
 import type { CarrierState, PublishedNote, RoomAddress } from "../../runtime/api/notes.ts";
 import type { ShapeName } from "../../ui/shape.tsx";
@@ -21,20 +22,25 @@ export function publishingStatus(
   if (device === undefined || owner === undefined || owner.role === "reader") {
     return {
       glyph: "alert",
-      words: "No device keeps the copy up to date.",
+      words: t("No device keeps the copy up to date."),
       needsPerson: true,
     };
   }
   if (device.isThis) return ownDeviceStatus(carrier);
-  const whose = owner.isMe ? "another device of yours" : `${owner.name}’s device`;
+  const { isMe, name } = owner;
   if (device.presence === "offline") {
     return {
       glyph: "offline",
-      words: `Published by ${whose}, which is offline. Updates are paused.`,
+      words: isMe
+        ? t("Published by another device of yours, which is offline. Updates are paused.")
+        : t("Published by {name}’s device, which is offline. Updates are paused.", { name }),
       needsPerson: true,
     };
   }
-  return { glyph: "online", words: `Published by ${whose}.`, needsPerson: false };
+  const words = isMe
+    ? t("Published by another device of yours.")
+    : t("Published by {name}’s device.", { name });
+  return { glyph: "online", words, needsPerson: false };
 }
 
 function ownDeviceStatus(carrier: CarrierState | undefined): PublishingStatus {
@@ -45,41 +51,51 @@ function ownDeviceStatus(carrier: CarrierState | undefined): PublishingStatus {
   });
   switch (carrier?.kind) {
     case "carrying":
-      return status("online", "Published by this device, and kept up to date.");
+      return status("online", t("Published by this device, and kept up to date."));
     case undefined:
     case "connecting":
-      return status("syncing", "Published by this device. Waiting for the relay.");
+      return status("syncing", t("Published by this device. Waiting for the relay."));
     case "taking over":
-      return status("syncing", "This device is taking over publishing.");
+      return status("syncing", t("This device is taking over publishing."));
     case "asking":
-      return status("alert", "Much of this note was deleted from the copy.", true);
+      return status("alert", t("Much of this note was deleted from the copy."), true);
     case "left":
-      return status("syncing", "Another tab or device is updating the copy.");
+      return status("syncing", t("Another tab or device is updating the copy."));
     case "emptied":
-      return status("alert", "Someone permanently emptied the copy.", true);
+      return status("alert", t("Someone permanently emptied the copy."), true);
     case "refused":
       return status("alert", refusalMessages[carrier.reason], true);
   }
 }
 
 const refusalMessages = {
-  token: "The relay no longer accepts the token.",
-  relay: "The relay rejected the copy. It may be too large.",
-  "too large":
+  token: t("The relay no longer accepts the token."),
+  relay: t("The relay rejected the copy. It may be too large."),
+  "too large": t(
     "The copy exceeds the note size limit. Shorten it in the other editor, then reload this page.",
-  "newer version": "A newer version of Skein edited this note. Reload to resume publishing.",
-  bug: "The copy could not be kept up to date. Reload to try again.",
+  ),
+  "newer version": t("A newer version of Skein edited this note. Reload to resume publishing."),
+  bug: t("The copy could not be kept up to date. Reload to try again."),
 } as const;
 
 /** Warns about a published copy, because a user may assume that nobody can read a trashed note. */
-export const trashedMessage = (what: string, published: PublishedNote | undefined): string =>
-  published === undefined
-    ? `${what} is in the trash.`
-    : `${what} is in the trash. Its published copy stays open on the relay until somebody empties it.`;
+export function trashedMessage(
+  quotedTitle: string | undefined,
+  published: PublishedNote | undefined,
+): string {
+  const trashed =
+    quotedTitle === undefined
+      ? t("This note is in the trash.")
+      : t("{quotedTitle} is in the trash.", { quotedTitle });
+  return published === undefined
+    ? trashed
+    : `${trashed} ${t("Its published copy stays open on the relay until somebody empties it.")}`;
+}
 
 /** Returns example code for connecting an editor to the copy. */
 export function connectionExample({ server, room, token }: RoomAddress): string {
   const options = token === undefined ? "" : `\n  { params: { token: ${JSON.stringify(token)} } },`;
+  // Untranslated: source code.
   return `import * as Y from "yjs";
 import { WebsocketProvider } from "y-websocket";
 

@@ -1,12 +1,13 @@
 /** Moves a note or folder to the trash, says what that means for outside readers, and offers to undo it. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { trashedMessage } from "./publish-words.ts";
 
 export const setTrashed = (space: Space, id: DocumentId, isTrashed: boolean): void =>
-  attempt(space.trashNote(id, isTrashed), "The note could not be moved. Please try again.");
+  attempt(space.trashNote(id, isTrashed), t("The note could not be moved. Please try again."));
 
 export async function trashWithUndo(space: Space, id: DocumentId, name: string): Promise<void> {
   const tree = space.tree.get();
@@ -16,13 +17,18 @@ export async function trashWithUndo(space: Space, id: DocumentId, name: string):
   const links = space.guestLinks.get() ?? (await space.readGuestLinks().catch(() => []));
   const words =
     row?.kind === "folder"
-      ? `“${name}” and its contents are in the trash.`
-      : trashedMessage(`“${name}”`, space.notes.get().find((note) => note.id === id)?.published);
+      ? t("“{name}” and its contents are in the trash.", { name })
+      : trashedMessage(
+          t("“{name}”", { name }),
+          space.notes.get().find((note) => note.id === id)?.published,
+        );
   const endsLinks = links.some(({ note, state }) => state === "open" && tree.isWithin(note, id));
   showNotice(
-    endsLinks ? `${words} Its guest links end unless you restore it within a minute.` : words,
+    endsLinks
+      ? `${words} ${t("Its guest links end unless you restore it within a minute.")}`
+      : words,
     {
-      label: "Undo",
+      label: t("Undo"),
       run: () => setTrashed(space, id, false),
     },
   );

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { t } from "../../language/t.ts";
 import {
   MessageDialog,
   type MessageDialogProps,
@@ -7,7 +8,7 @@ import {
 import { TaskForm } from "./task-form.tsx";
 
 export function MessageTaskDialog(props: MessageDialogProps): ReactNode {
-  return <MessageDialog {...props} title="Create task" form={MessageTaskForm} />;
+  return <MessageDialog {...props} title={t("Create task")} form={MessageTaskForm} />;
 }
 
 function MessageTaskForm(props: MessageFormProps): ReactNode {

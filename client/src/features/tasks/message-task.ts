@@ -1,8 +1,10 @@
 /** Turns a chat message into a task: the notes that it can go to, and who could then read it. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { compareText } from "../../language/format.ts";
+import { t } from "../../language/t.ts";
 import type { Roster } from "../../model/chat/roster.ts";
 import { type Content, Text } from "../../model/content/content.ts";
-import { noteLabel } from "../../model/note/note-labels.ts";
+import { noteLabel, taskNoteTitle, shownTitle } from "../../model/note/note-labels.ts";
 import { bindAssignees } from "../../model/tasks/bind-assignees.ts";
 import { dueText } from "../../model/tasks/due-date.ts";
 import { assigneesOf } from "../../model/tasks/task.ts";
@@ -11,8 +13,6 @@ import type { App } from "../../runtime/api/app.ts";
 import { hasGuests, noteAudiences } from "../../runtime/api/audiences.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { audienceSuffix, outsidersOf } from "../notes/sharing/audience-text.ts";
-
-export const newNoteTitle = "To do";
 
 export interface TaskTarget {
   readonly value: string;
@@ -50,19 +50,19 @@ export async function taskTargets(app: App, from: Space): Promise<TaskTarget[]> 
         title,
       }));
   });
-  const lists = notes.filter(({ title, isWider }) => title === newNoteTitle && !isWider);
+  const lists = notes.filter(({ title, isWider }) => title === taskNoteTitle && !isWider);
   const fresh = (space: Space | undefined, readers: string): TaskTarget => ({
     value: readers,
-    label: `New note “${newNoteTitle}” · ${readers}`,
+    label: `${t("New note “{title}”", { title: shownTitle(taskNoteTitle) })} · ${readers}`,
     space,
     note: undefined,
     isWider: false,
   });
   const shared =
     lists.find(({ space }) => space.tag === from.tag) ??
-    fresh(from, outer === from ? "Whole space" : "This conversation");
-  const own = lists.find(({ kind }) => kind === "me") ?? fresh(undefined, "Only me");
-  notes.sort((a, b) => a.label.localeCompare(b.label));
+    fresh(from, outer === from ? t("Whole space") : t("This conversation"));
+  const own = lists.find(({ kind }) => kind === "me") ?? fresh(undefined, t("Only me"));
+  notes.sort((a, b) => compareText(a.label, b.label));
   return [...new Set([...(isWritable(from) ? [shared] : []), own, ...notes])];
 }
 
@@ -84,7 +84,10 @@ export function assigneeWarning(text: string, { space }: TaskTarget, roster: Ros
   });
   return names.length === 0
     ? ""
-    : `${formatNames(names)} cannot read that note, and will not see the task.`;
+    : t(
+        "{names} {count, plural, =1 {cannot} other {cannot}} read that note, and will not see the task.",
+        { names: formatNames(names), count: names.length },
+      );
 }
 
 /** `href` is the message's URL and `due` is the due date. Either can be empty. */
@@ -95,7 +98,10 @@ export function taskLine(text: string, href: string, due: string, roster: Roster
       ? [{ text: task + date, marks: {} }]
       : [
           { text: `${task} (`, marks: {} },
-          { text: "message", marks: { link: { href } } },
+          {
+            text: t("message", { context: "link from a task to its source" }),
+            marks: { link: { href } },
+          },
           { text: `)${date}`, marks: {} },
         ];
   return bindAssignees([new Text(runs)], roster, true);

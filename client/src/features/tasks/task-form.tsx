@@ -1,6 +1,7 @@
 /** Creates a task. Copying a message to a wider audience needs a separate confirmation. */
 import { type ReactNode, useCallback, useMemo, useRef, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { messagePlainText } from "../../model/chat/markdown.ts";
 import { editableText } from "../../model/chat/member-mentions.ts";
 import { pathOf } from "../../model/places/place.ts";
@@ -8,7 +9,6 @@ import { dueText } from "../../model/tasks/due-date.ts";
 import { assigneesOf } from "../../model/tasks/task.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { announceTask, notAnnounced } from "../../runtime/api/announce-task.ts";
-import { counted } from "../../model/text/list-words.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Choice, Switch, TextField } from "../../ui/field.tsx";
 import { Form } from "../../ui/form.tsx";
@@ -23,12 +23,12 @@ import { DueField } from "../notes/aids/due-dialog.tsx";
 import {
   assigneeWarning,
   hasOutsideReaders,
-  newNoteTitle,
   taskLine,
   type TaskTarget,
   taskTargets,
 } from "./message-task.ts";
 import { useOpen } from "../../ui/use-open.ts";
+import { taskNoteTitle } from "../../model/note/note-labels.ts";
 import "../chat/share-dialog.css";
 
 interface TaskFormProps extends Pick<MessageFormProps, "from" | "onClose"> {
@@ -39,7 +39,7 @@ interface TaskFormProps extends Pick<MessageFormProps, "from" | "onClose"> {
 
 export function AddTaskDialog(props: Omit<TaskFormProps, "from">): ReactNode {
   return (
-    <Dialog title="Add task" onClose={props.onClose}>
+    <Dialog title={t("Add task")} onClose={props.onClose}>
       <TaskForm {...props} from={useSpace()} />
     </Dialog>
   );
@@ -87,8 +87,8 @@ function Fields({ from, source, onCreated, onClose, offered }: FieldsProps): Rea
   const warning =
     source &&
     copyWarning(source, {
-      audience: target?.isWider && "People who cannot read this message can read that note.",
-      expiry: "The task does not disappear with the message.",
+      audience: target?.isWider && t("People who cannot read this message can read that note."),
+      expiry: t("The task does not disappear with the message."),
     });
   const unreadable = target && assigneeWarning(`${text} ${assignee}`, target, roster);
   const isReady = target !== undefined && text.trim() !== "" && (!warning || isConfirmed);
@@ -101,25 +101,26 @@ function Fields({ from, source, onCreated, onClose, offered }: FieldsProps): Rea
     }
     const tag = target.space?.tag ?? (await app.onlyMe?.(from.within ?? from.tag));
     const space = tag && app.space(tag);
-    if (space === undefined) return setProblem("That note is no longer available. Choose another.");
+    if (space === undefined)
+      return setProblem(t("That note is no longer available. Choose another."));
     const files = await taskFiles(message && hasFiles ? message.files : [], from, space);
     if (files === undefined)
-      return setProblem("A file could not be downloaded. Connect, or leave the files out.");
+      return setProblem(t("A file could not be downloaded. Connect, or leave the files out."));
     const note =
-      target.note ?? created.current.get(chosen) ?? (await space.createNote(newNoteTitle));
+      target.note ?? created.current.get(chosen) ?? (await space.createNote(taskNoteTitle));
     created.current.set(chosen, note);
     const path = source && pathOf({ ...source.place, kind: "channel" });
     const href = path ? `${location.origin}${location.pathname}#${path}` : "";
     const task = `${text.trim()} ${assignee}`;
     const line = taskLine(task, href, due, roster);
     if ((await (await space.tasks?.())?.add(note, line, files)) !== "saved")
-      return setProblem("That note is read-only or was deleted. Choose another.");
+      return setProblem(t("That note is read-only or was deleted. Choose another."));
     const assignees = assigneesOf({ parts: [{ text: task }] }, roster);
     attempt(announceTask(space, note, `${task} ${due && dueText(due)}`, assignees), notAnnounced);
     onCreated?.(assignees.some((id) => roster.get(id)?.isMe));
     onClose();
-    showNotice("Task created.", {
-      label: "View",
+    showNotice(t("Task created."), {
+      label: t("View"),
       run: () => go({ kind: "note", space: space.tag, note }),
     });
   };
@@ -127,18 +128,18 @@ function Fields({ from, source, onCreated, onClose, offered }: FieldsProps): Rea
     if (isBusy) return;
     setBusy(true);
     create()
-      .catch(() => setProblem("The task could not be saved. Please try again."))
+      .catch(() => setProblem(t("The task could not be saved. Please try again.")))
       .finally(() => setBusy(false));
   };
 
   return (
     <Form className="dialog-content" onSubmit={submit}>
-      <TextField label="Task" value={text} onChange={setText} spellCheck startsFocused />
+      <TextField label={t("Task")} value={text} onChange={setText} spellCheck startsFocused />
       <Choice
-        label="Assign to"
+        label={t("Assign to")}
         value={assignee}
         options={[
-          { value: "", label: "Whoever the task mentions" },
+          { value: "", label: t("Whoever the task mentions") },
           ...roster.offered.map((label) => ({ value: `@${label}`, label })),
         ]}
         onChange={setAssignee}
@@ -146,11 +147,13 @@ function Fields({ from, source, onCreated, onClose, offered }: FieldsProps): Rea
       <DueField value={due} onChange={setDue} />
       {message && message.files.length > 0 && (
         <Switch isOn={hasFiles} onChange={setHasFiles}>
-          Include {counted(message.files.length, "file")}
+          {t("Include {count, plural, one {# file} other {# files}}", {
+            count: message.files.length,
+          })}
         </Switch>
       )}
       <Choice
-        label="Add to note"
+        label={t("Add to note")}
         value={chosen}
         options={targets}
         onChange={(value) => {
@@ -167,12 +170,12 @@ function Fields({ from, source, onCreated, onClose, offered }: FieldsProps): Rea
         <>
           <p className="shared-warning">{warning}</p>
           <Switch isOn={isConfirmed} onChange={setConfirmed}>
-            Add it anyway
+            {t("Add it anyway")}
           </Switch>
         </>
       )}
       <CopyActions problem={problem} isBusy={isBusy} isReady={isReady} onClose={onClose}>
-        Create task
+        {t("Create task")}
       </CopyActions>
     </Form>
   );

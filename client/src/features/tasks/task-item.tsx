@@ -1,9 +1,10 @@
 /** One row of the Tasks view. */
 import { type ReactNode, useId, useState } from "react";
+import { t } from "../../language/t.ts";
 import type { Roster } from "../../model/chat/roster.ts";
 import { noteLabel } from "../../model/note/note-labels.ts";
 import { pathOf, placeOf } from "../../model/places/place.ts";
-import { readableDay, withReadableDates } from "../../model/tasks/due-date.ts";
+import { withReadableDates } from "../../model/tasks/due-date.ts";
 import type { TaskPart } from "../../model/tasks/task.ts";
 import { safeAddress } from "../../model/text/linkify.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -12,6 +13,7 @@ import { wantedAnchor } from "../notes/source/anchors.ts";
 import type { TaskRow } from "./task-rows.ts";
 import { audienceSuffix } from "../notes/sharing/audience-text.ts";
 import { useOutsiders } from "../notes/sharing/use-sharing.ts";
+import { readableDay } from "../../model/tasks/date-text.ts";
 
 interface TaskItemProps {
   readonly row: TaskRow;
@@ -28,7 +30,7 @@ export function TaskItem({ row, roster, isDone, onTick, onDate }: TaskItemProps)
   const textId = useId();
   const isReader = useObservable(space.myRole) === "reader";
   const [saving, setSaving] = useState<boolean>();
-  const date = task.due ? readableDay(task.due) : task.hasInvalidDate && "Unclear date";
+  const date = task.due ? readableDay(task.due) : task.hasInvalidDate && t("Unclear date");
   return (
     <li className="task">
       <label className="task-box">
@@ -51,10 +53,10 @@ export function TaskItem({ row, roster, isDone, onTick, onDate }: TaskItemProps)
             const shown = <Part key={at} part={part} roster={roster} />;
             return part.isStruck ? <s key={at}>{shown}</s> : shown;
           })}
-          {task.parts.length === 0 && "Untitled task"}
+          {task.parts.length === 0 && t("Untitled task")}
         </p>
         {task.hasUnknownRule && (
-          <p className="text-aside">Will not repeat: the rule or date is not understood.</p>
+          <p className="text-aside">{t("Will not repeat: the rule or date is not understood.")}</p>
         )}
         <a
           className="task-note"
@@ -69,7 +71,7 @@ export function TaskItem({ row, roster, isDone, onTick, onDate }: TaskItemProps)
         <span className="task-date">{date}</span>
       ) : (
         <BareButton className="task-date" aria-describedby={textId} onPress={onDate}>
-          {date ?? "Add date"}
+          {date ?? t("Add date")}
         </BareButton>
       )}
     </li>

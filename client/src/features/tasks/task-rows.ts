@@ -1,5 +1,6 @@
 /** The rows of the Tasks view: tasks from all shared and private notes, by date. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { Roster } from "../../model/chat/roster.ts";
 import { localDay } from "../../model/tasks/due-date.ts";
 import { assigneesOf, type Task } from "../../model/tasks/task.ts";
@@ -58,8 +59,10 @@ export const latestFirst = (a: TaskRow, b: TaskRow): number =>
   compare(b.task.due ?? "", a.task.due ?? "") || byDate(b, a);
 
 export function headingOf(due: string | undefined, nowMs: number): string {
-  if (due === undefined) return "No date";
+  if (due === undefined) return t("No date");
   const today = localDay(nowMs);
-  if (due <= today) return due === today ? "Today" : "Overdue";
-  return due <= localDay(nowMs, 7) ? "Next 7 days" : "Later";
+  if (due <= today) return due === today ? t("Today") : t("Overdue");
+  return due <= localDay(nowMs, 7)
+    ? t("Next 7 days")
+    : t("Later", { context: "tasks due after next week" });
 }

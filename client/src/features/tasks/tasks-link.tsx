@@ -1,6 +1,7 @@
 /** The link to the Tasks view. */
 import { type ReactNode, useEffect } from "react";
 import { ListChecks } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { pathOf, type Place } from "../../model/places/place.ts";
 import { useShown } from "../../ui/observable.ts";
 import { useSpace } from "../common/app-context.ts";
@@ -32,7 +33,7 @@ export function TasksLink({ place }: { readonly place: Place }): ReactNode {
           place.list === "tasks" && { "aria-current": "page" as const })}
       >
         <ListChecks aria-hidden />
-        <span className="row-label">Tasks</span>
+        <span className="row-label">{t("Tasks")}</span>
       </a>
     </div>
   );

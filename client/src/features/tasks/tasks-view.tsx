@@ -1,6 +1,7 @@
 /** The page of tasks from all notes that this user can read. */
 import { Fragment, type ReactNode, useCallback, useMemo, useState } from "react";
 import { ListChecks, Plus } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { unknownRuleWarning } from "../../model/tasks/task.ts";
 import { Cell } from "../../platform/observable.ts";
 import { allAudiences, noteAudiences } from "../../runtime/api/audiences.ts";
@@ -16,6 +17,7 @@ import { useSpace } from "../common/app-context.ts";
 import { useRoster } from "../common/use-roster.ts";
 import { TaskItem } from "./task-item.tsx";
 import { byDate, headingOf, isMine, latestFirst, type TaskRow, taskRows } from "./task-rows.ts";
+import { localDay } from "../../model/tasks/due-date.ts";
 import "./tasks-view.css";
 
 const DueDialog = later(async () => (await import("../notes/aids/due-dialog.tsx")).DueDialog);
@@ -25,11 +27,11 @@ const firstRows = 30;
 const moreRows = 200;
 const showsMine = new Cell(true);
 const leaveOpen = (): void => {};
-const failed = "The task could not be changed. Please try again.";
+const failed = t("The task could not be changed. Please try again.");
 const stateMessages = {
-  reading: "Checking notes for tasks…",
-  syncing: "Some notes are still syncing, so tasks may be missing.",
-  failed: "Some notes could not be read. Open this page again to retry.",
+  reading: t("Checking notes for tasks…"),
+  syncing: t("Some notes are still syncing, so tasks may be missing."),
+  failed: t("Some notes could not be read. Open this page again to retry."),
   current: "",
 } as const;
 
@@ -37,8 +39,8 @@ const stateMessages = {
 async function save({ audience, note, task }: TaskRow, change: TaskChange): Promise<boolean> {
   const result = await (await audience.space.tasks?.())?.change(note, task, change);
   if (result === "gone")
-    showNotice("This task was just edited or deleted, so nothing was changed.");
-  if (result === "refused") showNotice("This note is read-only on this device.");
+    showNotice(t("This task was just edited or deleted, so nothing was changed."));
+  if (result === "refused") showNotice(t("This note is read-only on this device."));
   return result === "saved";
 }
 
@@ -82,13 +84,15 @@ export function TasksView(): ReactNode {
     setTicked([]);
   };
   const groups = Map.groupBy(rows.slice(0, countMax), ({ task }) =>
-    showsFinished ? "Finished" : headingOf(task.due, nowMs),
+    showsFinished ? t("Finished") : headingOf(task.due, nowMs),
   );
+  const isOverdue = ({ task: { due } }: TaskRow): boolean =>
+    due !== undefined && due < localDay(nowMs);
   return (
     <>
       <header className="bar">
         <ListChecks className="bar-icon" aria-hidden />
-        <h1 className="bar-title">Tasks</h1>
+        <h1 className="bar-title">{t("Tasks")}</h1>
         <div className="tasks-filter">
           {[true, false].map((mine) => (
             <BareButton
@@ -96,7 +100,7 @@ export function TasksView(): ReactNode {
               aria-pressed={mine === onlyMine}
               onPress={() => showsMine.set(mine)}
             >
-              {mine ? "Mine" : "Everyone’s"}
+              {mine ? t("Mine") : t("Everyone’s")}
             </BareButton>
           ))}
         </div>
@@ -104,26 +108,31 @@ export function TasksView(): ReactNode {
       <div className="tasks" data-state={state}>
         <div className="tasks-actions">
           <Button icon={<Plus aria-hidden />} onPress={() => setAdding(true)}>
-            Add task
+            {t("Add task")}
           </Button>
           <Button look="quiet" onPress={() => showFinished(!showsFinished)}>
-            {showsFinished ? "Show open" : "Show finished"}
+            {showsFinished ? t("Show open") : t("Show finished")}
           </Button>
         </div>
         <output className="text-caption">{isLate && stateMessages[state]}</output>
         {hasBlocked && (
-          <p className="text-caption">Tasks in conversations hidden by blocking are not listed.</p>
+          <p className="text-caption">
+            {t("Tasks in conversations hidden by blocking are not listed.")}
+          </p>
         )}
         {rows.length === 0 && state === "current" && (
           <p className="panel-quiet">
-            No {showsFinished ? "finished" : "open"} tasks{onlyMine && " are assigned to you"}. In a
-            note, type [ ] to start a task, @ to assign it and /due to give it a date.
+            {emptyText(showsFinished, onlyMine)}{" "}
+            {t("In a note, type [ ] to start a task, @ to assign it and /due to give it a date.")}
           </p>
         )}
         {Array.from(groups, ([heading, group]) => (
           <Fragment key={heading}>
             <h2 className="tasks-heading">{heading}</h2>
-            <ul aria-label={heading}>
+            <ul
+              aria-label={heading}
+              data-overdue={(!showsFinished && group.some(isOverdue)) || undefined}
+            >
               {group.map((row) => (
                 <TaskItem
                   key={row.key}
@@ -139,7 +148,7 @@ export function TasksView(): ReactNode {
         ))}
         {rows.length > countMax && (
           <Button look="quiet" onPress={() => setCountMax(countMax + moreRows)}>
-            Show more ({rows.length - countMax})
+            {t("Show more ({count})", { count: rows.length - countMax })}
           </Button>
         )}
       </div>
@@ -165,4 +174,11 @@ export function TasksView(): ReactNode {
       )}
     </>
   );
+}
+
+function emptyText(showsFinished: boolean, onlyMine: boolean): string {
+  if (!onlyMine) return showsFinished ? t("No finished tasks.") : t("No open tasks.");
+  return showsFinished
+    ? t("No finished tasks are assigned to you.")
+    : t("No open tasks are assigned to you.");
 }

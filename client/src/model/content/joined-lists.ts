@@ -34,6 +34,7 @@ function combined({ name, attributes, children }: Element, added: Content): Elem
 /** Names the boundary between two lists of one kind before `at`, if any, by its adjacent items. */
 function seamsAt(content: Content, at: number): string[] {
   const [a, b] = [content[at - 1], content[at]];
+  // Untranslated: a node name.
   const isSeam =
     a instanceof Element && b instanceof Element && a.name === b.name && a.name.endsWith("List");
   return isSeam ? [`after ${a.children.at(-1)?.key}`, `before ${b.children[0]?.key}`] : [];

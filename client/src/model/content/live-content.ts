@@ -55,6 +55,7 @@ export class LiveContent {
       this.put(rewordedInPlace(this.content, content), origin, { ...options, movesLines: false });
     if (isSame(this.content, content)) return;
     const { doc } = this.#fragment;
+    // Untranslated: an error for programs.
     if (doc === null) throw new Error("The fragment is not attached to a Yjs document.");
     doc.transact(
       () => writeContent(this.#fragment, content, (type) => this.#parts(type), options),

@@ -25,6 +25,7 @@ function mapReferences(
 
 /** A label is the author's own text, so it stays. */
 const untitled = ({ name, attributes: { label } }: Element, note: string): Element =>
+  // Untranslated: stored, and compared between copies.
   new Element(name, { note, title: "Private note", ...(label !== undefined && { label }) }, []);
 
 /** The links keep working for those who can read their targets. */

@@ -1,6 +1,7 @@
 /** The callout node: a highlighted box, in the five kinds of GitHub's Markdown alerts. */
 import { InputRule, mergeAttributes, Node } from "@tiptap/core";
 import { findWrapping } from "@tiptap/pm/transform";
+import { t } from "../../language/t.ts";
 
 export const calloutKinds = ["note", "tip", "important", "warning", "caution"] as const;
 export type CalloutKind = (typeof calloutKinds)[number];
@@ -17,8 +18,16 @@ declare module "@tiptap/core" {
 export const isCalloutKind = (kind: unknown): kind is CalloutKind =>
   calloutKinds.some((each) => each === kind);
 
+const calloutNames: Readonly<Record<CalloutKind, string>> = {
+  note: t("Note", { context: "callout type" }),
+  tip: t("Tip"),
+  important: t("Important"),
+  warning: t("Warning"),
+  caution: t("Caution"),
+};
+
 export const calloutName = (kind: CalloutKind): string =>
-  `${kind.charAt(0).toUpperCase()}${kind.slice(1)}`;
+  calloutNames[isCalloutKind(kind) ? kind : "note"];
 
 export const Callout = Node.create({
   name: "callout",

@@ -2,6 +2,8 @@
  * The marks for underline, highlight and text colour. Colours are stored by name, and the
  * stylesheet picks legible values for light and dark mode. The names are CSS colour names, so
  * external editors and exports show something similar.
+ *
+ * Untranslated: imports match the English labels. The colour panel has its own.
  */
 import { Mark, mergeAttributes } from "@tiptap/core";
 

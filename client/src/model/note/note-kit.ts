@@ -32,6 +32,7 @@ import { TableRow } from "@tiptap/extension-table/row";
 import { Text } from "@tiptap/extension-text";
 import { Dropcursor } from "@tiptap/extensions/drop-cursor";
 import { Gapcursor } from "@tiptap/extensions/gap-cursor";
+import { t } from "../../language/t.ts";
 import { Callout } from "./callout.ts";
 import { colourMarks } from "./colour-marks.ts";
 import { Link } from "./link-mark.ts";
@@ -48,6 +49,11 @@ const unchecked = { HTMLAttributes: { spellcheck: "false" } };
 /** Tiptap's rules delete asterisks and underscores that are not markup. The editor has its own (emphasis.ts). */
 const withoutRules = { addInputRules: () => [], addPasteRules: () => [] };
 
+const checkboxLabel = ({ textContent: task }: { readonly textContent: string }): string =>
+  task === ""
+    ? t("Task item checkbox for empty task item")
+    : t("Task item checkbox for {task}", { task });
+
 export const noteKit: Extensions = [
   Document,
   Paragraph,
@@ -63,7 +69,7 @@ export const noteKit: Extensions = [
   ListItem,
   ListKeymap,
   TaskList,
-  TaskItem.configure({ nested: true }),
+  TaskItem.configure({ nested: true, a11y: { checkboxLabel } }),
   NoteTable,
   TableRow,
   TableHeader,

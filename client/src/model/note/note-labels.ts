@@ -2,11 +2,22 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
+import { t } from "../../language/t.ts";
 
 const foldersMax = 4;
 const folderCharsMax = 40;
 const suffixesByTree = new WeakMap<NoteTree, ReadonlyMap<DocumentId, string>>();
 
+// Untranslated: stored, and matched to find the note that new tasks go to.
+export const taskNoteTitle = "To do";
+
+export const translatedTitle = (title: string): string =>
+  title === taskNoteTitle ? t("To do", { context: "note title" }) : title;
+
+/** A title for display, which is never empty. */
+export const shownTitle = (title = ""): string => translatedTitle(title.trim()) || t("Untitled");
+
+// Untranslated: a `[[link]]` must name the same note in every language.
 const titleOf = (note: CatalogNote | undefined): string => note?.title.trim() || "Untitled";
 /** Brackets would end a `[[link]]`. */
 const plain = (text: string): string => text.replaceAll(/[[\]\s]+/gu, " ").trim();
@@ -14,9 +25,19 @@ const keyOf = (text: string): string => plain(text).normalize().toLowerCase();
 
 /** "Budget", or "Budget (Orchard)" if another note has that title. */
 export const noteLabel = (tree: NoteTree, id: DocumentId): string =>
+  shownTitle(tree.get(id)?.title) + shownSuffix(tree, id);
+
+/** The part of `noteLabel` after the title. */
+export const shownSuffix = (tree: NoteTree, id: DocumentId): string =>
+  labelSuffix(tree, id).replaceAll(/(?<=^ \(| \/ )(?:top level|Untitled)(?=[,)]| \/)/gu, (name) =>
+    name === "Untitled" ? t("Untitled") : t("top level"),
+  );
+
+/** `noteLabel` in English, as a `[[link]]` gives it. */
+export const linkLabel = (tree: NoteTree, id: DocumentId): string =>
   titleOf(tree.get(id)) + labelSuffix(tree, id);
 
-/** The part of `noteLabel` after the title. Empty for a unique title. */
+/** The part of `linkLabel` after the title. Empty for a unique title. */
 export function labelSuffix(tree: NoteTree, id: DocumentId): string {
   const suffixes = suffixesByTree.get(tree) ?? suffixesIn(tree);
   suffixesByTree.set(tree, suffixes);

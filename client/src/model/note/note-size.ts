@@ -2,6 +2,7 @@
  * The size limit of a note. It applies only to local edits: concurrent ones can add up to more,
  * and rejecting any of them would lose text.
  */
+import { t } from "../../language/t.ts";
 
 export interface NoteSize {
   /** UTF-16 code units, plus about two for each element. */
@@ -12,7 +13,7 @@ export interface NoteSize {
 
 export const noteSizeMax: NoteSize = { characters: 5_000_000, blocks: 100_000 };
 
-export const noteLimitText = "A note can hold 5 million characters or 100,000 paragraphs.";
+export const noteLimitText = t("A note can hold 5 million characters or 100,000 paragraphs.");
 
 /** An oversized note can still be changed in ways that do not make it larger. */
 export const growsPastLimit = (after: NoteSize, before: NoteSize = noteSizeMax): boolean =>

@@ -1,4 +1,5 @@
 /** Reads and edits a task's due date, which is part of its text so that every export keeps it. */
+import { dateKinds, dateText } from "./date-text.ts";
 
 export interface TaskDate {
   /** The range of the date with its marker, brackets, time and repeater. */
@@ -73,26 +74,16 @@ const isInSentence = ({ before }: TaskDate): boolean => /^\w+\s+$/u.test(before)
 export const isPlainField = (field: TaskDate): boolean =>
   field.day !== undefined && !isInSentence(field) && !/\d/u.test(field.after);
 
-/** "5 Mar 2027". */
-export const readableDay = (day: string): string =>
-  new Date(day).toUTCString().slice(5, 16).replace(/^0/u, "");
-
-const fieldLabels = [
-  ["due", "due"],
-  ["scheduled", "scheduled"],
-  ["start", "starts"],
-] as const;
-
 /** The text to show in place of each date field, such as "due 5 Mar 2027". */
-export const readableDates = (text: string): TextEdit[] =>
-  fieldLabels.flatMap(([kind, label]) =>
+export const readableDates = (text: string, format = dateText): TextEdit[] =>
+  dateKinds.flatMap((kind) =>
     datesIn(text, kind)
       .filter(isPlainField)
-      .map(({ from, to, day = "" }) => ({ from, to, text: `${label} ${readableDay(day)}` })),
+      .map(({ from, to, day = "" }) => ({ from, to, text: format(kind, day) })),
   );
 
-export const withReadableDates = (text: string): string =>
-  readableDates(text)
+export const withReadableDates = (text: string, format = dateText): string =>
+  readableDates(text, format)
     .sort((a, b) => b.from - a.from)
     .reduce((shown, edit) => shown.slice(0, edit.from) + edit.text + shown.slice(edit.to), text);
 

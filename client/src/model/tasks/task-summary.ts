@@ -1,6 +1,7 @@
 import { namesAfterAt } from "../chat/inlines.ts";
 import type { Roster } from "../chat/roster.ts";
 import { readableDates, withReadableDates } from "./due-date.ts";
+import { storedDateText } from "./date-text.ts";
 
 const unitsMax = 300;
 
@@ -12,7 +13,7 @@ export function taskSummary(text: string, roster: Roster): string {
     const isBeforeDate = readableDates(after).some((date) => date.from === 0);
     return isBeforeDate ? `${before} ${after}` : line;
   }, text);
-  return withReadableDates(withoutNames)
+  return withReadableDates(withoutNames, storedDateText)
     .replaceAll(/(?<![a-z\d])@/giu, "")
     .replaceAll(/\s+/gu, " ")
     .trim()

@@ -1,4 +1,5 @@
 /** A note's to-do item as task lists show it, and the members that it is assigned to. */
+import { t } from "../../language/t.ts";
 import { namesAfterAt } from "../chat/inlines.ts";
 import type { Roster } from "../chat/roster.ts";
 
@@ -26,8 +27,9 @@ export interface Task {
   readonly hasUnknownRule?: true;
 }
 
-export const unknownRuleWarning =
-  "This task will not repeat, because Skein does not understand its rule or date. Use a rule such as “🔁 every 2 weeks”.";
+export const unknownRuleWarning = t(
+  "This task will not repeat, because Skein does not understand its rule or date. Use a rule such as “🔁 every 2 weeks”.",
+);
 
 export const taskText = ({ parts }: Pick<Task, "parts">): string =>
   parts

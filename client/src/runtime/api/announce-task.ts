@@ -1,10 +1,11 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { assignmentText } from "../../model/chat/assignment.ts";
 import { taskSummary } from "../../model/tasks/task-summary.ts";
 import { rosterOf } from "./roster.ts";
 import type { Space } from "./space.ts";
 
-export const notAnnounced = "The person you assigned the task to could not be notified.";
+export const notAnnounced = t("The person you assigned the task to could not be notified.");
 
 /** Notifies the assignees who can read the note, except the user. Rejects if the comment is refused. */
 export async function announceTask(
@@ -19,8 +20,10 @@ export async function announceTask(
     return member === undefined || member.isMe || member.hasLeft ? [] : member.label;
   });
   if (labels.length === 0 || space.tree.get().get(note)?.template !== false) return;
+  // Untranslated: stored, and translated by `shownSummary`.
   const comment = assignmentText(labels, taskSummary(text, roster) || "Untitled task");
   const comments = await space.openComments(note);
   const { kind } = await comments.channel.post(comment).finally(() => comments.close());
+  // Untranslated: an error for programs.
   if (kind !== "posted") throw new Error(`The assignment was not posted: ${kind}.`);
 }

@@ -19,6 +19,7 @@ export async function planDeletion(
 ): Promise<DeletionPlan> {
   await held.whole;
   const space = held.space(tag);
+  // Untranslated: an error for programs.
   if (space === undefined) throw new Error(`The space ${tag} is not open on this device.`);
   let traces = await traceAll(held, space, notes);
   if (!traces.every(({ isComplete }) => isComplete)) {

@@ -4,6 +4,7 @@
  * authors.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import { t, withoutIsolates } from "../../language/t.ts";
 import { type Content, Element, isSame, type Piece, sizeOf } from "../../model/content/content.ts";
 import { merge } from "../../model/content/merge.ts";
 import { NoteSchemaFilter } from "../../model/content/note-form.ts";
@@ -151,7 +152,8 @@ async function savePrivately(held: NoteSpaces, from: NoteRef): Promise<NoteRef |
     await copyFiles(from, to, content);
     kept.text.put(content, copyOrigin);
     await kept.commit();
-    await space.catalog.createNotes([{ id: to.note, title: `${guests.name.get()} (guest edits)` }]);
+    const title = withoutIsolates(t("{title} (guest edits)", { title: guests.name.get() }));
+    await space.catalog.createNotes([{ id: to.note, title }]);
   });
   return to;
 }

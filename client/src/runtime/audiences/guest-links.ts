@@ -4,12 +4,13 @@
  */
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { until } from "../../platform/observable.ts";
 import { type GuestLink, type GuestRole, SharingRefused } from "../api/note-sharing.ts";
 import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 import { hostsGuests } from "../core/space-kind.ts";
-import { awaitRevocations, revocationPending } from "../devices/await-revocations.ts";
+import { awaitRevocations } from "../devices/await-revocations.ts";
 import { changeMember } from "../keys/key-change.ts";
 import {
   type NoteRef,
@@ -55,7 +56,12 @@ export async function createGuestLink(
   // The new space's first keys exclude the devices that are revoked in its parent, so pending
   // revocations must finish first.
   if (!(await awaitRevocations(parent.core, held.personal.get())))
-    throw new SharingRefused(`The link was not created: ${revocationPending}.`);
+    throw new SharingRefused(
+      t(
+        "The link was not created: a device revocation is still being sent; try again when in sync.",
+      ),
+    );
+  // Untranslated: stored as a name.
   const name = Array.from(row.title.trim()).slice(0, nameCharactersMax).join("") || "Untitled";
   const { tag } = await held.found("shared", name, core.identity(), {
     within: parent.tag,
@@ -63,6 +69,7 @@ export async function createGuestLink(
   });
   try {
     const space = held.space(tag);
+    // Untranslated: an error for programs.
     if (space === undefined) throw new Error(`The space ${tag} is not open on this device.`);
     await space.catalog.createNotes([{ id: guestNoteId(tag), title: row.title }]);
     await (await import("./guest-copy.ts")).syncGuestCopy(source, space, role);
@@ -89,7 +96,7 @@ export async function renewGuestLink(
   checkShareable(parentOf(held, source.space), source);
   const guests = held.space(space);
   if (guests === undefined || !hostsGuests(guests.core))
-    throw new SharingRefused("Only the member who created a link can replace it.");
+    throw new SharingRefused(t("Only the member who created a link can replace it."));
   return inviteGuests(guests, role);
 }
 
@@ -97,9 +104,11 @@ function checkShareable(parent: NoteSpace, { space, note }: NoteRef): CatalogNot
   const row = requireNote({ space, note });
   const mayInvite = parent.core.mayWrite && parent.ownership.get().invitableRole !== undefined;
   if (!space.core.mayWrite || !mayInvite)
-    throw new SharingRefused("Only members who can invite to this space can create guest links.");
+    throw new SharingRefused(
+      t("Only members who can invite to this space can create guest links."),
+    );
   if (parent.sync.get().network.kind !== "connected")
-    throw new SharingRefused("Connect to the relay to create a link.");
+    throw new SharingRefused(t("Connect to the relay to create a link."));
   return row;
 }
 
@@ -108,7 +117,9 @@ async function inviteGuests(space: NoteSpace, role: GuestRole): Promise<string> 
   const expiresMs = space.core.device.env.clock.now() + linkLifeMs;
   const invite = await space.createInvite({ role, expiresMs, uses: undefined });
   if (invite.kind === "link") return invite.url;
-  throw new SharingRefused(`The relay did not accept the link (${invite.detail}).`);
+  throw new SharingRefused(
+    t("The relay did not accept the link ({detail}).", { detail: invite.detail }),
+  );
 }
 
 /** A private relay refuses a new space at first, until the parent space has vouched for it. */

@@ -3,6 +3,7 @@
  * trashing the original. Also merges "late" edits, which reach the original afterwards.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { type Content, isSame } from "../../model/content/content.ts";
 import { merge } from "../../model/content/merge.ts";
 import { NoteSchemaFilter } from "../../model/content/note-form.ts";
@@ -26,8 +27,9 @@ import {
 import { recordMove, untilReadable } from "./records.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
 
-const fileMissing =
-  "A file in this note could not be downloaded. Connect and try again, or remove the file.";
+const fileMissing = t(
+  "A file in this note could not be downloaded. Connect and try again, or remove the file.",
+);
 
 export async function moveNote(
   held: NoteSpaces,
@@ -37,7 +39,7 @@ export async function moveNote(
   const { core } = from.space;
   await space.core.ready;
   if (!core.mayWrite || !space.core.mayWrite || !siblingsOf(held, from.space).includes(space))
-    throw new SharingRefused("You need to be able to edit in both places.");
+    throw new SharingRefused(t("You need to be able to edit in both places."));
   const note = unusedId(held, from);
   const to = { space, note };
   await untilReadable(core);
@@ -45,7 +47,8 @@ export async function moveNote(
   const copied = await editsOf(from);
   await withPair(from, to, async (original, copy) => {
     const row = requireNote(from);
-    if (row.published !== undefined) throw new SharingRefused("Stop publishing this note first.");
+    if (row.published !== undefined)
+      throw new SharingRefused(t("Stop publishing this note first."));
     const [{ content }, labels] = [original.text, labelsOf(from)];
     if (!(await copyFiles(from, to, content))) throw new SharingRefused(fileMissing);
     original.createBase(note).put(content, copyOrigin);
@@ -108,7 +111,7 @@ export const mergeLateText = (
     if (!isSame(before, base.content)) return;
     if (awaitsOtherHalf(from.space.core, to.note, copy, original))
       throw new SharingRefused(
-        "Another of your devices is adding these changes. Try again in a minute.",
+        t("Another of your devices is adding these changes. Try again in a minute."),
       );
     const [mine, theirs] = [copy.text.content, redacted(held, to.space, after)];
     const merged = merge(redacted(held, to.space, before), mine, theirs);

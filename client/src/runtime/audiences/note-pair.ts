@@ -1,6 +1,7 @@
 /** Opens a note and its copy in another space for a three-way merge. Loads Yjs. */
 import * as Y from "yjs";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { SharingRefused } from "../api/note-sharing.ts";
 import type { NoteRef } from "./note-ref.ts";
@@ -47,7 +48,9 @@ export async function withNote<T>(
   };
   try {
     if (open.readOnly.get())
-      throw new SharingRefused("A newer version of Skein edited this note. Update this app first.");
+      throw new SharingRefused(
+        t("A newer version of Skein edited this note. Update this app first."),
+      );
     return await task({
       doc,
       text: view(doc.getXmlFragment(open.fragment)),

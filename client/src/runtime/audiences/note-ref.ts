@@ -3,6 +3,7 @@
  * space itself, its conversations and the user's private notes. Each is stored as a separate space.
  */
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 import type { OpenSpace } from "../core/open-space.ts";
@@ -61,8 +62,8 @@ export function requireNote({ space, note }: NoteRef): CatalogNote {
   if (row?.kind === "page" && !tree.is("trashed", note)) return row;
   throw new SharingRefused(
     row !== undefined || space.deletedNotes.get().has(note)
-      ? "This note has been moved or deleted."
-      : "This note is still syncing to this device. Try again in a moment.",
+      ? t("This note has been moved or deleted.")
+      : t("This note is still syncing to this device. Try again in a moment."),
   );
 }
 

@@ -3,6 +3,7 @@
  * readers, and edits that reached the original after a move.
  */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { Cell, derived, each, type Observable, sameValue } from "../../platform/observable.ts";
 import {
   type GuestLink,
@@ -49,6 +50,7 @@ export class LiveNoteSharing implements NoteSharing {
 
   static async open(held: NoteSpaces, tag: SpaceTag, note: DocumentId): Promise<NoteSharing> {
     const space = held.space(tag);
+    // Untranslated: an error for programs.
     if (space === undefined) throw new Error(`The space ${tag} is not open on this device.`);
     const sharing = new LiveNoteSharing(held, { space, note });
     await sharing.#refresh();
@@ -95,9 +97,10 @@ export class LiveNoteSharing implements NoteSharing {
 
   async move(audience: SpaceTag): Promise<DocumentId> {
     const target = this.#held.space(audience);
-    if (target === undefined) throw new SharingRefused("You are no longer in that conversation.");
+    if (target === undefined)
+      throw new SharingRefused(t("You are no longer in that conversation."));
     const [{ moveNote }] = await Promise.all([loadMoves(), this.#refresh()]);
-    if (this.links.get().length > 0) throw new SharingRefused("Revoke the guest links first.");
+    if (this.links.get().length > 0) throw new SharingRefused(t("Revoke the guest links first."));
     return moveNote(this.#held, this.#ref, target);
   }
 

@@ -292,6 +292,7 @@ export class SpaceCatalog {
 
   async moveChannel(channel: DocumentId, place: Place): Promise<void> {
     await this.#core.ready;
+    // Untranslated: an error for programs.
     if (!this.#core.rules.mayModerate) throw new Error("Only owners can order channels.");
     // The edit chooses the order key, which an announcement channel also records.
     const fields = { order: "" };
@@ -456,6 +457,7 @@ export class SpaceCatalog {
     if (await engine.pull()) return engine;
     await this.untilCurrent();
     const reloaded = await this.#load();
+    // Untranslated: an error for programs.
     if (!(await reloaded.pull())) throw new Error("The list of channels could not be read.");
     return reloaded;
   }
@@ -468,6 +470,7 @@ export class SpaceCatalog {
     const { rules, ready } = this.#core;
     await ready;
     if (!rules.isAnnouncementOnly(channel)) return this.#edit(gesture);
+    // Untranslated: an error for programs.
     if (!rules.mayModerate) throw new Error("Only owners can change an announcement-only channel.");
     await this.#inTurn(async () => {
       await this.#edit(gesture);

@@ -48,6 +48,7 @@ export class LiveChatList implements ChatList {
 
   constructor(held: Directory, tag: SpaceTag) {
     const space = held.space(tag);
+    // Untranslated: an error for programs.
     if (space === undefined) throw new Error(`The space ${tag} is not open on this device.`);
     this.#held = held;
     this.#space = space;

@@ -3,6 +3,7 @@
  * user sees them as one. Each conversation is a separate hidden space (docs/design/chat.md).
  */
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import { locale } from "../../language/t.ts";
 import type { ChannelNews, ChannelRow, ConversationRow } from "../api/chat.ts";
 import type { FoundTexts } from "../api/space.ts";
 import type { OutboxItem, SyncState } from "../api/sync.ts";
@@ -317,7 +318,7 @@ function numberedAmong(
 
 const compareRows = (a: ConversationRow, b: ConversationRow): number =>
   Number(b.pinned) - Number(a.pinned) ||
-  a.name.localeCompare(b.name) ||
+  a.name.localeCompare(b.name, locale) ||
   (a.space < b.space ? -1 : 1);
 
 /** Undefined for a conversation whose keys were received but that is not shown to the user yet. */

@@ -2,6 +2,7 @@
  * Lists the audiences whose notes a user can read in a space: the whole space, each conversation,
  * and the user alone.
  */
+import { locale, t } from "../../language/t.ts";
 import { derived, each, type Observable } from "../../platform/observable.ts";
 import type { NoteAudience } from "../api/audiences.ts";
 import type { OpenSpace } from "../core/open-space.ts";
@@ -32,7 +33,7 @@ const audienceOf = (space: OpenSpace): Observable<NoteAudience | undefined> =>
       if (notes.length === 0 || !isParticipant(space.core)) return undefined;
       switch (kind) {
         case "private notes":
-          return { kind: "me", name, space };
+          return { kind: "me", name: t("Only me"), space };
         case "conversation":
           return { kind: isDirect ? "direct" : "private", name, space, isBlocked };
         case "guest copy":
@@ -46,5 +47,5 @@ const audienceOf = (space: OpenSpace): Observable<NoteAudience | undefined> =>
 
 const compare = (a: NoteAudience, b: NoteAudience): number =>
   Number(b.kind === "me") - Number(a.kind === "me") ||
-  a.name.localeCompare(b.name) ||
+  a.name.localeCompare(b.name, locale) ||
   (a.space.tag < b.space.tag ? -1 : 1);

@@ -6,6 +6,7 @@ import type { SpaceDirectory } from "../core/space-directory.ts";
 export async function onlyMe(held: SpaceDirectory, within: SpaceTag): Promise<SpaceTag> {
   const parent = held.space(within);
   if (parent === undefined || parent.within !== undefined)
+    // Untranslated: an error for programs.
     throw new Error(`No top-level space ${within} is open on this device.`);
   const { device, record, identity } = parent.core;
   await held.whole;

@@ -28,6 +28,7 @@ export async function startConversation(
   if (kind === "private") assertName(name ?? "");
   const parent = held.space(within);
   if (parent === undefined || parent.within !== undefined)
+    // Untranslated: an error for programs.
     throw new Error(`No top-level space ${within} is open on this device.`);
   const known =
     kind === "direct"
@@ -45,6 +46,7 @@ export async function startConversation(
   }
   // The conversation's keys are sent through the parent space, which a removed member cannot write
   // to.
+  // Untranslated: an error for programs.
   if (parent.isRemoved.get()) throw new Error(`You were removed from the space ${within}.`);
   const { relays } = parent.core.record.get();
   const admission = { kind: "founder", others: others.slice(0, namedAtOnceMax) } as const;

@@ -44,12 +44,14 @@ export async function requestDeletion(
 ): Promise<void> {
   await core.ready;
   if (!core.rules.deletions.mayDelete)
+    // Untranslated: an error for programs.
     throw new Error("Only an owner can delete notes permanently.");
   await catalog.untilCurrent();
   const tree = catalog.tree.get();
   const notes = new Set(roots.filter((note) => !catalog.deleted.get().has(note)));
   for (const note of notes) {
     if (!tree.is("trashed", note))
+      // Untranslated: an error for programs.
       throw new RangeError("Only notes in the trash can be deleted permanently.");
     if (recursive) for (const { id } of tree.childrenOf(note)) notes.add(id);
   }

@@ -51,6 +51,7 @@ export async function keepSharedFiles(
   const head = core.head.get();
   await core.untilApplied(head, appliedMsMax);
   if ((core.vector.get().get(core.log) ?? 0) < head)
+    // Untranslated: an error for programs.
     throw new Error("Shared files are not saved yet.");
 }
 

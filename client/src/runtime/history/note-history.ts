@@ -15,6 +15,7 @@ import {
   namedVersionsIn,
   versionNameBytesMax,
 } from "@skein/shared/note/named-version.ts";
+import { t } from "../../language/t.ts";
 import { changeNote } from "../notes/change-note.ts";
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
@@ -234,5 +235,5 @@ function shortened(name: string): string {
   const characters = Array.from(name.toWellFormed().trim());
   while (new TextEncoder().encode(characters.join("")).length > versionNameBytesMax)
     characters.pop();
-  return characters.join("") || "Untitled";
+  return characters.join("") || t("Untitled");
 }

@@ -16,6 +16,7 @@ import {
   type NoteOperation,
   NoteSession,
 } from "@skein/shared/note/note-session.ts";
+import { t } from "../../language/t.ts";
 import type { Trouble } from "../api/app.ts";
 import type { NoteLevel, OpenNote } from "../api/notes.ts";
 import { Cursors } from "./cursors.ts";
@@ -320,8 +321,9 @@ export class LiveNote {
     const { core } = this.#options;
     this.#hasRefusedEdit = true;
     this.readOnly.set(true);
-    const warning =
-      "Your last changes to a note were not saved, because you can no longer edit it.";
+    const warning = t(
+      "Your last changes to a note were not saved, because you can no longer edit it.",
+    );
     recordLostWrite(core, warning, this.#plainText());
     core.device.troubles.onLostWrite.emit();
     this.#finishSaving();
@@ -338,7 +340,7 @@ export class LiveNote {
       troubles.startSaving(this, text);
       this.#cancelWarning ??= warnIfInterrupted(
         this.#options.core,
-        () => "You left Skein while a note was being saved. Check your last changes.",
+        () => t("You left Skein while a note was being saved. Check your last changes."),
         text,
       );
     } else this.#finishSaving();

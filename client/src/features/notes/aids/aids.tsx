@@ -5,6 +5,7 @@
 import { useEffect, useMemo, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
+import { t } from "../../../language/t.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
@@ -165,7 +166,7 @@ function useTags(
     return syncTypedTags(editor, {
       all: () => space.tree.get().get(note)?.tags ?? [],
       change: (change) =>
-        attempt(space.tagNote(note, change), "The tags could not be changed. Please try again."),
+        attempt(space.tagNote(note, change), t("The tags could not be changed. Please try again.")),
     });
   }, [editor, note, readOnly, space]);
 }

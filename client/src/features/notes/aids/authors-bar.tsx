@@ -2,6 +2,7 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import { X } from "lucide-react";
+import { t } from "../../../language/t.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import { useSpace } from "../../common/app-context.ts";
 import { IconButton } from "../../../ui/button.tsx";
@@ -32,13 +33,15 @@ export function AuthorsBar({ editor, note, onClose }: AuthorsBarProps) {
   const open = useCallback(() => space.openAuthors(note), [space, note]);
   const authors = useOpen(open, end);
   return (
-    <section className="authors-bar" aria-label="Authors">
+    <section className="authors-bar" aria-label={t("Authors")}>
       {authors.kind === "failed" && (
-        <p className="authors-none">Authors could not be loaded. Close this and try again.</p>
+        <p className="authors-none">
+          {t("Authors could not be loaded. Close this and try again.")}
+        </p>
       )}
       {authors.kind === "open" && <Colours editor={editor} authors={authors.value} />}
       <IconButton
-        label="Hide authors"
+        label={t("Hide authors")}
         onPress={() => {
           onClose();
           editor.commands.focus();
@@ -78,11 +81,11 @@ function Colours({ editor, authors }: ColoursProps) {
   const all = parts.reduce((sum, { letters }) => sum + letters, 0);
   const here = authorAt(passages, caret);
   if (parts.length === 0) {
-    return <p className="authors-none">This note has no versions yet.</p>;
+    return <p className="authors-none">{t("This note has no versions yet.")}</p>;
   }
   return (
     <>
-      <ul className="authors" aria-label="Show only what they wrote">
+      <ul className="authors" aria-label={t("Show only what they wrote")}>
         {parts.map((part) => {
           const key = partKey(part);
           const isOnly = only === key;
@@ -98,18 +101,16 @@ function Colours({ editor, authors }: ColoursProps) {
                 }}
               >
                 <bdi className={`author-look by-${part.hue} line-${part.line}`}>{nameOf(part)}</bdi>{" "}
-                {Math.max(1, Math.round((100 * part.letters) / all))} %
+                {t("{percent, number} %", {
+                  percent: Math.max(1, Math.round((100 * part.letters) / all)),
+                })}
               </button>
             </li>
           );
         })}
       </ul>
       <output className="authors-here">
-        {here !== undefined && (
-          <>
-            At the cursor: <bdi>{nameOf(here)}</bdi>
-          </>
-        )}
+        {here !== undefined && t("At the cursor: {name}", { name: nameOf(here) })}
       </output>
       <UnderPointer editor={editor} passages={passages} />
     </>
@@ -164,7 +165,7 @@ function UnderPointer({
   );
 }
 
-const nameOf = ({ author }: Pick<Part, "author">): string => author?.name || "Somebody";
+const nameOf = ({ author }: Pick<Part, "author">): string => author?.name || t("Somebody");
 
 /** Returns the passage of the character before `at`, or after it at the start of a line. */
 const authorAt = (passages: readonly Passage[], at: number): Passage | undefined =>

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import { NodeSelection, Selection } from "@tiptap/pm/state";
 import { ArrowDown, ArrowUp, Copy, GripVertical, Trash2 } from "lucide-react";
+import { t } from "../../../language/t.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { Menu, type MenuEntry } from "../../../ui/menu.tsx";
@@ -27,7 +28,8 @@ function blockAt({ view }: Editor, x: number, y: number): HTMLElement | undefine
     found = item;
     list = [...item.querySelectorAll("ul, ol")].find((inner) => {
       const box = inner.getBoundingClientRect();
-      return box.top <= y && y < box.bottom && box.left <= x;
+      const isInside = inner.matches(":dir(rtl)") ? x <= box.right : box.left <= x;
+      return box.top <= y && y < box.bottom && isInside;
     });
   }
   return found;
@@ -89,17 +91,22 @@ function groupsFor(
   const move = (what: BlockMove) => withBlock(() => void moveBlocks(editor, what));
   return [
     [
-      { id: "up", label: "Move up", icon: <ArrowUp aria-hidden />, onAction: move("up") },
-      { id: "down", label: "Move down", icon: <ArrowDown aria-hidden />, onAction: move("down") },
+      { id: "up", label: t("Move up"), icon: <ArrowUp aria-hidden />, onAction: move("up") },
+      {
+        id: "down",
+        label: t("Move down"),
+        icon: <ArrowDown aria-hidden />,
+        onAction: move("down"),
+      },
       {
         id: "duplicate",
-        label: "Duplicate",
+        label: t("Duplicate"),
         icon: <Copy aria-hidden />,
         onAction: move("duplicate"),
       },
       {
         id: "delete",
-        label: "Delete",
+        label: t("Delete"),
         icon: <Trash2 aria-hidden />,
         isDangerous: true,
         onAction: move("delete"),
@@ -123,8 +130,11 @@ export function BlockMenu({ editor }: { readonly editor: Editor }) {
     run();
   };
   return (
-    <Menu label="Block options" groups={groupsFor(editor, withBlock, (kind) => kind.put(editor))}>
-      <IconButton label="Block options">
+    <Menu
+      label={t("Block options")}
+      groups={groupsFor(editor, withBlock, (kind) => kind.put(editor))}
+    >
+      <IconButton label={t("Block options")}>
         <GripVertical aria-hidden />
       </IconButton>
     </Menu>
@@ -185,7 +195,7 @@ export function BlockHandle({ editor }: { readonly editor: Editor }) {
       onDragEnd={() => stopDragging(editor)}
     >
       <Menu
-        label="Block options"
+        label={t("Block options")}
         onOpenChange={setOpen}
         groups={groupsFor(editor, withBlock, (kind) => {
           // Block conversions need a text caret, not a node selection.
@@ -197,7 +207,7 @@ export function BlockHandle({ editor }: { readonly editor: Editor }) {
       >
         <BareButton
           className="block-grip"
-          aria-label="Block options: click, or drag to move"
+          aria-label={t("Block options: click, or drag to move")}
           excludeFromTabOrder
           draggable
         >

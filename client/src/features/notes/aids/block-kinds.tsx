@@ -21,7 +21,8 @@ import {
   TextQuote,
   Workflow,
 } from "lucide-react";
-import { calloutKinds, calloutName } from "../../../model/note/callout.ts";
+import { t } from "../../../language/t.ts";
+import { calloutKinds } from "../../../model/note/callout.ts";
 import { chooseFiles } from "../editor/choose-files.ts";
 import { insertTable } from "../editor/insert-table.ts";
 import { insertFormula } from "../source/source-rules.ts";
@@ -43,8 +44,9 @@ export interface BlockKind {
 const headings = [Heading1, Heading2, Heading3].map((Icon, index): BlockKind => {
   const level = (index + 1) as 1 | 2 | 3;
   return {
-    name: `Heading ${level}`,
-    words: `title h${level}`,
+    name: t("Heading {level}", { level }),
+    // Untranslated: keywords.
+    words: `title h${level} heading ${level}`,
     icon: <Icon aria-hidden />,
     typed: "#".repeat(level),
     put: (editor) => void (toParagraph(editor) && editor.commands.setHeading({ level })),
@@ -52,65 +54,74 @@ const headings = [Heading1, Heading2, Heading3].map((Icon, index): BlockKind => 
   };
 });
 
+const calloutLabels = {
+  note: t("Callout"),
+  tip: t("Callout: tip"),
+  important: t("Callout: important"),
+  warning: t("Callout: warning"),
+  caution: t("Callout: caution"),
+} as const;
+
+// Untranslated: `words` has English keywords and the English name, which match in every language.
 export const blockKinds: readonly BlockKind[] = [
   {
-    name: "Text",
-    words: "paragraph plain",
+    name: t("Text"),
+    words: "paragraph plain text",
     icon: <Pilcrow aria-hidden />,
     put: (editor) => void toParagraph(editor),
     isHere: (editor) => editor.isActive("paragraph") && !isInList(editor),
   },
   ...headings,
   {
-    name: "List",
-    words: "bullet unordered points",
+    name: t("List"),
+    words: "bullet unordered points list",
     icon: <List aria-hidden />,
     typed: "-",
     put: (editor) => void (toParagraph(editor) && editor.commands.toggleBulletList()),
     isHere: (editor) => editor.isActive("bulletList"),
   },
   {
-    name: "Numbered list",
-    words: "ordered 1",
+    name: t("Numbered list"),
+    words: "ordered 1 numbered list",
     icon: <ListOrdered aria-hidden />,
     typed: "1.",
     put: (editor) => void (toParagraph(editor) && editor.commands.toggleOrderedList()),
     isHere: (editor) => editor.isActive("orderedList"),
   },
   {
-    name: "Tasks",
-    words: "to do todo checkbox list",
+    name: t("Tasks"),
+    words: "to do todo checkbox list tasks",
     icon: <ListChecks aria-hidden />,
     typed: "[ ]",
     put: (editor) => void (toParagraph(editor) && editor.commands.toggleTaskList()),
     isHere: (editor) => editor.isActive("taskList"),
   },
   {
-    name: "Quote",
-    words: "blockquote citation",
+    name: t("Quote", { context: "block type" }),
+    words: "blockquote citation quote",
     icon: <TextQuote aria-hidden />,
     typed: ">",
     put: (editor) => void editor.commands.toggleBlockquote(),
     isHere: (editor) => editor.isActive("blockquote"),
   },
   {
-    name: "Code block",
-    words: "source program monospace",
+    name: t("Code block"),
+    words: "source program monospace code block",
     icon: <SquareCode aria-hidden />,
     typed: "```",
     put: (editor) => void (toParagraph(editor) && editor.commands.setCodeBlock()),
     isHere: (editor) => editor.isActive("codeBlock"),
   },
   {
-    name: "Table",
-    words: "grid rows columns",
+    name: t("Table"),
+    words: "grid rows columns table",
     icon: <Table aria-hidden />,
     typed: "| a | b |",
     put: insertTable,
   },
   {
-    name: "Toggle",
-    words: "details collapse fold hide",
+    name: t("Toggle", { context: "collapsible block" }),
+    words: "details collapse fold hide toggle",
     icon: <ChevronRight aria-hidden />,
     put: (editor) => {
       if (!editor.commands.setDetails()) return;
@@ -122,44 +133,49 @@ export const blockKinds: readonly BlockKind[] = [
     isHere: (editor) => editor.isActive("details"),
   },
   ...calloutKinds.map((kind): BlockKind => ({
-    name: kind === "note" ? "Callout" : `Callout: ${calloutName(kind).toLowerCase()}`,
-    words: "box hint info admonition alert",
+    name: calloutLabels[kind],
+    words: `box hint info admonition alert callout ${kind === "note" ? "" : kind}`,
     icon: <MessageSquareWarning aria-hidden />,
     typed: `[!${kind}]`,
     put: (editor) => void editor.commands.setCallout(kind),
     ...(kind === "note" && { isHere: (editor) => editor.isActive("callout") }),
   })),
   {
-    name: "Image or file",
-    words: "picture photo attach upload",
+    name: t("Image or file"),
+    words: "picture photo attach upload image or file",
     icon: <Paperclip aria-hidden />,
     put: chooseFiles,
   },
   {
-    name: "Divider",
-    words: "line horizontal rule separator hr",
+    name: t("Divider"),
+    words: "line horizontal rule separator hr divider",
     icon: <Minus aria-hidden />,
     typed: "---",
     put: (editor) => void editor.commands.setHorizontalRule(),
   },
   {
-    name: "Formula",
-    words: "math equation latex",
+    name: t("Formula"),
+    words: "math equation latex formula",
     icon: <Sigma aria-hidden />,
     typed: "$$",
     put: (editor) => void editor.commands.command(({ tr }) => insertFormula(tr)),
   },
   {
-    name: "Diagram",
-    words: "mermaid flowchart",
+    name: t("Diagram"),
+    words: "mermaid flowchart diagram",
     icon: <Workflow aria-hidden />,
     put: (editor) =>
       void (toParagraph(editor) && editor.commands.setCodeBlock({ language: "mermaid" })),
   },
-  { name: "Footnote", words: "reference", icon: <Superscript aria-hidden />, put: addFootnote },
   {
-    name: "Properties",
-    words: "front matter yaml aliases",
+    name: t("Footnote"),
+    words: "reference footnote",
+    icon: <Superscript aria-hidden />,
+    put: addFootnote,
+  },
+  {
+    name: t("Properties"),
+    words: "front matter yaml aliases properties",
     icon: <TableProperties aria-hidden />,
     put: editProperties,
   },

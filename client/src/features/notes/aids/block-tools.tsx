@@ -2,6 +2,7 @@
 import { useLayoutEffect, useRef } from "react";
 import type { Editor } from "@tiptap/core";
 import { ChevronDown } from "lucide-react";
+import { direction, t } from "../../../language/t.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";
 import { Menu, type MenuEntry } from "../../../ui/menu.tsx";
 import { type CalloutKind, calloutKinds, calloutName } from "../../../model/note/callout.ts";
@@ -40,9 +41,10 @@ function Tools({ editor, around }: { readonly editor: Editor; readonly around: E
     const page = box.current?.parentElement?.getBoundingClientRect();
     const shown = editor.view.nodeDOM(at);
     if (!box.current || !page || !(shown instanceof Element)) return;
-    const { top, right } = shown.getBoundingClientRect();
+    const { top, left, right } = shown.getBoundingClientRect();
     box.current.style.top = `${top - page.top}px`;
-    box.current.style.right = `${Math.max(0, page.right - right)}px`;
+    const inset = direction === "rtl" ? left - page.left : page.right - right;
+    box.current.style.insetInlineEnd = `${Math.max(0, inset)}px`;
   });
   const { label, shown, groups } = offers(editor, type, what);
   return (
@@ -92,18 +94,21 @@ function offers(editor: Editor, type: EnclosingBlock["type"], what: string): Off
   switch (type) {
     case "table":
       return {
-        label: "Rows and columns",
-        shown: "Table",
+        label: t("Rows and columns"),
+        shown: t("Table"),
         groups: tableActions.map((group) =>
           group.map(({ name, icon, put }) => ({ ...entry(name, () => put(editor)), icon })),
         ),
       };
     case "codeBlock": {
-      const languages = [["", "Plain"] as const, ...codeLanguages];
+      const languages = [
+        ["", t("Plain", { context: "code without a programming language" })] as const,
+        ...codeLanguages,
+      ];
       const set = (language: string) =>
         editor.commands.updateAttributes("codeBlock", { language: language || null });
       return {
-        label: "Language",
+        label: t("Language"),
         shown: languages.find(([language]) => language === languageOf(what))?.[1] ?? what,
         groups: [
           languages.map(([language, name]) =>
@@ -114,7 +119,7 @@ function offers(editor: Editor, type: EnclosingBlock["type"], what: string): Off
     }
     case "callout":
       return {
-        label: "Callout type",
+        label: t("Callout type"),
         shown: calloutName(what as CalloutKind),
         groups: [
           calloutKinds.map((kind) =>

@@ -51,6 +51,7 @@ const colourOf: Readonly<Record<string, string>> = {
   quote: "quiet",
   meta: "quiet",
   doctag: "quiet",
+  // Untranslated: a colour id.
   title: "name",
   attr: "name",
   attribute: "name",

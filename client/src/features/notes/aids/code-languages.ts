@@ -1,4 +1,5 @@
 /** The languages that can be highlighted, with their menu labels. */
+// Untranslated: names of programming languages.
 export const codeLanguages: readonly (readonly [language: string, name: string])[] = [
   ["bash", "Shell"],
   ["c", "C"],

@@ -1,5 +1,6 @@
 /** The picker for text and highlight colours, for the selection or the text typed next. */
 import type { Editor } from "@tiptap/core";
+import { t } from "../../../language/t.ts";
 import { IconButton } from "../../../ui/button.tsx";
 import { Toolbar } from "../../../ui/toolbar.tsx";
 import { textColours, markerColours } from "../../../model/note/colour-marks.ts";
@@ -10,9 +11,28 @@ export interface ColourPanelProps {
   readonly onLeave: () => void;
 }
 
+const textLabels: Readonly<Record<string, string>> = {
+  red: t("Red text"),
+  brown: t("Brown text"),
+  green: t("Green text"),
+  teal: t("Teal text"),
+  blue: t("Blue text"),
+  purple: t("Purple text"),
+  gray: t("Grey text"),
+};
+const markerLabels: Readonly<Record<string, string>> = {
+  yellow: t("Yellow highlight"),
+  orange: t("Orange highlight"),
+  pink: t("Pink highlight"),
+  lightgreen: t("Green highlight"),
+  lightblue: t("Blue highlight"),
+  plum: t("Purple highlight"),
+  lightgray: t("Grey highlight"),
+};
+
 const kinds = [
-  { mark: "textStyle", name: "Text", none: "No colour", colours: textColours },
-  { mark: "highlight", name: "Highlight", none: "No highlight", colours: markerColours },
+  { mark: "textStyle", name: t("Text"), none: t("No colour"), colours: textColours },
+  { mark: "highlight", name: t("Highlight"), none: t("No highlight"), colours: markerColours },
 ] as const;
 
 export function ColourPanel({ editor, onLeave }: ColourPanelProps) {
@@ -29,10 +49,11 @@ export function ColourPanel({ editor, onLeave }: ColourPanelProps) {
           <Toolbar label={name} className="colours-row">
             {[[undefined, none] as const, ...colours].map(([color, called]) => {
               const Sample = mark === "highlight" && color !== undefined ? "mark" : "span";
+              const labels = mark === "highlight" ? markerLabels : textLabels;
               return (
                 <IconButton
                   key={called}
-                  label={color === undefined ? called : `${called} ${name.toLowerCase()}`}
+                  label={(color && labels[color]) ?? called}
                   isPressed={
                     color === undefined ? !editor.isActive(mark) : editor.isActive(mark, { color })
                   }

@@ -10,6 +10,7 @@ import type { Transaction } from "@tiptap/pm/state";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import { CalendarDays, FilePlus, FileText } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../../language/t.ts";
 import { plainTitle } from "../../../runtime/api/note-links.ts";
 import type { NoteRow } from "../../../runtime/api/notes.ts";
 import { attempt } from "../../../ui/attempt.ts";
@@ -26,8 +27,9 @@ import { matchingNames } from "../../../model/chat/mentions.ts";
 import type { Roster } from "../../../model/chat/roster.ts";
 import { mentionAddress } from "../../../model/note/mention-address.ts";
 import { NamesakeHint } from "../../chat/member-names.tsx";
-import { labelSuffix } from "../../../model/note/note-labels.ts";
+import { shownSuffix, shownTitle } from "../../../model/note/note-labels.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
+import { insertTable } from "../editor/insert-table.ts";
 
 interface Entry {
   readonly key: string;
@@ -128,11 +130,15 @@ export function Completions({ editor, ...known }: CompletionsProps) {
             onClick={() => put(entry)}
           >
             {entry.icon}
-            <span className="row-label">{entry.name}</span>
+            <bdi className="row-label">{entry.name}</bdi>
             {completing.of === "member" && (
               <NamesakeHint roster={known.roster} label={entry.name} />
             )}
-            {entry.aside !== undefined && <kbd className="completion-aside">{entry.aside}</kbd>}
+            {entry.aside !== undefined && (
+              <kbd className="completion-aside">
+                <bdi dir="ltr">{entry.aside}</bdi>
+              </kbd>
+            )}
           </div>
         ))}
       </div>
@@ -141,11 +147,11 @@ export function Completions({ editor, ...known }: CompletionsProps) {
 }
 
 const labels = {
-  block: "Blocks",
-  member: "Members",
-  note: "Notes",
-  tag: "Tags",
-  emoji: "Emoji",
+  block: t("Blocks"),
+  member: t("Members"),
+  note: t("Notes"),
+  tag: t("Tags"),
+  emoji: t("Emoji"),
 } as const;
 
 /** Tracks the autocomplete, from local typing until the caret leaves the query. */
@@ -221,14 +227,15 @@ function useEntries(
       return emoji;
     case "block": {
       const kinds = editor.isActive("table")
-        ? [...tableActions.flat(), ...blockKinds.filter(({ name }) => name !== "Table")]
+        ? [...tableActions.flat(), ...blockKinds.filter(({ put }) => put !== insertTable)]
         : blockKinds;
       const due: BlockKind[] =
         onDue && editor.isActive("taskItem")
           ? [
               {
-                name: "Due date",
-                words: "deadline",
+                name: t("Due date"),
+                // Untranslated: keywords.
+                words: "deadline due date",
                 icon: <CalendarDays aria-hidden />,
                 put: onDue,
               },
@@ -264,7 +271,7 @@ function noteEntries(
 ): readonly Entry[] {
   const named = notes.flatMap((note) => {
     const title = plainTitle(note);
-    const label = title + (tree ? labelSuffix(tree, note.id) : "");
+    const label = shownTitle(title) + (tree ? shownSuffix(tree, note.id) : "");
     return note.trashed || title === "" ? [] : [{ id: note.id, title, label }];
   });
   const found = rankMatches(named, typed, ({ label }) => label).slice(0, shownMax);
@@ -294,14 +301,14 @@ function noteEntries(
       : [
           {
             key: "new",
-            name: `New note “${wanted}”`,
+            name: t("New note “{title}”", { title: wanted }),
             icon: <FilePlus aria-hidden />,
             put: (editor: Editor) => {
               const place = new TrackedPosition(editor, editor.state.selection.from, -1);
               const made = createNote(wanted)
                 .then((id) => name(editor, id, wanted, place))
                 .finally(() => place.leave());
-              attempt(made, "The note could not be created. Please try again.");
+              attempt(made, t("The note could not be created. Please try again."));
             },
           },
         ]),

@@ -26,6 +26,7 @@ export function holdWhileComposing(text: EventTarget, note: Pick<OpenNote, "hold
     note.hold(true);
     clearTimeout(timer);
     const { data } = event as CompositionEvent;
+    // Untranslated: part of the user agent.
     if (navigator.userAgent.includes("Android") && plainWord.test(data)) releaseAfter(restMsMax);
   };
   const quit = new AbortController();

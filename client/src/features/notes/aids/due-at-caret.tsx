@@ -4,6 +4,7 @@ import { flushSync } from "react-dom";
 import { type Editor, findParentNode } from "@tiptap/core";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import type * as Y from "yjs";
+import { t } from "../../../language/t.ts";
 import { readTask, setDueDate, taskElements } from "../../../model/tasks/task-elements.ts";
 import { showNotice } from "../../../ui/notices.tsx";
 import { taskPositions } from "../source/anchors.ts";
@@ -23,7 +24,7 @@ export function DueAtCaret({ editor, content, onClose }: DueAtCaretProps): React
   });
   const choose = (day: string | undefined): void => {
     if (task === undefined || !taskElements(content).includes(task))
-      return showNotice("This task is no longer in the note.");
+      return showNotice(t("This task is no longer in the note."));
     // Using the editor's transaction origin makes the change undoable.
     content.doc?.transact((transaction) => setDueDate(transaction, task, day), ySyncPluginKey);
   };

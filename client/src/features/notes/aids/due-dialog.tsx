@@ -1,5 +1,6 @@
 /** The dialog for choosing a task's due date. */
 import { type ReactNode, useState } from "react";
+import { t } from "../../../language/t.ts";
 import { localDay } from "../../../model/tasks/due-date.ts";
 import { clock } from "../../../platform/clock.ts";
 import { Button } from "../../../ui/button.tsx";
@@ -16,7 +17,7 @@ interface DueFieldProps {
 export function DueField({ value, onChange }: DueFieldProps): ReactNode {
   return (
     <label className="field">
-      <span className="field-label">Due on</span>
+      <span className="field-label">{t("Due on")}</span>
       <input
         className="input"
         type="date"
@@ -42,18 +43,18 @@ export function DueDialog({ due, onChoose, onClose }: DueDialogProps): ReactNode
     onClose();
   };
   return (
-    <Dialog title="Due date" onClose={onClose}>
+    <Dialog title={t("Due date")} onClose={onClose}>
       <Form className="dialog-content" onSubmit={() => choose(day || undefined)}>
         <DueField value={day} onChange={setDay} />
         <div className="dialog-actions">
           {due !== undefined && (
             <Button look="quiet" onPress={() => choose(undefined)}>
-              No date
+              {t("No date")}
             </Button>
           )}
-          <Button onPress={() => choose(localDay(clock.now(), 1))}>Tomorrow</Button>
+          <Button onPress={() => choose(localDay(clock.now(), 1))}>{t("Tomorrow")}</Button>
           <Button submits look="primary">
-            Save
+            {t("Save")}
           </Button>
         </div>
       </Form>

@@ -3,6 +3,7 @@ import { useEffect, useMemo, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import type { Node as Block } from "@tiptap/pm/model";
 import { CaseSensitive, ChevronDown, ChevronUp, X } from "lucide-react";
+import { t } from "../../../language/t.ts";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/field.tsx";
 import { useEditorState } from "../editor/use-editor-state.ts";
@@ -87,12 +88,12 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
   };
   const count = found.length >= foundMax ? `${foundMax}+` : String(found.length);
   return (
-    <search className="find-bar" aria-label="In this note" ref={bar}>
+    <search className="find-bar" aria-label={t("In this note")} ref={bar}>
       <Form onSubmit={() => go(1)}>
         <TextField
-          label="Find"
+          label={t("Find")}
           hidesLabel
-          placeholder="Find"
+          placeholder={t("Find")}
           value={query}
           inputRef={field}
           onChange={(next) => {
@@ -103,22 +104,34 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
           startsFocused
         />
         <output className="find-count">
-          {query !== "" && (found.length === 0 ? "No results" : `${at + 1} of ${count}`)}
+          {query !== "" &&
+            (found.length === 0
+              ? t("No results")
+              : t("{position} of {total}", { position: at + 1, total: count }))}
         </output>
         <IconButton
-          label="Match case"
+          label={t("Match case")}
           isPressed={matchesCase}
           onPress={() => setMatchesCase(!matchesCase)}
         >
           <CaseSensitive aria-hidden />
         </IconButton>
-        <IconButton label="Previous" isDisabled={found.length === 0} onPress={() => go(-1)}>
+        <IconButton
+          label={t("Previous", { context: "search result" })}
+          isDisabled={found.length === 0}
+          onPress={() => go(-1)}
+        >
           <ChevronUp aria-hidden />
         </IconButton>
-        <IconButton label="Next" keys="Enter" isDisabled={found.length === 0} onPress={() => go(1)}>
+        <IconButton
+          label={t("Next", { context: "search result" })}
+          keys="Enter"
+          isDisabled={found.length === 0}
+          onPress={() => go(1)}
+        >
           <ChevronDown aria-hidden />
         </IconButton>
-        <IconButton label="Close" keys="Esc" onPress={close}>
+        <IconButton label={t("Close")} keys="Esc" onPress={close}>
           <X aria-hidden />
         </IconButton>
       </Form>
@@ -129,21 +142,21 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
           }}
         >
           <TextField
-            label="Replace with"
+            label={t("Replace with")}
             hidesLabel
-            placeholder="Replace with"
+            placeholder={t("Replace with")}
             value={replacement}
             onChange={setReplacement}
           />
           <Button size="small" submits isDisabled={found.length === 0}>
-            Replace
+            {t("Replace")}
           </Button>
           <Button
             size="small"
             isDisabled={replaceable.length === 0}
             onPress={() => replace(replaceable)}
           >
-            Replace all
+            {t("Replace all")}
           </Button>
         </Form>
       )}

@@ -1,6 +1,7 @@
 /** A popup that is anchored to a range of the text and scrolls with it. */
 import { type ReactNode, useLayoutEffect, useRef } from "react";
 import type { Editor } from "@tiptap/core";
+import { direction } from "../../../language/t.ts";
 
 export interface FloatingProps {
   readonly editor: Editor;
@@ -37,7 +38,8 @@ export function Floating({ editor, from, to, side, children }: FloatingProps) {
     const start = tools && tools.top < first.top ? Math.max(rootTop, tools.bottom) : rootTop;
     const isBelow = side === "below" ? bottom + height < end || top < start : top < start;
     element.style.top = `${(isBelow ? bottom : top) - page.top}px`;
-    element.style.left = `${Math.max(0, Math.min(first.left - page.left, page.width - width))}px`;
+    const left = direction === "rtl" ? first.right - width : first.left;
+    element.style.left = `${Math.max(0, Math.min(left - page.left, page.width - width))}px`;
   });
   return (
     <div ref={box} className="floating">

@@ -3,6 +3,7 @@ import { useLayoutEffect } from "react";
 import { createPortal } from "react-dom";
 import type { Editor } from "@tiptap/core";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../../language/t.ts";
 import { NoteLink } from "../../chat/note-link.tsx";
 import { Failure } from "../../../ui/failure.tsx";
 import { useObservable } from "../../../ui/observable.ts";
@@ -46,7 +47,7 @@ function Drawn({ island, ...props }: IslandsProps & { readonly island: Island })
     }
     case "file":
       return (
-        <Failure what="This file">
+        <Failure title={t("This file could not be shown")}>
           <Meanwhile>
             <NoteFile island={island} {...props} />
           </Meanwhile>

@@ -1,6 +1,7 @@
 /** The toolbar for the link at the caret: open, edit and remove. */
 import { type Editor, getMarkRange } from "@tiptap/core";
 import { ExternalLink, Pencil, Unlink } from "lucide-react";
+import { t } from "../../../language/t.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { mod } from "../../../ui/keys.ts";
@@ -33,17 +34,19 @@ export function LinkTools({ editor, onLink }: LinkToolsProps) {
   return (
     <Floating editor={editor} from={from} to={to} side="below">
       <div className="selection-tools">
-        <Toolbar label="Link">
+        <Toolbar label={t("Link")}>
           <BareButton className="selection-kind" onPress={() => openLink(address)}>
             <ExternalLink aria-hidden />
-            <span className="visually-hidden">Open </span>
-            <bdi className="link-address">{address.replace(/^(?:https?:\/\/|mailto:)/u, "")}</bdi>
+            <span className="visually-hidden">{t("Open")} </span>
+            <bdi dir="ltr" className="link-address">
+              {address.replace(/^(?:https?:\/\/|mailto:)/u, "")}
+            </bdi>
           </BareButton>
-          <IconButton label="Edit link" keys={mod("Alt K")} onPress={onLink}>
+          <IconButton label={t("Edit link")} keys={mod("Alt K")} onPress={onLink}>
             <Pencil aria-hidden />
           </IconButton>
           <IconButton
-            label="Remove link"
+            label={t("Remove link")}
             onPress={() => void editor.chain().focus().unsetLink().run()}
           >
             <Unlink aria-hidden />

@@ -3,6 +3,7 @@ import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef, useS
 import type { Editor } from "@tiptap/core";
 import { Captions, Maximize2, Minimize2, MoreHorizontal, Square, Trash2 } from "lucide-react";
 import type { AttachedFile, Preview } from "@skein/shared/chat/file.ts";
+import { t } from "../../../language/t.ts";
 import { plainName } from "../../../model/files/file-words.ts";
 import { FileCard, PictureState } from "../../files/message-files.tsx";
 import { previewPixelsMax } from "../../../model/files/picture-kind.ts";
@@ -30,8 +31,9 @@ const PictureDialog = later(
 const autoDownloadBytesMax = 5_000_000;
 
 const lacks = {
-  missing: "was not found in this space.",
-  unread: "could not be read on this device. Reopen the note to try again.",
+  missing: (name: string): string => t("{name} was not found in this space.", { name }),
+  unread: (name: string): string =>
+    t("{name} could not be read on this device. Reopen the note to try again.", { name }),
 };
 
 export interface NoteFileProps {
@@ -69,20 +71,16 @@ export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) 
 
   const isPicture = file?.preview !== undefined;
   const widths = [
-    { label: "Full width", width: 100, icon: <Maximize2 aria-hidden /> },
-    { label: "Half width", width: 50, icon: <Square aria-hidden /> },
-    { label: "Small", width: 25, icon: <Minimize2 aria-hidden /> },
+    { label: t("Full width"), width: 100, icon: <Maximize2 aria-hidden /> },
+    { label: t("Half width"), width: 50, icon: <Square aria-hidden /> },
+    { label: t("Small"), width: 25, icon: <Minimize2 aria-hidden /> },
   ];
   return (
     <figure
       className="note-file"
       style={{ width: isPicture ? `${draggedWidth ?? widthOf(attributes.width)}%` : undefined }}
     >
-      {typeof found === "string" && (
-        <p className="note-file-missing">
-          {name} {lacks[found]}
-        </p>
-      )}
+      {typeof found === "string" && <p className="note-file-missing">{lacks[found](name)}</p>}
       {file?.preview !== undefined && (
         <Picture files={files} file={file} preview={file.preview} alt={attributes.alt} />
       )}
@@ -120,13 +118,13 @@ export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) 
               [
                 {
                   id: "describe",
-                  label: isPicture ? "Caption and description" : "Caption",
+                  label: isPicture ? t("Caption and description") : t("Caption"),
                   icon: <Captions aria-hidden />,
                   onAction: () => setDescribing(true),
                 },
                 {
                   id: "remove",
-                  label: "Remove from note",
+                  label: t("Remove from note"),
                   icon: <Trash2 aria-hidden />,
                   isDangerous: true,
                   onAction: remove,
@@ -134,7 +132,7 @@ export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) 
               ],
             ]}
           >
-            <BareButton className="icon-button" aria-label={`Options for ${name}`}>
+            <BareButton className="icon-button" aria-label={t("Options for {name}", { name })}>
               <MoreHorizontal aria-hidden />
             </BareButton>
           </Menu>
@@ -177,10 +175,13 @@ function PictureEdge({ name, preview, width, onDraw, onWidth }: PictureEdgeProps
     const text = figure?.parentElement?.getBoundingClientRect();
     if (!figure || !text || !currentTarget.hasPointerCapture(pointerId)) return;
     isDragging.current = true;
-    onDraw(within(((clientX - figure.getBoundingClientRect().left) / text.width) * 100));
+    const { left, right } = figure.getBoundingClientRect();
+    const pixels = figure.matches(":dir(rtl)") ? right - clientX : clientX - left;
+    onDraw(within((pixels / text.width) * 100));
   };
   const press = (event: KeyboardEvent) => {
-    const wider = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 }[event.key];
+    const right = event.currentTarget.matches(":dir(rtl)") ? -1 : 1;
+    const wider = { ArrowRight: right, ArrowUp: 1, ArrowLeft: -right, ArrowDown: -1 }[event.key];
     const end = { Home: widthMin, End: widthMax }[event.key];
     if (wider === undefined && end === undefined) return;
     event.preventDefault();
@@ -197,12 +198,12 @@ function PictureEdge({ name, preview, width, onDraw, onWidth }: PictureEdgeProps
       // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
       role="slider"
       className="note-picture-edge"
-      style={{ left: `min(100%, ${preview.width}px)` }}
-      aria-label={`Width of ${name}`}
+      style={{ insetInlineStart: `min(100%, ${preview.width}px)` }}
+      aria-label={t("Width of {name}", { name })}
       aria-valuemin={widthMin}
       aria-valuemax={widthMax}
       aria-valuenow={width}
-      aria-valuetext={`${width} % of the page width`}
+      aria-valuetext={t("{width} % of the page width", { width })}
       // Stop the browser from dragging the whole image.
       onMouseDown={(event) => event.preventDefault()}
       onPointerDown={({ currentTarget, pointerId }) => currentTarget.setPointerCapture(pointerId)}
@@ -260,7 +261,7 @@ function Picture({ files, file, preview, alt }: PictureProps) {
     <>
       <BareButton
         className="file-picture note-picture"
-        aria-label={`Image: ${alt || name}`}
+        aria-label={t("Image: {description}", { description: alt || name })}
         style={{
           aspectRatio: `${preview.width}/${preview.height}`,
           maxWidth: `max(${preview.width}px, 48px)`,
@@ -271,7 +272,7 @@ function Picture({ files, file, preview, alt }: PictureProps) {
       </BareButton>
       {sending && <PictureState transfer={sending} name={name} isStop />}
       {isOpen && (
-        <Failure what="This image" onClose={() => setOpen(false)}>
+        <Failure title={t("This image could not be shown")} onClose={() => setOpen(false)}>
           <Meanwhile>
             <PictureDialog files={files} file={file} onClose={() => setOpen(false)} />
           </Meanwhile>
@@ -302,7 +303,7 @@ function Describe({ name, attributes, isPicture, onDone, onClose }: DescribeProp
         }}
       >
         <TextField
-          label="Caption"
+          label={t("Caption")}
           value={caption}
           onChange={setCaption}
           maxLength={500}
@@ -311,15 +312,15 @@ function Describe({ name, attributes, isPicture, onDone, onClose }: DescribeProp
         />
         {isPicture && (
           <TextField
-            label="Description"
-            hint="Describe the image for people who use a screen reader."
+            label={t("Description")}
+            hint={t("Describe the image for people who use a screen reader.")}
             value={alt}
             onChange={setAlt}
             maxLength={1_000}
             spellCheck
           />
         )}
-        <SubmitAction>Save</SubmitAction>
+        <SubmitAction>{t("Save")}</SubmitAction>
       </Form>
     </Dialog>
   );

@@ -1,5 +1,6 @@
 /** The outline panel: links to a note's headings, and its word count. */
 import type { Editor } from "@tiptap/core";
+import { t } from "../../../language/t.ts";
 import { countWords } from "./finding.ts";
 
 export interface OutlineProps {
@@ -20,13 +21,12 @@ export function Outline({ editor, onLeave }: OutlineProps) {
   const wordsIn = (from: number, to: number) => countWords(doc.textBetween(from, to, "\n", " "));
   const all = wordsIn(0, doc.content.size);
   const selected = selection.empty ? 0 : wordsIn(selection.from, selection.to);
-  const words = `${all.toLocaleString("en-GB")} ${all === 1 ? "word" : "words"}`;
   return (
     <div className="outline">
       {headings.length === 0 ? (
-        <p className="outline-none">Headings you add appear here.</p>
+        <p className="outline-none">{t("Headings you add appear here.")}</p>
       ) : (
-        <ol aria-label="Headings">
+        <ol aria-label={t("Headings")}>
           {headings.map(({ at, level, words: title }) => (
             <li key={at} data-level={level}>
               <button
@@ -49,7 +49,12 @@ export function Outline({ editor, onLeave }: OutlineProps) {
         </ol>
       )}
       <p className="outline-words">
-        {selected > 0 ? `${selected.toLocaleString("en-GB")} of ${words} selected` : words}
+        {selected > 0
+          ? t("{selected, number} of {all, plural, one {# word} other {# words}} selected", {
+              selected,
+              all,
+            })
+          : t("{all, plural, one {# word} other {# words}}", { all })}
       </p>
     </div>
   );

@@ -1,5 +1,6 @@
 /** Attaches the files in HTML pasted from another space, or from a note with other readers. */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../../language/t.ts";
 import { plainName } from "../../../model/files/file-words.ts";
 import { formatNames } from "../../../model/text/list-words.ts";
 import { attributeOf } from "./html-attribute.ts";
@@ -9,10 +10,10 @@ const divTag = /<div\s(?:[^<>"']|"[^"]*"|'[^']*')*>/giu;
 const namesShownMax = 10;
 
 const advice = {
-  unknown: "The original is not on this device, or was deleted.",
-  unavailable: "Keep Skein open until it is downloaded, or paste again later.",
-  full: "There is not enough storage on this device.",
-  failed: "Please paste again.",
+  unknown: t("The original is not on this device, or was deleted."),
+  unavailable: t("Keep Skein open until it is downloaded, or paste again later."),
+  full: t("There is not enough storage on this device."),
+  failed: t("Please paste again."),
 };
 
 /** Resolves with a message for each kind of problem. The text is pasted in any case. */
@@ -23,7 +24,7 @@ export async function copyPastedFiles(
   const tags = (html.match(divTag) ?? []).filter((tag) => attributeOf(tag, "data-file") !== "");
   const [first] = tags;
   if (first === undefined) return [];
-  onWords("Copying pasted files");
+  onWords(t("Copying pasted files"));
   const labels = new Map(
     tags.map((tag) => [attributeOf(tag, "data-file"), attributeOf(tag, "data-name")]),
   );
@@ -40,9 +41,9 @@ export async function copyPastedFiles(
   return Object.entries(advice).flatMap(([problem, text]) => {
     const lost = [...labels]
       .filter(([name]) => problems?.get(name) === problem)
-      .map(([, label]) => `“${plainName(label)}”`);
+      .map(([, label]) => t("“{name}”", { name: plainName(label) }));
     return lost.length === 0
       ? []
-      : `${formatNames(lost, namesShownMax)} could not be copied. ${text}`;
+      : `${t("{files} could not be copied.", { files: formatNames(lost, namesShownMax) })} ${text}`;
   });
 }

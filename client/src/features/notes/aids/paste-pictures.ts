@@ -3,9 +3,9 @@
  * links, because viewing a note must never fetch from another server.
  */
 import { isEmoji } from "@skein/shared/chat/amendment.ts";
+import { t } from "../../../language/t.ts";
 import { headBytes, pictureKind } from "../../../model/files/picture-kind.ts";
 import { parseUrl } from "../../../platform/parse-url.ts";
-import { counted } from "../../../model/text/list-words.ts";
 import { isLinkAddress } from "../../../model/note/links.ts";
 import type { FileAttributes } from "../../../model/note/note-file.ts";
 import { attributeOf } from "./html-attribute.ts";
@@ -63,7 +63,10 @@ export async function keepPictures(putting: PuttingFiles, html: string): Promise
   }
   if (lost > 0) {
     problems.push(
-      `${counted(lost, "image")} could not be pasted. Copy each image separately or add it as a file.`,
+      t(
+        "{lost, plural, one {# image} other {# images}} could not be pasted. Copy each image separately or add it as a file.",
+        { lost },
+      ),
     );
   }
   putting.onWords(problems.join(" ") || undefined);
@@ -82,7 +85,7 @@ async function storeImage(
   file: File,
   alt: string,
 ): Promise<Partial<FileAttributes> | undefined> {
-  onWords("Reading pasted images");
+  onWords(t("Reading pasted images"));
   const attributes = await storeNoteFile({ app, space, note }, file).catch(() => undefined);
   return attributes && { ...attributes, alt };
 }
@@ -119,4 +122,4 @@ const escaped = (text: string): string =>
 const nameIn = (address: string): string =>
   parseUrl(address)
     ?.pathname.split("/")
-    .findLast((part) => part !== "") ?? "Picture";
+    .findLast((part) => part !== "") ?? t("Picture");

@@ -1,6 +1,7 @@
 /** Adds files to a note. Each is encrypted and stored locally before the text refers to it. */
 import type { Editor } from "@tiptap/core";
 import { type AttachedFile, fileNameOf } from "@skein/shared/chat/file.ts";
+import { t } from "../../../language/t.ts";
 import { previewOf } from "../../../model/files/preview.ts";
 import { largestOf, largestSetting } from "../../files/sizes.ts";
 import type { App } from "../../../runtime/api/app.ts";
@@ -36,13 +37,17 @@ export async function putFiles(
       const name = fileNameOf(file.name);
       if (file.size > bytesMax) {
         refused.push(
-          `“${name}” is ${formatBytesOverLimit(file.size, bytesMax)}; the maximum file size is ${formatBytes(bytesMax)}.`,
+          t("“{name}” is {size}; the maximum file size is {maximum}.", {
+            name,
+            size: formatBytesOverLimit(file.size, bytesMax),
+            maximum: formatBytes(bytesMax),
+          }),
         );
         continue;
       }
       try {
         const kept = await storeWithPreview(app, space, file, name, (share) =>
-          onWords(`Reading “${name}”, ${Math.floor(share * 100)} %`),
+          onWords(t("Reading “{name}”, {percent} %", { name, percent: Math.floor(share * 100) })),
         );
         await note.files.attach([kept]);
         if (editor.isDestroyed) return;
@@ -52,8 +57,8 @@ export async function putFiles(
         const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
         refused.push(
           isFull
-            ? `There is not enough storage for “${name}” on this device.`
-            : `“${name}” could not be read. Folders cannot be added to a note.`,
+            ? t("There is not enough storage for “{name}” on this device.", { name })
+            : t("“{name}” could not be read. Folders cannot be added to a note.", { name }),
         );
       }
     }
@@ -69,7 +74,7 @@ export async function storeNoteFile(
   file: File,
 ): Promise<Partial<FileAttributes>> {
   if (file.size > largestOf(app.setting(largestSetting).get()) * 1e6)
-    throw new Error("The file exceeds the maximum file size.");
+    throw new Error(t("The file exceeds the maximum file size."));
   const kept = await storeWithPreview(app, space, file, file.name, () => {});
   await note.files.attach([kept]);
   return attributesOf(kept);
@@ -92,7 +97,7 @@ async function storeWithPreview(
   const preview = small && drawn && { width: drawn.width, height: drawn.height, object: small };
   const kept = { name, object, preview };
   if ((await files.say([kept])).length > 0)
-    throw new Error("The file was deleted before it could be attached.");
+    throw new Error(t("The file was deleted before it could be attached."));
   return kept;
 }
 

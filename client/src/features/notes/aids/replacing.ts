@@ -61,6 +61,7 @@ export class ReplaceWords extends Step {
   }
 
   override toJSON(): never {
+    // Untranslated: a programming error.
     throw new Error("A replace-all step cannot be serialized.");
   }
 }

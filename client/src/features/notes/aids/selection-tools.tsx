@@ -18,6 +18,7 @@ import {
   Superscript,
   Underline,
 } from "lucide-react";
+import { t } from "../../../language/t.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { mod } from "../../../ui/keys.ts";
@@ -29,13 +30,13 @@ import { ColourPanel } from "./colour-panel.tsx";
 import { Floating } from "./floating.tsx";
 
 const marks = [
-  { mark: "bold", label: "Bold", keys: mod("B"), Icon: Bold },
-  { mark: "italic", label: "Italic", keys: mod("I"), Icon: Italic },
-  { mark: "underline", label: "Underline", keys: mod("U"), Icon: Underline },
-  { mark: "strike", label: "Strikethrough", keys: mod("Shift S"), Icon: Strikethrough },
-  { mark: "code", label: "Code", keys: mod("E"), Icon: Code },
-  { mark: "superscript", label: "Superscript", keys: mod("."), Icon: Superscript },
-  { mark: "subscript", label: "Subscript", keys: mod(","), Icon: Subscript },
+  { mark: "bold", label: t("Bold"), keys: mod("B"), Icon: Bold },
+  { mark: "italic", label: t("Italic"), keys: mod("I"), Icon: Italic },
+  { mark: "underline", label: t("Underline"), keys: mod("U"), Icon: Underline },
+  { mark: "strike", label: t("Strikethrough"), keys: mod("Shift S"), Icon: Strikethrough },
+  { mark: "code", label: t("Code", { context: "text style" }), keys: mod("E"), Icon: Code },
+  { mark: "superscript", label: t("Superscript"), keys: mod("."), Icon: Superscript },
+  { mark: "subscript", label: t("Subscript"), keys: mod(","), Icon: Subscript },
 ] as const;
 
 export interface SelectionToolsProps {
@@ -48,7 +49,7 @@ export interface SelectionToolsProps {
 function kindHere(editor: Editor): string {
   const known = blockKinds.findLast(({ isHere }) => isHere?.(editor) === true);
   const { level } = editor.getAttributes("heading") as { readonly level?: number };
-  return known?.name ?? (level === undefined ? "Text" : `Heading ${level}`);
+  return known?.name ?? (level === undefined ? t("Text") : t("Heading {level}", { level }));
 }
 
 export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProps) {
@@ -85,9 +86,9 @@ export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProp
   return (
     <Floating editor={editor} from={from} to={to} side="above">
       <div className="selection-tools">
-        <Toolbar label="Selected text">
+        <Toolbar label={t("Selected text")}>
           <Menu
-            label="Turn into"
+            label={t("Turn into")}
             onOpenChange={onOpenChange}
             groups={[
               blockKinds
@@ -104,7 +105,10 @@ export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProp
                 })),
             ]}
           >
-            <BareButton className="selection-kind" aria-label={`Turn into, now ${kind}`}>
+            <BareButton
+              className="selection-kind"
+              aria-label={t("Turn into, now {kind}", { kind })}
+            >
               {kind}
               <ChevronDown aria-hidden />
             </BareButton>
@@ -121,23 +125,27 @@ export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProp
             </IconButton>
           ))}
           <Panel
-            label="Colours"
+            label={t("Colours")}
             onOpenChange={onOpenChange}
             content={(close) => <ColourPanel editor={editor} onLeave={close} />}
           >
-            <IconButton label="Colours">
+            <IconButton label={t("Colours")}>
               <Palette aria-hidden />
             </IconButton>
           </Panel>
           <IconButton
-            label="Link"
+            label={t("Link")}
             keys={mod("Alt K")}
             isPressed={on.includes("link")}
             onPress={onLink}
           >
             <Link2 aria-hidden />
           </IconButton>
-          <IconButton label="Comment" keys={mod("Alt M")} onPress={onComment}>
+          <IconButton
+            label={t("Comment", { context: "verb" })}
+            keys={mod("Alt M")}
+            onPress={onComment}
+          >
             <MessageSquarePlus aria-hidden />
           </IconButton>
         </Toolbar>

@@ -12,80 +12,91 @@ import {
   Split,
   Trash2,
 } from "lucide-react";
+import type { Editor } from "@tiptap/core";
+import { t } from "../../../language/t.ts";
 import type { BlockKind } from "./block-kinds.tsx";
 
 /** Each inner array is a section of the menu. */
+// Untranslated: `words` has English keywords and the English name, which match in every language.
 export const tableActions: readonly (readonly BlockKind[])[] = [
   [
     {
-      name: "Row below",
-      words: "add insert table",
+      name: t("Row below"),
+      words: "add insert table row below",
       icon: <ArrowDownToLine aria-hidden />,
       put: (editor) => void editor.commands.addRowAfter(),
     },
     {
-      name: "Row above",
-      words: "add insert table",
+      name: t("Row above"),
+      words: "add insert table row above",
       icon: <ArrowUpToLine aria-hidden />,
       put: (editor) => void editor.commands.addRowBefore(),
     },
     {
-      name: "Column to the right",
-      words: "add insert table after",
+      name: t("Column to the right"),
+      words: "add insert table after column to the right",
       icon: <ArrowRightToLine aria-hidden />,
-      put: (editor) => void editor.commands.addColumnAfter(),
+      put: (editor) => addColumn(editor, "right"),
     },
     {
-      name: "Column to the left",
-      words: "add insert table before",
+      name: t("Column to the left"),
+      words: "add insert table before column to the left",
       icon: <ArrowLeftToLine aria-hidden />,
-      put: (editor) => void editor.commands.addColumnBefore(),
+      put: (editor) => addColumn(editor, "left"),
     },
   ],
   [
     {
-      name: "Header row",
-      words: "table heading first toggle",
+      name: t("Header row"),
+      words: "table heading first toggle header row",
       icon: <PanelTop aria-hidden />,
       put: (editor) => void editor.commands.toggleHeaderRow(),
     },
     {
-      name: "Header column",
-      words: "table heading first toggle",
+      name: t("Header column"),
+      words: "table heading first toggle header column",
       icon: <PanelLeft aria-hidden />,
       put: (editor) => void editor.commands.toggleHeaderColumn(),
     },
     {
-      name: "Merge selected cells",
-      words: "table join",
+      name: t("Merge selected cells"),
+      words: "table join merge selected cells",
       icon: <Merge aria-hidden />,
       put: (editor) => void editor.commands.mergeCells(),
     },
     {
-      name: "Split cell",
-      words: "table unmerge",
+      name: t("Split cell"),
+      words: "table unmerge split cell",
       icon: <Split aria-hidden />,
       put: (editor) => void editor.commands.splitCell(),
     },
   ],
   [
     {
-      name: "Delete row",
-      words: "remove table",
+      name: t("Delete row"),
+      words: "remove table delete row",
       icon: <Rows2 aria-hidden />,
       put: (editor) => void editor.commands.deleteRow(),
     },
     {
-      name: "Delete column",
-      words: "remove table",
+      name: t("Delete column"),
+      words: "remove table delete column",
       icon: <Columns2 aria-hidden />,
       put: (editor) => void editor.commands.deleteColumn(),
     },
     {
-      name: "Delete table",
-      words: "remove",
+      name: t("Delete table"),
+      words: "remove delete table",
       icon: <Trash2 aria-hidden />,
       put: (editor) => void editor.commands.deleteTable(),
     },
   ],
 ];
+
+function addColumn({ view, state, commands }: Editor, side: "left" | "right"): void {
+  const { node } = view.domAtPos(state.selection.from);
+  const table = (node instanceof Element ? node : node.parentElement)?.closest("table");
+  const end = table && getComputedStyle(table).direction === "rtl" ? "left" : "right";
+  if (side === end) commands.addColumnAfter();
+  else commands.addColumnBefore();
+}

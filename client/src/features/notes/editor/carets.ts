@@ -173,6 +173,7 @@ function syncCarets(view: EditorView, awareness: Awareness) {
 
 function caret({ member, name }: CaretsOptions["user"]): HTMLElement {
   const element = document.createElement("span");
+  // Untranslated: class names.
   element.className = `caret ${hueClass(member)}`;
   const label = document.createElement("bdi");
   label.className = "caret-name";

@@ -3,6 +3,7 @@
  * off screen until they are saved. A view that opens the note meanwhile takes over the same editor.
  */
 import type { Editor } from "@tiptap/core";
+import { t } from "../../../language/t.ts";
 import { formatNames } from "../../../model/text/list-words.ts";
 import { Cell, derived, type Observable, until } from "../../../platform/observable.ts";
 import type { App } from "../../../runtime/api/app.ts";
@@ -18,6 +19,7 @@ import { tasksIn } from "../note-tasks.ts";
 import { type NoteEditor, noteEditor, type NoteEditorOptions } from "./note-editor.ts";
 import type { PasteStatus } from "./paste.ts";
 import { placeForFiles } from "./place.ts";
+import { shownTitle } from "../../../model/note/note-labels.ts";
 
 interface Subject {
   readonly app: App;
@@ -98,7 +100,7 @@ export class EditorSession {
   get #title(): string {
     const { space, note } = this.#subject;
     const row = space.notes.get().find(({ id }) => id === note.id);
-    return `“${row?.title.trim() || "Untitled"}”`;
+    return shownTitle(row?.title);
   }
 
   #putting(editor: Editor): PuttingFiles {
@@ -107,15 +109,17 @@ export class EditorSession {
 
   #showPaste(news: PasteStatus): void {
     this.paste.set(news);
-    if (news.kind === "refused") this.#reportIfAway("The text was too large to paste.");
-    else if (news.kind === "full") this.#reportIfAway("What you added did not fit in the note.");
-    else if ("imagesLost" in news) this.#reportIfAway("The text was pasted without its images.");
+    if (news.kind === "refused") this.#reportIfAway(t("The text was too large to paste."));
+    else if (news.kind === "full") this.#reportIfAway(t("What you added did not fit in the note."));
+    else if ("imagesLost" in news) this.#reportIfAway(t("The text was pasted without its images."));
   }
 
   #trackPaste(pasting: Promise<void>): void {
     pasting.catch(() => this.paste.set(undefined));
     this.#track(
-      new Cell(`Your paste into ${this.#title} may be incomplete. Check the note.`),
+      new Cell(
+        t("Your paste into “{title}” may be incomplete. Check the note.", { title: this.#title }),
+      ),
       pasting,
     );
   }
@@ -137,10 +141,13 @@ export class EditorSession {
     const place = placeForFiles(editor, at ?? editor.state.selection.to);
     const left = new Set(files);
     const notAdded = (): string =>
-      `Not added to ${this.#title}: ${formatNames(
-        Array.from(left, ({ name }) => `“${name}”`),
-        10,
-      )}.`;
+      t("Not added to “{title}”: {files}.", {
+        title: this.#title,
+        files: formatNames(
+          Array.from(left, ({ name }) => t("“{name}”", { name })),
+          10,
+        ),
+      });
     const message = new Cell(notAdded());
     const onAdded = (file: File): void =>
       this.#whenSaved(() => {
@@ -160,7 +167,7 @@ export class EditorSession {
   /** Reports a problem through the app when no view is attached to show it. */
   #reportIfAway(problem: string | undefined): void {
     if (problem === undefined || this.#view !== undefined) return;
-    const message = `In ${this.#title}: ${problem}`;
+    const message = t("In “{title}”: {problem}", { title: this.#title, problem });
     beginWork(this.#subject.app, this.#subject.space, message).end(message);
   }
 

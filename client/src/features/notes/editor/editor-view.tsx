@@ -1,6 +1,7 @@
 /** The React view of the note editor, a separate bundle that loads with the first note. */
 import { useEffect, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
+import { t } from "../../../language/t.ts";
 import type { Me } from "../../../runtime/api/app.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import { useApp, useSpace } from "../../common/app-context.ts";
@@ -122,7 +123,7 @@ function OpenEditor({ note, me, readOnly, onStranger, onReady, onUp }: EditorVie
         </Meanwhile>
       )}
       {editor !== undefined && (
-        <Failure what="The editing tools">
+        <Failure title={t("The editing tools could not be shown")}>
           <Meanwhile>
             <Aids
               editor={editor}
@@ -141,8 +142,9 @@ function OpenEditor({ note, me, readOnly, onStranger, onReady, onUp }: EditorVie
       ) : (
         <>
           <p className="editor-news">
-            This note has content that this version cannot display, so it is shown as plain text.
-            Nothing is lost.
+            {t(
+              "This note has content that this version cannot display, so it is shown as plain text. Nothing is lost.",
+            )}
           </p>
           <pre className="editor-plain">{plain}</pre>
         </>

@@ -5,10 +5,11 @@
 import { Extension } from "@tiptap/core";
 import { Plugin } from "@tiptap/pm/state";
 import { Decoration, DecorationSet } from "@tiptap/pm/view";
+import { t } from "../../../language/t.ts";
 
 const hint = {
   class: "is-editor-empty",
-  "data-placeholder": "Write something, or press / for commands",
+  "data-placeholder": t("Write something, or press / for commands"),
 };
 
 export const EmptyNote = Extension.create({

@@ -1,6 +1,7 @@
 /** Asks before drawing a note that exceeds the size limit, which can block the page for a long time. */
 import { type ReactNode, useEffect, useState } from "react";
 import * as Y from "yjs";
+import { t } from "../../../language/t.ts";
 import { growsPastLimit, noteLimitText, type NoteSize } from "../../../model/note/note-size.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import { Button } from "../../../ui/button.tsx";
@@ -20,11 +21,11 @@ export function LargeNoteGate({ note, children }: LargeNoteGateProps): ReactNode
   return (
     <div className="note-news">
       <span>
-        <b>This note is very large, and may take minutes to open.</b> {noteLimitText} Nothing is
-        lost. To add text, first move some to another note.
+        <b>{t("This note is very large, and may take minutes to open.")}</b> {noteLimitText}{" "}
+        {t("Nothing is lost. To add text, first move some to another note.")}
       </span>
       <Button size="small" onPress={() => setAsks(false)}>
-        Open anyway
+        {t("Open anyway")}
       </Button>
     </div>
   );

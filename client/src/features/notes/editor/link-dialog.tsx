@@ -1,6 +1,7 @@
 /** The dialog that adds, edits or removes a link in a note. */
 import { useState } from "react";
 import type { Editor } from "@tiptap/core";
+import { t } from "../../../language/t.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/field.tsx";
@@ -23,7 +24,7 @@ export function LinkDialog({
     const typed = address.trim();
     const href = /^[a-z][a-z\d+.-]*:/iu.test(typed) ? typed : `https://${typed}`;
     if (typed === "" || !isLinkAddress(href)) {
-      setProblem("Enter a web address, or an email address starting with mailto:.");
+      setProblem(t("Enter a web address, or an email address starting with mailto:."));
       return;
     }
     const chain = editor.chain().focus().extendMarkRange("link");
@@ -40,15 +41,16 @@ export function LinkDialog({
     onClose();
   };
   return (
-    <Dialog title="Link" onClose={onClose}>
+    <Dialog title={t("Link")} onClose={onClose}>
       <Form className="dialog-content" onSubmit={apply}>
         <TextField
-          label="Address"
+          label={t("Address")}
           value={address}
           onChange={(next) => {
             setAddress(next);
             setProblem(undefined);
           }}
+          // Untranslated: an address.
           placeholder="https://…"
           problem={problem}
           startsFocused
@@ -62,11 +64,11 @@ export function LinkDialog({
                 onClose();
               }}
             >
-              Remove link
+              {t("Remove link")}
             </Button>
           )}
           <Button submits look="primary">
-            Save link
+            {t("Save link")}
           </Button>
         </div>
       </Form>

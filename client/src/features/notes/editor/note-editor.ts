@@ -7,6 +7,7 @@ import { Selection } from "@tiptap/pm/state";
 import type { EditorProps, EditorView } from "@tiptap/pm/view";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import type * as Y from "yjs";
+import { t } from "../../../language/t.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import type { CaretsOptions } from "./carets.ts";
 import { noteExtensions } from "./extensions.ts";
@@ -77,7 +78,7 @@ export function noteEditor(options: NoteEditorOptions): NoteEditor | undefined {
         class: "prose",
         role: "textbox",
         "aria-multiline": "true",
-        "aria-label": "Content of the note",
+        "aria-label": t("Content of the note"),
       },
       scrollThreshold: 64,
       scrollMargin: 64,

@@ -1,7 +1,8 @@
 /** The notice that shows the progress or outcome of a large or Markdown paste. */
 import { useEffect } from "react";
+import { t } from "../../../language/t.ts";
 import { Button } from "../../../ui/button.tsx";
-import { formatBytes, counted } from "../../../model/text/list-words.ts";
+import { formatBytes } from "../../../model/text/list-words.ts";
 import type { PasteStatus } from "./paste.ts";
 import { noteLimitText } from "../../../model/note/note-size.ts";
 
@@ -26,7 +27,7 @@ export function PasteLine({
         <span>{message}</span>
         {"asPlainText" in news && (
           <Button size="small" look="quiet" onPress={news.asPlainText}>
-            Paste as plain text
+            {t("Paste as plain text")}
           </Button>
         )}
       </div>
@@ -37,17 +38,19 @@ export function PasteLine({
 function pasteMessage(news: PasteStatus): string | undefined {
   switch (news.kind) {
     case "pasting":
-      return `Pasting, ${Math.floor(news.share * 100)} %`;
+      return t("Pasting, {percent} %", { percent: Math.floor(news.share * 100) });
     case "done":
-      if ("asPlainText" in news) return "Pasted as Markdown.";
+      if ("asPlainText" in news) return t("Pasted as Markdown.");
       if (news.imagesLost !== undefined)
-        return `Pasted as plain text, without ${counted(news.imagesLost, "image")}.`;
+        return t("Pasted as plain text, without {count, plural, one {# image} other {# images}}.", {
+          count: news.imagesLost,
+        });
       return news.plain
-        ? "Pasted as plain text because the formatted content was too large."
+        ? t("Pasted as plain text because the formatted content was too large.")
         : undefined;
     case "full":
-      return `That does not fit. ${noteLimitText} Continue in a new note.`;
+      return [t("That does not fit."), noteLimitText, t("Continue in a new note.")].join(" ");
     case "refused":
-      return `The text is too large to paste (${formatBytes(news.chars)}). Paste it in parts of at most 3 MB. ${noteLimitText}`;
+      return `${t("The text is too large to paste ({size}). Paste it in parts of at most 3 MB.", { size: formatBytes(news.chars) })} ${noteLimitText}`;
   }
 }

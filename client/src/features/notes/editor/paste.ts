@@ -17,6 +17,7 @@ import {
 import { Plugin, TextSelection } from "@tiptap/pm/state";
 import type { EditorView } from "@tiptap/pm/view";
 import { getRelativeSelection, ySyncPluginKey } from "@tiptap/y-tiptap";
+import { t } from "../../../language/t.ts";
 import { attempt } from "../../../ui/attempt.ts";
 import {
   pasteCellsMax,
@@ -283,7 +284,7 @@ async function pasteLate(editor: Editor, pasted: Pasted, options: PasteOptions):
 }
 
 function track(pasting: Promise<void>, { onLatePaste }: PasteOptions): void {
-  if (onLatePaste === undefined) attempt(pasting, "That could not be pasted. Please try again.");
+  if (onLatePaste === undefined) attempt(pasting, t("That could not be pasted. Please try again."));
   else onLatePaste(pasting);
 }
 

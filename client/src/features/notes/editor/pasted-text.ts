@@ -72,6 +72,7 @@ function asCallout(
   const inline = text ? [{ type: "text", text }, ...rest] : rest;
   const end = inline.findIndex(({ type }) => type === "hardBreak");
   const lines = end < 0 ? [inline] : [inline.slice(0, end), inline.slice(end + 1)];
+  // Untranslated: the title is only parsed.
   const callout = readMarkdown(
     `> ${marker}${lines[0]?.length ? "Title" : ""}`,
     surroundings,

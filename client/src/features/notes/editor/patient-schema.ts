@@ -16,6 +16,7 @@ import {
   type NodeType,
   type Schema,
 } from "@tiptap/pm/model";
+import { t } from "../../../language/t.ts";
 import { isAllowedAttribute } from "../../../model/note/attributes.ts";
 import { gapsAmong } from "../../../model/note/table.ts";
 
@@ -39,7 +40,7 @@ export const UnknownNode = TiptapNode.create({
     return [
       "div",
       mergeAttributes(HTMLAttributes, { class: "stranger", contenteditable: "false" }),
-      "Part of this note cannot be displayed. Nothing is lost.",
+      t("Part of this note cannot be displayed. Nothing is lost."),
     ];
   },
 });

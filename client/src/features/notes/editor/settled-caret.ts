@@ -7,6 +7,7 @@ import { Extension } from "@tiptap/core";
 import { Plugin } from "@tiptap/pm/state";
 import type * as Y from "yjs";
 
+// Untranslated: key codes.
 const imeKeys: ReadonlySet<string> = new Set(["Process", "Unidentified", "Dead"]);
 
 /** Makes the editor read the browser's current selection. */

@@ -1,11 +1,12 @@
 /**
- * Gives lists, items and quotes the direction of their first letter. `dir="auto"` cannot: it skips nested blocks
- * that have the attribute, reads the English label of a checkbox, and turns an empty item left to right.
+ * Gives lists, items, tables and quotes the direction of their first letter. `dir="auto"` cannot: it skips nested blocks
+ * that have the attribute, reads the label of a checkbox, and turns an empty item left to right.
  */
 import { Extension } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
 import { Plugin } from "@tiptap/pm/state";
 import { Decoration, DecorationSet } from "@tiptap/pm/view";
+import { direction } from "../../../language/t.ts";
 
 type Direction = "ltr" | "rtl";
 /** A block whose direction differs from its parent's. */
@@ -13,14 +14,14 @@ type DirectionChange = readonly [from: number, to: number, dir: Direction];
 
 const rightToLeft =
   /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
-const directed = /(?:List|Item|blockquote|callout|details)$/u;
+const directed = /(?:List|Item|blockquote|callout|details|table)$/u;
 
 function directionOf({ text, children }: Node): Direction | undefined {
   const letter = text?.match(/\p{L}/u)?.[0];
   if (letter !== undefined) return rightToLeft.test(letter) ? "rtl" : "ltr";
   for (const child of children) {
-    const direction = directionOf(child);
-    if (direction !== undefined) return direction;
+    const found = directionOf(child);
+    if (found !== undefined) return found;
   }
   return undefined;
 }
@@ -54,7 +55,7 @@ export const BlockDirection = Extension.create({
         decorations: ({ doc }) =>
           DecorationSet.create(
             doc,
-            directionChangesIn(doc, "ltr").map(([from, to, dir]) =>
+            directionChangesIn(doc, direction).map(([from, to, dir]) =>
               Decoration.node(from, to, { dir }),
             ),
           ),

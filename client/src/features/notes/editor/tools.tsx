@@ -26,6 +26,7 @@ import {
   Underline,
   Undo2,
 } from "lucide-react";
+import { t } from "../../../language/t.ts";
 import { IconButton } from "../../../ui/button.tsx";
 import { later, Meanwhile } from "../../../ui/later.tsx";
 import { usePhone } from "../../../ui/media.ts";
@@ -48,7 +49,7 @@ const tools: readonly (readonly Tool[])[] = [
   ([1, 2, 3] as const).map((level): Tool => {
     const Icon = [Heading1, Heading2, Heading3][level - 1] ?? Heading1;
     return {
-      label: `Heading ${level}`,
+      label: t("Heading {level}", { level }),
       keys: mod(`Alt ${level}`),
       icon: <Icon aria-hidden />,
       isOn: (editor) => editor.isActive("heading", { level }),
@@ -57,35 +58,35 @@ const tools: readonly (readonly Tool[])[] = [
   }),
   [
     {
-      label: "Bold",
+      label: t("Bold"),
       keys: mod("B"),
       icon: <Bold aria-hidden />,
       isOn: (editor) => editor.isActive("bold"),
       run: (editor) => editor.chain().focus().toggleBold().run(),
     },
     {
-      label: "Italic",
+      label: t("Italic"),
       keys: mod("I"),
       icon: <Italic aria-hidden />,
       isOn: (editor) => editor.isActive("italic"),
       run: (editor) => editor.chain().focus().toggleItalic().run(),
     },
     {
-      label: "Underline",
+      label: t("Underline"),
       keys: mod("U"),
       icon: <Underline aria-hidden />,
       isOn: (editor) => editor.isActive("underline"),
       run: (editor) => editor.chain().focus().toggleMark("underline").run(),
     },
     {
-      label: "Strikethrough",
+      label: t("Strikethrough"),
       keys: mod("Shift S"),
       icon: <Strikethrough aria-hidden />,
       isOn: (editor) => editor.isActive("strike"),
       run: (editor) => editor.chain().focus().toggleStrike().run(),
     },
     {
-      label: "Code",
+      label: t("Code", { context: "text style" }),
       keys: mod("E"),
       icon: <Code aria-hidden />,
       isOn: (editor) => editor.isActive("code"),
@@ -94,21 +95,21 @@ const tools: readonly (readonly Tool[])[] = [
   ],
   [
     {
-      label: "List",
+      label: t("List"),
       keys: mod("Shift 8"),
       icon: <List aria-hidden />,
       isOn: (editor) => editor.isActive("bulletList"),
       run: (editor) => editor.chain().focus().toggleBulletList().run(),
     },
     {
-      label: "Numbered list",
+      label: t("Numbered list"),
       keys: mod("Shift 7"),
       icon: <ListOrdered aria-hidden />,
       isOn: (editor) => editor.isActive("orderedList"),
       run: (editor) => editor.chain().focus().toggleOrderedList().run(),
     },
     {
-      label: "Tasks",
+      label: t("Tasks"),
       keys: mod("Shift 9"),
       icon: <ListChecks aria-hidden />,
       isOn: (editor) => editor.isActive("taskList"),
@@ -117,20 +118,20 @@ const tools: readonly (readonly Tool[])[] = [
   ],
   [
     {
-      label: "Table",
+      label: t("Table"),
       icon: <Table aria-hidden />,
       isOn: (editor) => editor.isActive("table"),
       run: (editor) => (editor.isActive("table") ? editor.commands.focus() : insertTable(editor)),
     },
     {
-      label: "Quote",
+      label: t("Quote", { context: "block type" }),
       keys: mod("Shift B"),
       icon: <TextQuote aria-hidden />,
       isOn: (editor) => editor.isActive("blockquote"),
       run: (editor) => editor.chain().focus().toggleBlockquote().run(),
     },
     {
-      label: "Code block",
+      label: t("Code block"),
       keys: mod("Alt C"),
       icon: <SquareCode aria-hidden />,
       isOn: (editor) => editor.isActive("codeBlock"),
@@ -138,6 +139,7 @@ const tools: readonly (readonly Tool[])[] = [
     },
   ],
 ];
+const marksGroup = 1;
 
 /** Whether undo and redo are available. `editor.can()` would build all commands per keystroke. */
 function stepsOf({ state }: Editor): { readonly undo: boolean; readonly redo: boolean } {
@@ -174,39 +176,39 @@ export function Tools({ editor, readOnly, linking, onLinking, onFind }: ToolsPro
   const reading = (
     <div className="tools-group">
       <Panel
-        label="Outline"
+        label={t("Outline")}
         content={(close) => (
           <Meanwhile>
             <Outline editor={editor} onLeave={close} />
           </Meanwhile>
         )}
       >
-        <IconButton label="Outline and word count">
+        <IconButton label={t("Outline and word count")}>
           <TableOfContents aria-hidden />
         </IconButton>
       </Panel>
-      <IconButton label="Find and replace" keys={mod("F")} onPress={onFind}>
+      <IconButton label={t("Find and replace")} keys={mod("F")} onPress={onFind}>
         <Search aria-hidden />
       </IconButton>
     </div>
   );
   if (readOnly) {
     return (
-      <Toolbar className="tools" label="This note">
+      <Toolbar className="tools" label={t("This note")}>
         {reading}
       </Toolbar>
     );
   }
   const colours = (
     <Panel
-      label="Colours"
+      label={t("Colours")}
       content={(close) => (
         <Meanwhile>
           <ColourPanel editor={editor} onLeave={close} />
         </Meanwhile>
       )}
     >
-      <IconButton label="Colours">
+      <IconButton label={t("Colours")}>
         <Palette aria-hidden />
       </IconButton>
     </Panel>
@@ -224,16 +226,16 @@ export function Tools({ editor, readOnly, linking, onLinking, onFind }: ToolsPro
           {tool.icon}
         </IconButton>
       ))}
-      {group.some(({ label }) => label === "Bold") && colours}
+      {index === marksGroup && colours}
     </div>
   ));
   const inserts = (
     <div key="inserts" className="tools-group">
-      <IconButton label="Image or file" onPress={() => chooseFiles(editor)}>
+      <IconButton label={t("Image or file")} onPress={() => chooseFiles(editor)}>
         <ImagePlus aria-hidden />
       </IconButton>
       <IconButton
-        label="Link"
+        label={t("Link")}
         keys={mod("Alt K")}
         isPressed={on.link}
         onPress={() => onLinking(true)}
@@ -245,7 +247,7 @@ export function Tools({ editor, readOnly, linking, onLinking, onFind }: ToolsPro
   const history = (
     <div key="history" className="tools-group">
       <IconButton
-        label="Undo"
+        label={t("Undo")}
         keys={mod("Z")}
         isDisabled={!on.undo}
         onPress={() => editor.chain().focus().undo().run()}
@@ -253,7 +255,7 @@ export function Tools({ editor, readOnly, linking, onLinking, onFind }: ToolsPro
         <Undo2 aria-hidden />
       </IconButton>
       <IconButton
-        label="Redo"
+        label={t("Redo")}
         keys={mod("Shift Z")}
         isDisabled={!on.redo}
         onPress={() => editor.chain().focus().redo().run()}
@@ -263,7 +265,7 @@ export function Tools({ editor, readOnly, linking, onLinking, onFind }: ToolsPro
     </div>
   );
   return (
-    <Toolbar className="tools" label="Formatting">
+    <Toolbar className="tools" label={t("Formatting")}>
       {matchMedia("(any-pointer: coarse)").matches && (
         <div className="tools-group">
           <Meanwhile>

@@ -38,6 +38,7 @@ export function writeBlocks(
 ): readonly Y.XmlElement[] {
   const { type: content, mapping } = binding;
   const { doc } = content;
+  // Untranslated: a programming error.
   if (doc === null) throw new Error("The note is not attached to a Yjs document.");
   const places: PlacedElement[] = [];
   const tables = new Map<unknown, NodeAt & { readonly layout: TableLayout | undefined }>();

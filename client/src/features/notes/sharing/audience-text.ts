@@ -1,4 +1,5 @@
 /** Says who can read a note: the members of its space, and anyone it is shared with beyond them. */
+import { t } from "../../../language/t.ts";
 import type { KindOfSpace, SpaceDescription } from "../../../runtime/api/space-kind.ts";
 import { readersInWords } from "../../../runtime/api/space-text.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -11,11 +12,11 @@ export interface Outsiders {
 }
 
 const labels: Readonly<Record<KindOfSpace, string>> = {
-  workspace: "Everyone",
-  conversation: "Private",
-  "private notes": "Only me",
-  "guest copy": "Guests",
-  personal: "Only me",
+  workspace: t("Everyone"),
+  conversation: t("Private"),
+  "private notes": t("Only me"),
+  "guest copy": t("Guests"),
+  personal: t("Only me"),
 };
 
 /** Undefined until the guest links of the note's space are loaded. */
@@ -30,7 +31,11 @@ export function outsidersOf(space: Space, note: DocumentId): Outsiders | undefin
 }
 
 export const withOutsiders = (members: string, outsiders: Outsiders): string =>
-  [members, outsiders.hasGuests && "guests", outsiders.isPublished && "published"]
+  [
+    members,
+    outsiders.hasGuests && t("guests", { context: "Everyone + guests" }),
+    outsiders.isPublished && t("published", { context: "Everyone + published" }),
+  ]
     .filter(Boolean)
     .join(" + ");
 
@@ -49,13 +54,23 @@ export function audienceSuffix(
   return ` · ${withOutsiders(kind === "space" ? labels.workspace : name, outsiders)}`;
 }
 
-/** Completes "Visible to …". */
+/** A sentence that names everyone who can read the note. */
 export function visibleTo(space: SpaceDescription, outsiders: Outsiders): string {
-  const keys = [
-    outsiders.hasGuests && "a guest link",
-    outsiders.isPublished && "its published address",
-  ].filter(Boolean);
-  if (keys.length === 0) return readersInWords(space);
-  const members = space.kind === "private notes" ? "you" : readersInWords(space);
-  return `${members}, and to anyone with ${keys.join(" or ")}`;
+  const readers = readersInWords(space);
+  const isOwn = space.kind === "private notes";
+  if (outsiders.hasGuests && outsiders.isPublished)
+    return isOwn
+      ? t("Visible to you, and to anyone with a guest link or its published address.")
+      : t("Visible to {readers}, and to anyone with a guest link or its published address.", {
+          readers,
+        });
+  if (outsiders.hasGuests)
+    return isOwn
+      ? t("Visible to you, and to anyone with a guest link.")
+      : t("Visible to {readers}, and to anyone with a guest link.", { readers });
+  if (outsiders.isPublished)
+    return isOwn
+      ? t("Visible to you, and to anyone with its published address.")
+      : t("Visible to {readers}, and to anyone with its published address.", { readers });
+  return t("Visible to {readers}.", { readers });
 }

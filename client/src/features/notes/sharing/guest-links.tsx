@@ -1,5 +1,6 @@
 /** Creates, lists and revokes a note's guest links. */
 import { type ReactNode, useState } from "react";
+import { t } from "../../../language/t.ts";
 import { formatNames } from "../../../model/text/list-words.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import type { GuestLink, GuestRole, NoteSharing } from "../../../runtime/api/note-sharing.ts";
@@ -13,8 +14,6 @@ import { useApp, useSpace, useAppNavigation } from "../../common/app-context.ts"
 import { useMayWrite } from "../../common/may-write.ts";
 import { openInvites } from "../../invites/invite-words.ts";
 import { problemOf } from "./use-sharing.ts";
-
-const verbs = { reader: "read", editor: "edit" } as const;
 
 export function GuestLinks({ sharing }: { readonly sharing: NoteSharing }): ReactNode {
   const { invitableRole } = useObservable(spaceOfNotes(useApp(), useSpace()).ownership);
@@ -30,12 +29,14 @@ export function GuestLinks({ sharing }: { readonly sharing: NoteSharing }): Reac
       .finally(() => setBusy(undefined));
   };
   return (
-    <section className="stack-loose" aria-label="Guests">
-      <h3 className="panel-heading">Guests</h3>
+    <section className="stack-loose" aria-label={t("Guests")}>
+      <h3 className="panel-heading">{t("Guests")}</h3>
       <p className="field-hint">
         {mayCreate
-          ? "Anyone with a link sees your name and this note’s title, text and files, now and as they change. They see no earlier history, comments, other notes, member list or chat. Changes sync while one of your devices is online. Their comments are added to this note when the link ends. Links end once the note has been in the trash for a minute."
-          : "Only members who can invite to this space can create guest links."}
+          ? t(
+              "Anyone with a link sees your name and this note’s title, text and files, now and as they change. They see no earlier history, comments, other notes, member list or chat. Changes sync while one of your devices is online. Their comments are added to this note when the link ends. Links end once the note has been in the trash for a minute.",
+            )
+          : t("Only members who can invite to this space can create guest links.")}
       </p>
       <LinkList sharing={sharing} mayRenew={mayCreate} isCreating={busy !== undefined} />
       <FormError>{problem}</FormError>
@@ -48,7 +49,7 @@ export function GuestLinks({ sharing }: { readonly sharing: NoteSharing }): Reac
               isDisabled={busy !== undefined && busy !== role}
               onPress={() => create(role)}
             >
-              Create {verbs[role]} link
+              {role === "reader" ? t("Create read link") : t("Create edit link")}
             </Button>
           ))}
         </div>
@@ -74,8 +75,15 @@ export function LinkList(props: LinkListProps): ReactNode {
       ))}
       {closing.map(({ space, role, creator }) => (
         <p key={space}>
-          Revocation pending. The link to {verbs[role]} still opens the guests’ copy until{" "}
-          <bdi>{creator}</bdi> is online and has received the revocation.
+          {role === "reader"
+            ? t(
+                "Revocation pending. The link to read still opens the guests’ copy until {creator} is online and has received the revocation.",
+                { creator },
+              )
+            : t(
+                "Revocation pending. The link to edit still opens the guests’ copy until {creator} is online and has received the revocation.",
+                { creator },
+              )}
         </p>
       ))}
     </>
@@ -101,9 +109,13 @@ function LinkRow({ link, sharing, mayRenew, isCreating }: LinkRowProps): ReactNo
   const guests =
     members.length === 0 ? undefined : members.flatMap(({ name, isMe }) => (isMe ? [] : [name]));
   const hasEnded = guests !== undefined && open.length === 0 && (invites.length > 0 || !isCreating);
-  const label = `Link to ${verbs[link.role]}`;
+  const { creator, role } = link;
+  const label = role === "reader" ? t("Link to read") : t("Link to edit");
   const hint =
-    guests && (guests.length === 0 ? "No guests yet." : `Used by ${formatNames(guests, 10)}.`);
+    guests &&
+    (guests.length === 0
+      ? t("No guests yet.")
+      : t("Used by {names}.", { names: formatNames(guests, 10) }));
   const renew = (): void => {
     setIsRenewing(true);
     sharing
@@ -113,38 +125,33 @@ function LinkRow({ link, sharing, mayRenew, isCreating }: LinkRowProps): ReactNo
   };
   const revoke = (): void => {
     sharing.revokeLink(link.space).then(
-      () =>
-        showNotice(
-          `The link stops working when ${own ? "this device" : link.creator} is online. Guests keep what they have received.${link.role === "editor" ? ` Edits that have not reached the note go to ${own ? "your" : `${link.creator}’s`} private notes.` : ""}`,
-        ),
+      () => showNotice(revokedText(link, own !== undefined)),
       (error: unknown) => showNotice(problemOf(error)),
     );
   };
   return (
     <div className="stack">
       {hasEnded ? (
-        <p>
-          This link to {verbs[link.role]} has ended and admits no new guests. Links end after a
-          year, or when you revoke a device.{" "}
-          {guests.length > 0 &&
-            `${formatNames(guests, 10)} can still ${verbs[link.role]} the note.`}
-        </p>
+        <p>{endedText(role, guests)}</p>
       ) : url === undefined ? (
         <p>
-          {label}, created by <bdi>{link.creator}</bdi>. {hint}
+          {role === "reader"
+            ? t("Link to read, created by {creator}.", { creator })
+            : t("Link to edit, created by {creator}.", { creator })}{" "}
+          {hint}
         </p>
       ) : (
         <TextField label={label} value={url} hint={hint} isReadOnly />
       )}
       <div className="button-row">
         {url !== undefined && (
-          <Button size="small" onPress={() => copyShown(url, "Link copied.")}>
-            Copy link
+          <Button size="small" onPress={() => copyShown(url, t("Link copied."))}>
+            {t("Copy link")}
           </Button>
         )}
         {hasEnded && mayRenew && (
           <Button size="small" isBusy={isRenewing} onPress={renew}>
-            Replace link
+            {t("Replace link")}
           </Button>
         )}
         {own && (
@@ -155,15 +162,41 @@ function LinkRow({ link, sharing, mayRenew, isCreating }: LinkRowProps): ReactNo
               go({ kind: "space", space: own.tag, list: undefined });
             }}
           >
-            Open guest copy
+            {t("Open guest copy")}
           </Button>
         )}
         {mayWrite && (
           <Button size="small" look="danger" onPress={revoke}>
-            Revoke
+            {t("Revoke")}
           </Button>
         )}
       </div>
     </div>
   );
+}
+
+function revokedText({ creator, role }: GuestLink, isOwn: boolean): string {
+  const stops = isOwn
+    ? t("The link stops working when this device is online. Guests keep what they have received.")
+    : t("The link stops working when {creator} is online. Guests keep what they have received.", {
+        creator,
+      });
+  const edits = isOwn
+    ? t("Edits that have not reached the note go to your private notes.")
+    : t("Edits that have not reached the note go to {creator}’s private notes.", { creator });
+  return role === "editor" ? `${stops} ${edits}` : stops;
+}
+
+function endedText(role: GuestRole, guests: readonly string[]): string {
+  const [names, count] = [formatNames(guests, 10), guests.length];
+  const ended =
+    role === "reader"
+      ? t("This link to read has ended and admits no new guests.")
+      : t("This link to edit has ended and admits no new guests.");
+  const remaining =
+    role === "reader"
+      ? t("{names} {count, plural, =1 {can} other {can}} still read the note.", { names, count })
+      : t("{names} {count, plural, =1 {can} other {can}} still edit the note.", { names, count });
+  const reason = t("Links end after a year, or when you revoke a device.");
+  return [ended, reason, ...(count > 0 ? [remaining] : [])].join(" ");
 }

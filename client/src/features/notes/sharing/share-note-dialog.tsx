@@ -1,10 +1,12 @@
 /** Chooses who can read a note (its audience), and says what moving it reveals and leaves. */
 import { type ReactNode, useState } from "react";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../../language/t.ts";
 import { formatNames } from "../../../model/text/list-words.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import type { SpaceDescription } from "../../../runtime/api/space-kind.ts";
 import { readersInWords, spaceTitle } from "../../../runtime/api/space-text.ts";
+import { rich } from "../../../ui/rich.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Choice } from "../../../ui/field.tsx";
@@ -15,6 +17,7 @@ import { useMayWrite } from "../../common/may-write.ts";
 import { visibleTo, withOutsiders } from "./audience-text.ts";
 import { GuestLinks } from "./guest-links.tsx";
 import { problemOf, useOutsiders, useSharing } from "./use-sharing.ts";
+import { shownTitle } from "../../../model/note/note-labels.ts";
 
 interface Audience {
   readonly value: SpaceTag | "me";
@@ -23,7 +26,7 @@ interface Audience {
   readonly readers: string;
 }
 
-const onlyMe: Audience = { value: "me", label: "Only me", readers: "only you" };
+const onlyMe: Audience = { value: "me", label: t("Only me"), readers: t("only you") };
 
 interface ShareNoteProps {
   readonly note: DocumentId;
@@ -35,7 +38,7 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
   const space = useSpace();
   const sharing = useSharing(note);
   const mayWrite = useMayWrite();
-  const title = useObservable(space.tree).get(note)?.title.trim() || "Untitled";
+  const title = shownTitle(useObservable(space.tree).get(note)?.title);
   const description = useObservable(space.description);
   const audiences = useAudiences(description);
   const current = audienceOf(description);
@@ -71,42 +74,46 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
     }
   };
   return (
-    <Dialog title={`Who can see “${title}”`} onClose={onClose}>
+    <Dialog title={t("Who can see “{title}”", { title })} onClose={onClose}>
       <div className="dialog-content">
         {mayWrite && outsiders && (
-          <Choice label="Audience" value={chosen.value} options={options} onChange={setChoice} />
+          <Choice
+            label={t("Audience")}
+            value={chosen.value}
+            options={options}
+            onChange={setChoice}
+          />
         )}
         {chosen === current ? (
-          <p>
-            {outsiders
-              ? `Visible to ${visibleTo(description, outsiders)}.`
-              : "Checking who can see it…"}
-          </p>
+          <p>{outsiders ? visibleTo(description, outsiders) : t("Checking who can see it…")}</p>
         ) : (
           <>
             <p>
-              The title, text, tags and files will be visible to <b>{chosen.readers}</b>.
+              {rich("The title, text, tags and files will be visible to <b>{readers}</b>.", {
+                readers: chosen.readers,
+                b: <b />,
+              })}
             </p>
             <p>
-              History and comments are not carried over. They stay with the original, which goes to
-              the trash
-              {description.kind === "private notes"
-                ? ""
-                : ` and remains visible to ${current.readers}, until ${space.within ? "one of you" : "an owner"} deletes it permanently`}
-              . Edits made offline can still be added.
+              {originalText(description, space.within !== undefined)}{" "}
+              {t("Edits made offline can still be added.")}
             </p>
           </>
         )}
         {earlier.map(({ value, readers }) => (
           <p key={value} className="field-hint">
-            The original from before this note moved is still visible to {readers}, until it is
-            deleted permanently from their trash.
+            {t(
+              "The original from before this note moved is still visible to {readers}, until it is deleted permanently from their trash.",
+              { readers },
+            )}
           </p>
         ))}
         {outdated.length > 0 && (
           <p className="field-hint">
-            <bdi>{formatNames(outdated)}</bdi> must update Skein to see notes there. Older versions
-            add members without a warning about notes.
+            {t(
+              "{names} {count, plural, =1 {must} other {must}} update Skein to see notes there. Older versions add members without a warning about notes.",
+              { names: formatNames(outdated), count: outdated.length },
+            )}
           </p>
         )}
         {chosen === current ? (
@@ -115,14 +122,14 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
           <>
             <FormError>{problem}</FormError>
             <div className="dialog-actions">
-              <Button onPress={onClose}>Cancel</Button>
+              <Button onPress={onClose}>{t("Cancel")}</Button>
               <Button
                 look="primary"
                 isBusy={isBusy}
                 isDisabled={!sharing}
                 onPress={() => void move()}
               >
-                Move note
+                {t("Move note")}
               </Button>
             </div>
           </>
@@ -130,6 +137,23 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
       </div>
     </Dialog>
   );
+}
+
+function originalText(from: SpaceDescription, isConversation: boolean): string {
+  if (from.kind === "private notes")
+    return t(
+      "History and comments are not carried over. They stay with the original, which goes to the trash.",
+    );
+  const readers = readersInWords(from);
+  return isConversation
+    ? t(
+        "History and comments are not carried over. They stay with the original, which goes to the trash and remains visible to {readers}, until one of you deletes it permanently.",
+        { readers },
+      )
+    : t(
+        "History and comments are not carried over. They stay with the original, which goes to the trash and remains visible to {readers}, until an owner deletes it permanently.",
+        { readers },
+      );
 }
 
 /** The note's own audience is always among them, whatever the lists show. */
@@ -159,9 +183,11 @@ const audienceOf = (description: SpaceDescription): Audience => ({
 function labelOf(description: SpaceDescription): string {
   switch (description.kind) {
     case "workspace":
-      return `Everyone in ${description.name}`;
+      return t("Everyone in {space}", { space: description.name });
     case "conversation":
-      return description.isDirect ? spaceTitle(description) : `Private channel ${description.name}`;
+      return description.isDirect
+        ? spaceTitle(description)
+        : t("Private channel {name}", { name: description.name });
     case "private notes":
       return onlyMe.label;
     case "guest copy":

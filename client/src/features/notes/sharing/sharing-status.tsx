@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { Lock, Share2 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../../language/t.ts";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { usePhone } from "../../../ui/media.ts";
 import { showNotice } from "../../../ui/notices.tsx";
@@ -28,7 +29,7 @@ export function AudienceButton({ note }: NoteProps): ReactNode {
   const isLocked = kind !== "workspace" && !hasGuests && !isPublished;
   const icon = isLocked ? <Lock aria-hidden /> : <Share2 aria-hidden />;
   const props = {
-    label: `Who can see it: ${text}`,
+    label: t("Who can see it: {audience}", { audience: text }),
     onPress: () => show({ kind: "share note", note }),
   };
   if (phone && !hasGuests) return <IconButton {...props}>{icon}</IconButton>;
@@ -46,11 +47,13 @@ function LinkEnded({ note }: NoteProps): ReactNode {
     <div className="note-news">
       <span role="alert">
         {hasUnsent
-          ? "This link ended before your last changes were sent. They are only in this copy."
-          : "This link has ended. You keep this copy, but any recent edits may not have reached the original."}
+          ? t("This link ended before your last changes were sent. They are only in this copy.")
+          : t(
+              "This link has ended. You keep this copy, but any recent edits may not have reached the original.",
+            )}
       </span>
       <Button size="small" onPress={() => show({ kind: "save note", note, isShown: true })}>
-        Save or copy
+        {t("Save or copy")}
       </Button>
     </div>
   );
@@ -71,20 +74,24 @@ export function MoveNews({ note }: NoteProps): ReactNode {
     return (
       <p className="note-news">
         {within === undefined
-          ? "You are a guest. This copy syncs with the original while the person who shared it has Skein open. Comments are added to the original when the link ends."
-          : "This is the copy that guests see. They can read its comments, which are added to the original when the link ends."}
+          ? t(
+              "You are a guest. This copy syncs with the original while the person who shared it has Skein open. Comments are added to the original when the link ends.",
+            )
+          : t(
+              "This is the copy that guests see. They can read its comments, which are added to the original when the link ends.",
+            )}
       </p>
     );
   }
   if (target !== undefined && target.row.id !== note) {
     return (
       <div className="note-news">
-        <span>This note has moved to another audience.</span>
+        <span>{t("This note has moved to another audience.")}</span>
         <Button
           size="small"
           onPress={() => go({ kind: "note", space: target.space, note: target.row.id })}
         >
-          Open it
+          {t("Open it")}
         </Button>
       </div>
     );
@@ -92,16 +99,16 @@ export function MoveNews({ note }: NoteProps): ReactNode {
   return (
     original && (
       <div className="note-news">
-        <span>The original was edited after this note moved.</span>
+        <span>{t("The original was edited after this note moved.")}</span>
         <span className="button-row">
           <Button size="small" onPress={() => go({ kind: "note", ...original })}>
-            View
+            {t("View")}
           </Button>
           <Button size="small" onPress={() => settle("merge")}>
-            Add the changes
+            {t("Add the changes")}
           </Button>
           <Button size="small" look="quiet" onPress={() => settle("ignore")}>
-            Ignore
+            {t("Ignore")}
           </Button>
         </span>
       </div>

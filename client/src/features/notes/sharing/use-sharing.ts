@@ -1,5 +1,6 @@
 import { useCallback, useMemo } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../../language/t.ts";
 import { type NoteSharing, SharingRefused } from "../../../runtime/api/note-sharing.ts";
 import { useObservable } from "../../../ui/observable.ts";
 import { useOpen } from "../../../ui/use-open.ts";
@@ -32,4 +33,4 @@ export function useOutsiders(space: Space, note: DocumentId): Outsiders | undefi
 export const problemOf = (error: unknown): string =>
   error instanceof SharingRefused
     ? error.message
-    : "That could not be saved on this device. Please try again.";
+    : t("That could not be saved on this device. Please try again.");

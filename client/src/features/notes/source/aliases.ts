@@ -11,6 +11,7 @@ export interface Alias {
 /** The aliases of notes that contain the typed words. */
 export async function findAliases(space: Space, typed: string): Promise<readonly Alias[]> {
   const found = await space.search({
+    // Untranslated: a property name.
     words: `alias ${typed}`,
     in: space.notes.get().flatMap(({ id, trashed }) => (trashed ? [] : [id])),
     from: undefined,

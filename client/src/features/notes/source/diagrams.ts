@@ -2,6 +2,7 @@
  * Draws Mermaid diagrams. Mermaid needs inline styles and `innerHTML`, which this page forbids, so it runs in a frame
  * without an origin or network access (client/renderers.ts). Its SVG is shown only as an image.
  */
+import { t } from "../../../language/t.ts";
 
 type Reply = { readonly svg: string } | { readonly error: string };
 
@@ -21,7 +22,7 @@ export async function drawDiagram(element: HTMLElement, source: string): Promise
   const reply = await ask(await frame, source);
   if ("error" in reply) throw new Error(reply.error);
   const src = `data:image/svg+xml,${encodeURIComponent(reply.svg)}`;
-  element.replaceChildren(Object.assign(new Image(), { src, alt: "Diagram" }));
+  element.replaceChildren(Object.assign(new Image(), { src, alt: t("Diagram") }));
 }
 
 async function openFrame(): Promise<HTMLIFrameElement> {
@@ -29,7 +30,9 @@ async function openFrame(): Promise<HTMLIFrameElement> {
   const response = await fetch(src);
   // A `sandbox` attribute would bypass the service worker, so the sandbox has to come in a header.
   if (!response.ok || !response.headers.get("Content-Security-Policy")?.includes("sandbox")) {
-    throw new Error("This server does not provide the diagram renderer. Reload to update the app.");
+    throw new Error(
+      t("This server does not provide the diagram renderer. Reload to update the app."),
+    );
   }
   await response.blob();
   const element = Object.assign(document.createElement("iframe"), {
@@ -48,7 +51,7 @@ async function openFrame(): Promise<HTMLIFrameElement> {
 function ask({ contentWindow }: HTMLIFrameElement, source: string): Promise<Reply> {
   const { port1, port2 } = new MessageChannel();
   return new Promise<Reply>((done) => {
-    setTimeout(() => done({ error: "The diagram took too long to draw." }), replyWithinMs);
+    setTimeout(() => done({ error: t("The diagram took too long to draw.") }), replyWithinMs);
     port1.addEventListener("message", ({ data }) => done(data as Reply));
     port1.start();
     contentWindow?.postMessage(source, "*", [port2]);

@@ -3,7 +3,7 @@ import type { Editor } from "@tiptap/core";
 import type { Transaction } from "@tiptap/pm/state";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { folderPath, noteLabel } from "../../../model/note/note-labels.ts";
+import { folderPath, linkLabel } from "../../../model/note/note-labels.ts";
 import { propertiesLanguage, stringOf } from "../../../model/note/source-syntax.ts";
 import type { Space } from "../../../runtime/api/space.ts";
 import { findAliases } from "./aliases.ts";
@@ -26,7 +26,7 @@ export function byTitle(
     .get()
     .filter(
       ({ id, title, trashed }) =>
-        !trashed && (names(link, title) || names(link, noteLabel(tree, id))),
+        !trashed && (names(link, title) || names(link, linkLabel(tree, id))),
     );
   return (
     found.find(({ id, title }) => names(link, `${folderPath(tree, id)}/${title}`)) ?? found[0]

@@ -2,6 +2,7 @@
 import type { Editor } from "@tiptap/core";
 import type { EditorState } from "@tiptap/pm/state";
 import { Decoration, DecorationSet, type EditorView } from "@tiptap/pm/view";
+import { t } from "../../../language/t.ts";
 import { type Part, partsIn } from "./source-parts.ts";
 import "./previews.css";
 
@@ -53,7 +54,10 @@ function decorate({ doc, selection }: EditorState, hasCaret: boolean): Decoratio
       case "address":
         return [styled("source-link")];
       case "properties":
-        return [styled("properties"), ...(isOpen ? [] : [preview(part)])];
+        return [
+          Decoration.node(from, to, { class: "properties", "data-label": t("Properties") }),
+          ...(isOpen ? [] : [preview(part)]),
+        ];
       case "footnote": {
         const at = definitions.get(body.toLowerCase());
         if (isOpen || at === undefined) return [];
@@ -90,7 +94,7 @@ function preview({ kind, to, body, isBlock }: Part, title = ""): Decoration {
       const isOwn = error instanceof Error && !(error instanceof TypeError);
       message.textContent = isOwn
         ? error.message
-        : "Connect once to load the renderer, then reload.";
+        : t("Connect once to load the renderer, then reload.");
       element.replaceChildren(source, message);
     });
     return element;
@@ -108,7 +112,9 @@ async function draw(element: HTMLElement, kind: Part["kind"], body: string): Pro
   else if (kind === "properties") {
     const line = (await import("../../../model/note/properties.ts")).invalidLineIn(body);
     if (line !== undefined)
-      throw new Error(`Line ${line} is not valid YAML (name: value). It is kept as typed.`);
+      throw new Error(
+        t("Line {line} is not valid YAML (name: value). It is kept as typed.", { line }),
+      );
   } else if (kind !== "footnote") {
     (await import("./katex-renderer.ts")).drawFormula(element, body, kind === "display math");
   }

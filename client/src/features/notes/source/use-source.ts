@@ -2,6 +2,7 @@
 import { useEffect, useEffectEvent } from "react";
 import type { Editor } from "@tiptap/core";
 import { Selection } from "@tiptap/pm/state";
+import { t } from "../../../language/t.ts";
 import { openLink } from "../../../model/note/links.ts";
 import type { Space } from "../../../runtime/api/space.ts";
 import { attempt } from "../../../ui/attempt.ts";
@@ -21,7 +22,7 @@ export function useSource(editor: Editor, space: Space, openNote: string): void 
   const outer = spaceOfNotes(app, space);
   const openNamed = useEffectEvent(async ({ body, anchor = "", note: stored }: Part) => {
     const note = await noteNamed(space, body, stored, outer);
-    if (note === undefined) return showNotice(`No note is called “${body}”.`);
+    if (note === undefined) return showNotice(t("No note is called “{title}”.", { title: body }));
     wantedAnchor.set({ note, anchor });
     go({ kind: "note", space: (audienceWith(outer, note)?.space ?? space).tag, note });
   });
@@ -32,7 +33,7 @@ export function useSource(editor: Editor, space: Space, openNote: string): void 
       markTypedSource(editor),
       storeLinkTargets(editor, space, outer),
       revealAnchors(editor, openNote),
-      listen(editor, (part) => attempt(openNamed(part), "The note could not be opened.")),
+      listen(editor, (part) => attempt(openNamed(part), t("The note could not be opened."))),
     ];
     return () => {
       for (const end of ends) end();

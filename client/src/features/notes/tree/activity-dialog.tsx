@@ -1,5 +1,6 @@
 /** Lists changes to the note tree, newest first, each with an Undo button. */
 import { useEffect, useState } from "react";
+import { t } from "../../../language/t.ts";
 import { useSpace } from "../../common/app-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
@@ -35,32 +36,34 @@ export function ActivityDialog({ onClose }: { readonly onClose: () => void }) {
     space.takeBackActivity(hash).then(
       (isDone) =>
         showNotice(
-          isDone ? "Undone for everyone." : "This cannot be undone because it was changed again.",
+          isDone
+            ? t("Undone for everyone.")
+            : t("This cannot be undone because it was changed again."),
         ),
-      () => showNotice("Undo failed. Please try again."),
+      () => showNotice(t("Undo failed. Please try again.")),
     );
   };
   const nameOf = (by: NoteActivity["by"]) =>
-    members.find(({ id }) => id === by)?.name ?? "Somebody";
+    members.find(({ id }) => id === by)?.name ?? t("Somebody");
   return (
-    <Dialog title="Note activity" size="wide" onClose={onClose}>
+    <Dialog title={t("Note activity")} size="wide" onClose={onClose}>
       <div className="dialog-content">
         {activity === "failed" && (
-          <p role="alert">The activity could not be loaded. Close this and try again.</p>
+          <p role="alert">{t("The activity could not be loaded. Close this and try again.")}</p>
         )}
         {activity !== undefined && activity !== "failed" && (
           <>
-            {activity.length === 0 && <p className="panel-quiet">Nothing yet.</p>}
+            {activity.length === 0 && <p className="panel-quiet">{t("Nothing yet.")}</p>}
             <ol className="activity">
               {activity.map((each) => (
                 <li key={each.hash}>
                   <span className="activity-words row-body">
-                    <bdi>{nameOf(each.by)}</bdi> <bdi>{describeActivity(each, tree)}</bdi>
+                    {describeActivity(each, tree, nameOf(each.by))}
                   </span>
                   <span className="row-detail">{formatDateTime(each.timeMs, nowMs)}</span>
                   {mayWrite && (
                     <Button size="small" look="quiet" onPress={() => undo(each)}>
-                      Undo
+                      {t("Undo")}
                     </Button>
                   )}
                 </li>
@@ -68,7 +71,7 @@ export function ActivityDialog({ onClose }: { readonly onClose: () => void }) {
             </ol>
             {activity.length >= countMax && (
               <Button look="quiet" onPress={() => setCountMax(countMax + pageSize)}>
-                Show earlier
+                {t("Show earlier")}
               </Button>
             )}
           </>

@@ -2,49 +2,73 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteGesture } from "@skein/shared/catalog/catalog-history.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
-import { counted } from "../../../model/text/list-words.ts";
+import { t } from "../../../language/t.ts";
+import { shownTitle } from "../../../model/note/note-labels.ts";
 
-export function describeActivity({ notes }: NoteGesture, tree: NoteTree): string {
-  const quoted = (title: unknown) =>
-    `“${typeof title === "string" && title.trim() !== "" ? title.trim() : "Untitled"}”`;
+/** "Ana archived “Bees”", or "archived “Bees”" without a member. */
+export const describeActivity = (gesture: NoteGesture, tree: NoteTree, member = ""): string =>
+  sentenceFor(gesture, tree, member).trimStart();
+
+const titleOf = (title: unknown): string => shownTitle(typeof title === "string" ? title : "");
+
+function sentenceFor({ notes }: NoteGesture, tree: NoteTree, member: string): string {
   const [first] = notes;
   if (first === undefined) return "";
   const { id, isNew, fields } = first;
-  const name = quoted(tree.get(id)?.title);
+  const note = titleOf(tree.get(id)?.title);
   const field = (sought: string) => fields.find((each) => each.name === sought);
   if (isNew) {
-    return notes.length > 1 ? `created ${counted(notes.length, "note")}` : `created ${name}`;
+    return notes.length > 1
+      ? t("{member} created {count, plural, one {# note} other {# notes}}", {
+          member,
+          count: notes.length,
+        })
+      : t("{member} created “{note}”", { member, note });
   }
   const trashed = field("trashed");
   if (trashed !== undefined) {
-    return trashed.after === true ? `moved ${name} to the trash` : `restored ${name}`;
+    return trashed.after === true
+      ? t("{member} moved “{note}” to the trash", { member, note })
+      : t("{member} restored “{note}”", { member, note });
   }
   const archived = field("archived");
   if (archived !== undefined) {
-    return archived.after === true ? `archived ${name}` : `unarchived ${name}`;
+    return archived.after === true
+      ? t("{member} archived “{note}”", { member, note })
+      : t("{member} unarchived “{note}”", { member, note });
   }
   const parent = field("parent");
   if (parent !== undefined) {
     const { after } = parent;
-    if (after === undefined) return `moved ${name} out of its folder`;
-    return `moved ${name} to ${quoted(tree.get(after as DocumentId)?.title)}`;
+    if (after === undefined)
+      return t("{member} moved “{note}” out of its folder", { member, note });
+    const folder = titleOf(tree.get(after as DocumentId)?.title);
+    return t("{member} moved “{note}” to “{folder}”", { member, note, folder });
   }
   const title = field("title");
-  if (title !== undefined) return `renamed ${quoted(title.before)} to ${quoted(title.after)}`;
-  if (field("order") !== undefined) return `reordered ${name}`;
-  if (field("icon") !== undefined) return `changed the icon of ${name}`;
+  if (title !== undefined) {
+    const [before, after] = [titleOf(title.before), titleOf(title.after)];
+    return t("{member} renamed “{before}” to “{after}”", { member, before, after });
+  }
+  if (field("order") !== undefined) return t("{member} reordered “{note}”", { member, note });
+  if (field("icon") !== undefined)
+    return t("{member} changed the icon of “{note}”", { member, note });
   const template = field("template");
   if (template !== undefined) {
-    return template.after === true ? `made ${name} a template` : `removed ${name} from templates`;
+    return template.after === true
+      ? t("{member} made “{note}” a template", { member, note })
+      : t("{member} removed “{note}” from templates", { member, note });
   }
   const tags = fields.filter((each) => each.name.startsWith("#"));
   if (tags.length > 0) {
-    const list = tags.map((tag) => `${tag.after === true ? "" : "no "}${tag.name}`).join(", ");
-    return `tagged ${name}: ${list}`;
+    const list = tags.map(({ name: tag, after }) =>
+      after === true ? tag : t("no {tag}", { tag }),
+    );
+    return t("{member} tagged “{note}”: {tags}", { member, note, tags: list.join(", ") });
   }
   return field("published") === undefined
-    ? `changed ${name}`
-    : `changed the publishing settings of ${name}`;
+    ? t("{member} changed “{note}”", { member, note })
+    : t("{member} changed the publishing settings of “{note}”", { member, note });
 }
 
 /** @public Former names, for programs written against earlier releases. */

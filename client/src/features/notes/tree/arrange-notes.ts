@@ -1,11 +1,13 @@
 /** Reorders notes and folders by dragging or by keyboard, with listeners on the whole list. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../../language/t.ts";
 import type { Space } from "../../../runtime/api/space.ts";
 import { announce } from "../../../ui/announce.tsx";
 import { hasMod } from "../../../ui/keys.ts";
 import { showNotice } from "../../../ui/notices.tsx";
 import { placeBeside, placeByKey, type NotePlace, type Side } from "./note-places.ts";
 import { setOpen } from "./open-folders.ts";
+import { shownTitle } from "../../../model/note/note-labels.ts";
 import "./arrange-notes.css";
 
 /** A closed folder opens after a drag has hovered over it for this long. */
@@ -86,12 +88,13 @@ export function arrangeNotes(list: HTMLElement, space: Space, signal: AbortSigna
   on("keydown", (event) => {
     const item = itemOf(event.target);
     if (item === undefined || !hasMod(event) || !event.shiftKey) return;
+    // Untranslated: a key code.
     if (event.target instanceof HTMLInputElement || !event.key.startsWith("Arrow")) return;
     event.preventDefault();
     event.stopPropagation();
     const note = noteOf(item);
     const to = placeByKey(space.tree.get(), note, event.key);
-    if (to === undefined) return announce("The note cannot move further in that direction.");
+    if (to === undefined) return announce(t("The note cannot move further in that direction."));
     void move(space, note, to).then((isMoved) => {
       if (isMoved) focus(list, note);
     });
@@ -102,15 +105,30 @@ async function move(space: Space, note: DocumentId, to: NotePlace): Promise<bool
   try {
     await space.moveNote(note, to.parent, to.place);
   } catch {
-    showNotice("The note could not be moved. Please try again.");
+    showNotice(t("The note could not be moved. Please try again."));
     return false;
   }
   if (to.parent !== undefined) setOpen(space.tag, to.parent, true);
-  const titleOf = (id: DocumentId) => space.tree.get().get(id)?.title.trim() || "Untitled";
-  const folder = to.parent === undefined ? "the list" : `“${titleOf(to.parent)}”`;
-  const where = typeof to.place === "object" ? `after “${titleOf(to.place.after)}”` : to.place;
-  announce(`“${titleOf(note)}” is now in ${folder}, ${where}.`);
+  announce(movedText(space, note, to));
   return true;
+}
+
+function movedText(space: Space, note: DocumentId, { parent, place }: NotePlace): string {
+  const titleOf = (id: DocumentId): string => shownTitle(space.tree.get().get(id)?.title);
+  const title = titleOf(note);
+  if (parent === undefined) {
+    if (place === "first") return t("“{title}” is now in the list, first.", { title });
+    if (place === "last") return t("“{title}” is now in the list, last.", { title });
+    return t("“{title}” is now in the list, after “{other}”.", {
+      title,
+      other: titleOf(place.after),
+    });
+  }
+  const folder = titleOf(parent);
+  if (place === "first") return t("“{title}” is now in “{folder}”, first.", { title, folder });
+  if (place === "last") return t("“{title}” is now in “{folder}”, last.", { title, folder });
+  const other = titleOf(place.after);
+  return t("“{title}” is now in “{folder}”, after “{other}”.", { title, folder, other });
 }
 
 /** Focuses the note's row once it has been rendered in its new place. */

@@ -1,8 +1,8 @@
 /** Confirms the permanent deletion of notes in the trash. */
 import { type ReactNode, useCallback } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../../language/t.ts";
 import { lineageOf } from "../../../model/note/derived-ids.ts";
-import { counted } from "../../../model/text/list-words.ts";
 import { allAudiences } from "../../../runtime/api/audiences.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
@@ -13,7 +13,7 @@ import { useOpen } from "../../../ui/use-open.ts";
 import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { describeOriginals } from "./originals-text.ts";
 
-const failureText = "That could not be deleted. Please try again.";
+const failureText = t("That could not be deleted. Please try again.");
 const leaveOpen = (): void => {};
 
 /** Fixed when the dialog opens, so that it never includes what others move to the trash meanwhile. */
@@ -46,40 +46,51 @@ export function DeleteDialog({
   const erase = async (): Promise<void> => {
     await plan?.run();
     // Replaces an offer to undo the move to the trash.
-    showNotice("Permanently deleted.");
+    showNotice(t("Permanently deleted."));
   };
+  const erased =
+    kind === "private notes"
+      ? t(
+          "This erases the text, history, comments and files of {count, plural, one {# note} other {# notes}} from all your devices, as they sync.",
+          { count },
+        )
+      : t(
+          "This erases the text, history, comments and files of {count, plural, one {# note} other {# notes}} for all members, as their devices sync.",
+          { count },
+        );
   return (
     <ConfirmDialog
       title={title}
-      action="Delete permanently"
+      action={t("Delete permanently")}
       isDisabled={plan === undefined}
       failureText={failureText}
       onConfirm={erase}
       onClose={onClose}
     >
       <p>
-        {count > 0 &&
-          `This erases the text, history, comments and files of ${counted(count, "note")} ${kind === "private notes" ? "from all your devices, as they" : "for all members, as their devices"} sync. `}
-        You cannot undo this.
+        {count > 0 && `${erased} `}
+        {t("You cannot undo this.")}
       </p>
       {plan?.hadGuests && (
         <p>
-          Guests keep what they received through a guest link. It cannot be erased from their
-          devices.
+          {t(
+            "Guests keep what they received through a guest link. It cannot be erased from their devices.",
+          )}
         </p>
       )}
       {plan && describeOriginals(plan).map((words) => <p key={words}>{words}</p>)}
-      {hasMoved && <p>A note that was moved to another audience stays there.</p>}
+      {hasMoved && <p>{t("A note that was moved to another audience stays there.")}</p>}
       {isDelayed && (
         <p>
-          A member’s device has an older version of Skein. Notes are hidden now, but erased only
-          after it updates, or in 30 days.
+          {t(
+            "A member’s device has an older version of Skein. Notes are hidden now, but erased only after it updates, or in 30 days.",
+          )}
         </p>
       )}
       <p className="panel-quiet">
-        Earlier exports, backups and copies are not affected. Titles and tags are no longer shown,
-        but stay in the space’s encrypted records. A note that someone restores before this device
-        syncs is kept.
+        {t(
+          "Earlier exports, backups and copies are not affected. Titles and tags are no longer shown, but stay in the space’s encrypted records. A note that someone restores before this device syncs is kept.",
+        )}
       </p>
       {planning.kind === "failed" && <FormError>{failureText}</FormError>}
     </ConfirmDialog>

@@ -1,6 +1,7 @@
 /** Creates a note, empty or from a template, and opens it with the caret in its title. */
 import { useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../../language/t.ts";
 import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { showNotice } from "../../../ui/notices.tsx";
 import { openFresh } from "../../common/fresh-note.ts";
@@ -25,7 +26,7 @@ export function useNewNote(): NewNote {
       .then((note) => {
         openFresh(go, space.tag, note);
       })
-      .catch(() => showNotice("The note could not be created. Please try again."))
+      .catch(() => showNotice(t("The note could not be created. Please try again.")))
       .finally(() => setBusy(false));
   };
   const makeFrom = (template: DocumentId) => {
@@ -35,12 +36,12 @@ export function useNewNote(): NewNote {
       .then((note) => {
         if (note === undefined) {
           return showNotice(
-            "A newer version of Skein wrote this template. Update this app to use it.",
+            t("A newer version of Skein wrote this template. Update this app to use it."),
           );
         }
         return openFresh(go, space.tag, note);
       })
-      .catch(() => showNotice("The note could not be created. Please try again."))
+      .catch(() => showNotice(t("The note could not be created. Please try again.")))
       .finally(() => setBusy(false));
   };
   return { makeFrom, make: () => makeIn(undefined), makeIn, busy };

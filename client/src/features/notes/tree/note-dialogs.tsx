@@ -3,6 +3,7 @@ import { useState } from "react";
 import { CornerLeftUp, Folder } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
+import { t } from "../../../language/t.ts";
 import { useSpace } from "../../common/app-context.ts";
 import { attempt } from "../../../ui/attempt.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";
@@ -17,7 +18,7 @@ import { setOpen } from "./open-folders.ts";
 import { findIn } from "../../../model/search/palette-search.ts";
 import { Form } from "../../../ui/form.tsx";
 import { SubmitAction } from "../../../ui/dialog-actions.tsx";
-import { noteLabel } from "../../../model/note/note-labels.ts";
+import { noteLabel, shownTitle } from "../../../model/note/note-labels.ts";
 import "./note-dialogs.css";
 
 const Picker = later(async () => (await import("../../chat/emoji-picker.tsx")).Picker);
@@ -41,20 +42,26 @@ export function NewFolderDialog({
       onClose();
     } catch {
       setBusy(false);
-      showNotice("The folder could not be created. Please try again.");
+      showNotice(t("The folder could not be created. Please try again."));
     }
   };
   return (
-    <Dialog title="New folder" onClose={onClose}>
+    <Dialog title={t("New folder")} onClose={onClose}>
       <Form
         className="dialog-content"
         onSubmit={() => {
           if (name.trim() !== "" && !busy) void create();
         }}
       >
-        <TextField label="Name" value={name} onChange={setName} maxLength={200} startsFocused />
+        <TextField
+          label={t("Name")}
+          value={name}
+          onChange={setName}
+          maxLength={200}
+          startsFocused
+        />
         <SubmitAction isDisabled={name.trim() === ""} isBusy={busy}>
-          Create folder
+          {t("Create folder")}
         </SubmitAction>
       </Form>
     </Dialog>
@@ -66,18 +73,18 @@ export function NoteIconDialog({ note, onClose }: Closes & { readonly note: Docu
   const space = useSpace();
   const { title, icon } = useObservable(space.tree).get(note) ?? {};
   const choose = (chosen: string | undefined) => {
-    attempt(space.setNoteIcon(note, chosen), "The icon could not be changed. Please try again.");
+    attempt(space.setNoteIcon(note, chosen), t("The icon could not be changed. Please try again."));
     onClose();
   };
   return (
-    <Dialog title={`Icon for “${title?.trim() || "Untitled"}”`} onClose={onClose}>
+    <Dialog title={t("Icon for “{title}”", { title: shownTitle(title) })} onClose={onClose}>
       <div className="dialog-content">
         <Meanwhile fallback={<div className="emoji-picker" />}>
           <Picker onPick={choose} />
         </Meanwhile>
         {icon !== undefined && (
           <div className="dialog-actions">
-            <Button onPress={() => choose(undefined)}>No icon</Button>
+            <Button onPress={() => choose(undefined)}>{t("No icon")}</Button>
           </div>
         )}
       </div>
@@ -99,21 +106,23 @@ export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: Docu
   const space = useSpace();
   const tree = useObservable(space.tree);
   const [typed, setTyped] = useState("");
-  const title = tree.get(note)?.title.trim() || "Untitled";
+  const title = shownTitle(tree.get(note)?.title);
   const here = tree.parentOf(note);
   const targets = targetsFor(tree, note);
   const found = findIn(targets, typed);
   const isLong = targets.length >= searchFieldMin;
   const move = ({ folder, label }: Target) => {
     const before = placeOfNote(tree, note);
-    const failed = "The note could not be moved. Please try again.";
+    const failed = t("The note could not be moved. Please try again.");
     attempt(
       space.moveNote(note, folder, "last").then(() => {
         if (folder !== undefined) setOpen(space.tag, folder, true);
         showNotice(
-          `“${title}” is ${folder === undefined ? "now at the top level" : `now in “${label}”`}.`,
+          folder === undefined
+            ? t("“{title}” is now at the top level.", { title })
+            : t("“{title}” is now in “{folder}”.", { title, folder: label }),
           {
-            label: "Undo",
+            label: t("Undo"),
             run: () => attempt(space.moveNote(note, before.parent, before.place), failed),
           },
         );
@@ -123,22 +132,24 @@ export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: Docu
     onClose();
   };
   return (
-    <Dialog title={`Move “${title}”`} onClose={onClose}>
+    <Dialog title={t("Move “{title}”", { title })} onClose={onClose}>
       <div className="dialog-content">
         {targets.length === 1 && (
-          <p className="panel-quiet">No folders yet. Create one with the button next to “Notes”.</p>
+          <p className="panel-quiet">
+            {t("No folders yet. Create one with the button next to “Notes”.")}
+          </p>
         )}
         {isLong && (
           <TextField
-            label="Find a folder"
+            label={t("Find a folder")}
             hidesLabel
-            placeholder="Find by name"
+            placeholder={t("Find by name")}
             value={typed}
             onChange={setTyped}
             startsFocused
           />
         )}
-        <ul className="folders" aria-label="Folders">
+        <ul className="folders" aria-label={t("Folders")}>
           {found.slice(0, shownMax).map((target) => (
             <li key={target.folder ?? ""}>
               <BareButton
@@ -155,14 +166,16 @@ export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: Docu
                   <Folder aria-hidden />
                 )}
                 <bdi className="row-label">{target.label}</bdi>
-                {target.folder === here && <span className="folders-here">current</span>}
+                {target.folder === here && (
+                  <span className="folders-here">{t("current", { context: "folder" })}</span>
+                )}
               </BareButton>
             </li>
           ))}
-          {found.length === 0 && <li className="panel-quiet">No folders found.</li>}
+          {found.length === 0 && <li className="panel-quiet">{t("No folders found.")}</li>}
         </ul>
         {found.length > shownMax && (
-          <p className="panel-quiet">Type a name to find more folders.</p>
+          <p className="panel-quiet">{t("Type a name to find more folders.")}</p>
         )}
       </div>
     </Dialog>
@@ -171,7 +184,7 @@ export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: Docu
 
 /** Lists the folders that the note can move to, in list order. */
 function targetsFor(tree: NoteTree, note: DocumentId): Target[] {
-  const targets: Target[] = [{ folder: undefined, label: "Top level", depth: 0 }];
+  const targets: Target[] = [{ folder: undefined, label: t("Top level"), depth: 0 }];
   const open = tree
     .childrenOf(undefined)
     .toReversed()

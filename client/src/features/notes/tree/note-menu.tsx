@@ -17,6 +17,7 @@ import {
   Trash2,
 } from "lucide-react";
 import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
+import { t, withoutIsolates } from "../../../language/t.ts";
 import { trashWithUndo } from "../trash-note.ts";
 import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { attempt } from "../../../ui/attempt.ts";
@@ -28,6 +29,7 @@ import { showNotice } from "../../../ui/notices.tsx";
 import { useObservable } from "../../../ui/observable.ts";
 import { useNewNote } from "./new-note.ts";
 import { documentOf, placeOf } from "../../../model/places/place.ts";
+import { translatedTitle, shownTitle } from "../../../model/note/note-labels.ts";
 
 export interface NoteActions {
   readonly name: string;
@@ -41,30 +43,36 @@ export interface NoteActions {
 export function useNoteActions({ id, title }: CatalogNote): NoteActions {
   const space = useSpace();
   const { go } = useAppNavigation();
-  const name = title.trim() || "Untitled";
-  const failed = "The note could not be moved. Please try again.";
+  const name = shownTitle(title);
+  const failed = t("The note could not be moved. Please try again.");
   const archive = (archived: boolean) => attempt(space.archiveNote(id, archived), failed);
   return {
     name,
     rename(to) {
-      if (to === undefined || to === title) return;
-      attempt(space.renameNote(id, to), "The note could not be renamed.");
+      if (to === undefined || to === title || to === translatedTitle(title)) return;
+      attempt(space.renameNote(id, to), t("The note could not be renamed."));
     },
     duplicate() {
-      const copied = space.duplicateNote(id, `${name} (copy)`).then((copy) => {
-        if (copy !== undefined) return go({ kind: "note", space: space.tag, note: copy });
-        return showNotice(
-          `A newer version of Skein wrote “${name}”. Update this app to duplicate it.`,
-        );
-      });
-      attempt(copied, "The note could not be duplicated. Please try again.");
+      const copied = space
+        .duplicateNote(id, withoutIsolates(t("{name} (copy)", { name })))
+        .then((copy) => {
+          if (copy !== undefined) return go({ kind: "note", space: space.tag, note: copy });
+          return showNotice(
+            t("A newer version of Skein wrote “{name}”. Update this app to duplicate it.", {
+              name,
+            }),
+          );
+        });
+      attempt(copied, t("The note could not be duplicated. Please try again."));
     },
     archive() {
       archive(true);
       showNotice(
-        `“${name}” was archived${space.kind.get() === "workspace" ? " for everyone" : ""}.`,
+        space.kind.get() === "workspace"
+          ? t("“{name}” was archived for everyone.", { name })
+          : t("“{name}” was archived.", { name }),
         {
-          label: "Undo",
+          label: t("Undo"),
           run: () => archive(false),
         },
       );
@@ -101,32 +109,34 @@ export function NoteMenu({
     onAction,
   });
   const favourite = entry(
-    isFavourite ? "Remove from favourites" : "Add to favourites",
+    isFavourite ? t("Remove from favourites") : t("Add to favourites"),
     <StarIcon aria-hidden />,
     () =>
       attempt(
         space.setFavourite(id, !isFavourite),
-        "The favourites could not be changed. Please try again.",
+        t("The favourites could not be changed. Please try again."),
       ),
   );
   const asTemplate = entry(
-    template ? "Remove from templates" : "Use as a template",
+    template ? t("Remove from templates") : t("Use as a template"),
     <FilePlus2 aria-hidden />,
     () => {
-      const failed = "The note could not be changed. Please try again.";
+      const failed = t("The note could not be changed. Please try again.");
       attempt(space.makeTemplate(id, !template), failed);
       if (!template)
-        showNotice(`“${name}” is now a template. Use it from the menu above the notes.`);
+        showNotice(
+          t("“{name}” is now a template. Use it from the menu above the notes.", { name }),
+        );
     },
   );
-  const save = entry("Save or copy", <Download aria-hidden />, () => {
+  const save = entry(t("Save or copy"), <Download aria-hidden />, () => {
     const isShown = documentOf(placeOf(location.hash.slice(1))) === id;
     show({ kind: "save note", note: id, isShown });
   });
   if (!mayWrite && kind === "folder") return null;
   return (
     <Menu
-      label={`Options for ${name}`}
+      label={t("Options for {name}", { name })}
       placement="bottom end"
       groups={
         !mayWrite
@@ -135,39 +145,41 @@ export function NoteMenu({
               ...(kind === "folder"
                 ? [
                     [
-                      entry("New note inside", <Plus aria-hidden />, () => makeIn(id)),
-                      entry("New folder inside", <FolderPlus aria-hidden />, () =>
+                      entry(t("New note inside"), <Plus aria-hidden />, () => makeIn(id)),
+                      entry(t("New folder inside"), <FolderPlus aria-hidden />, () =>
                         show({ kind: "new folder", parent: id, audience: space.tag }),
                       ),
                     ],
                   ]
                 : []),
               [
-                entry("Rename", <Pencil aria-hidden />, onRename),
-                entry("Icon", <Smile aria-hidden />, () => show({ kind: "note icon", note: id })),
+                entry(t("Rename"), <Pencil aria-hidden />, onRename),
+                entry(t("Icon"), <Smile aria-hidden />, () =>
+                  show({ kind: "note icon", note: id }),
+                ),
                 ...(kind === "folder"
                   ? []
                   : [
                       favourite,
-                      entry("Duplicate", <Copy aria-hidden />, duplicate),
+                      entry(t("Duplicate"), <Copy aria-hidden />, duplicate),
                       asTemplate,
-                      entry("Who can see it", <Lock aria-hidden />, () =>
+                      entry(t("Who can see it"), <Lock aria-hidden />, () =>
                         show({ kind: "share note", note: id }),
                       ),
                       save,
                     ]),
-                entry("Move to a folder", <FolderInput aria-hidden />, () =>
+                entry(t("Move to a folder"), <FolderInput aria-hidden />, () =>
                   show({ kind: "move note", note: id }),
                 ),
               ],
               [
-                entry("Archive", <Archive aria-hidden />, archive),
-                { ...entry("Move to trash", <Trash2 aria-hidden />, trash), isDangerous: true },
+                entry(t("Archive"), <Archive aria-hidden />, archive),
+                { ...entry(t("Move to trash"), <Trash2 aria-hidden />, trash), isDangerous: true },
               ],
             ]
       }
     >
-      <BareButton className="icon-button row-menu" aria-label={`Options for ${name}`}>
+      <BareButton className="icon-button row-menu" aria-label={t("Options for {name}", { name })}>
         <MoreHorizontal aria-hidden />
       </BareButton>
     </Menu>
@@ -183,7 +195,7 @@ interface RenameInputProps {
 }
 
 export function RenameInput({ value, onDone, onKeyedOut }: RenameInputProps) {
-  const [text, setText] = useState(value);
+  const [text, setText] = useState(translatedTitle(value));
   const field = useRef<HTMLInputElement>(null);
   // `autoFocus` comes too early: the page is inert until the effects of the menu that led here are cleaned up.
   useEffect(() => field.current?.focus(), []);
@@ -191,7 +203,7 @@ export function RenameInput({ value, onDone, onKeyedOut }: RenameInputProps) {
     <input
       ref={field}
       className="row-input"
-      aria-label="Note name"
+      aria-label={t("Note name")}
       dir="auto"
       value={text}
       maxLength={200}

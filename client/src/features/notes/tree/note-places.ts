@@ -3,6 +3,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 import type { Place } from "@skein/shared/catalog/catalog.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
+import { direction } from "../../../language/t.ts";
 
 export interface NotePlace {
   readonly parent: DocumentId | undefined;
@@ -39,12 +40,12 @@ export function placeByKey(tree: NoteTree, note: DocumentId, key: string): NoteP
       return beside("before", siblings[at - 1]);
     case "ArrowDown":
       return beside("after", siblings[at + 1]);
-    case "ArrowRight":
+    case direction === "rtl" ? "ArrowLeft" : "ArrowRight":
       return beside(
         "in",
         siblings.slice(0, at).findLast(({ kind }) => kind === "folder"),
       );
-    case "ArrowLeft":
+    case direction === "rtl" ? "ArrowRight" : "ArrowLeft":
       return parent === undefined ? undefined : placeBeside(tree, note, "after", parent);
     default:
       return undefined;

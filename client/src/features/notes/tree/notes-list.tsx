@@ -15,6 +15,8 @@ import { isEmoji } from "@skein/shared/chat/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
+import { compareText } from "../../../language/format.ts";
+import { t } from "../../../language/t.ts";
 import { Cell } from "../../../platform/observable.ts";
 import { SpaceContext, useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";
@@ -30,7 +32,7 @@ import { openFolders, setOpen } from "./open-folders.ts";
 import { pathOf, type Place } from "../../../model/places/place.ts";
 import type { ListProps } from "../../common/list-props.ts";
 import { ListTitle } from "../../common/list-title.tsx";
-import { labelSuffix } from "../../../model/note/note-labels.ts";
+import { shownSuffix, shownTitle } from "../../../model/note/note-labels.ts";
 import { hasGuests, noteAudiences } from "../../../runtime/api/audiences.ts";
 import { newNoteFor } from "../../common/fresh-note.ts";
 
@@ -72,7 +74,6 @@ interface SectionProps extends ListProps {
 function Section({ place, heading = false, audience, continues = false }: SectionProps) {
   const space = useSpace();
   const ways = useAppNavigation();
-  const where = audience === undefined ? "" : ` for ${audience}`;
   const tree = useObservable(space.tree);
   const { make, busy } = useNewNote();
   const current = place.kind === "note" ? place.note : undefined;
@@ -93,15 +94,17 @@ function Section({ place, heading = false, audience, continues = false }: Sectio
   const favourites = useObservable(space.favourites)
     .flatMap((id) => tree.get(id) ?? [])
     .filter(({ id, kind }) => kind === "page" && tree.isListed(id))
-    .toSorted((a, b) => a.title.localeCompare(b.title));
+    .toSorted((a, b) => compareText(a.title, b.title));
   const isEmpty = !tree.notes.some(({ id }) => tree.isListed(id));
   const Title = heading ? "h1" : "h2";
   return (
-    <section aria-label={`Notes${where}`}>
+    <section
+      aria-label={audience === undefined ? t("Notes") : t("Notes for {audience}", { audience })}
+    >
       {favourites.length > 0 && (
         <>
           <div className="list-head">
-            <Title className="list-title">Favourites</Title>
+            <Title className="list-title">{t("Favourites")}</Title>
           </div>
           <ul className="row-favourites">
             {favourites.map((note) => (
@@ -109,7 +112,7 @@ function Section({ place, heading = false, audience, continues = false }: Sectio
                 key={note.id}
                 note={note}
                 shown={shown}
-                suffix={labelSuffix(tree, note.id)}
+                suffix={shownSuffix(tree, note.id)}
               />
             ))}
           </ul>
@@ -119,13 +122,13 @@ function Section({ place, heading = false, audience, continues = false }: Sectio
         <div className="list-head">
           <ListTitle section="notes" heading={heading}>
             {audience !== undefined && <Lock size={12} aria-hidden />}{" "}
-            <bdi>{audience ?? "Notes"}</bdi>
+            <bdi>{audience ?? t("Notes")}</bdi>
           </ListTitle>
           <span>
             <NotesMore />
             {audience === undefined && (
               <IconButton
-                label="New private note"
+                label={t("New private note")}
                 onPress={() => newNoteFor(ways, space.tag, "me")}
               >
                 <Lock aria-hidden />
@@ -134,14 +137,26 @@ function Section({ place, heading = false, audience, continues = false }: Sectio
             {mayWrite && (
               <>
                 <IconButton
-                  label={`New folder${where}`}
+                  label={
+                    audience === undefined
+                      ? t("New folder")
+                      : t("New folder for {audience}", { audience })
+                  }
                   onPress={() =>
                     ways.show({ kind: "new folder", parent: undefined, audience: space.tag })
                   }
                 >
                   <FolderPlus aria-hidden />
                 </IconButton>
-                <IconButton label={`New note${where}`} onPress={make} isDisabled={busy}>
+                <IconButton
+                  label={
+                    audience === undefined
+                      ? t("New note")
+                      : t("New note for {audience}", { audience })
+                  }
+                  onPress={make}
+                  isDisabled={busy}
+                >
                   <Plus aria-hidden />
                 </IconButton>
               </>
@@ -150,15 +165,22 @@ function Section({ place, heading = false, audience, continues = false }: Sectio
         </div>
       )}
       {isEmpty && audience === undefined && (
-        <p className="list-empty">No notes yet.{mayWrite && " Press + to create one."}</p>
+        <p className="list-empty">
+          {mayWrite ? t("No notes yet. Press + to create one.") : t("No notes yet.")}
+        </p>
       )}
       <ul ref={list}>
         <Notes parent={undefined} shown={shown} />
         {tree.notes.some(({ id, archived }) => archived && !tree.is("trashed", id)) && (
-          <PageLink place={place} list="archive" icon={<Archive aria-hidden />} label="Archived" />
+          <PageLink
+            place={place}
+            list="archive"
+            icon={<Archive aria-hidden />}
+            label={t("Archived")}
+          />
         )}
         {tree.notes.some(({ trashed }) => trashed) && (
-          <PageLink place={place} list="trash" icon={<Trash2 aria-hidden />} label="Trash" />
+          <PageLink place={place} list="trash" icon={<Trash2 aria-hidden />} label={t("Trash")} />
         )}
       </ul>
     </section>
@@ -234,7 +256,7 @@ function Notes({
       {notes.length > drawn.length && (
         <li className="row">
           <BareButton className="row-link" onPress={() => setCountMax(countMax + notesAtOnce)}>
-            Show more ({notes.length - drawn.length})
+            {t("Show more ({count})", { count: notes.length - drawn.length })}
           </BareButton>
         </li>
       )}
@@ -259,9 +281,9 @@ function NoteItem({ note, shown, suffix = "" }: NoteItemProps) {
     <li data-note={id} data-folder={isFolder || undefined}>
       <NoteRow note={note} suffix={suffix} isCurrent={current === id} isExpanded={isExpanded} />
       {isExpanded && (
-        <ul className="row-inner" aria-label={title.trim() || "Untitled"}>
+        <ul className="row-inner" aria-label={shownTitle(title)}>
           {!tree.childrenOf(id).some((child) => tree.isListed(child.id)) ? (
-            <li className="list-empty">Nothing in here yet.</li>
+            <li className="list-empty">{t("Nothing in here yet.")}</li>
           ) : (
             <Notes parent={id} shown={shown} />
           )}
@@ -333,7 +355,7 @@ const NoteRow = memo(function NoteRow({ note, suffix, isCurrent, isExpanded }: N
           className="row-link"
           href={`#${pathOf({ kind: "note", space: space.tag, note: id })}`}
           {...(isCurrent && { "aria-current": "page" as const })}
-          title={isShared ? "Shared with guests" : undefined}
+          title={isShared ? t("Shared with guests") : undefined}
           onKeyDown={onKeyDown}
         >
           {icon || <FileText aria-hidden />}

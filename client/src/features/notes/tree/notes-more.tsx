@@ -1,5 +1,6 @@
 /** The menu of the whole note list: templates, sort order, activity and import. */
 import { ArrowDownWideNarrow, FilePlus2, FolderInput, History, MoreHorizontal } from "lucide-react";
+import { t } from "../../../language/t.ts";
 import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { attempt } from "../../../ui/attempt.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";
@@ -23,12 +24,12 @@ export function NotesMore() {
     label: sortLabels[each],
     icon: <ArrowDownWideNarrow aria-hidden />,
     isCurrent: each === sort,
-    onAction: () => attempt(space.sortNotes(each), "The order could not be saved."),
+    onAction: () => attempt(space.sortNotes(each), t("The order could not be saved.")),
   }));
   const others: MenuEntry[] = [
     {
       id: "activity",
-      label: "Note activity",
+      label: t("Note activity"),
       icon: <History aria-hidden />,
       onAction: () => show({ kind: "activity", audience: space.tag }),
     },
@@ -36,7 +37,7 @@ export function NotesMore() {
   if (mayWrite && space.within === undefined) {
     others.push({
       id: "import",
-      label: "Import notes",
+      label: t("Import notes"),
       icon: <FolderInput aria-hidden />,
       onAction: () => show({ kind: "import" }),
     });
@@ -44,18 +45,18 @@ export function NotesMore() {
   const made = mayWrite
     ? templates.map(({ id }): MenuEntry => ({
         id,
-        label: `New from “${noteLabel(tree, id)}”`,
+        label: t("New from “{template}”", { template: noteLabel(tree, id) }),
         icon: <FilePlus2 aria-hidden />,
         onAction: () => makeFrom(id),
       }))
     : [];
   return (
     <Menu
-      label="All notes"
+      label={t("All notes")}
       placement="bottom end"
       groups={[...(made.length > 0 ? [made] : []), sorts, others]}
     >
-      <BareButton className="icon-button" aria-label="Notes list options">
+      <BareButton className="icon-button" aria-label={t("Notes list options")}>
         <MoreHorizontal aria-hidden />
       </BareButton>
     </Menu>

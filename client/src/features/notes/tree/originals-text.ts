@@ -1,7 +1,9 @@
 /** Says what a permanent deletion does to the originals of moved notes, and who can read those that remain. */
+import { t } from "../../../language/t.ts";
 import { formatNames } from "../../../model/text/list-words.ts";
 import type { DeletionPlan, PlannedOriginal } from "../../../runtime/api/note-sharing.ts";
 import { readersInWords, spaceTitle } from "../../../runtime/api/space-text.ts";
+import { shownTitle } from "../../../model/note/note-labels.ts";
 
 export function describeOriginals({ originals, isComplete }: Omit<DeletionPlan, "run">): string[] {
   const groups = Map.groupBy(originals, ({ audience, fate }) => `${audience.space} ${fate}`);
@@ -12,7 +14,9 @@ export function describeOriginals({ originals, isComplete }: Omit<DeletionPlan, 
     ? sentences
     : [
         ...sentences,
-        "An original from before a move may remain in a conversation that is not on this device. Its members can still read it.",
+        t(
+          "An original from before a move may remain in a conversation that is not on this device. Its members can still read it.",
+        ),
       ];
 }
 
@@ -20,15 +24,23 @@ function describeGroup(
   { audience, fate }: PlannedOriginal,
   all: readonly PlannedOriginal[],
 ): string {
-  const titles = formatNames(all.map(({ title }) => `“${title.trim() || "Untitled"}”`));
-  const [noun, remain] = all.length === 1 ? ["original", "remains"] : ["originals", "remain"];
-  const [where, readers] = [spaceTitle(audience), readersInWords(audience)];
+  const titles = formatNames(all.map(({ title }) => t("“{name}”", { name: shownTitle(title) })));
+  const [space, readers, count] = [spaceTitle(audience), readersInWords(audience), all.length];
   switch (fate) {
     case "deleted":
-      return `This also erases the ${noun} ${titles}, left in the trash of “${where}” by a move.`;
+      return t(
+        "This also erases the {count, plural, =1 {original} other {originals}} {titles}, left in the trash of “{space}” by a move.",
+        { count, titles, space },
+      );
     case "restored":
-      return `The restored ${noun} ${titles} ${remain} in “${where}”, visible to ${readers}.`;
+      return t(
+        "The restored {count, plural, =1 {original {titles} remains} other {originals {titles} remain}} in “{space}”, visible to {readers}.",
+        { count, titles, space, readers },
+      );
     case "not allowed":
-      return `The ${noun} ${titles} ${remain} in the trash of “${where}”, visible to ${readers}. You cannot delete notes there.`;
+      return t(
+        "The {count, plural, =1 {original {titles} remains} other {originals {titles} remain}} in the trash of “{space}”, visible to {readers}. You cannot delete notes there.",
+        { count, titles, space, readers },
+      );
   }
 }

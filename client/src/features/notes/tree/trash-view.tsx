@@ -1,6 +1,7 @@
 /** The trash: editors restore its notes and folders, and owners delete them permanently. */
 import { useState } from "react";
 import { FileText, Folder, RotateCcw, Trash2 } from "lucide-react";
+import { t } from "../../../language/t.ts";
 import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { attempt } from "../../../ui/attempt.ts";
 import { Button, IconButton } from "../../../ui/button.tsx";
@@ -35,21 +36,21 @@ export function TrashView() {
       )}
       <header className="bar">
         <Trash2 className="bar-icon" aria-hidden />
-        <h1 className="bar-title">Trash</h1>
+        <h1 className="bar-title">{t("Trash")}</h1>
         <span className="bar-space" />
         {mayDelete && rows.length > 0 && (
           <Button
             size="small"
-            onPress={() => setDeletion({ title: "Empty the trash?", notes: all })}
+            onPress={() => setDeletion({ title: t("Empty the trash?"), notes: all })}
           >
-            Empty trash
+            {t("Empty trash")}
           </Button>
         )}
       </header>
       <div className="trash">
         {rows.length === 0 ? (
           <p className="panel-quiet">
-            The trash is empty. Deleted notes appear here and can be restored.
+            {t("The trash is empty. Deleted notes appear here and can be restored.")}
           </p>
         ) : (
           <ul>
@@ -71,21 +72,21 @@ export function TrashView() {
                     <Button
                       size="small"
                       icon={<RotateCcw aria-hidden />}
-                      label={`Restore ${name}`}
+                      label={t("Restore {name}", { name })}
                       onPress={() => {
-                        attempt(space.trashNote(id, false), "The note could not be restored.");
+                        attempt(space.trashNote(id, false), t("The note could not be restored."));
                         if (kind === "page") go({ kind: "note", space: space.tag, note: id });
                       }}
                     >
-                      Restore
+                      {t("Restore")}
                     </Button>
                   )}
                   {mayDelete && (
                     <IconButton
-                      label={`Delete ${name} permanently`}
+                      label={t("Delete {name} permanently", { name })}
                       onPress={() =>
                         setDeletion({
-                          title: `Delete “${name}” permanently?`,
+                          title: t("Delete “{name}” permanently?", { name }),
                           notes: all.filter((each) => space.tree.get().isWithin(each, id)),
                         })
                       }
@@ -100,7 +101,7 @@ export function TrashView() {
         )}
         {rows.length > countMax && (
           <Button look="quiet" onPress={() => setCountMax(countMax + rowsAtOnce)}>
-            Show more ({rows.length - countMax})
+            {t("Show more ({count})", { count: rows.length - countMax })}
           </Button>
         )}
       </div>
