@@ -11,12 +11,27 @@ export interface PushKeys {
   readonly seed: Uint8Array;
 }
 
+/** The service worker's text in the user's language. */
+export interface PushTexts {
+  readonly locale: string;
+  readonly newMessage: string;
+  readonly nothingNew: string;
+  /** Templates with `{placeholders}`, the most specific first. */
+  readonly titles: readonly {
+    readonly english: string;
+    readonly translated: string;
+    readonly plural: Intl.LDMLPluralRule | undefined;
+  }[];
+}
+
 export interface PushDevice {
   /** The name of the device's database. */
   readonly name: string;
   /** The page's address without a fragment. */
   readonly page: string;
   readonly shows: PushDetail;
+  /** Absent for English. */
+  readonly texts?: PushTexts;
   /** For hiding pushes: the block filters' secret, and blocked members' and replicas' ids. */
   readonly blocking?: { readonly secret: string; readonly ids: readonly string[] };
   /** By space tag. */

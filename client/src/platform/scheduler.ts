@@ -102,6 +102,7 @@ export class Scheduler {
   timeoutSignal(limitMs: number): AbortSignal {
     const controller = new AbortController();
     this.deadline(limitMs, () =>
+      // Untranslated: the same as the browser's own error.
       controller.abort(new DOMException("The operation timed out.", "TimeoutError")),
     );
     return controller.signal;

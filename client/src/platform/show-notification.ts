@@ -61,11 +61,13 @@ export function showNothing(
   registration: ServiceWorkerRegistration,
   address: string,
   isAppVisible: boolean,
+  // Untranslated: the service worker passes the translation that the page stored.
+  body = "Checked for new messages.",
 ): Promise<void> {
   const content = {
     tag: placeholderTag,
     title: "Skein",
-    body: "Checked for new messages.",
+    body,
     address,
     newest: "",
   };

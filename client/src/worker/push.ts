@@ -14,18 +14,27 @@ import {
 } from "../platform/show-notification.ts";
 import { webSuite } from "../runtime/crypto/web-suite.ts";
 import { isBlockedPush } from "../model/settings/block-filter.ts";
+import { translateTitle } from "../model/chat/push-titles.ts";
+import type { PushTexts } from "../platform/push-port.ts";
 
 declare const self: ServiceWorkerGlobalScope;
 
 const lockWaitMs = 3_000;
 
-const generic: NotificationContent = {
+const genericIn = (texts: PushTexts | undefined): NotificationContent => ({
   tag: "push",
-  title: "New message",
+  // Untranslated: the page stores the translation.
+  title: texts?.newMessage ?? "New message",
   body: "",
   address: "/",
   newest: "",
-};
+});
+
+const storedTexts = (): Promise<PushTexts | undefined> =>
+  withPushDatabase((database) => database.getAll("devices")).then(
+    ([device]) => device?.texts,
+    () => undefined,
+  );
 
 export function listenForPushes(): void {
   self.addEventListener("push", (event) => {
@@ -34,7 +43,11 @@ export function listenForPushes(): void {
     const announced = navigator.locks
       .request("skein.push", { signal: AbortSignal.timeout(lockWaitMs) }, () => announce(payload))
       .catch(() => announce(payload));
-    event.waitUntil(announced.catch(() => showNotification(self.registration, generic, true)));
+    event.waitUntil(
+      announced.catch(async () =>
+        showNotification(self.registration, genericIn(await storedTexts()), true),
+      ),
+    );
   });
   self.addEventListener("pushsubscriptionchange", (event) => {
     event.waitUntil(renewSubscription(self.registration.pushManager));
@@ -48,12 +61,14 @@ async function announce(payload: string): Promise<void> {
   const { search } = new URL(address, self.location.href);
   const tabs = await self.clients.matchAll({ type: "window" });
   const isAppVisible = tabs.some(({ visibilityState }) => visibilityState === "visible");
-  if (content.isDismissed === true) return showNothing(registration, address, isAppVisible);
+  const showPlaceholder = async (): Promise<void> =>
+    showNothing(registration, address, isAppVisible, (await storedTexts())?.nothingNew);
+  if (content.isDismissed === true) return showPlaceholder();
   const isRepeat = newest !== "" && (await claimMessages("push", tag, [newest])) !== undefined;
   const isInFront = tabs.some(({ focused, url }) => focused && new URL(url).search === search);
   if (!isRepeat) return showNotification(registration, content, !isInFront);
   const shown = (await currentNotifications(registration)).find((each) => each.tag === tag);
-  if (shown === undefined) return showNothing(registration, address, isAppVisible);
+  if (shown === undefined) return showPlaceholder();
   const same = {
     tag,
     title: shown.title,
@@ -69,12 +84,12 @@ async function announce(payload: string): Promise<void> {
 async function contentOf(payload: string): Promise<NotificationContent> {
   const subscribed = payload.slice(0, 2 * idBytes.space);
   const devices = await withPushDatabase((database) => database.getAll("devices"));
-  let fallback = generic;
-  for (const { name, page, shows, spaces, blocking } of devices) {
+  let fallback = genericIn(devices[0]?.texts);
+  for (const { name, page, shows, spaces, blocking, texts } of devices) {
     const keys = spaces[subscribed];
     if (keys === undefined) continue;
     fallback = {
-      ...generic,
+      ...genericIn(texts),
       tag: `${name} ${subscribed} push`,
       address: `${page}#/s/${subscribed}`,
     };
@@ -97,7 +112,7 @@ async function contentOf(payload: string): Promise<NotificationContent> {
     // changed.
     return {
       tag: `${name} ${space} ${channel}`,
-      title: shows === "nothing" || title === "" ? generic.title : title,
+      title: shows === "nothing" || title === "" ? fallback.title : translateTitle(title, texts),
       body: shows === "text" ? body : "",
       address: `${page}#${path}`,
       newest: message,

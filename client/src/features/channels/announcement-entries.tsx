@@ -1,4 +1,5 @@
 import { Megaphone, MegaphoneOff } from "lucide-react";
+import { t } from "../../language/t.ts";
 import type { ChannelRow } from "../../runtime/api/chat.ts";
 import { attempt } from "../../ui/attempt.ts";
 import type { MenuEntry } from "../../ui/menu.tsx";
@@ -18,15 +19,17 @@ export function useAnnouncementEntries({
   const toggle = async (): Promise<void> => {
     await (await requireModeration(space)).setAnnouncementOnly(id, !isAnnouncementOnly);
     showNotice(
-      `${isAnnouncementOnly ? "Owners and editors" : "Only owners"} can post in #${name} now.`,
+      isAnnouncementOnly
+        ? t("Owners and editors can post in {channel} now.", { channel: `#${name}` })
+        : t("Only owners can post in {channel} now.", { channel: `#${name}` }),
     );
   };
   return [
     {
       id: "announcements",
-      label: isAnnouncementOnly ? "Let editors post" : "Make announcement-only",
+      label: isAnnouncementOnly ? t("Let editors post") : t("Make announcement-only"),
       icon: isAnnouncementOnly ? <MegaphoneOff aria-hidden /> : <Megaphone aria-hidden />,
-      onAction: () => attempt(toggle(), "The setting could not be saved."),
+      onAction: () => attempt(toggle(), t("The setting could not be saved.")),
     },
   ];
 }

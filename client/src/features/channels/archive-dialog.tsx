@@ -1,6 +1,7 @@
 /** Confirms archiving a channel, which applies to all members. */
 import type { ReactNode } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useAppNavigation, useSpace } from "../common/app-context.ts";
@@ -19,15 +20,16 @@ export function ArchiveDialog({ channel, isCurrent, onClose }: ArchiveDialogProp
   if (row === undefined) return null;
   return (
     <ConfirmDialog
-      title={`Archive #${row.name}?`}
-      action="Archive for everyone"
+      title={t("Archive {channel}?", { channel: `#${row.name}` })}
+      action={t("Archive for everyone")}
       look="primary"
       onConfirm={async () => channelActions(navigation, space, row, isCurrent).archive?.(true)}
       onClose={onClose}
     >
       <p>
-        It moves to Archived for every member, with its messages. To hide it only for yourself,
-        leave it instead.
+        {t(
+          "It moves to Archived for every member, with its messages. To hide it only for yourself, leave it instead.",
+        )}
       </p>
     </ConfirmDialog>
   );

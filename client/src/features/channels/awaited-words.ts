@@ -1,4 +1,5 @@
 /** Warns before leaving a conversation: the leaver can no longer send its keys to invitees. */
+import { t } from "../../language/t.ts";
 import type { ConversationRow } from "../../runtime/api/chat.ts";
 import type { MemberRow } from "../../runtime/api/members.ts";
 import { formatNames } from "../../model/text/list-words.ts";
@@ -20,7 +21,9 @@ export function pendingMembersWarning(
   );
   if (awaited.size === 0) return undefined;
   const who = formatNames([...awaited.values()]);
-  return `Some private messages have not reached ${who} yet and may be lost if you leave now.`;
+  return t("Some private messages have not reached {names} yet and may be lost if you leave now.", {
+    names: who,
+  });
 }
 
 /** @public Former names, for programs written against earlier releases. */

@@ -1,6 +1,7 @@
 /** Dialogs to create a channel and to edit its name and topic. */
 import { useState, type ReactNode } from "react";
 import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { foldedName } from "../../model/chat/channel-names.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Switch, TextField } from "../../ui/field.tsx";
@@ -15,7 +16,7 @@ interface CloseProps {
   readonly onClose: () => void;
 }
 
-const notSaved = "The channel could not be saved. Please try again.";
+const notSaved = t("The channel could not be saved. Please try again.");
 
 export function NewChannelDialog({ onClose }: CloseProps) {
   const space = useSpace();
@@ -27,18 +28,19 @@ export function NewChannelDialog({ onClose }: CloseProps) {
     const tag = await app.converse(space.tag, { kind: "private", name, others: [...chosen] });
     const opened = app.space(tag);
     const channel = opened?.channels.get().find(({ general }) => general)?.id;
+    // Untranslated: for developers.
     if (opened === undefined || channel === undefined)
       throw new Error(`The new conversation ${tag} could not be opened.`);
     if (topic !== "") await opened.describeChannel(channel, { topic });
     return [tag, channel];
   };
   return (
-    <Dialog title="New channel" onClose={onClose}>
+    <Dialog title={t("New channel")} onClose={onClose}>
       <ChannelForm
         name=""
         topic=""
         isPublic={!isPrivate}
-        submit="Create channel"
+        submit={t("Create channel")}
         onSubmit={async (name, topic) => {
           const [tag, channel] = await create(name, topic);
           onClose();
@@ -46,10 +48,10 @@ export function NewChannelDialog({ onClose }: CloseProps) {
         }}
       >
         <Switch isOn={isPrivate} onChange={setPrivate}>
-          Make private
+          {t("Make private")}
         </Switch>
         {isPrivate && (
-          <MemberPicker label="Who else can read it" chosen={chosen} onChange={setChosen} />
+          <MemberPicker label={t("Who else can read it")} chosen={chosen} onChange={setChosen} />
         )}
       </ChannelForm>
     </Dialog>
@@ -68,13 +70,16 @@ export function DescribeChannelDialog({
   if (row === undefined) return null;
   const { name: before, topic: topicBefore = "" } = row;
   return (
-    <Dialog title={isDirect ? `Topic with ${before}` : "Name and topic"} onClose={onClose}>
+    <Dialog
+      title={isDirect ? t("Topic with {name}", { name: before }) : t("Name and topic")}
+      onClose={onClose}
+    >
       <ChannelForm
         name={before}
         isNamed={!isDirect}
         isPublic={space.within === undefined}
         topic={topicBefore}
-        submit="Save"
+        submit={t("Save")}
         onSubmit={async (name, topic) => {
           await space.describeChannel(channel, {
             ...(name !== before && !isDirect && { name }),
@@ -124,7 +129,9 @@ function ChannelForm({
           : undefined;
         if (same !== undefined) {
           return setProblem(
-            `#${same.name} already exists${isArchivedOrLeft(same) ? ", under Archived" : ""}.`,
+            isArchivedOrLeft(same)
+              ? t("{channel} already exists, under Archived.", { channel: `#${same.name}` })
+              : t("{channel} already exists.", { channel: `#${same.name}` }),
           );
         }
         setBusy(true);
@@ -136,23 +143,23 @@ function ChannelForm({
     >
       {isNamed && (
         <TextField
-          label="Name"
+          label={t("Name")}
           value={name}
           onChange={(next) => {
             setName(next);
             setProblem(undefined);
           }}
-          placeholder="plans"
+          placeholder={t("plans", { context: "example of a channel name" })}
           maxLength={60}
           startsFocused
           problem={problem}
         />
       )}
       <TextField
-        label="Topic"
+        label={t("Topic")}
         value={topic}
         onChange={setTopic}
-        hint="What is this channel about? Optional."
+        hint={t("What is this channel about? Optional.")}
         maxLength={250}
         startsFocused={!isNamed}
         {...(!isNamed && { problem })}

@@ -1,5 +1,6 @@
 /** The actions on a channel, shared by its menu and its keyboard shortcuts. */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { levelKey, levelValue, type NotifyLevel } from "../../model/settings/notify-settings.ts";
 import type { ChannelRow } from "../../runtime/api/chat.ts";
 import type { Space } from "../../runtime/api/space.ts";
@@ -58,9 +59,9 @@ export function channelActions(
     focusChannels(id);
   };
   const setLevel = (level: NotifyLevel) =>
-    attempt(app.setSetting(levelKey(tag, id), levelValue(level)), "That could not be saved.");
+    attempt(app.setSetting(levelKey(tag, id), levelValue(level)), t("That could not be saved."));
   const setArchived = (isArchived: boolean) =>
-    attempt(space.archiveChannel(id, isArchived), "The channel could not be moved. Try again.");
+    attempt(space.archiveChannel(id, isArchived), t("The channel could not be moved. Try again."));
   const mayWrite = space.myRole.get() !== "reader" && !isLockedFor(space, channel);
   const mayMove = mayMoveIn(space) && !isLockedFor(space, channel);
   const isGeneral = general && within === undefined;
@@ -68,9 +69,10 @@ export function channelActions(
     describe: () => {
       if (mayWrite) show({ kind: "channel", space: tag, channel: id });
     },
-    pin: () => attempt(space.pinChannel(id, !pinned), "The channel could not be moved. Try again."),
+    pin: () =>
+      attempt(space.pinChannel(id, !pinned), t("The channel could not be moved. Try again.")),
     bringBack: () =>
-      attempt(restoreChannel(app, space, id), "The channel could not be restored. Try again."),
+      attempt(restoreChannel(app, space, id), t("The channel could not be restored. Try again.")),
     archive:
       isGeneral || archived || !mayMove
         ? undefined
@@ -81,9 +83,9 @@ export function channelActions(
             toList();
             showNotice(
               within === undefined
-                ? `#${name} was archived for everyone.`
-                : `${name} was archived for you only.`,
-              { label: "Undo", run: () => setArchived(false) },
+                ? t("{channel} was archived for everyone.", { channel: `#${name}` })
+                : t("{conversation} was archived for you only.", { conversation: name }),
+              { label: t("Undo"), run: () => setArchived(false) },
             );
           },
     leave:
@@ -92,10 +94,13 @@ export function channelActions(
         : () => {
             setLevel("left");
             toList();
-            showNotice(`You left #${name}. You can rejoin it from Archived.`, {
-              label: "Undo",
-              run: () => setLevel(notify),
-            });
+            showNotice(
+              t("You left {channel}. You can rejoin it from Archived.", { channel: `#${name}` }),
+              {
+                label: t("Undo"),
+                run: () => setLevel(notify),
+              },
+            );
           },
   };
 }

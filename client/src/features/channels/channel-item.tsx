@@ -1,6 +1,7 @@
 /** The sidebar row of a channel or conversation. */
 import { BellOff, Hash, Lock, Pin, Users } from "lucide-react";
 import { memo, type ReactNode } from "react";
+import { t } from "../../language/t.ts";
 import type { ChannelRow, ConversationRow } from "../../runtime/api/chat.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
@@ -107,11 +108,13 @@ export const ChatItem = memo(function ChatItem({
           <ConversationIcon row={conversation} size={preview ? 36 : 20} />
         )}
         <bdi className={`row-label${wanted > 0 ? " row-unread" : ""}`}>{name}</bdi>
-        {conversation?.kind === "private" && <span className="visually-hidden">, private</span>}
+        {conversation?.kind === "private" && (
+          <span className="visually-hidden">, {t("private")}</span>
+        )}
         {pinned && <Pin className="row-sign" aria-hidden />}
-        {pinned && <span className="visually-hidden">, pinned</span>}
+        {pinned && <span className="visually-hidden">, {t("pinned")}</span>}
         {notify === "none" && <BellOff className="row-sign" aria-hidden />}
-        {notify === "none" && <span className="visually-hidden">, muted</span>}
+        {notify === "none" && <span className="visually-hidden">, {t("muted")}</span>}
         {preview}
         <Unread count={unread} isQuiet={wanted === 0} />
       </a>

@@ -1,6 +1,7 @@
 /** The menu button of a channel or conversation, in the sidebar and in its header. */
 import { MoreHorizontal } from "lucide-react";
 import type { ReactNode } from "react";
+import { t } from "../../language/t.ts";
 import type { ChannelRow } from "../../runtime/api/chat.ts";
 import { useSpace } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -38,7 +39,7 @@ export function ChannelOptions({
   inRow,
   ...target
 }: ChannelTarget & { readonly called: string; readonly inRow: boolean }): ReactNode {
-  const label = `Options for ${called}`;
+  const label = t("Options for {name}", { name: called });
   return (
     <Opener
       popup="menu"

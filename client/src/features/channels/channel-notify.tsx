@@ -1,5 +1,6 @@
 /** The menu entries that set a channel's notification level. */
 import { AtSign, Bell, BellOff, Check } from "lucide-react";
+import { t } from "../../language/t.ts";
 import type { ChannelRow } from "../../runtime/api/chat.ts";
 import {
   deviceKey,
@@ -16,9 +17,9 @@ import { partsOf } from "../../runtime/api/conversations.ts";
 
 const levels: readonly { readonly level: Exclude<NotifyLevel, "left">; readonly label: string }[] =
   [
-    { level: "all", label: "Notify of all messages" },
-    { level: "mentions", label: "Notify of mentions only" },
-    { level: "none", label: "Mute" },
+    { level: "all", label: t("Notify of all messages") },
+    { level: "mentions", label: t("Notify of mentions only") },
+    { level: "none", label: t("Mute") },
   ];
 
 const icons = { all: Bell, mentions: AtSign, none: BellOff };
@@ -33,14 +34,14 @@ export function useNotifyEntries({ id, notify }: ChannelRow): readonly MenuEntry
           app.setSetting(levelKey(part.space.tag, part.id), levelValue(level)),
         ),
       ),
-      "That could not be saved. Please try again.",
+      t("That could not be saved. Please try again."),
     );
     const me = app.me.get();
     const isOff =
       me !== undefined && deviceNotifiesOf(app.setting(deviceKey(me.device)).get()) === "off";
     if (level !== "none" && isOff)
-      showNotice("Notifications are off on this device.", {
-        label: "Settings",
+      showNotice(t("Notifications are off on this device."), {
+        label: t("Settings"),
         run: () => show({ kind: "settings", section: "notifications" }),
       });
   };

@@ -16,6 +16,7 @@ import {
   UserPlus,
 } from "lucide-react";
 import type { ReactNode } from "react";
+import { t } from "../../language/t.ts";
 import type { ChannelRow } from "../../runtime/api/chat.ts";
 import type { MenuEntry, Opened } from "../../ui/menu.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
@@ -80,38 +81,38 @@ function Entries({
       placement="bottom end"
       groups={[
         [
-          entry("Jump to date", <CalendarDays aria-hidden />, () =>
+          entry(t("Jump to date"), <CalendarDays aria-hidden />, () =>
             show({ kind: "day", space: space.tag, channel: id }),
           ),
-          entry("Files", <Paperclip aria-hidden />, () => {
+          entry(t("Files"), <Paperclip aria-hidden />, () => {
             if (!isCurrent) go({ kind: "channel", space: space.tag, channel: id });
             setSide({ kind: "files", channel: id });
           }),
           unread > 0
-            ? entry("Mark as read", <CheckCheck aria-hidden />, () =>
+            ? entry(t("Mark as read"), <CheckCheck aria-hidden />, () =>
                 parts.forEach((part) => markAllRead(part.space, part.id)),
               )
-            : entry("Mark unread", <MessageSquareDot aria-hidden />, () =>
+            : entry(t("Mark unread"), <MessageSquareDot aria-hidden />, () =>
                 markNewestUnread(space, id, parts),
               ),
         ],
         mayChange
           ? [
-              entry(isDirect ? "Topic" : "Name and topic", <Pencil aria-hidden />, describe),
-              entry("Disappearing messages", <Timer aria-hidden />, () =>
+              entry(isDirect ? t("Topic") : t("Name and topic"), <Pencil aria-hidden />, describe),
+              entry(t("Disappearing messages"), <Timer aria-hidden />, () =>
                 show({ kind: "stays", space: space.tag, channel: id }),
               ),
               ...announcements,
               ...(conversation === undefined
                 ? []
                 : [
-                    entry("New note for these members", <FilePlus2 aria-hidden />, () =>
+                    entry(t("New note for these members"), <FilePlus2 aria-hidden />, () =>
                       newNoteFor(ways, space.tag),
                     ),
                   ]),
               ...(conversation?.kind === "private"
                 ? [
-                    entry("Add members", <UserPlus aria-hidden />, () =>
+                    entry(t("Add members"), <UserPlus aria-hidden />, () =>
                       show({ kind: "converse", conversation: space.tag }),
                     ),
                   ]
@@ -121,9 +122,13 @@ function Entries({
         mayMove && !archived
           ? [
               pinned
-                ? entry(conversation ? "Unpin" : "Unpin for everyone", <PinOff aria-hidden />, pin)
+                ? entry(
+                    conversation ? t("Unpin") : t("Unpin for everyone"),
+                    <PinOff aria-hidden />,
+                    pin,
+                  )
                 : entry(
-                    conversation ? "Pin to the top" : "Pin for everyone",
+                    conversation ? t("Pin to the top") : t("Pin for everyone"),
                     <Pin aria-hidden />,
                     pin,
                   ),
@@ -134,26 +139,26 @@ function Entries({
         notify,
         [
           ...(archived && mayMove
-            ? [entry("Restore", <ArchiveRestore aria-hidden />, bringBack)]
+            ? [entry(t("Restore"), <ArchiveRestore aria-hidden />, bringBack)]
             : []),
           ...(archive
             ? [
                 entry(
-                  conversation ? "Archive for me" : "Archive for everyone",
+                  conversation ? t("Archive for me") : t("Archive for everyone"),
                   <Archive aria-hidden />,
                   archive,
                 ),
               ]
             : []),
-          ...(leave ? [entry("Leave", <LogOut aria-hidden />, leave)] : []),
+          ...(leave ? [entry(t("Leave"), <LogOut aria-hidden />, leave)] : []),
           ...(conversation === undefined
             ? []
             : [
-                entry("Export", <Download aria-hidden />, () =>
+                entry(t("Export"), <Download aria-hidden />, () =>
                   show({ kind: "export", conversation: space.tag }),
                 ),
                 {
-                  ...entry("Leave", <LogOut aria-hidden />, () =>
+                  ...entry(t("Leave"), <LogOut aria-hidden />, () =>
                     show({ kind: "leave", conversation: space.tag }),
                   ),
                   isDangerous: true,

@@ -1,6 +1,7 @@
 /** The list of a space's channels, with unread counts. */
 import type { ReactNode } from "react";
 import { Archive, Plus } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
@@ -31,13 +32,13 @@ export function ChannelsList({ place, heading = false }: ListProps) {
   ];
   const mayWrite = useMayWrite();
   return (
-    <section aria-label="Channels" className="chat-section">
+    <section aria-label={t("Channels")} className="chat-section">
       <div className="list-head">
         <ListTitle section="channels" heading={heading}>
-          Channels
+          {t("Channels")}
         </ListTitle>
         {mayWrite && (
-          <IconButton label="New channel" onPress={() => show({ kind: "new channel" })}>
+          <IconButton label={t("New channel")} onPress={() => show({ kind: "new channel" })}>
             <Plus aria-hidden />
           </IconButton>
         )}
@@ -67,7 +68,7 @@ export function ArchivedChats({ place }: ListProps): ReactNode {
           place.list === "archive" && { "aria-current": "page" as const })}
       >
         <Archive aria-hidden />
-        <span className="row-label">Archived</span>
+        <span className="row-label">{t("Archived")}</span>
         <Unread
           count={archived.reduce((sum, { unread }) => sum + unread, 0)}
           isQuiet={archived.every(({ wanted }) => wanted === 0)}

@@ -1,6 +1,7 @@
 /** The phone's list of all chats, with the last message of each. */
 import { type ReactNode, useCallback, useEffect, useRef } from "react";
 import { Plus, SquarePen } from "lucide-react";
+import { t } from "../../language/t.ts";
 import type { Place } from "../../model/places/place.ts";
 import type { ChatList as OpenChatList, ChatRow } from "../../runtime/api/chat-list.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
@@ -40,20 +41,20 @@ export function ChatList({ place, children }: ChatListProps): ReactNode {
   const nowMs = useNow(60_000);
   if (opening.kind === "failed") throw opening.error;
   return (
-    <section aria-label="Chats" className="chats" aria-busy={page === undefined}>
+    <section aria-label={t("Chats")} className="chats" aria-busy={page === undefined}>
       <div className="list-head">
-        <h1 className="list-title">Chats</h1>
+        <h1 className="list-title">{t("Chats")}</h1>
         <span>
           {!isAlone && !isRemoved && (
             <IconButton
-              label="New conversation"
+              label={t("New conversation")}
               onPress={() => show({ kind: "converse", conversation: undefined })}
             >
               <SquarePen aria-hidden />
             </IconButton>
           )}
           {mayWrite && (
-            <IconButton label="New channel" onPress={() => show({ kind: "new channel" })}>
+            <IconButton label={t("New channel")} onPress={() => show({ kind: "new channel" })}>
               <Plus aria-hidden />
             </IconButton>
           )}
@@ -82,9 +83,9 @@ export function ChatList({ place, children }: ChatListProps): ReactNode {
 
 function Preview({ row, nowMs }: { readonly row: ChatRow; readonly nowMs: number }): ReactNode {
   const { last, conversation } = row;
-  if (last === undefined) return <span className="truncated chat-preview">No messages</span>;
+  if (last === undefined) return <span className="truncated chat-preview">{t("No messages")}</span>;
   const isPair = conversation?.kind === "direct" && conversation.others.length === 1;
-  const author = last.isMine ? "You" : !isPair && last.authorName;
+  const author = last.isMine ? t("You") : !isPair && last.authorName;
   return (
     <>
       <span className="chat-time">
@@ -115,7 +116,7 @@ function More({ list, count }: { readonly list: OpenChatList; readonly count: nu
   return (
     <div ref={box}>
       <Button look="quiet" wide onPress={() => list.loadMore()}>
-        Older chats
+        {t("Older chats")}
       </Button>
     </div>
   );

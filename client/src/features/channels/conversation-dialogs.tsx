@@ -1,6 +1,7 @@
 /** Dialogs to start a conversation, add members to one, and leave one. */
 import { useState } from "react";
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { OfflineHostWarning } from "../common/offline-host-warning.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -13,7 +14,7 @@ import { Form } from "../../ui/form.tsx";
 import { SubmitAction } from "../../ui/dialog-actions.tsx";
 import { useAction } from "../../ui/use-action.ts";
 import { useBlocked } from "../common/moderating.tsx";
-import { counted, formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 
 interface CloseProps {
   readonly onClose: () => void;
@@ -31,7 +32,9 @@ export function ConverseDialog({
   const removed = useMaybeObservable(known && app.space(known.space)?.removedMembers) ?? [];
   const notes = useMaybeObservable(known && app.space(known.space)?.notes) ?? [];
   const titles = notes.map(
-    ({ title, trashed }) => `“${title.trim() || "Untitled"}”${trashed ? " (in the trash)" : ""}`,
+    ({ title, trashed }) =>
+      t("“{name}”", { name: title.trim() || t("Untitled") }) +
+      (trashed ? ` ${t("(in the trash)")}` : ""),
   );
   const former = [...(known?.gone ?? []), ...removed.map(({ id }) => id)];
   const blocked = useBlocked(space);
@@ -55,7 +58,9 @@ export function ConverseDialog({
   const { busy, failed, run } = useAction(submit);
   return (
     <Dialog
-      title={known === undefined ? "New conversation" : `Add to ${known.name}`}
+      title={
+        known === undefined ? t("New conversation") : t("Add to {channel}", { channel: known.name })
+      }
       onClose={onClose}
     >
       <Form
@@ -65,7 +70,7 @@ export function ConverseDialog({
         }}
       >
         <MemberPicker
-          label={known === undefined ? "Chat with" : "Members"}
+          label={known === undefined ? t("Chat with") : t("Members")}
           chosen={chosen}
           onChange={setChosen}
           {...(known && { without: new Set(known.others.map(({ id }) => id)) })}
@@ -73,27 +78,31 @@ export function ConverseDialog({
         />
         <p className="field-hint">
           {known === undefined
-            ? "Only the people you choose can read it. The relay and other members cannot."
-            : "They will see the full message history."}
+            ? t("Only the people you choose can read it. The relay and other members cannot.")
+            : t("They will see the full message history.")}
           {former.some((id) => chosen.has(id)) &&
-            " Former members rejoin when they next open an up-to-date Skein."}
+            ` ${t("Former members rejoin when they next open an up-to-date Skein.")}`}
         </p>
         {notes.length > 0 && (
           <p>
-            They will also see {counted(notes.length, "note")}, with history and comments:{" "}
-            <bdi>{formatNames(titles, 20)}</bdi>.
+            {t(
+              "They will also see {count, plural, one {# note} other {# notes}}, with history and comments: {titles}.",
+              { count: notes.length, titles: formatNames(titles, 20) },
+            )}
           </p>
         )}
         {failed && (
-          <p className="field-problem">That could not be saved on this device. Please try again.</p>
+          <p className="field-problem">
+            {t("That could not be saved on this device. Please try again.")}
+          </p>
         )}
         {isBlocked && (
           <p className="field-problem">
-            You blocked them. Unblock them in Members to write to them.
+            {t("You blocked them. Unblock them in Members to write to them.")}
           </p>
         )}
         <SubmitAction isDisabled={chosen.size === 0 || isBlocked} isBusy={busy}>
-          {known === undefined ? "Start conversation" : "Add"}
+          {known === undefined ? t("Start conversation") : t("Add")}
         </SubmitAction>
       </Form>
     </Dialog>
@@ -111,7 +120,6 @@ export function LeaveDialog({
   const [opened] = useState(listed);
   const row = listed ?? opened;
   const isLoading = useMaybeObservable(app.space(conversation)?.isLoaded) === false;
-  const name = row?.name ?? "this conversation";
   const noteCount = (row?.parts ?? [{ space: conversation }]).flatMap(
     (part) => app.space(part.space)?.notes.get() ?? [],
   ).length;
@@ -124,34 +132,49 @@ export function LeaveDialog({
   });
   return (
     <Dialog
-      title={row?.kind === "direct" ? "Leave the conversation?" : `Leave ${name}?`}
+      title={
+        row?.kind === "direct"
+          ? t("Leave the conversation?")
+          : row
+            ? t("Leave {name}?", { name: row.name })
+            : t("Leave this conversation?")
+      }
       onClose={onClose}
     >
       <div className="dialog-content">
         {isLoading ? (
-          <p>Loading the members…</p>
+          <p>{t("Loading the members…")}</p>
         ) : row?.others.length === 0 ? (
           <p>
-            You are the only member. All messages will be permanently deleted from all your devices.
-            To keep them, choose Export in its menu first.
+            {t(
+              "You are the only member. All messages will be permanently deleted from all your devices. To keep them, choose Export in its menu first.",
+            )}
           </p>
         ) : (
           <p>
-            You will stop receiving its messages, and it will be deleted from all your devices once
-            your departure has synced. Others keep what you wrote. Unsent messages on your other
-            devices will be lost. A remaining member can add you again.
+            {t(
+              "You will stop receiving its messages, and it will be deleted from all your devices once your departure has synced. Others keep what you wrote. Unsent messages on your other devices will be lost. A remaining member can add you again.",
+            )}
           </p>
         )}
-        {noteCount > 0 && <p>You will also lose its {counted(noteCount, "note")}.</p>}
+        {noteCount > 0 && (
+          <p>
+            {t("You will also lose its {count, plural, one {# note} other {# notes}}.", {
+              count: noteCount,
+            })}
+          </p>
+        )}
         {noteCount > 0 && <OfflineHostWarning />}
         {awaited !== undefined && <p className="field-problem">{awaited}</p>}
         {failed && (
-          <p className="field-problem">That could not be saved on this device. Please try again.</p>
+          <p className="field-problem">
+            {t("That could not be saved on this device. Please try again.")}
+          </p>
         )}
         <div className="dialog-actions">
-          <Button onPress={onClose}>Cancel</Button>
+          <Button onPress={onClose}>{t("Cancel")}</Button>
           <Button look="danger" isBusy={busy} isDisabled={isLoading} onPress={run}>
-            Leave
+            {t("Leave")}
           </Button>
         </div>
       </div>

@@ -2,6 +2,7 @@
 import { useState } from "react";
 import { Input, Label, TextField } from "react-aria-components";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { messageJumpRequest } from "../common/sought-message.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -23,7 +24,7 @@ export function DayDialog({ channel, atMs, onClose }: DayDialogProps) {
   const [day, setDay] = useState(() => (atMs === undefined ? today : isoDay(atMs)));
   const beginsMs = beginningOfDay(day);
   return (
-    <Dialog title="Jump to date" onClose={onClose}>
+    <Dialog title={t("Jump to date")} onClose={onClose}>
       <Form
         className="dialog-content"
         onSubmit={() => {
@@ -42,10 +43,10 @@ export function DayDialog({ channel, atMs, onClose }: DayDialogProps) {
           // oxlint-disable-next-line jsx-a11y/no-autofocus -- the first field of the dialog
           autoFocus
         >
-          <Label className="field-label">Date</Label>
+          <Label className="field-label">{t("Date")}</Label>
           <Input className="input" max={today} />
         </TextField>
-        <SubmitAction isDisabled={beginsMs === undefined}>Jump</SubmitAction>
+        <SubmitAction isDisabled={beginsMs === undefined}>{t("Jump")}</SubmitAction>
       </Form>
     </Dialog>
   );

@@ -1,5 +1,6 @@
 /** The list of the user's direct conversations in a space. */
 import { Plus } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { ListTitle } from "../common/list-title.tsx";
@@ -22,24 +23,24 @@ export function DirectList({ place }: { readonly place: Place }) {
   const isRemoved = useObservable(space.isRemoved);
   if ((isAlone || isRemoved) && rows.length === 0) return null;
   return (
-    <section aria-label="Direct messages" className="chat-section">
+    <section aria-label={t("Direct messages")} className="chat-section">
       {space.requests && senders.length > 0 && (
         <Meanwhile>
           <RequestList requests={space.requests} />
         </Meanwhile>
       )}
       <div className="list-head">
-        <ListTitle section="direct">Direct messages</ListTitle>
+        <ListTitle section="direct">{t("Direct messages")}</ListTitle>
         {!isRemoved && (
           <IconButton
-            label="New conversation"
+            label={t("New conversation")}
             onPress={() => show({ kind: "converse", conversation: undefined })}
           >
             <Plus aria-hidden />
           </IconButton>
         )}
       </div>
-      {rows.length === 0 && <p className="list-empty">Press + to start a conversation.</p>}
+      {rows.length === 0 && <p className="list-empty">{t("Press + to start a conversation.")}</p>}
       <ul>
         {rows.map((row) => (
           <ConversationItem key={row.space} row={row} place={place} />

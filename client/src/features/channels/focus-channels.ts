@@ -6,6 +6,6 @@ import { wasFocusedByPointer } from "../../ui/pointer.ts";
 export function focusChannels(leaving: string): void {
   if (wasFocusedByPointer()) return;
   // Prefer the header button: on another channel, a second Delete would archive that too.
-  const other = `:is([aria-label="Channels"], .chats) :is(.list-head .icon-button, .row-link:not([href*="${leaving}"]))`;
+  const other = `:is(.chat-section:has([data-section="channels"]), .chats) :is(.list-head .icon-button, .row-link:not([href*="${leaving}"]))`;
   focusWhenFree(() => document.querySelector(other));
 }

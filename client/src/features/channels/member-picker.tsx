@@ -1,6 +1,8 @@
 /** A checkbox list for selecting other members of the space. */
 import { useState } from "react";
 import type { MemberId } from "@skein/shared/id/id.ts";
+import { compareText } from "../../language/format.ts";
+import { t } from "../../language/t.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { TextField } from "../../ui/field.tsx";
@@ -32,7 +34,7 @@ export function MemberPicker({
   const members = useObservable(useSpace().members)
     .filter(({ id, isMe }) => !isMe && without?.has(id) !== true)
     .map((member) => ({ id: member.id, name: member.name, label: disambiguatedName(member) }))
-    .toSorted((a, b) => a.name.localeCompare(b.name));
+    .toSorted((a, b) => compareText(a.name, b.name));
   const toggle = (id: MemberId) => {
     const next = new Set(chosen);
     if (!next.delete(id)) next.add(id);
@@ -40,7 +42,9 @@ export function MemberPicker({
   };
   if (members.length === 0) {
     return (
-      <p className="panel-quiet">No one else to choose yet. Invite someone to the space first.</p>
+      <p className="panel-quiet">
+        {t("No one else to choose yet. Invite someone to the space first.")}
+      </p>
     );
   }
   const isLong = members.length >= searchThreshold;
@@ -49,9 +53,9 @@ export function MemberPicker({
       <legend className="field-label">{label}</legend>
       {isLong && (
         <TextField
-          label="Find a member"
+          label={t("Find a member")}
           hidesLabel
-          placeholder="Find by name"
+          placeholder={t("Find by name")}
           value={typed}
           onChange={setTyped}
           startsFocused={startsFocused}

@@ -1,5 +1,6 @@
 /** The menu entries with which owners order the channels in everyone's sidebar. */
 import { ArrowDown, ArrowUp } from "lucide-react";
+import { t } from "../../language/t.ts";
 import type { ChannelRow } from "../../runtime/api/chat.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { usePhone } from "../../ui/media.ts";
@@ -23,12 +24,12 @@ export function useOrderEntries({ id, pinned }: ChannelRow): MenuEntry[] {
     icon,
     onAction: () => {
       const moving = space.moveChannel?.(id, after ? { after: after.id } : "first");
-      if (moving) attempt(moving, "The channel could not be moved. Try again.");
+      if (moving) attempt(moving, t("The channel could not be moved. Try again."));
     },
   });
   const next = movable[at + 1];
   return [
-    ...(at > 0 ? [entry("Move up", <ArrowUp aria-hidden />, movable[at - 2])] : []),
-    ...(next ? [entry("Move down", <ArrowDown aria-hidden />, next)] : []),
+    ...(at > 0 ? [entry(t("Move up"), <ArrowUp aria-hidden />, movable[at - 2])] : []),
+    ...(next ? [entry(t("Move down"), <ArrowDown aria-hidden />, next)] : []),
   ];
 }

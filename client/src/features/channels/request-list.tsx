@@ -1,7 +1,8 @@
 /** Conversations that wait for the user's consent, by sender. */
 import type { ReactNode } from "react";
-import { counted } from "../../model/text/list-words.ts";
+import { t } from "../../language/t.ts";
 import type { ConversationRequests } from "../../runtime/api/conversations.ts";
+import { rich } from "../../ui/rich.tsx";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { useObservable } from "../../ui/observable.ts";
@@ -11,27 +12,29 @@ export function RequestList({ requests }: { readonly requests: ConversationReque
   const authors = useSpace().authors();
   const bySender = Map.groupBy(useObservable(requests.senders), (sender) => sender);
   return (
-    <section aria-label="Requests">
+    <section aria-label={t("Requests")}>
       <div className="list-head">
-        <h2 className="list-title">Requests</h2>
+        <h2 className="list-title">{t("Requests")}</h2>
       </div>
       <p className="list-empty">
-        You have many conversations, so new ones wait until you accept them.
+        {t("You have many conversations, so new ones wait until you accept them.")}
       </p>
       <ul>
         {Array.from(bySender, ([sender, { length }]) => {
-          const name = authors.find(({ id }) => id === sender)?.name ?? "A member";
+          const name = authors.find(({ id }) => id === sender)?.name ?? t("A member");
           return (
             <li key={sender} className="list-head">
               <span className="truncated text-aside">
-                {length} from <bdi>{name}</bdi>
+                {t("{count, number} from {name}", { count: length, name })}
               </span>
               <Button
                 size="small"
-                onPress={() => attempt(requests.accept(sender), "That could not be saved.")}
+                onPress={() => attempt(requests.accept(sender), t("That could not be saved."))}
               >
-                Accept
-                <span className="visually-hidden">{` ${counted(length, "conversation")} from ${name}`}</span>
+                {rich(
+                  "Accept<hidden> {count, plural, one {# conversation} other {# conversations}} from {name}</hidden>",
+                  { count: length, name, hidden: <span className="visually-hidden" /> },
+                )}
               </Button>
             </li>
           );

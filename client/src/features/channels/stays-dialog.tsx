@@ -2,6 +2,7 @@
 import { useState } from "react";
 import { expiryDaysMax } from "@skein/shared/crdt/op/expiry.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { retentionText } from "../common/stays-words.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -15,10 +16,12 @@ import { useParts } from "../common/use-parts.ts";
 const presetDays = [0, 1, 7, 30, 90];
 const custom = "own";
 
-const forEverHint =
-  "Choose a time limit to make new messages disappear for everyone. Messages already set to disappear still will.";
-const daysHint =
-  "After this time, messages and their files are deleted from all devices and the relay, even if someone has not seen them. New members and devices may see only the most recent ones. Earlier messages are not affected. People can still copy a message before it disappears.";
+const forEverHint = t(
+  "Choose a time limit to make new messages disappear for everyone. Messages already set to disappear still will.",
+);
+const daysHint = t(
+  "After this time, messages and their files are deleted from all devices and the relay, even if someone has not seen them. New members and devices may see only the most recent ones. Earlier messages are not affected. People can still copy a message before it disappears.",
+);
 
 export interface RetentionDialogProps {
   readonly channel: DocumentId;
@@ -40,7 +43,8 @@ export function RetentionDialog({ channel, onClose }: RetentionDialogProps) {
   const isDays = Number.isInteger(days) && days <= expiryDaysMax && (days > 0 || choice !== custom);
   const save = () => {
     if (busy) return;
-    if (!isDays) return setProblem(`Enter a whole number of days from 1 to ${expiryDaysMax}.`);
+    if (!isDays)
+      return setProblem(t("Enter a whole number of days from 1 to {max}.", { max: expiryDaysMax }));
     if (days === before) return onClose();
     setBusy(true);
     const saved = () => {
@@ -52,18 +56,18 @@ export function RetentionDialog({ channel, onClose }: RetentionDialogProps) {
     };
     Promise.all(parts.map((part) => part.space.setStays(part.id, days))).then(saved, () => {
       setBusy(false);
-      setProblem("That could not be saved. Please try again.");
+      setProblem(t("That could not be saved. Please try again."));
     });
   };
   return (
-    <Dialog title="Disappearing messages" onClose={onClose}>
+    <Dialog title={t("Disappearing messages")} onClose={onClose}>
       <Form className="dialog-content" onSubmit={save}>
         <Choice
-          label="Keep new messages"
+          label={t("Keep new messages")}
           value={choice}
           options={[
             ...presetDays.map((each) => ({ value: `${each}`, label: retentionText(each) })),
-            { value: custom, label: "Custom" },
+            { value: custom, label: t("Custom") },
           ]}
           onChange={(next) => {
             setChoice(next);
@@ -72,7 +76,7 @@ export function RetentionDialog({ channel, onClose }: RetentionDialogProps) {
         />
         {choice === custom && (
           <TextField
-            label="Days"
+            label={t("Days")}
             value={typed}
             onChange={(next) => {
               setTyped(next);
@@ -85,7 +89,7 @@ export function RetentionDialog({ channel, onClose }: RetentionDialogProps) {
         )}
         <p className="field-hint">{choice === "0" ? forEverHint : daysHint}</p>
         {choice !== custom && problem !== undefined && <FormError>{problem}</FormError>}
-        <SubmitAction isBusy={busy}>Save</SubmitAction>
+        <SubmitAction isBusy={busy}>{t("Save")}</SubmitAction>
       </Form>
     </Dialog>
   );

@@ -2,9 +2,9 @@
 import { Timer } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelStays } from "@skein/shared/catalog/catalog-view.ts";
+import { t } from "../../language/t.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
-import { counted } from "../../model/text/list-words.ts";
 import { useMayPost } from "../common/moderating.tsx";
 import { useObservable, useShown } from "../../ui/observable.ts";
 import { retentionChangeText } from "../common/stays-words.ts";
@@ -17,8 +17,8 @@ export function useChannelRetention(channel: DocumentId): ChannelStays | undefin
 /** Stands in for a missing parent message, which may have expired or not have synced yet. */
 export function MissingMessageText({ channel }: { readonly channel: DocumentId }) {
   return useChannelRetention(channel) === undefined
-    ? "A message that has not arrived yet"
-    : "A message that has disappeared, or has not arrived yet";
+    ? t("A message that has not arrived yet")
+    : t("A message that has disappeared, or has not arrived yet");
 }
 
 export function RetentionLine({ stays: { days, setBy } }: { readonly stays: ChannelStays }) {
@@ -26,7 +26,7 @@ export function RetentionLine({ stays: { days, setBy } }: { readonly stays: Chan
   return (
     <p className="log-stays">
       <Timer aria-hidden />
-      <bdi>{retentionChangeText(by?.isMe === true ? "You" : by?.name || "Somebody", days)}</bdi>
+      <bdi>{retentionChangeText(by?.name || t("Somebody"), days, by?.isMe)}</bdi>
     </p>
   );
 }
@@ -36,7 +36,7 @@ export function Disappears() {
   return (
     <span className="message-time stays-sign">
       <Timer aria-hidden />
-      disappears
+      {t("disappears")}
     </span>
   );
 }
@@ -51,7 +51,7 @@ export function RetentionHint({ channel }: { readonly channel: DocumentId }) {
   const label = (
     <>
       <Timer aria-hidden />
-      Disappears after {counted(days, "day")}
+      {t("Disappears after {count, plural, one {# day} other {# days}}", { count: days })}
     </>
   );
   if (!mayChange) return <span className="stays-sign">{label}</span>;

@@ -2,6 +2,7 @@
 import { memo, useCallback, useEffect, useMemo, useState } from "react";
 import { ChevronLeft, Hash, Megaphone, Paperclip, Users } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { ChannelRow, Message, OpenChannel } from "../../runtime/api/chat.ts";
 import { restoreChannel } from "../common/bring-back.ts";
 import { isArchivedOrLeft } from "../common/away.ts";
@@ -75,13 +76,13 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
       if (key === undefined) showNotice(notFoundText);
       else setJumpTarget({ message: key });
     });
-    attempt(jumping, "Those messages could not be loaded. Try again.");
+    attempt(jumping, t("Those messages could not be loaded. Try again."));
   }, []);
   // An expired message leaves no trace, so it looks the same as one that has not synced.
   const notHere =
     row?.stays === undefined
-      ? "That message has not arrived yet."
-      : "That message has disappeared, or has not arrived yet.";
+      ? t("That message has not arrived yet.")
+      : t("That message has disappeared, or has not arrived yet.");
   const seek = useCallback(
     (message: string) => {
       if (openChannel === undefined) return;
@@ -112,7 +113,10 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
       );
     }
     if ("message" in wanted) return seek(wanted.message);
-    jumpTo(openChannel.reachDay(wanted.sinceMs), "Messages from that date have not arrived yet.");
+    jumpTo(
+      openChannel.reachDay(wanted.sinceMs),
+      t("Messages from that date have not arrived yet."),
+    );
   }, [openChannel, opened, wanted, seek, jumpTo, notHere]);
   return (
     <>
@@ -120,7 +124,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
         {phone && (
           <BareButton
             className="icon-button bar-back"
-            aria-label="Back to chats"
+            aria-label={t("Back to chats")}
             onPress={() =>
               go(
                 { kind: "space", space: space.within ?? space.tag, list: "channels" },
@@ -132,7 +136,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
           </BareButton>
         )}
         {row?.isAnnouncementOnly === true ? (
-          <Megaphone className="bar-icon" aria-label="Announcement-only" />
+          <Megaphone className="bar-icon" aria-label={t("Announcement-only")} />
         ) : conversation === undefined ? (
           <Hash className="bar-icon" aria-hidden />
         ) : (
@@ -140,7 +144,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
         )}
         <div className="bar-words">
           <h1 className="bar-title">
-            <bdi>{name ?? "Channel"}</bdi>
+            <bdi>{name ?? t("Channel")}</bdi>
           </h1>
           {row?.topic !== undefined && !mayChange && (
             <span className="truncated bar-topic">
@@ -150,7 +154,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
           {row?.topic !== undefined && mayChange && (
             <BareButton
               className="truncated bar-topic"
-              aria-label={`Topic: ${row.topic}`}
+              aria-label={t("Topic: {topic}", { topic: row.topic })}
               onPress={() => show({ kind: "channel", channel: id, space: space.tag })}
             >
               <bdi>{row.topic}</bdi>
@@ -160,7 +164,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
         <span className="bar-space" />
         {openChannel && <Pinned channel={openChannel} seek={seek} />}
         <IconButton
-          label="Files"
+          label={t("Files")}
           isPressed={side?.kind === "files"}
           onPress={() =>
             setSide(side?.kind === "files" ? undefined : { kind: "files", channel: id })
@@ -169,7 +173,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
           <Paperclip aria-hidden />
         </IconButton>
         <IconButton
-          label={`Members (${members})`}
+          label={t("Members ({count})", { count: members })}
           isPressed={side?.kind === "members"}
           onPress={() => setSide(side?.kind === "members" ? undefined : { kind: "members" })}
         >
@@ -187,7 +191,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
         <Conversation
           parts={last.parts}
           channel={openChannel}
-          name={name ?? "channel"}
+          name={name ?? t("channel")}
           sought={jumpTarget}
           seek={seek}
         />
@@ -227,11 +231,11 @@ function ArchivedBanner({ channel }: { readonly channel: ChannelRow }) {
     <div className="channel-archived">
       <p>
         {isLeft
-          ? "You left this channel. It is hidden from your list and does not notify you."
+          ? t("You left this channel. It is hidden from your list and does not notify you.")
           : space.within === undefined
-            ? "This channel is archived for everyone."
-            : "This conversation is archived for you only."}
-        {mayWrite && " You can still write here."}
+            ? t("This channel is archived for everyone.")
+            : t("This conversation is archived for you only.")}
+        {mayWrite && ` ${t("You can still write here.")}`}
       </p>
       {(mayWrite || isLeft) && (
         <Button
@@ -239,11 +243,11 @@ function ArchivedBanner({ channel }: { readonly channel: ChannelRow }) {
           onPress={() =>
             attempt(
               restoreChannel(app, space, channel.id),
-              "The channel could not be restored. Try again.",
+              t("The channel could not be restored. Try again."),
             )
           }
         >
-          {isLeft ? "Rejoin" : "Restore"}
+          {isLeft ? t("Rejoin") : t("Restore")}
         </Button>
       )}
     </div>
@@ -338,7 +342,7 @@ const Conversation = memo(function Conversation({
             if (!mayPost || !bringsFiles(event.dataTransfer)) return;
             event.preventDefault();
             const taking = choose(app, space, channel.id, event.dataTransfer.files);
-            attempt(taking, "The file could not be read.");
+            attempt(taking, t("The file could not be read."));
           }}
         >
           <MessageList
@@ -372,7 +376,7 @@ const Conversation = memo(function Conversation({
               <DesertedLine channel={channel.id} />
             </Meanwhile>
           ) : mayWrite ? (
-            <p className="channel-readers">Only owners can post in this channel.</p>
+            <p className="channel-readers">{t("Only owners can post in this channel.")}</p>
           ) : (
             <ForReaders />
           )}
@@ -389,8 +393,10 @@ function ForReaders() {
   return (
     <p className="channel-readers">
       {useObservable(useSpace().isRemoved)
-        ? `${isRevoked ? "This device has lost access" : "You were removed"}. You can still read earlier messages.`
-        : "You have read-only access. Only owners and editors can write."}
+        ? isRevoked
+          ? t("This device has lost access. You can still read earlier messages.")
+          : t("You were removed. You can still read earlier messages.")
+        : t("You have read-only access. Only owners and editors can write.")}
     </p>
   );
 }

@@ -1,5 +1,6 @@
 /** Attaches picked, pasted or dropped files to a channel's draft, loading that code on demand. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { ChosenFiles } from "../files/chosen-files.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
@@ -29,10 +30,13 @@ export async function choose(
   if (list.length === 0) return;
   const title = channelTitle(space, channel);
   const notAttached = (remaining: readonly File[]): string =>
-    `Not attached in ${title}: ${formatNames(
-      remaining.map(({ name }) => `“${name}”`),
-      10,
-    )}.`;
+    t("Not attached in “{channel}”: {files}.", {
+      channel: title,
+      files: formatNames(
+        remaining.map(({ name }) => t("“{name}”", { name })),
+        10,
+      ),
+    });
   const work = beginWork(app, space, notAttached(list));
   const [{ ChosenFiles: Opened }, { largestOf, largestSetting }, { photoLocationSetting }, opened] =
     await Promise.all([
@@ -52,7 +56,15 @@ export async function choose(
     remaining.delete(file);
     if (problem !== undefined && !isShown(channel)) unseen.push(problem);
     if (remaining.size > 0) work.update([notAttached([...remaining]), ...unseen].join(" "));
-    else work.end(unseen.length > 0 ? `Not attached in ${title}: ${unseen.join(" ")}` : undefined);
+    else
+      work.end(
+        unseen.length > 0
+          ? t("Not attached in “{channel}”: {reasons}", {
+              channel: title,
+              reasons: unseen.join(" "),
+            })
+          : undefined,
+      );
   });
 }
 
@@ -60,10 +72,16 @@ const isShown = (channel: DocumentId): boolean =>
   openChannels.get().some(({ id }) => id === channel);
 
 const channelTitle = (space: Space, channel: DocumentId): string =>
-  `“${space.channels.get().find(({ id }) => id === channel)?.name ?? "a channel"}”`;
+  space.channels.get().find(({ id }) => id === channel)?.name ?? t("a channel");
 
 export const beginRecording = (app: App, space: Space, channel: DocumentId): Work =>
-  beginWork(app, space, `Your voice recording in ${channelTitle(space, channel)} was not saved.`);
+  beginWork(
+    app,
+    space,
+    t("Your voice recording in “{channel}” was not saved.", {
+      channel: channelTitle(space, channel),
+    }),
+  );
 
 /** Tracks a message that waits for its files. Call the result when the wait is over. */
 export function beginSending(
@@ -71,7 +89,9 @@ export function beginSending(
   space: Space,
   channel: DocumentId,
 ): (isPosted: boolean) => void {
-  const message = `Your message with files in ${channelTitle(space, channel)} was not sent. Check the draft there.`;
+  const message = t("Your message with files in “{channel}” was not sent. Check the draft there.", {
+    channel: channelTitle(space, channel),
+  });
   const work = beginWork(app, space, message);
   return (isPosted) => work.end(isPosted || isShown(channel) ? undefined : message);
 }
@@ -105,7 +125,9 @@ export async function followChosen(space: Space, channel: DocumentId): Promise<v
   });
 }
 
-export const unreadableAttachmentsText = "Your attachments could not be read. Attach them again.";
+export const unreadableAttachmentsText = t(
+  "Your attachments could not be read. Attach them again.",
+);
 
 /**
  * Returns the pasted files, unless the user meant to paste text. Copying from a document or
@@ -117,6 +139,7 @@ export function pastedFiles(pasted: DataTransfer): FileList | undefined {
   return pasted.files.length > 0 && !hasText ? pasted.files : undefined;
 }
 
+// Untranslated: the browser's name for this type.
 export const bringsFiles = ({ types }: DataTransfer): boolean => types.includes("Files");
 
 /** @public Former names, for programs written against earlier releases. */

@@ -7,6 +7,7 @@ import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from 
 import { ArrowUp, ChartBar, Check, Mic, Paperclip } from "lucide-react";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { OpenChannel, PostResult } from "../../runtime/api/chat.ts";
 import { Cell } from "../../platform/observable.ts";
 import { firstEdit } from "../common/first-edit.ts";
@@ -112,7 +113,7 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
   const isEmpty = text.trim() === "" && !(edited ? about?.files.length : hasFiles);
   const attachFiles = (files: Iterable<File>) => {
     attachingThread.set(thread);
-    attempt(chooseFiles(app, space, channel.id, files), "The file could not be read.");
+    attempt(chooseFiles(app, space, channel.id, files), t("The file could not be read."));
   };
   const focusField = () => {
     if (hasMouse()) field.current?.focus();
@@ -242,7 +243,7 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
       })
       .catch((error: unknown) => {
         const detail = error instanceof Error ? ` (${error.message})` : "";
-        setProblem(`The message could not be saved. Your text is still here.${detail}`);
+        setProblem(t("The message could not be saved. Your text is still here.") + detail);
       })
       .finally(() => {
         isBusy.current = false;
@@ -276,7 +277,7 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
     if (channel.hasNewer.get()) {
       attempt(
         channel.toNewest().then(() => editLast()),
-        "Your last message could not be read.",
+        t("Your last message could not be read."),
       );
     } else if (last() === undefined) return false;
     else editLast();
@@ -307,7 +308,7 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
         />
       )}
       {chosenFiles && (
-        <Failure what="Your attachments">
+        <Failure title={t("Your attachments could not be shown")}>
           <Meanwhile>
             <ChosenList
               chosen={chosenFiles}
@@ -319,7 +320,7 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
       )}
       {completion !== undefined && (
         <MemberNames
-          label={completion.of === "notes" ? "Notes" : "Members"}
+          label={completion.of === "notes" ? t("Notes") : t("Members")}
           id={listId}
           names={completion.names}
           roster={completion.of === "members" ? roster : undefined}
@@ -335,7 +336,7 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
               type="file"
               multiple
               hidden
-              aria-label="Files to send"
+              aria-label={t("Files to send")}
               onChange={({ target }) => {
                 attachFiles(target.files ?? []);
                 // Reset the input so that the same file can be picked again.
@@ -344,7 +345,7 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
                 focusField();
               }}
             />
-            <IconButton label="Attach files" onPress={() => picker.current?.click()}>
+            <IconButton label={t("Attach files")} onPress={() => picker.current?.click()}>
               <Paperclip aria-hidden />
             </IconButton>
           </>
@@ -356,17 +357,21 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
           dir="auto"
           aria-label={
             thread
-              ? "Reply in thread"
+              ? t("Reply in thread")
               : edited === undefined
-                ? `Message to ${name}`
-                : "Edited message"
+                ? t("Message to {name}", { name })
+                : t("Edited message")
           }
           aria-autocomplete="list"
           {...(completion !== undefined && {
             "aria-controls": listId,
             "aria-activedescendant": nameId(listId, chosen),
           })}
-          placeholder={thread ? "Reply" : `Message ${space.within === undefined ? "#" : ""}${name}`}
+          placeholder={
+            thread
+              ? t("Reply")
+              : t("Message {name}", { name: space.within === undefined ? `#${name}` : name })
+          }
           value={text}
           aria-invalid={problem !== undefined}
           {...(problem !== undefined && { "aria-describedby": problemId })}
@@ -394,16 +399,16 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
           }}
         />
         <div className="composer-emoji">
-          <EmojiPanel label="Emoji" onPick={insert} />
+          <EmojiPanel label={t("Emoji")} onPick={insert} />
         </div>
         {edited === undefined && text === "" && (
           <>
             {!thread && (
-              <IconButton label="Create poll" onPress={() => setPolling(true)}>
+              <IconButton label={t("Create poll")} onPress={() => setPolling(true)}>
                 <ChartBar aria-hidden />
               </IconButton>
             )}
-            <IconButton label="Record voice" onPress={() => setRecording(true)}>
+            <IconButton label={t("Record voice")} onPress={() => setRecording(true)}>
               <Mic aria-hidden />
             </IconButton>
           </>
@@ -411,7 +416,7 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
         <BareButton
           type="submit"
           className="composer-send"
-          aria-label={thread ? "Send reply" : edited === undefined ? "Send" : "Save"}
+          aria-label={thread ? t("Send reply") : edited === undefined ? t("Send") : t("Save")}
           isDisabled={isEmpty}
           // Keep the focus in the field, so that the on-screen keyboard stays open.
           onMouseDown={(event) => event.preventDefault()}
@@ -420,14 +425,14 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
         </BareButton>
       </div>
       {isPolling && (
-        <Failure what="This dialog" onClose={() => setPolling(false)}>
+        <Failure title={t("This dialog could not be shown")} onClose={() => setPolling(false)}>
           <Meanwhile>
             <PollDialog channel={channel} onSent={onSent} onClose={() => setPolling(false)} />
           </Meanwhile>
         </Failure>
       )}
       {isRecording && (
-        <Failure what="The recorder" onClose={() => setRecording(false)}>
+        <Failure title={t("The recorder could not be shown")} onClose={() => setRecording(false)}>
           <Meanwhile>
             <VoiceDialog
               onStarted={() => beginRecording(app, space, channel.id)}
@@ -452,7 +457,7 @@ function typedAfter(sent: string, now: string): string {
 function WaitingForFiles() {
   return (
     <output className="composer-about">
-      {useLate() && "This message will be sent when its files are ready."}
+      {useLate() && t("This message will be sent when its files are ready.")}
     </output>
   );
 }
@@ -460,15 +465,21 @@ function WaitingForFiles() {
 function postErrorText(result: Exclude<PostResult, { kind: "posted" }>): string {
   if (result.kind === "failed") {
     const { title, advice } = troubleWords(result.trouble, undefined);
-    return `${title}. ${advice}`;
+    return t("{title}. {advice}", { title, advice });
   }
   switch (result.reason) {
     case "empty":
-      return "There is nothing to send.";
+      return t("There is nothing to send.");
     case "too long":
-      return `This message is ${formatBytesOverLimit(result.bytes, result.bytesMax)}; the limit is ${formatBytes(result.bytesMax)}. Send it in parts or put it in a note.`;
+      return t(
+        "This message is {size}; the limit is {limit}. Send it in parts or put it in a note.",
+        {
+          size: formatBytesOverLimit(result.bytes, result.bytesMax),
+          limit: formatBytes(result.bytesMax),
+        },
+      );
     case "not text":
-      return "This message contains invalid characters. Remove them and try again.";
+      return t("This message contains invalid characters. Remove them and try again.");
   }
 }
 

@@ -1,5 +1,6 @@
 /** Shared parts of the forms that copy a message somewhere else. */
 import type { ReactNode } from "react";
+import { t } from "../../language/t.ts";
 import { Button } from "../../ui/button.tsx";
 import { FormError } from "../../ui/form.tsx";
 import type { MessageFormProps } from "./message-dialog.tsx";
@@ -41,7 +42,7 @@ export function CopyActions({
       <FormError>{problem}</FormError>
       <div className="dialog-actions">
         <Button look="quiet" onPress={onClose}>
-          Cancel
+          {t("Cancel")}
         </Button>
         <Button submits look="primary" isBusy={isBusy} isDisabled={!isReady}>
           {children}

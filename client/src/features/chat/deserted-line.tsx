@@ -1,5 +1,6 @@
 /** Takes the place of the composer in a direct conversation that everyone else has left. */
 import type { ReactNode } from "react";
+import { t } from "../../language/t.ts";
 import { formatNames } from "../../model/text/list-words.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -19,20 +20,22 @@ export function DesertedLine({ channel }: { readonly channel: DocumentId }): Rea
     const ids = returning.map(({ id }) => id);
     attempt(
       Promise.all(parts.map((part) => part.space.admit(ids))),
-      "They could not be added. Please try again.",
+      t("They could not be added. Please try again."),
     );
   };
   return (
     <div className="channel-archived">
       <p>
-        Everyone else has left this conversation.{" "}
+        {t("Everyone else has left this conversation.")}{" "}
         {returning.length === 0
-          ? "You can continue it if they rejoin the space."
-          : `Anyone you add again sees its history${hasNotes ? " and all its notes" : ""}.`}
+          ? t("You can continue it if they rejoin the space.")
+          : hasNotes
+            ? t("Anyone you add again sees its history and all its notes.")
+            : t("Anyone you add again sees its history.")}
       </p>
       {returning.length > 0 && (
         <Button size="small" onPress={add}>
-          {`Add ${formatNames(returning.map(({ name }) => name))} again`}
+          {t("Add {names} again", { names: formatNames(returning.map(({ name }) => name)) })}
         </Button>
       )}
     </div>

@@ -1,5 +1,6 @@
 /** A button that opens the emoji picker. */
 import { SmilePlus } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { Panel } from "../../ui/menu.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
@@ -15,7 +16,7 @@ export interface EmojiPanelProps {
 export function EmojiPanel({ label, onPick, onOpenChange }: EmojiPanelProps) {
   return (
     <Panel
-      label="Emoji"
+      label={t("Emoji")}
       {...(onOpenChange && { onOpenChange })}
       content={(close) => (
         <Meanwhile fallback={<div className="emoji-picker" />}>

@@ -1,5 +1,6 @@
 /** Quiet lines such as "Ben joined". They come from the membership, and are not messages. */
 import { type ReactNode, useEffect, useMemo, useState } from "react";
+import { t } from "../../language/t.ts";
 import { placeEvents, type SpaceEvent } from "../../model/chat/space-events.ts";
 import { formatNames } from "../../model/text/list-words.ts";
 import { type OpenChannel, stampOfName } from "../../runtime/api/chat.ts";
@@ -59,16 +60,31 @@ interface EventLinesProps {
 }
 
 export function EventLines({ events = [], afterMs, nowMs }: EventLinesProps): ReactNode {
-  const lines: { readonly names: string[]; readonly action: string }[] = [];
+  const lines: {
+    readonly names: string[];
+    readonly renamedTo: string | undefined;
+    readonly day: string;
+  }[] = [];
   for (const { name, renamedTo, atMs = afterMs } of events) {
     const day = sameDay(atMs, afterMs) ? "" : ` · ${formatDay(atMs, nowMs)}`;
-    const action = (renamedTo === undefined ? "joined" : `renamed the space to ${renamedTo}`) + day;
-    if (lines.at(-1)?.action !== action) lines.push({ names: [], action });
-    lines.at(-1)?.names.push(name || "Somebody");
+    const last = lines.at(-1);
+    if (last?.day !== day || last.renamedTo !== renamedTo)
+      lines.push({ names: [], renamedTo, day });
+    lines.at(-1)?.names.push(name || t("Somebody"));
   }
-  return lines.map(({ names, action }, at) => (
+  return lines.map(({ names, renamedTo, day }, at) => (
     <p key={at} className="log-event">
-      <bdi>{formatNames(names, 5)}</bdi> {action}
+      {renamedTo === undefined
+        ? t("{count, plural, one {{names} joined} other {{names} joined}}", {
+            count: names.length,
+            names: formatNames(names, 5),
+          })
+        : t("{count, plural, one {{names} renamed} other {{names} renamed}} the space to {title}", {
+            count: names.length,
+            names: formatNames(names, 5),
+            title: renamedTo,
+          })}
+      {day}
     </p>
   ));
 }

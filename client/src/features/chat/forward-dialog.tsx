@@ -1,5 +1,6 @@
 /** Chooses where to forward a message. A private or disappearing message needs a separate confirmation. */
 import { type ReactNode, useEffect, useRef, useState } from "react";
+import { t } from "../../language/t.ts";
 import { fileLabel } from "../../model/files/file-words.ts";
 import { forward } from "../../runtime/api/forward.ts";
 import { Choice, Switch } from "../../ui/field.tsx";
@@ -17,14 +18,15 @@ import {
 import "./share-dialog.css";
 
 export function ForwardDialog(props: MessageDialogProps): ReactNode {
-  return <MessageDialog {...props} title="Forward message" form={ForwardForm} />;
+  return <MessageDialog {...props} title={t("Forward message")} form={ForwardForm} />;
 }
 
 const problems = {
-  "too long": "This message is too long to forward. Send a link to it instead.",
-  "file missing":
+  "too long": t("This message is too long to forward. Send a link to it instead."),
+  "file missing": t(
     "An attachment could not be downloaded, so nothing was sent. Try again when you are online.",
-  failed: "The message could not be forwarded. Try again.",
+  ),
+  failed: t("The message could not be forwarded. Try again."),
 } as const;
 
 function ForwardForm({ place, from, message, onClose }: MessageFormProps): ReactNode {
@@ -39,8 +41,8 @@ function ForwardForm({ place, from, message, onClose }: MessageFormProps): React
   const warning = copyWarning(
     { place, from, message },
     {
-      audience: from.within !== undefined && "This message is from a private conversation.",
-      expiry: "A forwarded copy does not disappear with the original.",
+      audience: from.within !== undefined && t("This message is from a private conversation."),
+      expiry: t("A forwarded copy does not disappear with the original."),
     },
   );
   const isReady = chosen !== undefined && (warning === "" || isConfirmed);
@@ -60,8 +62,8 @@ function ForwardForm({ place, from, message, onClose }: MessageFormProps): React
     setBusy(false);
     if (result !== "posted") return setProblem(problems[result]);
     if (!signal.aborted) onClose();
-    showNotice(`Forwarded to ${label}.`, {
-      label: "View",
+    showNotice(t("Forwarded to {channel}.", { channel: label }), {
+      label: t("View"),
       run: () => go({ kind: "channel", space, channel }),
     });
   };
@@ -76,12 +78,12 @@ function ForwardForm({ place, from, message, onClose }: MessageFormProps): React
           .trim()}
       </p>
       {destinations.length === 0 ? (
-        <FormError>There is no channel that you can write to.</FormError>
+        <FormError>{t("There is no channel that you can write to.")}</FormError>
       ) : (
         <Choice<string>
-          label="Forward to"
+          label={t("Forward to")}
           value={chosen?.value ?? ""}
-          options={[{ value: "", label: "Choose a channel or conversation" }, ...destinations]}
+          options={[{ value: "", label: t("Choose a channel or conversation") }, ...destinations]}
           onChange={(id) => {
             if (isBusy) return;
             setChosen(destinations.find(({ value }) => value === id));
@@ -92,14 +94,14 @@ function ForwardForm({ place, from, message, onClose }: MessageFormProps): React
       {warning !== "" && <p className="shared-warning">{warning}</p>}
       {warning !== "" && chosen && (
         <Switch isOn={isConfirmed} onChange={setConfirmed}>
-          Share it with <bdi>{chosen.label}</bdi> anyway
+          {t("Share it with {channel} anyway", { channel: chosen.label })}
         </Switch>
       )}
       {isBusy && message.files.length > 0 && (
-        <output className="text-caption">Copying attachments…</output>
+        <output className="text-caption">{t("Copying attachments…")}</output>
       )}
       <CopyActions problem={problem} isBusy={isBusy} isReady={isReady} onClose={onClose}>
-        Forward
+        {t("Forward")}
       </CopyActions>
     </Form>
   );

@@ -1,5 +1,6 @@
 /** Shows the draft and the unfinished edit of a channel in which the user can no longer post. */
 import { type ReactNode, useEffect } from "react";
+import { t } from "../../language/t.ts";
 import type { Draft, OpenChannel } from "../../runtime/api/chat.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
@@ -20,22 +21,22 @@ export function HeldDraft({ channel }: { readonly channel: OpenChannel }): React
   }, [space, channel]);
   const discard = (cleared: Partial<Draft>, before: Partial<Draft>): void => {
     channel.changeDraft(cleared);
-    showNotice("Discarded.", { label: "Undo", run: () => channel.changeDraft(before) });
+    showNotice(t("Discarded."), { label: t("Undo"), run: () => channel.changeDraft(before) });
   };
   return (
     <div className="held-drafts">
       <HeldText
-        label="Unsent draft"
+        label={t("Unsent draft")}
         text={text}
         onDiscard={() => discard({ text: "", answers: undefined }, { text, answers })}
       />
       <HeldText
-        label="Unsaved edit"
+        label={t("Unsaved edit")}
         text={edit?.text ?? ""}
         onDiscard={() => discard({ edit: undefined }, { edit })}
       />
       <HeldText
-        label="Unsent replies"
+        label={t("Unsent replies")}
         text={Object.values(threads ?? {}).join("\n\n")}
         onDiscard={() => discard({ threads: undefined }, { threads })}
       />
@@ -53,7 +54,7 @@ interface HeldTextProps {
 function HeldText({ label, text, onDiscard }: HeldTextProps): ReactNode {
   if (text.trim() === "") return null;
   const copy = async (): Promise<void> =>
-    showNotice((await copyText(text)) ? "Copied." : "The text could not be copied.");
+    showNotice((await copyText(text)) ? t("Copied.") : t("The text could not be copied."));
   return (
     <section className="held-draft" aria-label={label}>
       <label>
@@ -61,10 +62,10 @@ function HeldText({ label, text, onDiscard }: HeldTextProps): ReactNode {
         <textarea readOnly dir="auto" rows={3} value={text} />
       </label>
       <Button size="small" onPress={() => void copy()}>
-        Copy
+        {t("Copy")}
       </Button>
       <Button size="small" onPress={onDiscard}>
-        Discard
+        {t("Discard")}
       </Button>
     </section>
   );

@@ -2,6 +2,7 @@
  * Waits for a linked message to sync. Clicking a push notification can open the app before the
  * message, or even its conversation, has arrived.
  */
+import { t } from "../../language/t.ts";
 import type { Place } from "../../model/places/place.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { OpenChannel } from "../../runtime/api/chat.ts";
@@ -29,6 +30,8 @@ export async function goWhenOpen(
   if (await poll(() => app.space(place.space)?.conversation.get())) go(place);
   else if (app.space(place.space) === undefined)
     showNotice(
-      "That message is in a space or conversation that you have not joined, or that has not arrived yet.",
+      t(
+        "That message is in a space or conversation that you have not joined, or that has not arrived yet.",
+      ),
     );
 }

@@ -4,6 +4,7 @@
  * use ARIA roles instead of native elements.
  */
 /* oxlint-disable jsx-a11y/prefer-tag-over-role, jsx-a11y/click-events-have-key-events */
+import { isolate } from "../../language/t.ts";
 import type { Roster } from "../../model/chat/roster.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 
@@ -54,7 +55,7 @@ export function MemberNames({ id, label, names, roster, chosen, onChoose }: Memb
           onPointerDown={(event) => event.preventDefault()}
           onClick={() => onChoose(index)}
         >
-          {name}
+          {isolate(name)}
           <NamesakeHint roster={roster} label={name} />
         </div>
       ))}

@@ -16,6 +16,7 @@ import {
   Trash2,
 } from "lucide-react";
 import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
+import { t } from "../../language/t.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
 import { useApp, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -59,15 +60,15 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
     const isGiven = message.reactions.some(
       (each) => bareEmoji(each.emoji) === bareEmoji(emoji) && each.isMine,
     );
-    attempt(channel.react(message.key, emoji, !isGiven), "The reaction could not be saved.");
-    attempt(rememberEmoji(app, emoji), "Your recent emoji could not be saved.");
+    attempt(channel.react(message.key, emoji, !isGiven), t("The reaction could not be saved."));
+    attempt(rememberEmoji(app, emoji), t("Your recent emoji could not be saved."));
   };
   const ownEntries: MenuEntry[] = [
     ...(mayPost && mayEdit(message)
       ? [
           {
             id: "edit",
-            label: "Edit",
+            label: t("Edit"),
             icon: <Pencil aria-hidden />,
             onAction: () => write("edit", message),
           },
@@ -75,7 +76,7 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
       : []),
     {
       id: "delete",
-      label: "Delete",
+      label: t("Delete"),
       icon: <Trash2 aria-hidden />,
       isDangerous: true,
       onAction: () => removeMessage(channel, message),
@@ -84,7 +85,7 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
   const others: MenuEntry[] = [
     {
       id: "unread",
-      label: "Mark unread",
+      label: t("Mark unread"),
       icon: <MessageSquareDot aria-hidden />,
       onAction: () => markUnread(channel, message),
     },
@@ -92,10 +93,10 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
   ];
   const pin: MenuEntry = {
     id: "pin",
-    label: message.isPinned ? "Unpin" : "Pin",
+    label: message.isPinned ? t("Unpin") : t("Pin"),
     icon: message.isPinned ? <PinOff aria-hidden /> : <Pin aria-hidden />,
     onAction: () =>
-      attempt(channel.pin(message.key, !message.isPinned), "The pin could not be saved."),
+      attempt(channel.pin(message.key, !message.isPinned), t("The pin could not be saved.")),
   };
   const hasThread = message.answers !== undefined || message.answered > 0;
   const commonEntries: MenuEntry[] = [
@@ -105,10 +106,13 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
       : [
           {
             id: "copy",
-            label: "Copy text",
+            label: t("Copy text"),
             icon: <Copy aria-hidden />,
             onAction: () =>
-              attempt(navigator.clipboard.writeText(message.text), "The text could not be copied."),
+              attempt(
+                navigator.clipboard.writeText(message.text),
+                t("The text could not be copied."),
+              ),
           },
         ]),
     ...sharing,
@@ -117,26 +121,26 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
       : [
           {
             id: "thread",
-            label: hasThread ? "View thread" : "Reply in thread",
+            label: hasThread ? t("View thread") : t("Reply in thread"),
             icon: <MessagesSquare aria-hidden />,
             onAction: () => showThread(channel, message.key, setSide),
           },
         ]),
     {
       id: "info",
-      label: "Message info",
+      label: t("Message info"),
       icon: <Info aria-hidden />,
       onAction: () => setSide({ kind: "message", message: message.key }),
     },
   ];
   return (
-    <Toolbar className="message-actions" label="Message actions">
+    <Toolbar className="message-actions" label={t("Message actions")}>
       {mayWrite &&
         frequent.map((emoji) => (
           <BareButton
             key={emoji}
             className="icon-button message-emoji"
-            aria-label={`React with ${emoji}`}
+            aria-label={t("React with {emoji}", { emoji })}
             onPress={() => react(emoji)}
           >
             {emoji}
@@ -144,16 +148,16 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
         ))}
       {mayWrite && (
         <>
-          <EmojiPanel label="Other reactions" onPick={react} onOpenChange={onOpenChange} />
+          <EmojiPanel label={t("Other reactions")} onPick={react} onOpenChange={onOpenChange} />
           {mayPost && (
-            <IconButton label="Reply" keys="R" onPress={() => write("answer", message)}>
+            <IconButton label={t("Reply")} keys="R" onPress={() => write("answer", message)}>
               <Reply aria-hidden />
             </IconButton>
           )}
         </>
       )}
       <Menu
-        label="More actions"
+        label={t("More actions")}
         placement="bottom end"
         onOpenChange={onOpenChange}
         groups={[
@@ -161,7 +165,7 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
           !message.isMine ? others : mayWrite && mayChange(message) ? ownEntries : [],
         ]}
       >
-        <IconButton label="More actions">
+        <IconButton label={t("More actions")}>
           <Ellipsis aria-hidden />
         </IconButton>
       </Menu>

@@ -1,5 +1,6 @@
 /** A dialog whose form copies a message somewhere else. */
 import { type ComponentType, type ReactNode, useCallback } from "react";
+import { t } from "../../language/t.ts";
 import type { MessagePlace } from "../../model/settings/bookmarks.ts";
 import type { Message, OpenThread } from "../../runtime/api/chat.ts";
 import type { Space } from "../../runtime/api/space.ts";
@@ -43,7 +44,7 @@ export function MessageDialog({ place, onClose, title, form: MessageForm }: Prop
       {from && message ? (
         <MessageForm place={place} from={from} message={message} onClose={onClose} />
       ) : (
-        <p className="dialog-content">This message is no longer available.</p>
+        <p className="dialog-content">{t("This message is no longer available.")}</p>
       )}
     </Dialog>
   );

@@ -4,11 +4,12 @@
  */
 import { useEffect, useMemo } from "react";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import { t } from "../../language/t.ts";
 import type { Message, MessageInfo, OpenChannel } from "../../runtime/api/chat.ts";
 import { storageCaution } from "../../runtime/api/trouble-words.ts";
 import { useApp, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
-import { counted, formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import { pollResults, reactionsBesideVotes } from "../../model/chat/poll-results.ts";
 import { useMembers } from "../common/members.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
@@ -21,6 +22,7 @@ import { tickOf } from "../common/tick.ts";
 import { disambiguatedName } from "../../runtime/api/members.ts";
 import { PanelHead } from "../common/panel-head.tsx";
 import "./message-info.css";
+import { translateMarkers } from "../../model/chat/markers.ts";
 
 export function MessageInfoPanel({ message }: { readonly message: string }) {
   const { setSide } = useAppNavigation();
@@ -31,16 +33,16 @@ export function MessageInfoPanel({ message }: { readonly message: string }) {
   }, [channel, setSide]);
   return (
     <>
-      <PanelHead title="Message info" />
+      <PanelHead title={t("Message info")} />
       <div className="panel-body">{channel && <Details channel={channel} message={message} />}</div>
     </>
   );
 }
 
 const groups = [
-  { level: "read", title: "Read", shape: "read" },
-  { level: "delivered", title: "Delivered", shape: "double tick" },
-  { level: "waiting", title: "Waiting", shape: "clock" },
+  { level: "read", title: t("Read", { context: "message state" }), shape: "read" },
+  { level: "delivered", title: t("Delivered"), shape: "double tick" },
+  { level: "waiting", title: t("Waiting"), shape: "clock" },
 ] as const;
 
 function Details({
@@ -59,11 +61,11 @@ function Details({
       {shown !== undefined && (
         <blockquote className="info-quote" dir="auto">
           {shown.isDeleted
-            ? "Message deleted"
-            : withoutNoteLinks(shown.poll?.question ?? textOrFileNames(shown))}
+            ? t("Message deleted")
+            : withoutNoteLinks(shown.poll?.question ?? translateMarkers(textOrFileNames(shown)))}
           <footer className="info-when">
             {formatDateTime(shown.atMs, nowMs)}
-            {shown.expiresMs !== undefined && `. Disappears in ${timeLeft(shown.expiresMs, nowMs)}`}
+            {shown.expiresMs !== undefined && `. ${expiryText(shown.expiresMs, nowMs)}`}
           </footer>
         </blockquote>
       )}
@@ -72,22 +74,26 @@ function Details({
       {shown?.isMine === true && <Members info={info} />}
       {shown !== undefined && <Changes message={shown} />}
       {shown?.isMine === false && (
-        <p className="panel-quiet">Only the sender can see who received and read a message.</p>
+        <p className="panel-quiet">
+          {t("Only the sender can see who received and read a message.")}
+        </p>
       )}
-      {shown === undefined && <p className="panel-quiet">Choose a message in an open channel.</p>}
+      {shown === undefined && (
+        <p className="panel-quiet">{t("Choose a message in an open channel.")}</p>
+      )}
     </>
   );
 }
 
 function Votes({ message }: { readonly message: Message }) {
   return (
-    <section className="panel-section" aria-label="Votes">
-      <h3 className="panel-heading info-heading">Votes</h3>
+    <section className="panel-section" aria-label={t("Votes")}>
+      <h3 className="panel-heading info-heading">{t("Votes")}</h3>
       <ul className="stack">
         {pollResults(message).map(({ emoji, text, names }) => (
           <li key={emoji} className="sync-words">
             <bdi>{text}</bdi>
-            <bdi className="sync-aside">{formatNames(names, Infinity) || "No votes"}</bdi>
+            <bdi className="sync-aside">{formatNames(names, Infinity) || t("No votes")}</bdi>
           </li>
         ))}
       </ul>
@@ -121,7 +127,10 @@ function Members({ info }: { readonly info: MessageInfo }) {
                     {member.devices.length > 1 &&
                       member.devices.map((device, at) => (
                         <span key={device.replica} className="sync-aside">
-                          Device {at + 1}: {deviceStatusText(device, nowMs)}
+                          {t("Device {number}: {status}", {
+                            number: at + 1,
+                            status: deviceStatusText(device, nowMs),
+                          })}
                         </span>
                       ))}
                   </span>
@@ -134,7 +143,7 @@ function Members({ info }: { readonly info: MessageInfo }) {
       <ReceiptsOffNotice />
       {info.members.length === 0 && (
         <p className="panel-quiet">
-          No recipients: there were no other members, or they left before it arrived.
+          {t("No recipients: there were no other members, or they left before it arrived.")}
         </p>
       )}
     </>
@@ -147,8 +156,9 @@ function ReceiptsOffNotice() {
   if (shares) return null;
   return (
     <p className="panel-quiet">
-      Your read receipts are off in this space, so you cannot see anyone else’s. Turn them on in
-      Settings, under Privacy.
+      {t(
+        "Your read receipts are off in this space, so you cannot see anyone else’s. Turn them on in Settings, under Privacy.",
+      )}
     </p>
   );
 }
@@ -164,8 +174,8 @@ function Changes({ message }: { readonly message: Message }) {
   return (
     <>
       {reactions.length > 0 && (
-        <section className="panel-section" aria-label="Reactions">
-          <h3 className="panel-heading info-heading">Reactions</h3>
+        <section className="panel-section" aria-label={t("Reactions")}>
+          <h3 className="panel-heading info-heading">{t("Reactions")}</h3>
           <ul className="stack">
             {reactions.slice(0, reactionsMax).map(({ emoji, names }) => (
               <li key={emoji} className="sync-line">
@@ -177,8 +187,8 @@ function Changes({ message }: { readonly message: Message }) {
         </section>
       )}
       {message.earlier.length > 0 && (
-        <section className="panel-section" aria-label="Earlier versions">
-          <h3 className="panel-heading info-heading">Earlier versions</h3>
+        <section className="panel-section" aria-label={t("Earlier versions")}>
+          <h3 className="panel-heading info-heading">{t("Earlier versions")}</h3>
           {message.earlier
             .toReversed()
             .slice(0, versionsMax)
@@ -218,11 +228,16 @@ function Level({
         {sentence}
         {caution !== undefined && <span className="sync-aside">{caution}</span>}
         {info.sentByMs !== undefined && receipt.level !== "failed" && (
-          <span className="sync-aside">Sent {formatByTime(info.sentByMs, nowMs)}</span>
+          <span className="sync-aside">
+            {t("Sent {byTime}", { byTime: formatByTime(info.sentByMs, nowMs) })}
+          </span>
         )}
         {info.myOtherDevices.length > 0 && (
           <span className="sync-aside">
-            On {mine} of your {counted(info.myOtherDevices.length, "other device")}
+            {t(
+              "On {reached} of your {count, plural, one {# other device} other {# other devices}}",
+              { reached: mine, count: info.myOtherDevices.length },
+            )}
           </span>
         )}
       </span>
@@ -230,10 +245,12 @@ function Level({
   );
 }
 
-const timeLeft = (untilMs: number, nowMs: number): string =>
+const expiryText = (untilMs: number, nowMs: number): string =>
   untilMs < nowMs + 2 * dayMs
-    ? formatTimeUntil(untilMs, nowMs)
-    : counted(Math.round((untilMs - nowMs) / dayMs), "day");
+    ? t("Disappears in {duration}", { duration: formatTimeUntil(untilMs, nowMs) })
+    : t("Disappears in {count, plural, one {# day} other {# days}}", {
+        count: Math.round((untilMs - nowMs) / dayMs),
+      });
 
 function memberStatusText(
   member: MessageInfo["members"][number],
@@ -243,17 +260,19 @@ function memberStatusText(
   const when = member.byMs === undefined ? "" : formatByTime(member.byMs, nowMs);
   // Say when a member has read receipts off, so that the sender does not wait for one.
   const isSilent = member.level === "delivered" && !member.sharesReads;
-  const silent = isSilent ? "read receipts off" : "";
-  const text = [when, isMember ? silent : "no longer a member"]
+  const silent = isSilent ? t("read receipts off") : "";
+  const text = [when, isMember ? silent : t("no longer a member")]
     .filter((part) => part !== "")
     .join(", ");
-  return text || (member.level === "waiting" ? "not delivered yet" : "");
+  return text || (member.level === "waiting" ? t("not delivered yet") : "");
 }
 
 type OnDevice = MessageInfo["members"][number]["devices"][number];
 
 function deviceStatusText({ level, byMs }: OnDevice, nowMs: number): string {
-  if (level === "waiting") return "not delivered yet";
-  const when = byMs === undefined ? "" : ` ${formatByTime(byMs, nowMs)}`;
-  return `${level === "read" ? "read" : "delivered"}${when}`;
+  if (level === "waiting") return t("not delivered yet");
+  if (byMs === undefined)
+    return level === "read" ? t("read", { context: "message state" }) : t("delivered");
+  const byTime = formatByTime(byMs, nowMs);
+  return level === "read" ? t("read {byTime}", { byTime }) : t("delivered {byTime}", { byTime });
 }

@@ -13,6 +13,7 @@ import {
 } from "react";
 import { ArrowDown, ArrowUp } from "lucide-react";
 import { Virtualizer, type VirtualizerHandle } from "virtua";
+import { t } from "../../language/t.ts";
 import type { ConversationRow, OpenChannel } from "../../runtime/api/chat.ts";
 import { announce } from "../../ui/announce.tsx";
 import { SpaceContext, useSpace, useAppNavigation } from "../common/app-context.ts";
@@ -21,7 +22,7 @@ import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";
 import { isDelete, letterOf } from "../../ui/keys.ts";
-import { counted, formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import { useMayWrite } from "../common/may-write.ts";
 import { useLate, useNow, useObservable } from "../../ui/observable.ts";
 import { formatDay } from "../../ui/time-words.ts";
@@ -63,7 +64,7 @@ const beforeUnreadPx = 64;
 const none: readonly number[] = [];
 /** The time that a programmatic scroll needs to settle, as virtua measures rows on the way. */
 const placedAfterMs = 200;
-const newestNotRead = "The newest messages could not be loaded. Try again.";
+const newestNotRead = t("The newest messages could not be loaded. Try again.");
 /** While at the bottom, more messages load when an end of the list is within this distance. */
 const nearPx = 800;
 /** The same distance while the user scrolls. It is large enough to load ahead of a fling. */
@@ -191,7 +192,9 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
       }
     } else if (arrived > 0) {
       setUnseen((count) => count + arrived);
-      announce(`${counted(arrived, "new message")} below`);
+      announce(
+        t("{count, plural, one {# new message} other {# new messages}} below", { count: arrived }),
+      );
     }
   }, [lastKey, hasNewer, messages, channel, toBottom, keepBottom, missedLine]);
 
@@ -216,7 +219,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     const more = (isNearTop ? channel.loadOlder() : channel.loadNewer()).finally(() => {
       loading.current = false;
     });
-    attempt(more, "More messages could not be loaded. Scroll to try again.");
+    attempt(more, t("More messages could not be loaded. Scroll to try again."));
   }, [channel]);
 
   const onScroll = useCallback(() => {
@@ -311,7 +314,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     if (!event.currentTarget.contains(event.target as Node)) return;
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     const step = { ArrowUp: -1, ArrowDown: 1, Home: -Infinity, End: Infinity }[event.key];
-    if (event.key.startsWith("Page")) isPaged.current = true;
+    if (event.key === "PageUp" || event.key === "PageDown") isPaged.current = true;
     else if (step !== undefined) {
       event.preventDefault();
       const from =
@@ -346,7 +349,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
       icon={lineAway === "above" ? <ArrowUp aria-hidden /> : <ArrowDown aria-hidden />}
       onPress={() => seek(firstUnread)}
     >
-      First unread
+      {t("First unread")}
     </Button>
   );
   return (
@@ -359,7 +362,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
         role="log"
         // Otherwise Firefox would make the scroller a tab stop before the active message.
         tabIndex={-1}
-        aria-label={`Messages in ${name}`}
+        aria-label={t("Messages in {channel}", { channel: name })}
         // Announce messages that arrive at the bottom, but not rows rendered by scrolling.
         aria-live={settled && !away ? "polite" : "off"}
         aria-relevant="additions"
@@ -405,14 +408,14 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
                       }
                     >
                       {formatDay(row.atMs, nowMs)}
-                      <span className="visually-hidden">. Jump to date</span>
+                      <span className="visually-hidden">. {t("Jump to date")}</span>
                     </BareButton>
                   </div>
                 );
               case "unread":
                 return (
                   <div key={row.key} className="log-unread">
-                    <span>New</span>
+                    <span>{t("New")}</span>
                   </div>
                 );
               case "stays":
@@ -453,7 +456,9 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
         {lineAway === "below" && toFirstUnread}
         {(far || hasNewer || unseen > 0) && (
           <Button size="small" icon={<ArrowDown aria-hidden />} onPress={toNewest}>
-            {unseen > 0 ? `${unseen} new` : "Newest"}
+            {unseen > 0
+              ? t("{count, plural, one {# new} other {# new}}", { count: unseen })
+              : t("Newest")}
           </Button>
         )}
       </div>
@@ -480,25 +485,28 @@ function Beginning({
   conversation,
 }: Pick<MessageListProps, "name" | "conversation"> & { readonly empty: boolean }) {
   const mayWrite = useMayWrite();
-  const others = conversation?.others.map((other) => other.called || "a new member");
+  const others = conversation?.others.map((other) => other.called || t("a new member"));
   return (
     <div className="log-beginning">
       <p className="log-beginning-title">
-        This is the beginning of{" "}
-        {conversation?.kind === "direct" ? (
-          "your conversation"
-        ) : (
-          <bdi>{conversation === undefined ? `#${name}` : name}</bdi>
-        )}
+        {conversation?.kind === "direct"
+          ? t("This is the beginning of your conversation")
+          : t("This is the beginning of {channel}", {
+              channel: conversation === undefined ? `#${name}` : name,
+            })}
       </p>
       {others !== undefined && (
-        <p>Only you{others.length > 0 && <bdi> and {formatNames(others)}</bdi>} can read it.</p>
+        <p>
+          {others.length > 0
+            ? t("Only you and {names} can read it.", { names: formatNames(others) })
+            : t("Only you can read it.")}
+        </p>
       )}
       <p>
         {empty &&
           (mayWrite
-            ? "Say hello. If you are offline, your message is sent when you reconnect."
-            : "No messages yet.")}
+            ? t("Say hello. If you are offline, your message is sent when you reconnect.")
+            : t("No messages yet."))}
       </p>
     </div>
   );
@@ -508,8 +516,9 @@ function OlderComing({ empty }: { readonly empty: boolean }) {
   return (
     <div className="log-beginning">
       <p>
-        {empty ? "Messages are" : "Older messages are"} still arriving. Stay connected to receive
-        them.
+        {empty
+          ? t("Messages are still arriving. Stay connected to receive them.")
+          : t("Older messages are still arriving. Stay connected to receive them.")}
       </p>
     </div>
   );

@@ -2,9 +2,10 @@
 import { type ReactNode, useContext } from "react";
 import { Circle, CircleCheck, Square, SquareCheck } from "lucide-react";
 import { type Poll, withPollFooter } from "@skein/shared/chat/poll.ts";
+import { t } from "../../language/t.ts";
 import { editableText } from "../../model/chat/member-mentions.ts";
 import { pollResults } from "../../model/chat/poll-results.ts";
-import { counted, formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -31,6 +32,7 @@ export function MessagePoll({ id, channel, message, poll, isStop }: MessagePollP
   const setClosed = async (isClosed: boolean): Promise<void> => {
     const text = withPollFooter(editableText(message, roster), { ...poll, isClosed });
     const { kind } = await channel.edit(message.key, text);
+    // Untranslated: for developers.
     if (kind !== "posted") throw new Error(`The edit of a poll ended as "${kind}".`);
   };
   const [Chosen, Unchosen] = poll.allowsSeveral ? [SquareCheck, Square] : [CircleCheck, Circle];
@@ -47,13 +49,13 @@ export function MessagePoll({ id, channel, message, poll, isStop }: MessagePollP
         <BareButton
           key={emoji}
           className="poll-option"
-          aria-label={`${text}, ${counted(names.length, "vote")}`}
+          aria-label={`${text}, ${t("{count, plural, one {# vote} other {# votes}}", { count: names.length })}`}
           aria-pressed={isMine}
           isDisabled={!mayVote}
           excludeFromTabOrder={!isStop}
           {...(names.length > 0 && { tip: { words: formatNames(names, 12) } })}
           onPress={() =>
-            attempt(channel.react(message.key, emoji, !isMine), "The vote could not be saved.")
+            attempt(channel.react(message.key, emoji, !isMine), t("The vote could not be saved."))
           }
         >
           {isMine ? <Chosen aria-hidden /> : poll.isClosed ? <span /> : <Unchosen aria-hidden />}
@@ -62,27 +64,33 @@ export function MessagePoll({ id, channel, message, poll, isStop }: MessagePollP
         </BareButton>
       ))}
       {message.hasLateVote && (
-        <p className="text-aside">Your last choice does not count, because the poll had closed.</p>
+        <p className="text-aside">
+          {t("Your last choice does not count, because the poll had closed.")}
+        </p>
       )}
       <p className="message-marks">
         <span>
-          {poll.isClosed ? "Poll closed" : poll.allowsSeveral ? "Choose one or more" : "Choose one"}
+          {poll.isClosed
+            ? t("Poll closed")
+            : poll.allowsSeveral
+              ? t("Choose one or more")
+              : t("Choose one")}
         </span>
         <BareButton
           className="message-edited"
           excludeFromTabOrder={!isStop}
           onPress={() => setSide({ kind: "message", message: message.key })}
         >
-          {counted(total, "vote")}
-          <span className="visually-hidden">. Who voted</span>
+          {t("{count, plural, one {# vote} other {# votes}}", { count: total })}
+          <span className="visually-hidden">. {t("Who voted")}</span>
         </BareButton>
         {mayClose && (
           <BareButton
             className="message-edited message-stop"
             excludeFromTabOrder={!isStop}
-            onPress={() => attempt(setClosed(!poll.isClosed), "The poll could not be changed.")}
+            onPress={() => attempt(setClosed(!poll.isClosed), t("The poll could not be changed."))}
           >
-            {poll.isClosed ? "Reopen poll" : "Close poll"}
+            {poll.isClosed ? t("Reopen poll") : t("Close poll")}
           </BareButton>
         )}
       </p>

@@ -1,6 +1,7 @@
 /** The one-line quote of the parent message above a reply. Pressing it jumps to the parent. */
 import type { ReactNode } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { fileLabel } from "../../model/files/file-words.ts";
 import type { Message, Quote } from "../../runtime/api/chat.ts";
 import { MissingMessageText } from "./channel-stays.tsx";
@@ -8,6 +9,7 @@ import { messagePlainText } from "../../model/chat/markdown.ts";
 import { useConversing } from "../common/writing.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import "./message-quote.css";
+import { translateMarkers } from "../../model/chat/markers.ts";
 
 /** The maximum excerpt length in UTF-16 code units. One line never shows more. */
 const unitsMax = 300;
@@ -31,7 +33,7 @@ export function MessageQuote({
       onPress={() => seek(quote.message)}
       isDisabled={quote.state === "not here"}
     >
-      <span className="visually-hidden">Reply to </span>
+      <span className="visually-hidden">{t("Reply to")} </span>
       {quote.authorName !== "" && <bdi className="truncated quote-author">{quote.authorName}</bdi>}
       <bdi className="truncated quote-words">{quotedText(quote, channel)}</bdi>
     </BareButton>
@@ -43,7 +45,7 @@ function quotedText({ state, text }: Quote, channel: DocumentId): ReactNode {
     case "here":
       return excerpt(text);
     case "deleted":
-      return "Message deleted";
+      return t("Message deleted");
     case "awaited":
       return "…";
     case "not here":
@@ -56,7 +58,9 @@ export const textOrFileNames = ({ text, files }: Pick<Message, "text" | "files">
 
 /** Returns the start of a message as one line of plain text. */
 export const excerpt = (text: string): string =>
-  messagePlainText(text.slice(0, readMax)).slice(0, unitsMax).toWellFormed();
+  messagePlainText(translateMarkers(text.slice(0, readMax)))
+    .slice(0, unitsMax)
+    .toWellFormed();
 
 /** @public Former names, for programs written against earlier releases. */
 export { textOrFileNames as wordsOrFiles };

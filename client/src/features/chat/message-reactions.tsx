@@ -1,4 +1,5 @@
 /** The reactions below a message. Pressing one adds or removes the user's own reaction. */
+import { t } from "../../language/t.ts";
 import type { Message, OpenChannel, Reaction } from "../../runtime/api/chat.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -22,7 +23,7 @@ export function MessageReactions({ channel, message, isStop }: MessageReactionsP
   const info = () => setSide({ kind: "message", message: message.key });
   const others = message.reactions.length - reactionsMax;
   return (
-    <ul className="reactions" aria-label="Reactions">
+    <ul className="reactions" aria-label={t("Reactions")}>
       {message.reactions.slice(0, reactionsMax).map((reaction) => (
         <li key={reaction.emoji}>
           <BareButton
@@ -34,7 +35,7 @@ export function MessageReactions({ channel, message, isStop }: MessageReactionsP
               if (!mayWrite) return info();
               attempt(
                 channel.react(message.key, reaction.emoji, !reaction.isMine),
-                "The reaction could not be saved.",
+                t("The reaction could not be saved."),
               );
             }}
           >
@@ -47,7 +48,7 @@ export function MessageReactions({ channel, message, isStop }: MessageReactionsP
       {others > 0 && (
         <li>
           <BareButton className="reaction" excludeFromTabOrder={!isStop} onPress={info}>
-            {`${others} more`}
+            {t("{count, plural, one {# more} other {# more}}", { count: others })}
           </BareButton>
         </li>
       )}

@@ -1,5 +1,6 @@
 /** One message in the list, with its quote, text, files, reactions and delivery status. */
 import { memo, useContext, useEffect, useId, useMemo, useRef, useState } from "react";
+import { t } from "../../language/t.ts";
 import { reactionsBesideVotes } from "../../model/chat/poll-results.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
 import { useAppNavigation } from "../common/app-context.ts";
@@ -101,7 +102,7 @@ export const MessageRow = memo(function MessageRow({
         isSought ? " message-sought" : ""
       }`}
       data-message={key}
-      aria-label={`${isFirstUnread ? "First unread. " : ""}${isMine ? "You" : authorName}, ${time}`}
+      aria-label={`${isFirstUnread ? `${t("First unread")}. ` : ""}${isMine ? t("You") : authorName}, ${time}`}
       {...(message.text === "" && !message.isDeleted && message.isBlocked !== true
         ? { "aria-description": textOrFileNames(message) }
         : { "aria-describedby": textId })}
@@ -146,7 +147,7 @@ export const MessageRow = memo(function MessageRow({
       {opensRun && (
         <p className={`message-head${unknown ? "" : ` ${hueClass(author)}`}`}>
           <AuthorButton member={author} className="message-author" excludeFromTabOrder={!isStop}>
-            <bdi className="truncated">{authorName || "Somebody"}</bdi>
+            <bdi className="truncated">{authorName || t("Somebody")}</bdi>
           </AuthorButton>
           {namesake !== undefined && (
             <BareButton
@@ -154,7 +155,7 @@ export const MessageRow = memo(function MessageRow({
               excludeFromTabOrder={!isStop}
               onPress={() => show({ kind: "compare", member: author })}
             >
-              {namesake === "here" ? `another ${authorName}` : "keys changed"}
+              {namesake === "here" ? t("another {name}", { name: authorName }) : t("keys changed")}
             </BareButton>
           )}
           <time className="message-time" dateTime={new Date(atMs).toISOString()}>
@@ -173,7 +174,7 @@ export const MessageRow = memo(function MessageRow({
             {isMine && <ChangeWaiting channel={channel} message={key} />}
           </p>
         ) : poll ? (
-          <Failure what="The poll">
+          <Failure title={t("The poll could not be shown")}>
             <Meanwhile fallback={<MessageText id={textId} text={message.text} />}>
               <MessagePoll
                 id={textId}
@@ -190,7 +191,7 @@ export const MessageRow = memo(function MessageRow({
           )
         )}
         {message.files.length > 0 && (
-          <Failure what="The attachments">
+          <Failure title={t("The attachments could not be shown")}>
             <Meanwhile fallback={<div className="message-files-coming" />}>
               <MessageFiles
                 channel={message.isBlocked || message.isRefused ? undefined : channel.id}
@@ -209,14 +210,15 @@ export const MessageRow = memo(function MessageRow({
         )}
         {(message.earlier.length > 0 || message.isPinned || message.answered > 0) && (
           <p className="message-marks">
-            {message.isPinned && "Pinned"}
+            {message.isPinned && t("Pinned")}
             {message.earlier.length > 0 && (
               <BareButton
                 className="message-edited"
                 excludeFromTabOrder={!isStop}
                 onPress={() => setSide({ kind: "message", message: key })}
               >
-                edited<span className="visually-hidden">. Earlier versions</span>
+                {t("edited")}
+                <span className="visually-hidden">. {t("Earlier versions")}</span>
               </BareButton>
             )}
             {message.earlier.length > 0 && isMine && (
@@ -228,21 +230,24 @@ export const MessageRow = memo(function MessageRow({
                 excludeFromTabOrder={!isStop}
                 onPress={() => showThread(channel, key, setSide)}
               >
-                {message.answered === 1 ? "1 reply" : `${message.answered} replies`}
-                <span className="visually-hidden">. View thread</span>
+                {t("{count, plural, one {# reply} other {# replies}}", { count: message.answered })}
+                <span className="visually-hidden">. {t("View thread")}</span>
               </BareButton>
             )}
           </p>
         )}
         {message.refusedEdit !== undefined && (
           <p className="message-marks">
-            Your edit was not applied, because only owners can edit here:{" "}
-            <bdi>“{message.refusedEdit}”</bdi>
+            {t("Your edit was not applied, because only owners can edit here: “{text}”", {
+              text: message.refusedEdit,
+            })}
           </p>
         )}
         {message.refusedPin !== undefined && (
           <p className="message-marks">
-            Not {message.refusedPin}ned, because only owners can change pins here.
+            {message.refusedPin === "pin"
+              ? t("Not pinned, because only owners can change pins here.")
+              : t("Not unpinned, because only owners can change pins here.")}
           </p>
         )}
         {reactions.length > 0 && (
@@ -298,7 +303,7 @@ function StopSending({ channel, message, isStop }: FilesProps) {
         excludeFromTabOrder={!isStop}
         onPress={() => removeMessage(channel, message)}
       >
-        Stop sending and delete the message
+        {t("Stop sending and delete the message")}
       </BareButton>
     </p>
   );
@@ -309,8 +314,7 @@ function OnlyHere() {
   if (!useLate()) return null;
   return (
     <span className="message-waiting">
-      <Shape of="clock" />
-      waiting to be sent
+      <Shape of="clock" /> {t("waiting to be sent")}
     </span>
   );
 }
@@ -331,7 +335,7 @@ export function TickButton({
       className={`tick tick-${glyph.replace(" ", "-")}${isLabelled ? " tick-labelled" : ""}`}
       excludeFromTabOrder={!isStop}
       // Hidden text would be laid out for every own message and be copied, so use aria-label.
-      aria-label={`${sentence.replace(/\.$/, "")}. Message info`}
+      aria-label={`${sentence.replace(/[.。।]$/, "")}. ${t("Message info")}`}
       tip={{ words: sentence }}
       onPress={() => setSide({ kind: "message", message })}
     >

@@ -1,5 +1,6 @@
 /** Renders a message's Markdown tokens as React elements. The text is never interpreted as HTML. */
 import { createContext, memo, useContext, useMemo } from "react";
+import { t } from "../../language/t.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
 import { useShown } from "../../ui/observable.ts";
 import { isMentionOf, type Inline, slotName } from "../../model/chat/inlines.ts";
@@ -20,6 +21,7 @@ import { parseUrl } from "../../platform/parse-url.ts";
 import { useRoster } from "../common/use-roster.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import "./message-words.css";
+import { translateMarkers } from "../../model/chat/markers.ts";
 
 /** The text stays plain if the module cannot be loaded. */
 const LinkedText = later<{ readonly text: string }>(() =>
@@ -79,10 +81,10 @@ export const MessageText = memo(function MessageText({
 }: MentionedText & { readonly id?: string }) {
   const { names } = useContext(MentionContext);
   const { blocks, slots } = useMemo(() => {
-    if (isForwarded(text)) return { blocks: blocksOf(text, []) };
+    if (isForwarded(text)) return { blocks: blocksOf(translateMarkers(text), []) };
     const bound = inProse(text, mentions ?? []);
     return {
-      blocks: blocksOf(withSlots(text, bound), names),
+      blocks: blocksOf(translateMarkers(withSlots(text, bound)), names),
       slots: new Map(
         bound.map((each, at) => [
           slotName(at),
@@ -196,7 +198,7 @@ function WebLink({ href, text }: { readonly href: string; readonly text: string 
   if (place.kind === "channel" && place.message !== undefined) {
     return (
       <a href={`#${pathOf(place)}`}>
-        <bdi>{text === href ? "Link to a message" : linkLabel(text, href)}</bdi>
+        <bdi>{text === href ? t("Link to a message") : linkLabel(text, href)}</bdi>
       </a>
     );
   }

@@ -1,6 +1,7 @@
 /** A link to a note from a message, labelled with the note's current title. */
 import { FileText } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { pathOf } from "../../model/places/place.ts";
 import { useLinkTarget } from "../common/use-link-target.ts";
 
@@ -16,7 +17,8 @@ export interface NoteLinkProps {
 
 export function NoteLink({ note, text, label, anchor, onFollow }: NoteLinkProps) {
   const target = useLinkTarget(note);
-  if (target === undefined) return <bdi>{label || text}</bdi>;
+  if (target === undefined)
+    return <bdi>{label || (text === "Private note" ? t("Private note") : text)}</bdi>;
   const { space, row } = target;
   return (
     <a
@@ -25,9 +27,9 @@ export function NoteLink({ note, text, label, anchor, onFollow }: NoteLinkProps)
       href={`#${pathOf({ kind: "note", space, note: row.id })}`}
     >
       <FileText aria-hidden />
-      <bdi>{label || row.title.trim() || "Untitled"}</bdi>
+      <bdi>{label || row.title.trim() || t("Untitled")}</bdi>
       {!label && anchor && ` › ${anchor}`}
-      {row.trashed && " (in the trash)"}
+      {row.trashed && ` ${t("(in the trash)")}`}
     </a>
   );
 }

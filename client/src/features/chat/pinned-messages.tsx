@@ -1,5 +1,6 @@
 /** The header button that lists a channel's pinned messages. */
 import { Pin } from "lucide-react";
+import { t } from "../../language/t.ts";
 import type { OpenChannel } from "../../runtime/api/chat.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { IconButton } from "../../ui/button.tsx";
@@ -19,7 +20,7 @@ export function PinnedMessages({ channel, seek }: PinnedMessagesProps) {
   const nowMs = useNow(60_000);
   return (
     <Panel
-      label="Pinned messages"
+      label={t("Pinned messages")}
       content={(close) => (
         <ul className="pinned">
           {pinned.map((message) => (
@@ -37,7 +38,7 @@ export function PinnedMessages({ channel, seek }: PinnedMessagesProps) {
                 </span>
                 <bdi className="pinned-words">
                   {message.isBlocked === true
-                    ? "Blocked message"
+                    ? t("Blocked message")
                     : excerpt(textOrFileNames(message))}
                 </bdi>
               </BareButton>
@@ -46,7 +47,7 @@ export function PinnedMessages({ channel, seek }: PinnedMessagesProps) {
         </ul>
       )}
     >
-      <IconButton label={`Pinned messages (${pinned.length})`}>
+      <IconButton label={t("Pinned messages ({count})", { count: pinned.length })}>
         <Pin aria-hidden />
       </IconButton>
     </Panel>

@@ -1,6 +1,7 @@
 /** A dialog that creates a poll. */
 import { type ReactNode, useState } from "react";
 import { pollOptionsMax, pollText } from "@skein/shared/chat/poll.ts";
+import { t } from "../../language/t.ts";
 import type { OpenChannel } from "../../runtime/api/chat.ts";
 import { SubmitAction } from "../../ui/dialog-actions.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -25,24 +26,24 @@ export function PollDialog({ channel, onSent, onClose }: PollDialogProps): React
   };
   const send = async (): Promise<void> => {
     const options = fields.map((text) => text.trim()).filter(Boolean);
-    if (question.trim() === "") return setProblem("Enter a question.");
-    if (options.length < 2) return setProblem("Enter at least two options.");
-    if (new Set(options).size < options.length) return setProblem("Two options are the same.");
+    if (question.trim() === "") return setProblem(t("Enter a question."));
+    if (options.length < 2) return setProblem(t("Enter at least two options."));
+    if (new Set(options).size < options.length) return setProblem(t("Two options are the same."));
     const result = await channel.post(
       pollText(question, options, { allowsSeveral }).toWellFormed(),
       channel.draft.get().answers,
     );
-    if (result.kind !== "posted") return setProblem("The poll could not be saved.");
+    if (result.kind !== "posted") return setProblem(t("The poll could not be saved."));
     channel.changeDraft({ answers: undefined });
     onSent();
     onClose();
   };
   return (
-    <Dialog title="New poll" onClose={onClose}>
+    <Dialog title={t("New poll")} onClose={onClose}>
       <Form className="dialog-content" onSubmit={() => void send()}>
         <TextField
-          label="Question"
-          hint="Votes show names, and can change until you close the poll."
+          label={t("Question")}
+          hint={t("Votes show names, and can change until you close the poll.")}
           value={question}
           onChange={setQuestion}
           maxLength={300}
@@ -52,7 +53,7 @@ export function PollDialog({ channel, onSent, onClose }: PollDialogProps): React
         {fields.map((text, at) => (
           <TextField
             key={at}
-            label={`Option ${at + 1}`}
+            label={t("Option {number}", { number: at + 1 })}
             value={text}
             onChange={(next) => change(at, next)}
             maxLength={150}
@@ -60,10 +61,10 @@ export function PollDialog({ channel, onSent, onClose }: PollDialogProps): React
           />
         ))}
         <Switch isOn={allowsSeveral} onChange={setAllowsSeveral}>
-          Allow several answers
+          {t("Allow several answers")}
         </Switch>
         <FormError>{problem}</FormError>
-        <SubmitAction>Post poll</SubmitAction>
+        <SubmitAction>{t("Post poll")}</SubmitAction>
       </Form>
     </Dialog>
   );

@@ -1,5 +1,6 @@
 /** Lists a member's changes to a channel that failed because it had become announcement-only. */
 import { type ReactNode, useEffect, useState } from "react";
+import { t } from "../../language/t.ts";
 import { formatNames } from "../../model/text/list-words.ts";
 import type { ChannelRow } from "../../runtime/api/chat.ts";
 import { type RefusedChange, requireModeration } from "../../runtime/api/moderation.ts";
@@ -25,7 +26,7 @@ export function RefusedChanges({ channel }: { readonly channel: ChannelRow }): R
       const found = await (await requireModeration(space)).refusedChanges(id);
       if (isCurrent) setChanges(found);
     };
-    attempt(read(), "Your changes to this channel could not be checked.");
+    attempt(read(), t("Your changes to this channel could not be checked."));
     return () => {
       isCurrent = false;
     };
@@ -34,16 +35,17 @@ export function RefusedChanges({ channel }: { readonly channel: ChannelRow }): R
   if (unseen.length === 0) return null;
   const dismiss = (): void => {
     const keys = changes.map(({ key }) => key).join(" ");
-    attempt(app.setSetting(settingKey(space.tag, id), `1 ${keys}`), "That could not be saved.");
+    attempt(app.setSetting(settingKey(space.tag, id), `1 ${keys}`), t("That could not be saved."));
   };
   return (
     <div className="channel-archived">
       <p role="alert">
-        An owner made this channel announcement-only, so this was not applied:{" "}
-        <bdi>{formatNames(unseen.map(describe), Infinity)}</bdi>.
+        {t("An owner made this channel announcement-only, so this was not applied: {changes}.", {
+          changes: formatNames(unseen.map(describe), Infinity),
+        })}
       </p>
       <Button size="small" onPress={dismiss}>
-        Dismiss
+        {t("Dismiss")}
       </Button>
     </div>
   );
@@ -52,14 +54,17 @@ export function RefusedChanges({ channel }: { readonly channel: ChannelRow }): R
 function describe({ field, value }: RefusedChange): string {
   switch (field) {
     case "name":
+      return value === ""
+        ? t("removing the name")
+        : t("your name “{name}”", { name: value, context: "of a channel" });
     case "topic":
-      return value === "" ? `removing the ${field}` : `your ${field} “${value}”`;
+      return value === "" ? t("removing the topic") : t("your topic “{topic}”", { topic: value });
     case "archived":
-      return value === "" ? "restoring it" : "archiving it";
+      return value === "" ? t("restoring it") : t("archiving it");
     case "pinned":
     case "order":
-      return "moving it in the list";
+      return t("moving it in the list");
     case "stays":
-      return "your setting for disappearing messages";
+      return t("your setting for disappearing messages");
   }
 }

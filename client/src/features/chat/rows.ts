@@ -44,6 +44,7 @@ export function rowsOf(
   for (const [at, message] of messages.entries()) {
     const newDay = before === undefined || !sameDay(before.atMs, message.atMs);
     const unread = message.key === firstUnread;
+    // Untranslated: a key.
     if (newDay) rows.push({ kind: "day", key: `day ${message.key}`, atMs: message.atMs });
     if (at === setBefore) rows.push(line);
     if (unread) rows.push({ kind: "unread", key: "unread" });

@@ -1,6 +1,7 @@
 /** The sidebar link to a space's saved messages. It is hidden until a message has been saved. */
 import type { ReactNode } from "react";
 import { Bookmark } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { pathOf, type Place } from "../../model/places/place.ts";
 import { useMaybeObservable, useShown } from "../../ui/observable.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
@@ -19,7 +20,7 @@ export function SavedLink({ place }: { readonly place: Place }): ReactNode {
         {...(isCurrent && { "aria-current": "page" as const })}
       >
         <Bookmark aria-hidden />
-        <span className="row-label">Saved</span>
+        <span className="row-label">{t("Saved", { context: "list of bookmarked messages" })}</span>
       </a>
     </div>
   );

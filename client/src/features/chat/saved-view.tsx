@@ -1,6 +1,7 @@
 /** The page of saved messages. */
 import { type ReactNode, useCallback } from "react";
 import { Bookmark, BookmarkX } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { bookmarkKey } from "../../model/settings/bookmarks.ts";
 import type { SavedList } from "../../runtime/api/chat.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -39,16 +40,17 @@ export function SavedView(): ReactNode {
     <>
       <header className="bar">
         <Bookmark className="bar-icon" aria-hidden />
-        <h1 className="bar-title">Saved</h1>
+        <h1 className="bar-title">{t("Saved", { context: "list of bookmarked messages" })}</h1>
       </header>
       <div className="away-page">
         {rows?.length === 0 && (
           <p className="panel-quiet">
-            No saved messages. Choose “Save for later” in a message’s menu. Messages that are
-            deleted or disappear leave this list.
+            {t(
+              "No saved messages. Choose “Save for later” in a message’s menu. Messages that are deleted or disappear leave this list.",
+            )}
           </p>
         )}
-        <ul aria-label="Saved messages">
+        <ul aria-label={t("Saved messages")}>
           {rows?.map(({ place, message }) => (
             <li key={bookmarkKey(place)} className="saved-row">
               <BareButton className="away-line" onPress={() => go({ kind: "channel", ...place })}>
@@ -62,9 +64,9 @@ export function SavedView(): ReactNode {
                 </span>
               </BareButton>
               <IconButton
-                label="Remove from Saved"
+                label={t("Remove from Saved")}
                 onPress={() =>
-                  attempt(app.setSetting(bookmarkKey(place), ""), "It could not be removed.")
+                  attempt(app.setSetting(bookmarkKey(place), ""), t("It could not be removed."))
                 }
               >
                 <BookmarkX aria-hidden />

@@ -1,6 +1,7 @@
 /** Adds what another app has shared to the draft of a chosen channel. Nothing is sent until the user sends it. */
 import { useEffect, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -22,7 +23,9 @@ export function ShareDialog({ shared }: { readonly shared: Promise<Response> }) 
   useEffect(() => {
     shared
       .then(contentOf)
-      .then(setContent, () => showNotice("The shared content could not be read. Share it again."));
+      .then(setContent, () =>
+        showNotice(t("The shared content could not be read. Share it again.")),
+      );
   }, [shared]);
   return content && <Chooser content={content} onClose={() => setContent(undefined)} />;
 }
@@ -44,7 +47,7 @@ function Chooser({
   const add = async ({ space: tag, value: id }: Destination) => {
     const space = app.space(tag);
     if (space === undefined || space.isRemoved.get())
-      return showNotice("You can no longer write there.");
+      return showNotice(t("You can no longer write there."));
     setBusy(true);
     await choose(app, space, id, files);
     const channel = await space.openChannel(id);
@@ -54,16 +57,16 @@ function Chooser({
     go({ kind: "channel", space: space.tag, channel: id });
   };
   return (
-    <Dialog title="Share to Skein" onClose={onClose}>
+    <Dialog title={t("Share to Skein")} onClose={onClose}>
       <div className="dialog-content">
         <p className="panel-quiet shared-content" dir="auto">
           {[text.slice(0, 300), ...files.map(({ name }) => name)].join("\n").trim()}
         </p>
         {destination === undefined ? (
-          <p className="field-problem">There is no channel that you can write to.</p>
+          <p className="field-problem">{t("There is no channel that you can write to.")}</p>
         ) : (
           <Choice
-            label="Channel or conversation"
+            label={t("Channel or conversation")}
             value={destination.value}
             options={destinations}
             onChange={setChosen}
@@ -71,7 +74,7 @@ function Chooser({
         )}
         <div className="dialog-actions">
           <Button look="quiet" onPress={onClose}>
-            Cancel
+            {t("Cancel")}
           </Button>
           {destination !== undefined && (
             <Button
@@ -80,11 +83,11 @@ function Chooser({
               onPress={() =>
                 attempt(
                   add(destination).finally(() => setBusy(false)),
-                  "It could not be added to the draft.",
+                  t("It could not be added to the draft."),
                 )
               }
             >
-              Add to draft
+              {t("Add to draft")}
             </Button>
           )}
         </div>

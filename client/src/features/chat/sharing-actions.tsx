@@ -1,6 +1,7 @@
 /** The menu entries that link to, forward and save a message, or make it a task. */
 import { useMemo } from "react";
 import { Bookmark, BookmarkX, Forward, Link, ListChecks } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { pathOf } from "../../model/places/place.ts";
 import { bookmarkKey, bookmarkValue } from "../../model/settings/bookmarks.ts";
 import { clock } from "../../platform/clock.ts";
@@ -23,33 +24,42 @@ export function useSharingActions(channel: OpenChannel, { key }: Message): MenuE
     const link = `${origin}${pathname}#${pathOf({ kind: "channel", ...place })}`;
     showNotice(
       (await copyText(link))
-        ? `Link copied. It works for members of this ${space.within ? "conversation" : "space"}.`
-        : "The link could not be copied.",
+        ? space.within
+          ? t("Link copied. It works for members of this conversation.")
+          : t("Link copied. It works for members of this space.")
+        : t("The link could not be copied."),
     );
   };
   const toggleSaved = async (): Promise<void> => {
     await app.setSetting(setting, isSaved ? "" : bookmarkValue(clock.now()));
-    showNotice(isSaved ? "Removed from Saved." : "Added to Saved. Only you can see that list.");
+    showNotice(
+      isSaved ? t("Removed from Saved.") : t("Added to Saved. Only you can see that list."),
+    );
   };
   return [
-    { id: "link", label: "Copy link", icon: <Link aria-hidden />, onAction: () => void copyLink() },
+    {
+      id: "link",
+      label: t("Copy link"),
+      icon: <Link aria-hidden />,
+      onAction: () => void copyLink(),
+    },
     {
       id: "forward",
-      label: "Forward",
+      label: t("Forward"),
       icon: <Forward aria-hidden />,
       onAction: () => show({ kind: "forward", ...place }),
     },
     {
       id: "task",
-      label: "Create task",
+      label: t("Create task"),
       icon: <ListChecks aria-hidden />,
       onAction: () => show({ kind: "message task", ...place }),
     },
     {
       id: "save",
-      label: isSaved ? "Remove from Saved" : "Save for later",
+      label: isSaved ? t("Remove from Saved") : t("Save for later"),
       icon: isSaved ? <BookmarkX aria-hidden /> : <Bookmark aria-hidden />,
-      onAction: () => attempt(toggleSaved(), "That could not be saved."),
+      onAction: () => attempt(toggleSaved(), t("That could not be saved.")),
     },
   ];
 }

@@ -2,6 +2,7 @@
 import { memo, useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { CornerDownLeft, Reply } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { reactionsBesideVotes, textWithResults } from "../../model/chat/poll-results.ts";
 import { MessageFiles } from "../files/message-files.tsx";
 import type { Message, OpenChannel, OpenThread } from "../../runtime/api/chat.ts";
@@ -45,14 +46,18 @@ export function ThreadPanel({ channel, message }: ThreadPanelProps) {
   const mentionable = useMentionable();
   return (
     <MentionContext value={mentionable}>
-      <PanelHead title="Thread" />
+      <PanelHead title={t("Thread")} />
       <div className="panel-body thread-body">
         {thread.kind === "failed" && (
-          <p className="panel-quiet">The thread could not be loaded. Close it and try again.</p>
+          <p className="panel-quiet">
+            {t("The thread could not be loaded. Close it and try again.")}
+          </p>
         )}
         {thread.kind === "open" &&
           (thread.value === notFound ? (
-            <p className="panel-quiet">That message has disappeared, or has not arrived yet.</p>
+            <p className="panel-quiet">
+              {t("That message has disappeared, or has not arrived yet.")}
+            </p>
           ) : (
             <Messages channel={channel} thread={thread.value} chosen={message} />
           ))}
@@ -127,7 +132,7 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
   };
   return (
     <>
-      <ol ref={list} className="thread" aria-label="Thread messages">
+      <ol ref={list} className="thread" aria-label={t("Thread messages")}>
         {messages.map((message) => (
           <ThreadMessage
             key={message.key}
@@ -142,8 +147,8 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
           </ThreadMessage>
         ))}
       </ol>
-      {isCut && <p className="panel-quiet">There may be more replies in the channel.</p>}
-      {!mayPost && <p className="panel-quiet">You cannot reply here.</p>}
+      {isCut && <p className="panel-quiet">{t("There may be more replies in the channel.")}</p>}
+      {!mayPost && <p className="panel-quiet">{t("You cannot reply here.")}</p>}
       {mayPost && shown && drafting && (
         <div className="thread-foot">
           <RetentionHint channel={shown.id} />
@@ -158,7 +163,7 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
       )}
       {mayPost && !shown && first?.isDeleted === false && (
         <Button icon={<Reply aria-hidden />} onPress={reply}>
-          Reply
+          {t("Reply")}
         </Button>
       )}
     </>
@@ -197,7 +202,7 @@ const ThreadMessage = memo(function ThreadMessage({
 }: ThreadMessageProps) {
   const nowMs = useNow(30_000);
   const { author, authorName, atMs, isDeleted, files } = message;
-  const [text, reactions] = [textWithResults(message), reactionsBesideVotes(message)];
+  const [text, reactions] = [textWithResults(message, t), reactionsBesideVotes(message)];
   return (
     <li className="thread-message" ref={isChosen ? bringIntoView : undefined}>
       <AuthorButton member={author} className="message-picture" aria-hidden excludeFromTabOrder>
@@ -206,7 +211,7 @@ const ThreadMessage = memo(function ThreadMessage({
       <div className="row-body">
         <p className="thread-head">
           <AuthorButton member={author} className="message-author">
-            <bdi className="row-author">{authorName || "Somebody"}</bdi>
+            <bdi className="row-author">{authorName || t("Somebody")}</bdi>
           </AuthorButton>{" "}
           <span className="thread-moment">{formatDateTime(atMs, nowMs)}</span>
         </p>
@@ -239,13 +244,14 @@ const ThreadMessage = memo(function ThreadMessage({
               .slice(0, reactionsMax)
               .map(({ emoji, names }) => `${emoji} ${names.length}`)
               .join("  ")}
-            {reactions.length > reactionsMax && ` and ${reactions.length - reactionsMax} more`}
+            {reactions.length > reactionsMax &&
+              ` ${t("and {count, plural, one {# more} other {# more}}", { count: reactions.length - reactionsMax })}`}
           </p>
         )}
         {children}
       </div>
       <IconButton
-        label={`Go to this message from ${authorName}`}
+        label={t("Go to this message from {name}", { name: authorName })}
         onPress={() => onSeek(message.key)}
       >
         <CornerDownLeft aria-hidden />

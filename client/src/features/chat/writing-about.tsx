@@ -1,7 +1,9 @@
 /** The bar above the composer that shows, and can cancel, the current reply or edit. */
 import { X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { Message } from "../../runtime/api/chat.ts";
+import { rich } from "../../ui/rich.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { MissingMessageText } from "./channel-stays.tsx";
 import { excerpt, textOrFileNames } from "./message-quote.tsx";
@@ -14,7 +16,7 @@ export interface ComposerContextBarProps {
 }
 
 function previewText(message: Message): string {
-  if (message.isDeleted) return "Message deleted";
+  if (message.isDeleted) return t("Message deleted");
   return excerpt(textOrFileNames(message));
 }
 
@@ -22,13 +24,18 @@ export function ComposerContextBar({ channel, isEdit, message, onLeave }: Compos
   return (
     <div className="composer-about">
       <span className="truncated composer-about-what">
-        {isEdit ? "Editing" : "Replying to "}
-        {!isEdit && message && <bdi>{message.authorName}</bdi>}
+        {isEdit
+          ? t("Editing")
+          : rich("Replying to {name}", { name: message && <bdi>{message.authorName}</bdi> })}
       </span>
       <bdi className="row-label">
         {message === undefined ? <MissingMessageText channel={channel} /> : previewText(message)}
       </bdi>
-      <IconButton label={isEdit ? "Cancel edit" : "Cancel reply"} keys="Esc" onPress={onLeave}>
+      <IconButton
+        label={isEdit ? t("Cancel edit") : t("Cancel reply")}
+        keys="Esc"
+        onPress={onLeave}
+      >
         <X aria-hidden />
       </IconButton>
     </div>

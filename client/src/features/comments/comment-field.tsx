@@ -3,6 +3,7 @@
  * mentions, and keeps its text if sending fails.
  */
 import { useContext, useId, useLayoutEffect, useRef, useState } from "react";
+import { t } from "../../language/t.ts";
 import { MemberNames, nameId, pressInNames } from "../chat/member-names.tsx";
 import { type Completion, completed, completionAt } from "../../model/chat/mentions.ts";
 import { MentionContext } from "../chat/message-words.tsx";
@@ -73,7 +74,7 @@ export function CommentField({
         setProblem(undefined);
       } else setProblem(postErrorText(result));
     } catch {
-      setProblem("The comment could not be saved. Your text is still here.");
+      setProblem(t("The comment could not be saved. Your text is still here."));
     } finally {
       setBusy(false);
     }
@@ -100,7 +101,7 @@ export function CommentField({
       {completion !== undefined && (
         <MemberNames
           id={listId}
-          label="Members"
+          label={t("Members")}
           names={completion.names}
           roster={roster}
           chosen={chosen}
@@ -162,7 +163,7 @@ export function CommentField({
           </Button>
           {onCancel !== undefined && (
             <Button size="small" look="quiet" onPress={onCancel}>
-              Cancel
+              {t("Cancel")}
             </Button>
           )}
         </div>
@@ -175,9 +176,9 @@ function postErrorText(result: Exclude<PostResult, { readonly kind: "posted" }>)
   if (result.kind === "failed") return troubleWords(result.trouble, undefined).title;
   switch (result.reason) {
     case "too long":
-      return "This comment is too long. Split it up or add it to the note.";
+      return t("This comment is too long. Split it up or add it to the note.");
     case "empty":
     case "not text":
-      return "This cannot be sent as a comment.";
+      return t("This cannot be sent as a comment.");
   }
 }

@@ -3,6 +3,7 @@ import { useCallback, useContext, useEffect, useRef, useState } from "react";
 import { Check, MoreHorizontal, Pencil, RotateCcw, Trash2 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
+import { isolate, t } from "../../language/t.ts";
 import { MentionContext, MessageText, useMentionable } from "../chat/message-words.tsx";
 import type { ReadWatch } from "../chat/read-watch.ts";
 import { useReadWatch } from "../chat/use-read-watch.ts";
@@ -13,7 +14,6 @@ import { attempt } from "../../ui/attempt.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";
-import { counted } from "../../model/text/list-words.ts";
 import { useMayWrite } from "../common/may-write.ts";
 import { useNarrow } from "../../ui/media.ts";
 import { Menu } from "../../ui/menu.tsx";
@@ -47,11 +47,11 @@ export function CommentsPanel({ note }: { readonly note: DocumentId }) {
   const mentionable = useMentionable();
   return (
     <MentionContext value={mentionable}>
-      <PanelHead title="Comments" />
+      <PanelHead title={t("Comments")} />
       <div className="panel-body">
         {comments.kind === "failed" && (
           <p className="panel-quiet">
-            Comments could not be loaded. Close the panel and try again.
+            {t("Comments could not be loaded. Close the panel and try again.")}
           </p>
         )}
         {comments.kind === "open" && <Threads key={note} comments={comments.value} />}
@@ -85,7 +85,7 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
     };
   }, [note]);
   useEffect(() => {
-    if (hasOlder) attempt(channel.loadOlder(), "Older comments could not be loaded.");
+    if (hasOlder) attempt(channel.loadOlder(), t("Older comments could not be loaded."));
   }, [hasOlder, channel, threads]);
   const at = places?.note === note ? places.at : undefined;
   const placeOf = ({ name }: CommentThread) => at?.get(name) ?? Infinity;
@@ -154,12 +154,12 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
       ))}
       {threads.length === 0 && (
         <p className="panel-quiet">
-          {links.length > 0 ? "No comments from members yet." : "No comments yet."}
-          {mayWrite && " Select text in the note to comment on it."}
+          {links.length > 0 ? t("No comments from members yet.") : t("No comments yet.")}
+          {mayWrite && ` ${t("Select text in the note to comment on it.")}`}
         </p>
       )}
       {inOrder.length > 0 && (
-        <ol className="stack-loose" aria-label="Open comments">
+        <ol className="stack-loose" aria-label={t("Open comments", { context: "not resolved" })}>
           {inOrder.map(show)}
         </ol>
       )}
@@ -175,11 +175,15 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
                 setShowsResolved(!showsResolved);
               }}
             >
-              {showsResolved ? "Hide resolved" : `${counted(resolved.length, "comment")} resolved`}
+              {showsResolved
+                ? t("Hide resolved")
+                : t("{count, plural, one {# comment} other {# comments}} resolved", {
+                    count: resolved.length,
+                  })}
             </Button>
           </div>
           {shownResolved.length > 0 && (
-            <ol className="stack-loose" aria-label="Resolved comments">
+            <ol className="stack-loose" aria-label={t("Resolved comments")}>
               {shownResolved.map(show)}
             </ol>
           )}
@@ -199,7 +203,7 @@ function NewComments({ comments }: { readonly comments: NoteComments }) {
   const isBegun = begun.some((place) => draftName.words(place) === nameOfSelected);
   const places = selected === undefined || isBegun ? begun : [selected, ...begun];
   return (
-    <section className="stack-loose" aria-label="New comment">
+    <section className="stack-loose" aria-label={t("New comment")}>
       {places.map((place) => {
         const name = draftName.words(place);
         return (
@@ -213,8 +217,8 @@ function NewComments({ comments }: { readonly comments: NoteComments }) {
       })}
       {(places.length === 0 || drafts.of(draftName.note) !== "") && (
         <CommentField
-          label="Comment on the whole note"
-          action="Comment"
+          label={t("Comment on the whole note")}
+          action={t("Comment", { context: "verb" })}
           before={drafts.of(draftName.note)}
           onText={(text) => drafts.keep(draftName.note, text)}
           onSend={(text) => comments.add(text, undefined)}
@@ -235,10 +239,12 @@ function RangeCommentField({ comments, place, startsFocused }: RangeCommentField
   const name = draftName.words(place);
   return (
     <div className="comment-new" onFocus={() => commentedRange.set({ note, place })}>
-      <p className="comment-quote">{place.quote}</p>
+      <p className="comment-quote" dir="auto">
+        {place.quote}
+      </p>
       <CommentField
-        label="Comment on this text"
-        action="Comment"
+        label={t("Comment on this text")}
+        action={t("Comment", { context: "verb" })}
         before={drafts.of(name)}
         startsFocused={startsFocused}
         onText={(text) => drafts.keep(name, text, place)}
@@ -285,8 +291,8 @@ function Thread({ comments, thread, isSought, isGone, watch, onResolve }: Thread
       {quote !== undefined &&
         (isGone ? (
           <p className="comment-quote is-gone">
-            <span className="visually-hidden">On deleted text: </span>
-            {quote}
+            <span className="visually-hidden">{t("On deleted text:")} </span>
+            {isolate(quote)}
           </p>
         ) : (
           <BareButton
@@ -297,11 +303,11 @@ function Thread({ comments, thread, isSought, isGone, watch, onResolve }: Thread
               if (isNarrow) setSide(undefined);
             }}
           >
-            <span className="visually-hidden">Show in the text: </span>
-            {quote}
+            <span className="visually-hidden">{t("Show in the text:")} </span>
+            {isolate(quote)}
           </BareButton>
         ))}
-      {isGone && <p className="text-caption">This text is no longer in the note.</p>}
+      {isGone && <p className="text-caption">{t("This text is no longer in the note.")}</p>}
       <ol className="comment-messages">
         {messages.map((message) => (
           <Comment
@@ -317,8 +323,8 @@ function Thread({ comments, thread, isSought, isGone, watch, onResolve }: Thread
         <>
           {!mark.isResolved && (
             <CommentField
-              label="Reply"
-              action="Reply"
+              label={t("Reply")}
+              action={t("Reply")}
               before={comments.drafts.of(draftName.answer(name))}
               onText={(text) => comments.drafts.keep(draftName.answer(name), text)}
               onSend={(text) => comments.answer(thread, text)}
@@ -330,7 +336,7 @@ function Thread({ comments, thread, isSought, isGone, watch, onResolve }: Thread
             icon={mark.isResolved ? <RotateCcw aria-hidden /> : <Check aria-hidden />}
             onPress={onResolve}
           >
-            {mark.isResolved ? "Reopen" : "Resolve"}
+            {mark.isResolved ? t("Reopen") : t("Resolve")}
           </Button>
         </>
       )}
@@ -361,10 +367,10 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
   }, [watch, key]);
   const remove = () => {
     const undo = comments.remove(thread, key);
-    showNotice("Comment deleted.", {
-      label: "Undo",
+    showNotice(t("Comment deleted."), {
+      label: t("Undo"),
       run: () => {
-        if (!undo()) showNotice("It is too late to undo.");
+        if (!undo()) showNotice(t("It is too late to undo."));
       },
     });
   };
@@ -374,9 +380,13 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
       <div className="row-body">
         <p className="comment-head text-caption">
           <bdi className="row-author">{authorName}</bdi> {formatDateTime(atMs, nowMs)}
-          {earlier.length > 0 && ", edited"}
+          {earlier.length > 0 && `, ${t("edited")}`}
         </p>
-        {isDeleted && <p className="message-gone">{deletedText(message, "Comment")}</p>}
+        {isDeleted && (
+          <p className="message-gone">
+            {deletedText(message, /* Untranslated: selects the message. */ "Comment")}
+          </p>
+        )}
         {!isDeleted && editing === undefined && (
           <UnlessBlocked message={message}>
             <MessageText text={text} mentions={message.mentions} />
@@ -384,8 +394,8 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
         )}
         {!isDeleted && editing !== undefined && (
           <CommentField
-            label="Edit comment"
-            action="Save"
+            label={t("Edit comment")}
+            action={t("Save")}
             before={drafts.of(draft) || editableText(message, roster)}
             startsFocused={editing === "now"}
             onText={(next) => drafts.keep(draft, next)}
@@ -403,19 +413,19 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
       </div>
       {(isMine || mayModerate) && mayWrite && !pending && !isDeleted && editing === undefined && (
         <Menu
-          label="This comment"
+          label={t("This comment")}
           placement="bottom end"
           groups={[
             [
               {
                 id: "edit",
-                label: "Edit",
+                label: t("Edit"),
                 icon: <Pencil aria-hidden />,
                 onAction: () => setEditing("now"),
               },
               {
                 id: "delete",
-                label: "Delete",
+                label: t("Delete"),
                 icon: <Trash2 aria-hidden />,
                 isDangerous: true,
                 onAction: remove,
@@ -423,7 +433,7 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
             ].filter(({ id }) => isMine || id === "delete"),
           ]}
         >
-          <BareButton className="icon-button" aria-label="Comment options">
+          <BareButton className="icon-button" aria-label={t("Comment options")}>
             <MoreHorizontal aria-hidden />
           </BareButton>
         </Menu>

@@ -4,6 +4,7 @@
  */
 import { type ReactNode, useCallback } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { formatNames } from "../../model/text/list-words.ts";
 import type { NoteComments } from "../../runtime/api/comments.ts";
@@ -26,7 +27,7 @@ export function GuestComments({ link }: { readonly link: GuestLink }): ReactNode
   if (copy !== undefined) return <CommentsOnCopy copy={copy} />;
   return (
     <p className="text-aside">
-      Comments by guests of <bdi>{link.creator}</bdi> appear here when their link ends.
+      {t("Comments by guests of {name} appear here when their link ends.", { name: link.creator })}
     </p>
   );
 }
@@ -40,7 +41,7 @@ function CommentsOnCopy({ copy }: { readonly copy: Space }): ReactNode {
   );
   const threads = useMaybeObservable(opening.kind === "open" ? opening.value.threads : undefined);
   const messages = threads?.flatMap((thread) => thread.messages) ?? [];
-  const names = new Set(messages.map(({ authorName }) => authorName || "Somebody"));
+  const names = new Set(messages.map(({ authorName }) => authorName || t("Somebody")));
   if (names.size === 0) return null;
   const show = (): void => {
     go({ kind: "note", space: copy.tag, note });
@@ -49,11 +50,14 @@ function CommentsOnCopy({ copy }: { readonly copy: Space }): ReactNode {
   return (
     <div className="stack">
       <p>
-        <bdi>{formatNames([...names])}</bdi> commented on the guest copy.
+        {t(
+          "{count, plural, one {{names} commented} other {{names} commented}} on the guest copy.",
+          { count: names.size, names: formatNames([...names]) },
+        )}
       </p>
       <div className="button-row">
         <Button size="small" onPress={show}>
-          Show guest comments
+          {t("Show guest comments")}
         </Button>
       </div>
     </div>

@@ -1,6 +1,7 @@
 /** The viewer for all of a channel's pictures. It closes if the current picture is removed. */
 import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useParts } from "../common/use-parts.ts";
@@ -27,7 +28,7 @@ export function ChannelPictures({ channel, picture, onClose }: ChannelPicturesPr
     if (listed.some(isCurrent)) return setPictures(listed);
     // A message that has just arrived is displayed before it is listed.
     if (current === undefined) return;
-    showNotice("That picture is no longer available.");
+    showNotice(t("That picture is no longer available."));
     onClose();
   });
   useEffect(() => {
@@ -35,7 +36,7 @@ export function ChannelPictures({ channel, picture, onClose }: ChannelPicturesPr
     const read = (): void => {
       const mine = ++turn;
       const reading = listPictures(parts, oldest).then((all) => mine === turn && onListed(all));
-      attempt(reading, "The pictures could not be loaded.");
+      attempt(reading, t("The pictures could not be loaded."));
     };
     const watching = parts.map(async ({ space }) => (await space.files()).changes.subscribe(read));
     read();

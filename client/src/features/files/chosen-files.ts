@@ -7,6 +7,7 @@ import { type AttachedFile, fileNameOf, filePiecesMax, filesMax } from "@skein/s
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { objectChunkCount } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { Cell } from "../../platform/observable.ts";
 import { formatBytes, formatBytesOverLimit, formatNames } from "../../model/text/list-words.ts";
 import { plainName } from "../../model/files/file-words.ts";
@@ -99,10 +100,13 @@ export class ChosenFiles {
       const { name } = file;
       const isOnlyCopy = file instanceof Recording;
       if (isOnlyCopy) saveBlob(file, name);
-      const reason = isOnlyCopy ? `${why} The recording is in your downloads.` : why;
+      const reason = isOnlyCopy ? `${why} ${t("The recording is in your downloads.")}` : why;
       reasons[when] ??= reason;
-      refused.push(`“${plainName(name)}”`);
-      const all = refused.length > 1 ? ` Not attached: ${formatNames(refused)}.` : "";
+      refused.push(t("“{name}”", { name: plainName(name) }));
+      const all =
+        refused.length > 1
+          ? ` ${t("Not attached: {files}.", { files: formatNames(refused) })}`
+          : "";
       this.problem.set(Object.values(reasons).join(" ") + all);
       onSettled?.(file, reason);
     };
@@ -140,7 +144,9 @@ export class ChosenFiles {
     const lost = await this.#files.say(files);
     this.sent(lost);
     for (const { name } of lost) {
-      this.problem.set(`“${name}” is not on this device any more. Please choose it again.`);
+      this.problem.set(
+        t("“{name}” is not on this device any more. Please choose it again.", { name }),
+      );
     }
     return lost.length > 0 ? undefined : files;
   }
@@ -158,18 +164,27 @@ export class ChosenFiles {
     if (size > bytesMax) {
       const more =
         bytesMax < greatest
-          ? " You can raise the limit in Settings, under Devices and recovery, Advanced."
+          ? ` ${t("You can raise the limit in Settings, under Devices and recovery, Advanced.")}`
           : "";
-      return `“${name}” is ${formatBytesOverLimit(size, bytesMax)}; the maximum file size is ${formatBytes(bytesMax)}.${more}`;
+      return (
+        t("“{name}” is {size}; the maximum file size is {limit}.", {
+          name,
+          size: formatBytesOverLimit(size, bytesMax),
+          limit: formatBytes(bytesMax),
+        }) + more
+      );
     }
     if (all.length >= filesMax)
-      return `You can attach up to ${filesMax} files to a message. Send these first.`;
+      return t(
+        "You can attach up to {count, plural, one {# file} other {# files}} to a message. Send these first.",
+        { count: filesMax },
+      );
     const chunks = [...all, { size }].reduce(
       (sum, each) => sum + objectChunkCount(each.size) + 1,
       0,
     );
     return chunks > filePiecesMax
-      ? `“${name}” does not fit in this message. Send the other files first.`
+      ? t("“{name}” does not fit in this message. Send the other files first.", { name })
       : undefined;
   }
 
@@ -189,8 +204,11 @@ export class ChosenFiles {
       const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
       onFailed(
         isFull
-          ? `There is not enough storage for “${name}” on this device.`
-          : `“${name}” could not be read. Folders cannot be sent, and a file that has changed must be chosen again.`,
+          ? t("There is not enough storage for “{name}” on this device.", { name })
+          : t(
+              "“{name}” could not be read. Folders cannot be sent, and a file that has changed must be chosen again.",
+              { name },
+            ),
       );
       return false;
     };

@@ -1,7 +1,8 @@
 /** The list of the next message's attachments, shown above the composer. */
 import { FileText, X } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { IconButton } from "../../ui/button.tsx";
-import { formatBytes, counted } from "../../model/text/list-words.ts";
+import { formatBytes } from "../../model/text/list-words.ts";
 import { useObservable } from "../../ui/observable.ts";
 import type { ChosenFile, ChosenFiles } from "./chosen-files.ts";
 import { fileLabel } from "../../model/files/file-words.ts";
@@ -29,12 +30,14 @@ export function ChosenList({ chosen, isEditing, onRemoved }: ChosenListProps) {
       )}
       {all.length > 0 && isEditing && (
         <output className="composer-about">
-          {counted(all.length, "file is kept", "files are kept")} for your next message. Editing
-          changes only the text.
+          {t(
+            "{count, plural, one {# file is} other {# files are}} kept for your next message. Editing changes only the text.",
+            { count: all.length },
+          )}
         </output>
       )}
       {all.length > 0 && !isEditing && (
-        <ul className="chosen" aria-label="Files to send">
+        <ul className="chosen" aria-label={t("Files to send")}>
           {all.map((file) => (
             <li key={file.id} className="chosen-file" aria-busy={file.state.kind === "keeping"}>
               {file.picture === undefined ? (
@@ -47,7 +50,7 @@ export function ChosenList({ chosen, isEditing, onRemoved }: ChosenListProps) {
                 <span className="text-caption">{statusText(file)}</span>
               </p>
               <IconButton
-                label={`Do not send ${fileLabel(file.name)}`}
+                label={t("Do not send {file}", { file: fileLabel(file.name) })}
                 onPress={() => {
                   chosen.remove(file.id);
                   onRemoved();
@@ -68,7 +71,12 @@ function statusText({ name, size, state }: ChosenFile): string {
   if (voice) return formatSeconds(voice.width);
   const sizeText = formatBytes(size);
   if (state.kind === "keeping" && state.bytes > 0) {
-    return `${sizeText}, preparing: ${Math.floor((100 * state.bytes) / size)} %`;
+    return t("{size}, preparing: {percent} %", {
+      size: sizeText,
+      percent: Math.floor((100 * state.bytes) / size),
+    });
   }
-  return size > largeBytes ? `${sizeText}: large files are slow to send and download` : sizeText;
+  return size > largeBytes
+    ? t("{size}: large files are slow to send and download", { size: sizeText })
+    : sizeText;
 }

@@ -1,3 +1,4 @@
+import { t } from "../../language/t.ts";
 import type { ListedFile } from "../../runtime/api/files.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { spaceTitle } from "../../runtime/api/space-text.ts";
@@ -5,9 +6,9 @@ import { spaceTitle } from "../../runtime/api/space-text.ts";
 /** The name of the note, channel or conversation that contains the file. */
 export function placeOfFile(space: Space, { channel, message }: ListedFile): string {
   if (message === "") {
-    const title = space.notes.get().find(({ id }) => id === channel)?.title || "Untitled";
-    return space.kind.get() === "guest copy" ? `${title} (guest copy)` : title;
+    const title = space.notes.get().find(({ id }) => id === channel)?.title || t("Untitled");
+    return space.kind.get() === "guest copy" ? t("{title} (guest copy)", { title }) : title;
   }
   if (space.kind.get() !== "workspace") return spaceTitle(space.description.get());
-  return `#${space.channels.get().find(({ id }) => id === channel)?.name ?? "channel"}`;
+  return `#${space.channels.get().find(({ id }) => id === channel)?.name ?? t("channel")}`;
 }

@@ -1,6 +1,7 @@
 /** The side panel with a channel's files, newest first: images in a grid, others in a list. */
 import { useCallback, useEffect, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { isPicture } from "../../model/files/voice.ts";
 import { SpaceContext, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -30,21 +31,21 @@ export function FilesPanel({ channel }: { readonly channel: DocumentId }) {
     (id: DocumentId, count: number) => setEmpty((before) => ({ ...before, [id]: count === 0 })),
     [],
   );
-  const name = useObservable(space.channels).find(({ id }) => id === channel)?.name ?? "channel";
+  const name = useObservable(space.channels).find(({ id }) => id === channel)?.name ?? t("channel");
   return (
     <>
-      <PanelHead title="Files">
-        Files in <bdi>{space.within === undefined ? `#${name}` : name}</bdi>
+      <PanelHead title={t("Files")}>
+        {t("Files in {channel}", { channel: space.within === undefined ? `#${name}` : name })}
       </PanelHead>
       <div className="panel-body">
         {parts.every(({ id }) => isEmpty[id]) && (
           <p className="panel-quiet">
-            No files yet.
-            {mayWrite && " Paste or drop one into the channel, or press the paper clip."}
+            {t("No files yet.")}
+            {mayWrite && ` ${t("Paste or drop one into the channel, or press the paper clip.")}`}
           </p>
         )}
         {hasBlocked && (
-          <p className="panel-quiet">Files from members you blocked are not listed.</p>
+          <p className="panel-quiet">{t("Files from members you blocked are not listed.")}</p>
         )}
         {parts.map((part) => (
           <SpaceContext key={part.id} value={part.space}>
@@ -53,7 +54,7 @@ export function FilesPanel({ channel }: { readonly channel: DocumentId }) {
         ))}
         <section className="panel-section">
           <Button size="small" onPress={() => show({ kind: "relay storage", space: space.tag })}>
-            Storage on the relay
+            {t("Storage on the relay")}
           </Button>
         </section>
       </div>
@@ -75,8 +76,8 @@ function FileLists({ channel, onListed }: FileListsProps): React.ReactNode {
   return (
     <>
       {pictures.length > 0 && (
-        <section className="panel-section" aria-label="Images">
-          <h3 className="panel-heading">Images</h3>
+        <section className="panel-section" aria-label={t("Images")}>
+          <h3 className="panel-heading">{t("Images")}</h3>
           <ul className="gallery">
             {pictures.map((each) => (
               <li key={each.file.object.chunks[0]}>
@@ -96,8 +97,8 @@ function FileLists({ channel, onListed }: FileListsProps): React.ReactNode {
         </section>
       )}
       {others.length > 0 && (
-        <section className="panel-section" aria-label="Other files">
-          <h3 className="panel-heading">Other files</h3>
+        <section className="panel-section" aria-label={t("Other files")}>
+          <h3 className="panel-heading">{t("Other files")}</h3>
           <ul className="file-list">
             {others.map((each) => (
               <li key={each.file.object.chunks[0]}>
@@ -110,7 +111,7 @@ function FileLists({ channel, onListed }: FileListsProps): React.ReactNode {
       )}
       {hasMore && (
         <Button size="small" onPress={more}>
-          Older files
+          {t("Older files")}
         </Button>
       )}
     </>
@@ -124,7 +125,7 @@ function Origin({ listed }: { readonly listed: ListedFile }) {
   return (
     <BareButton className="file-origin" onPress={() => jumpToMessage(tag, listed)}>
       {formatDay(listed.atMs, nowMs)}, <bdi>{listed.authorName}</bdi>
-      <span className="visually-hidden">. Show the message</span>
+      <span className="visually-hidden">. {t("Show the message")}</span>
     </BareButton>
   );
 }
@@ -139,7 +140,7 @@ function useFiles(files: SpaceFiles, channel: DocumentId) {
     const reading = readPages(files, channel, pages).then((page) => {
       if (!isCancelled) setRead(page);
     });
-    attempt(reading, "The file list could not be loaded.");
+    attempt(reading, t("The file list could not be loaded."));
     return () => {
       isCancelled = true;
     };

@@ -1,6 +1,7 @@
 /** Plays an attachment inline once all of it is on this device. */
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
+import { t } from "../../language/t.ts";
 import { fileLabel } from "../../model/files/file-words.ts";
 import { hasVideoName, mediaHeadBytes, mediaType } from "../../model/files/media-kind.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
@@ -44,7 +45,7 @@ export function MediaPlayer({ files, file }: MediaPlayerProps): ReactNode {
   if (media === "unsupported") {
     return (
       <output className="text-caption file-player">
-        This browser cannot play this file. Save it to open it in another app.
+        {t("This browser cannot play this file. Save it to open it in another app.")}
       </output>
     );
   }
@@ -66,7 +67,7 @@ export function MediaPlayer({ files, file }: MediaPlayerProps): ReactNode {
       ))}
       {media?.tag === "audio" && hasVideoName(name) && (
         <output className="text-caption file-player">
-          Playing sound only. If this is a video, save it to watch it.
+          {t("Playing sound only. If this is a video, save it to watch it.")}
         </output>
       )}
     </>

@@ -4,6 +4,7 @@ import { Download, FileText, Play, CircleStop, X } from "lucide-react";
 import type { AttachedFile, Preview } from "@skein/shared/chat/file.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { useAppNavigation, useSpace } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { IconButton } from "../../ui/button.tsx";
@@ -51,7 +52,7 @@ export function MessageFiles({ attached, isStop, channel }: MessageFilesProps) {
   return (
     <>
       {pictures.length > 0 && (
-        <ul className={isTile ? "files album" : "files"} aria-label="Pictures">
+        <ul className={isTile ? "files album" : "files"} aria-label={t("Pictures")}>
           {pictures.map((file) => (
             <li key={file.object.chunks[0]}>
               {file.preview && (
@@ -61,9 +62,9 @@ export function MessageFiles({ attached, isStop, channel }: MessageFilesProps) {
           ))}
         </ul>
       )}
-      {sending && <PictureState transfer={sending} name="the upload" isStop={isStop} />}
+      {sending && <PictureState transfer={sending} isStop={isStop} />}
       {others.length > 0 && (
-        <ul className="files" aria-label="Files">
+        <ul className="files" aria-label={t("Files")}>
           {others.map((file) => (
             <li key={file.object.chunks[0]}>
               <FileCard files={files} file={file} isStop={isStop} />
@@ -116,7 +117,7 @@ export function Picture(props: PictureProps) {
     <>
       <BareButton
         className="file-picture"
-        aria-label={why ? `Image ${name}. ${why}` : `Image ${name}`}
+        aria-label={t("Image {name}", { name }) + (why ? `. ${why}` : "")}
         excludeFromTabOrder={!isStop}
         {...(!isTile && { style: sizeOf(preview) })}
         onPress={() =>
@@ -129,7 +130,7 @@ export function Picture(props: PictureProps) {
         {why && <span className="text-caption file-picture-why">{why}</span>}
       </BareButton>
       {isOpen && (
-        <Failure what="This image" onClose={() => setOpen(false)}>
+        <Failure title={t("This image could not be shown")} onClose={() => setOpen(false)}>
           <Meanwhile>
             <PictureDialog files={files} file={file} onClose={() => setOpen(false)} />
           </Meanwhile>
@@ -153,7 +154,7 @@ export function FileCard({ files, file, isStop }: FileProps) {
       <div className="file-card">
         {hasMediaName(plainName(file.name)) ? (
           <IconButton
-            label={`${isPlaying ? "Stop" : "Play"} ${name}`}
+            label={isPlaying ? t("Stop {file}", { file: name }) : t("Play {file}", { file: name })}
             excludeFromTabOrder={!isStop}
             onPress={() => setPlaying(!isPlaying)}
           >
@@ -176,7 +177,7 @@ export function FileCard({ files, file, isStop }: FileProps) {
         {moving && <TryNow transfer={moving} name={name} isStop={isStop} />}
         {coming === undefined ? (
           <IconButton
-            label={`Save ${name}`}
+            label={t("Save {file}", { file: name })}
             excludeFromTabOrder={!isStop}
             onPress={() => saveFile(files, file)}
           >
@@ -184,7 +185,7 @@ export function FileCard({ files, file, isStop }: FileProps) {
           </IconButton>
         ) : (
           <IconButton
-            label={`Stop downloading ${name}`}
+            label={t("Stop downloading {file}", { file: name })}
             excludeFromTabOrder={!isStop}
             onPress={() => files.leave(file.object)}
           >

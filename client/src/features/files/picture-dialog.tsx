@@ -6,6 +6,7 @@ import Inline from "yet-another-react-lightbox/plugins/inline";
 import Zoom from "yet-another-react-lightbox/plugins/zoom";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { t } from "../../language/t.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useNow } from "../../ui/observable.ts";
@@ -57,7 +58,7 @@ export function PictureViewer(props: PictureViewerProps): ReactNode {
   );
   const current = pictures[index];
   return (
-    <Dialog title="Pictures" hidesTitle onClose={actions.onClose}>
+    <Dialog title={t("Pictures")} hidesTitle onClose={actions.onClose}>
       <Lightbox
         key={current ? "ready" : "loading"}
         className="picture-dialog"
@@ -68,7 +69,16 @@ export function PictureViewer(props: PictureViewerProps): ReactNode {
         carousel={{ finite: true, preload: 1, padding: 1, spacing: 32 }}
         controller={{ closeOnPullDown: true }}
         zoom={{ maxZoomPixelRatio: 2, scrollToZoom: true, pinchZoomV4: true }}
-        labels={{ "{index} of {total}": "Picture" }}
+        labels={{
+          "{index} of {total}": t("Picture"),
+          Previous: t("Previous"),
+          Next: t("Next", { context: "picture" }),
+          "Zoom in": t("Zoom in"),
+          "Zoom out": t("Zoom out"),
+          "Photo gallery": t("Photo gallery"),
+          Carousel: t("Carousel"),
+          Slide: t("Slide"),
+        }}
         on={{ view: (view) => onView?.(view.index) }}
         render={{
           slide: ({ slide, offset }) => (
@@ -94,7 +104,11 @@ function Preview(props: Viewed & { readonly isCurrent: boolean }): ReactNode {
 
 function Original({ files, file, small }: Viewed & { small: string | undefined }): ReactNode {
   const { picture, isNone } = usePicture(files, file.object);
-  return isNone ? <p>This file cannot be displayed as an image.</p> : image(file, picture ?? small);
+  return isNone ? (
+    <p>{t("This file cannot be displayed as an image.")}</p>
+  ) : (
+    image(file, picture ?? small)
+  );
 }
 
 function image({ name, preview }: AttachedFile, src: string | undefined): ReactNode {
@@ -125,18 +139,18 @@ function Bar({
   const nowMs = useNow(60_000);
   return (
     <div className="picture-bar">
-      <IconButton label="Close" keys="Esc" onPress={onClose}>
+      <IconButton label={t("Close")} keys="Esc" onPress={onClose}>
         <X aria-hidden />
       </IconButton>
       <p className="file-about" aria-live="polite">
-        <bdi className="truncated">{current ? current.authorName : "Loading…"}</bdi>
+        <bdi className="truncated">{current ? current.authorName : t("Loading…")}</bdi>
         {current?.atMs !== undefined && (
           <span className="text-caption truncated">{formatDateTime(current.atMs, nowMs)}</span>
         )}
       </p>
       {onMessage && (
         <IconButton
-          label="Show the message"
+          label={t("Show the message")}
           onPress={() => {
             onClose();
             onMessage();
@@ -154,12 +168,12 @@ function Save({ files, file }: Viewed): ReactNode {
   const place = useDownload(files, file.object);
   return (
     <>
-      <IconButton label="Save" onPress={() => saveFile(files, file)}>
+      <IconButton label={t("Save")} onPress={() => saveFile(files, file)}>
         <Download aria-hidden />
       </IconButton>
       <div className="picture-state" aria-live="polite">
         {place.kind === "away" && place.transfer && (
-          <PictureState transfer={place.transfer} name="the download" isStop />
+          <PictureState transfer={place.transfer} isStop />
         )}
       </div>
     </>

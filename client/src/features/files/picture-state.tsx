@@ -1,6 +1,7 @@
 /** The progress of a transfer, with a retry button if it has stalled. */
 import { RotateCw } from "lucide-react";
 import type { Transfer } from "@skein/shared/device/file-transfers.ts";
+import { t } from "../../language/t.ts";
 import { describeTransfer } from "../../model/files/file-words.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { Fleeting } from "../../ui/fleeting.tsx";
@@ -8,7 +9,7 @@ import { useTryNow } from "./use-try-now.ts";
 
 interface StateProps {
   readonly transfer: Transfer;
-  readonly name: string;
+  readonly name?: string;
   readonly isStop: boolean;
 }
 
@@ -22,11 +23,16 @@ export function PictureState(props: StateProps) {
 }
 
 export function TryNow({ transfer, name, isStop }: StateProps) {
+  const unnamed = transfer.way === "out" ? t("Retry the upload") : t("Retry the download");
   const tryNow = useTryNow(transfer.stands);
   return (
     tryNow && (
       <Fleeting>
-        <IconButton label={`Retry ${name}`} excludeFromTabOrder={!isStop} onPress={tryNow}>
+        <IconButton
+          label={name === undefined ? unnamed : t("Retry {file}", { file: name })}
+          excludeFromTabOrder={!isStop}
+          onPress={tryNow}
+        >
           <RotateCw aria-hidden />
         </IconButton>
       </Fleeting>

@@ -1,6 +1,7 @@
 /** Warns above the open note or channel before a quota at the relay is full. */
 import { type ReactNode, useState } from "react";
 import { X } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { percentUsed, quotaKinds, warningLevel } from "../../model/files/quota.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
@@ -11,7 +12,6 @@ import { useRelayUsage } from "./use-relay-usage.ts";
 
 /** Delays the usage request so that it does not slow down opening a space. */
 const delayMs = 2_000;
-const subjects = { files: "files", data: "notes and messages" } as const;
 
 export function QuotaWarning({ space }: { readonly space: Space }): ReactNode {
   const { show } = useAppNavigation();
@@ -20,6 +20,7 @@ export function QuotaWarning({ space }: { readonly space: Space }): ReactNode {
   if (typeof usage !== "object") return null;
   return quotaKinds.map((kind) => {
     const level = warningLevel(usage[kind]);
+    const percent = percentUsed(usage[kind]);
     const key = `${space.tag} ${kind} ${level}`;
     if (level === undefined || dismissed.includes(key)) return null;
     return (
@@ -27,14 +28,16 @@ export function QuotaWarning({ space }: { readonly space: Space }): ReactNode {
         <Shape of="alert" />
         <span className="trouble-words">
           <b>
-            Relay storage for {subjects[kind]} is {percentUsed(usage[kind])}% full.
+            {kind === "files"
+              ? t("Relay storage for files is {percent}% full.", { percent })
+              : t("Relay storage for notes and messages is {percent}% full.", { percent })}
           </b>{" "}
-          When it fills up, new ones cannot be sent.
+          {t("When it fills up, new ones cannot be sent.")}
         </span>
         <Button size="small" onPress={() => show({ kind: "relay storage", space: space.tag })}>
-          View storage
+          {t("View storage")}
         </Button>
-        <IconButton label="Close" onPress={() => setDismissed([...dismissed, key])}>
+        <IconButton label={t("Close")} onPress={() => setDismissed([...dismissed, key])}>
           <X aria-hidden />
         </IconButton>
       </BarLine>

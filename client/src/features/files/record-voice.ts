@@ -48,6 +48,7 @@ export async function recordVoice(
       if (seconds >= recordingMinutesMax * 60) recorder.stop();
     }, 1_000);
     await new Promise((done) => recorder.addEventListener("stop", done));
+    // Untranslated: every version recognises a voice message by this name.
     const file = new Recording(parts, `Voice message.${mimeType.includes("mp4") ? "m4a" : "weba"}`);
     file.preview = voicePreview(levels, (performance.now() - startMs) / 1_000);
     return file.size > 0 ? file : undefined;

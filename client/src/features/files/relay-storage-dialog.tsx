@@ -2,6 +2,7 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import {
   percentUsed,
@@ -22,10 +23,19 @@ import { messageJumpRequest } from "../common/sought-message.ts";
 import { placeOfFile } from "./file-place.ts";
 import { useRelayUsage } from "./use-relay-usage.ts";
 import { useSpaceFiles } from "./use-space-files.ts";
-import { thisSpace } from "../../runtime/api/space-text.ts";
 import "./relay-storage-dialog.css";
 
 const listedMax = 20;
+
+const quotaScopes = {
+  workspace: t(
+    "Private notes, and each private channel, direct conversation and guest link, have their own quotas.",
+  ),
+  conversation: t("These quotas are for this conversation alone."),
+  "private notes": t("These quotas are for your private notes alone."),
+  "guest copy": t("These quotas are for this guest copy alone."),
+  personal: t("These quotas are for your settings alone."),
+} as const;
 
 export function RelayStorageDialog({
   tag,
@@ -37,7 +47,7 @@ export function RelayStorageDialog({
   const space = useApp().space(tag);
   if (space === undefined) return null;
   return (
-    <Dialog title="Storage on the relay" size="wide" onClose={onClose}>
+    <Dialog title={t("Storage on the relay")} size="wide" onClose={onClose}>
       <div className="dialog-content relay-storage">
         <Usage space={space} />
         <LargestFiles space={space} onClose={onClose} />
@@ -49,14 +59,15 @@ export function RelayStorageDialog({
 function Usage({ space }: { readonly space: Space }): ReactNode {
   const usage = useRelayUsage(space);
   const spaceKind = useObservable(space.kind);
-  if (usage === undefined) return <p>Asking the relay…</p>;
+  if (usage === undefined) return <p>{t("Asking the relay…")}</p>;
   if (usage === "unreachable")
-    return <p>The relay cannot be reached, so its usage and limits are unknown.</p>;
+    return <p>{t("The relay cannot be reached, so its usage and limits are unknown.")}</p>;
   if (usage === "unsupported") {
     return (
       <p>
-        This relay does not report its usage. Older relays delete files and snapshots when no member
-        connects for 30 days. Ask its operator to upgrade it.
+        {t(
+          "This relay does not report its usage. Older relays delete files and snapshots when no member connects for 30 days. Ask its operator to upgrade it.",
+        )}
       </p>
     );
   }
@@ -78,11 +89,10 @@ function Usage({ space }: { readonly space: Space }): ReactNode {
         </div>
       ))}
       <p className="quota-hint">
-        {spaceKind === "workspace"
-          ? "Private notes, and each private channel, direct conversation and guest link, have their own quotas."
-          : `These quotas are for ${thisSpace(spaceKind)} alone.`}{" "}
-        The relay’s operator can raise them. Deleting a message frees its files after about 30 days.
-        Files in notes stay with the note’s history.
+        {quotaScopes[spaceKind]}{" "}
+        {t(
+          "The relay’s operator can raise them. Deleting a message frees its files after about 30 days. Files in notes stay with the note’s history.",
+        )}
       </p>
     </>
   );
@@ -101,7 +111,7 @@ function LargestFiles({
   const [largest, setLargest] = useState<readonly ListedFile[]>([]);
   useEffect(() => {
     if (files.largest)
-      attempt(files.largest(listedMax).then(setLargest), "The file list could not be loaded.");
+      attempt(files.largest(listedMax).then(setLargest), t("The file list could not be loaded."));
   }, [files, changes]);
   const open = ({ channel, message }: ListedFile): void => {
     onClose();
@@ -113,8 +123,8 @@ function LargestFiles({
   if (largest.length === 0) return null;
   return (
     <section>
-      <h3>Largest files</h3>
-      <ul aria-label="Largest files">
+      <h3>{t("Largest files")}</h3>
+      <ul aria-label={t("Largest files")}>
         {largest.map((listed) => (
           <li key={nameOfObject(listed.file.object)}>
             <div>
@@ -124,7 +134,8 @@ function LargestFiles({
               </p>
             </div>
             <Button size="small" onPress={() => open(listed)}>
-              Show<span className="visually-hidden"> {plainName(listed.file.name)}</span>
+              {t("Show")}
+              <span className="visually-hidden"> {plainName(listed.file.name)}</span>
             </Button>
           </li>
         ))}

@@ -5,6 +5,7 @@
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { plainName } from "../../model/files/file-words.ts";
@@ -20,7 +21,8 @@ const awaited = new Map<BlobId, () => void>();
 export function saveFile(files: SpaceFiles, file: AttachedFile): void {
   const { object } = file;
   const place = files.place(object);
-  if (place.get().kind === "here") return attempt(save(files, file), "The file could not be read.");
+  if (place.get().kind === "here")
+    return attempt(save(files, file), t("The file could not be read."));
   const name = nameOfObject(object);
   awaited.get(name)?.();
   const stop = () => {
@@ -44,7 +46,8 @@ export function saveFile(files: SpaceFiles, file: AttachedFile): void {
 async function save(files: SpaceFiles, file: AttachedFile): Promise<void> {
   const blob = await files.open(file.object, "application/octet-stream");
   const name = plainName(file.name);
-  if (blob === undefined) showNotice(`“${name}” is damaged on this device. Please try again.`);
+  if (blob === undefined)
+    showNotice(t("“{name}” is damaged on this device. Please try again.", { name }));
   else saveBlob(blob, name);
 }
 

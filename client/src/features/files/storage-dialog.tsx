@@ -3,12 +3,13 @@ import { useEffect, useMemo, useReducer, useState } from "react";
 import { X } from "lucide-react";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { formatBytes, counted } from "../../model/text/list-words.ts";
+import { formatBytes } from "../../model/text/list-words.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { plainName } from "../../model/files/file-words.ts";
@@ -44,7 +45,7 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
     const reading = lists.then((all) => Promise.all(all.map(({ read }) => read())));
     const bySize = (a: LocalFile, b: LocalFile) => b.file.object.size - a.file.object.size;
     const shown = reading.then((kept) => setLocalFiles(kept.flat().toSorted(bySize)));
-    attempt(shown, "The file list could not be loaded.");
+    attempt(shown, t("The file list could not be loaded."));
   }, [lists, refreshCount]);
   useEffect(() => {
     const watching = lists.then(
@@ -68,21 +69,25 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
       showNotice(freedText(listed, freed));
       refresh();
     } catch {
-      showNotice("The files could not be removed.");
+      showNotice(t("The files could not be removed."));
     } finally {
       setBusy(false);
     }
   };
 
   return (
-    <Dialog title="Files on this device" size="wide" onClose={onClose}>
+    <Dialog title={t("Files on this device")} size="wide" onClose={onClose}>
       <div className="dialog-content">
         <p>
           {localFiles === undefined || localFiles.length === 0
-            ? `Files you send or view are stored on this device.${localFiles ? " There are none at the moment." : ""}`
-            : `${counted(localFiles.length, "file")} in ${name}, using ${formatBytes(roomOf(localFiles))}. You can remove files that are on the relay; they download again when you open them. “Storage on the relay” in the sync panel says how long it keeps them.`}
+            ? t("Files you send or view are stored on this device.") +
+              (localFiles ? ` ${t("There are none at the moment.")}` : "")
+            : t(
+                "{count, plural, one {# file} other {# files}} in {space}, using {size}. You can remove files that are on the relay; they download again when you open them. “Storage on the relay” in the sync panel says how long it keeps them.",
+                { count: localFiles.length, space: name, size: formatBytes(roomOf(localFiles)) },
+              )}
         </p>
-        <ul className="kept" aria-label="Files on this device">
+        <ul className="kept" aria-label={t("Files on this device")}>
           {localFiles?.slice(0, listedMax).map((listed) => (
             <li key={nameOfObject(listed.file.object)}>
               <bdi className="row-label">{plainName(listed.file.name)}</bdi>
@@ -90,7 +95,7 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
                 {formatBytes(listed.file.object.size)}, <bdi>{listed.place}</bdi>
               </span>
               <IconButton
-                label={`Remove ${plainName(listed.file.name)} from this device`}
+                label={t("Remove {file} from this device", { file: plainName(listed.file.name) })}
                 onPress={() => void free([listed])}
               >
                 <X aria-hidden />
@@ -101,7 +106,7 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
         {localFiles !== undefined && localFiles.length > 0 && (
           <div className="dialog-actions">
             <Button isBusy={isBusy} onPress={() => void free(localFiles)}>
-              Remove all local copies
+              {t("Remove all local copies")}
             </Button>
           </div>
         )}
@@ -123,12 +128,15 @@ function freedText(
   freed: readonly (readonly string[] | undefined)[],
 ): string {
   if (freed.every((names) => names === undefined)) {
-    return "Nothing was removed. Connect to the relay so that Skein can check it has copies.";
+    return t("Nothing was removed. Connect to the relay so that Skein can check it has copies.");
   }
   const names = new Set(freed.flatMap((each) => each ?? []));
   const gone = asked.filter(({ file }) => names.has(nameOfObject(file.object)));
   const left = asked.length - gone.length;
-  const stay = `Kept ${counted(left, "file")}: no one else is known to have ${left === 1 ? "it" : "them"}.`;
+  const stay = t(
+    "{count, plural, =1 {Kept # file: no one else is known to have it.} other {Kept # files: no one else is known to have them.}}",
+    { count: left },
+  );
   if (gone.length === 0) return stay;
-  return `Freed ${formatBytes(roomOf(gone))}.${left > 0 ? ` ${stay}` : ""}`;
+  return t("Freed {size}.", { size: formatBytes(roomOf(gone)) }) + (left > 0 ? ` ${stay}` : "");
 }

@@ -1,5 +1,6 @@
 /** Lets the user retry a stalled transfer now instead of waiting for the automatic backoff. */
 import type { StallReason } from "@skein/shared/device/file-transfers.ts";
+import { t } from "../../language/t.ts";
 import { useApp } from "../common/app-context.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
@@ -13,6 +14,6 @@ export function useTryNow(stallReason: StallReason | undefined): (() => void) | 
   return () => {
     app.connectNow();
     // Confirm the press, because the retry may fail again before any progress is shown.
-    showNotice("Trying again.");
+    showNotice(t("Trying again."));
   };
 }

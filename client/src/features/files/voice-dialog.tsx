@@ -1,5 +1,6 @@
 /** Records a voice message. Closing the dialog, except by Discard, attaches it to the draft. */
 import { type ReactNode, useEffect, useRef, useState } from "react";
+import { t } from "../../language/t.ts";
 import type { Work } from "../../runtime/api/work.ts";
 import { formatSeconds } from "../../model/files/voice.ts";
 import { Button } from "../../ui/button.tsx";
@@ -39,8 +40,8 @@ export function VoiceDialog(props: VoiceDialogProps): ReactNode {
       (error: unknown) =>
         setProblem(
           error instanceof Error && error.name === "NotAllowedError"
-            ? "Microphone access is blocked. Allow it in your browser's settings for this site."
-            : "Recording could not start. Check that a microphone is connected and not in use.",
+            ? t("Microphone access is blocked. Allow it in your browser's settings for this site.")
+            : t("Recording could not start. Check that a microphone is connected and not in use."),
         ),
     );
     void recorded.finally(() => work?.end());
@@ -51,21 +52,24 @@ export function VoiceDialog(props: VoiceDialogProps): ReactNode {
     onClose();
   };
   return (
-    <Dialog title="Voice message" onClose={onClose}>
+    <Dialog title={t("Voice message")} onClose={onClose}>
       <div className="dialog-content">
         {problem === undefined ? (
           <p role="timer">
             {seconds === undefined
-              ? "Waiting for the microphone…"
-              : `Recording ${formatSeconds(seconds)} (up to ${recordingMinutesMax} minutes)`}
+              ? t("Waiting for the microphone…")
+              : t("Recording {time} (up to {count, plural, one {# minute} other {# minutes}})", {
+                  time: formatSeconds(seconds),
+                  count: recordingMinutesMax,
+                })}
           </p>
         ) : (
           <FormError>{problem}</FormError>
         )}
         <div className="dialog-actions">
-          <Button onPress={discard}>Discard</Button>
+          <Button onPress={discard}>{t("Discard")}</Button>
           <Button look="primary" isDisabled={seconds === undefined} onPress={onClose}>
-            Stop and attach
+            {t("Stop and attach")}
           </Button>
         </div>
       </div>

@@ -5,6 +5,7 @@
 import { type ReactNode, useCallback, useState } from "react";
 import { FileText, Link2 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { NoteMention, NoteMentions } from "../../runtime/api/notes.ts";
 import { titlePattern } from "../../model/text/words.ts";
 import { SpaceContext, useSpace, useAppNavigation } from "../common/app-context.ts";
@@ -32,7 +33,7 @@ export function MentionsPanel({ note }: { readonly note: DocumentId }) {
   );
   return (
     <>
-      <PanelHead title="Links to this note" />
+      <PanelHead title={t("Links to this note")} />
       <div className="panel-body">
         {mentions.kind === "failed" && <Failed />}
         {mentions.kind === "open" && (
@@ -72,13 +73,26 @@ function FromAudience({
       <h3 className="panel-heading">
         <bdi>{name}</bdi>
       </h3>
-      <List mentions={linked} title="" label={`Links from ${name}`} />
+      <List mentions={linked} title="" label={t("Links from {name}", { name })} />
     </section>
   );
 }
 
+function noLinksText(hasOthers: boolean, isReading: boolean): string {
+  if (hasOthers) {
+    return isReading
+      ? t("No other note with the same audience links to this one so far.")
+      : t("No other note with the same audience links to this one.");
+  }
+  return isReading
+    ? t("No other note links to this one so far.")
+    : t("No other note links to this one.");
+}
+
 const Failed = () => (
-  <p className="panel-quiet">The notes could not be searched. Close the panel and try again.</p>
+  <p className="panel-quiet">
+    {t("The notes could not be searched. Close the panel and try again.")}
+  </p>
 );
 
 interface FoundProps {
@@ -100,7 +114,7 @@ function Found({ note, mentions, hasOthers }: FoundProps) {
   const [made, setMade] = useState<DocumentId>();
   if (result.kind === "failed") return <Failed />;
   if (result.kind === "looking") {
-    return isLate ? <p className="panel-quiet">Searching notes …</p> : null;
+    return isLate ? <p className="panel-quiet">{t("Searching notes …")}</p> : null;
   }
   const title = rows.find(({ id }) => id === note)?.title ?? "";
   const shown = (all: readonly NoteMention[]) =>
@@ -116,27 +130,26 @@ function Found({ note, mentions, hasOthers }: FoundProps) {
     <>
       {linked.length === 0 ? (
         <p className="panel-quiet">
-          No other note {hasOthers && "with the same audience "}links to this one
-          {isReading ? " so far" : ""}. Type [[ in a note to link to another.
+          {noLinksText(hasOthers, isReading)} {t("Type [[ in a note to link to another.")}
         </p>
       ) : (
-        <List mentions={linked} title={title} made={made} label="Notes that link here" />
+        <List mentions={linked} title={title} made={made} label={t("Notes that link here")} />
       )}
       {unlinked.length > 0 && (
         <section className="panel-section" aria-labelledby="unlinked-mentions">
           <h3 id="unlinked-mentions" className="panel-heading">
-            Unlinked mentions
+            {t("Unlinked mentions")}
           </h3>
           <List
             mentions={unlinked}
             title={title}
-            label="Notes that mention this one without a link"
+            label={t("Notes that mention this one without a link")}
             {...(mayWrite && {
               onLink: (mention: Shown) => {
                 setMade(mention.note);
                 attempt(
                   link(mentions, mention),
-                  "The link could not be created. Please try again.",
+                  t("The link could not be created. Please try again."),
                 );
               },
             })}
@@ -145,7 +158,7 @@ function Found({ note, mentions, hasOthers }: FoundProps) {
       )}
       {(isReading || hasMore) && (
         <output className="panel-quiet">
-          {isReading ? "Still searching some notes." : "Not all results are shown."}
+          {isReading ? t("Still searching some notes.") : t("Not all results are shown.")}
         </output>
       )}
     </>
@@ -154,11 +167,13 @@ function Found({ note, mentions, hasOthers }: FoundProps) {
 
 async function link(mentions: NoteMentions, { note, name }: Shown): Promise<void> {
   const linked = await mentions.linkIn(note);
-  if (linked.kind === "refused") return showNotice(`“${name}” cannot be changed here.`);
-  if (linked.kind === "gone") return showNotice(`“${name}” no longer mentions this note.`);
-  showNotice(`“${name}” links here now.`, {
-    label: "Undo",
-    run: () => attempt(linked.takeBack(), "Undo failed. Please try again."),
+  if (linked.kind === "refused")
+    return showNotice(t("“{note}” cannot be changed here.", { note: name }));
+  if (linked.kind === "gone")
+    return showNotice(t("“{note}” no longer mentions this note.", { note: name }));
+  showNotice(t("“{note}” links here now.", { note: name }), {
+    label: t("Undo"),
+    run: () => attempt(linked.takeBack(), t("Undo failed. Please try again.")),
   });
 }
 
@@ -193,10 +208,10 @@ function List({ mentions, title, label, made, onLink }: ListProps) {
             <Button
               size="small"
               icon={<Link2 aria-hidden />}
-              label={`Link in ${mention.name}`}
+              label={t("Link in {note}", { note: mention.name })}
               onPress={() => onLink(mention)}
             >
-              Link
+              {t("Link", { context: "verb" })}
             </Button>
           )}
         </li>

@@ -5,8 +5,10 @@
 import { useCallback, useState } from "react";
 import { ShieldCheck } from "lucide-react";
 import type { MemberId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import type { MemberRow } from "../../runtime/api/members.ts";
 import type { Space } from "../../runtime/api/space.ts";
+import { rich } from "../../ui/rich.tsx";
 import { QrCode } from "../../ui/qr-code.tsx";
 import { useApp, useSpace } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -38,14 +40,17 @@ export function CompareDialog({
   const digits = asked.kind === "open" ? asked.value : undefined;
   if (member === undefined) {
     return (
-      <Dialog title="Safety number of all members" size="wide" onClose={onClose}>
+      <Dialog title={t("Safety number of all members")} size="wide" onClose={onClose}>
         <div className="dialog-content">
           <p>
-            Read this number to each other. Everyone with the same number sees the same members,
-            keys and roles.
+            {t(
+              "Read this number to each other. Everyone with the same number sees the same members, keys and roles.",
+            )}
           </p>
           <Digits digits={digits} />
-          <p className="panel-quiet">It changes when someone joins, leaves or changes role.</p>
+          <p className="panel-quiet">
+            {t("It changes when someone joins, leaves or changes role.")}
+          </p>
         </div>
       </Dialog>
     );
@@ -53,14 +58,20 @@ export function CompareDialog({
   if (row === undefined) return null;
   const isKnown = asked.kind !== "open" || digits !== undefined;
   return (
-    <Dialog title={`Safety number with ${row.name}`} size="wide" onClose={onClose}>
+    <Dialog
+      title={t("Safety number with {name}", { name: row.name })}
+      size="wide"
+      onClose={onClose}
+    >
       <div className="dialog-content">
         {isKnown ? (
           <>
             <Namesake member={row} />
             <p>
-              Compare this number with <bdi>{row.name}</bdi> in person or on a call. If it matches,
-              this member is who you think they are and no one is intercepting your messages.
+              {t(
+                "Compare this number with {name} in person or on a call. If it matches, this member is who you think they are and no one is intercepting your messages.",
+                { name: row.name },
+              )}
             </p>
             <div className="safety">
               <Digits digits={digits} />
@@ -70,7 +81,7 @@ export function CompareDialog({
           </>
         ) : (
           <p>
-            The safety number will be available once <bdi>{row.name}</bdi> has joined.
+            {t("The safety number will be available once {name} has joined.", { name: row.name })}
           </p>
         )}
       </div>
@@ -84,8 +95,8 @@ function Code({ digits }: { readonly digits: string }) {
   const link = compareLink(location.origin, me.member, digits);
   return (
     <figure className="safety-code">
-      <QrCode text={link} label="QR code of this safety number" />
-      <figcaption>Or let them scan this with their phone’s camera.</figcaption>
+      <QrCode text={link} label={t("QR code of this safety number")} />
+      <figcaption>{t("Or let them scan this with their phone’s camera.")}</figcaption>
     </figure>
   );
 }
@@ -106,7 +117,12 @@ function Namesake({ member }: { readonly member: MemberRow }) {
 function Digits({ digits }: { readonly digits: string | undefined }) {
   const groups = digits?.match(/\d{5}/gu) ?? [];
   return (
-    <p className="safety-digits" aria-busy={digits === undefined} data-testid="safety-number">
+    <p
+      className="safety-digits"
+      dir="ltr"
+      aria-busy={digits === undefined}
+      data-testid="safety-number"
+    >
       {groups.map((group, at) => (
         // Two groups can be equal, so the position is the key.
         <span key={at}>{group} </span>
@@ -118,23 +134,21 @@ function Digits({ digits }: { readonly digits: string | undefined }) {
 function Verdict({ space, member }: { readonly space: Space; readonly member: MemberRow }) {
   const { id, name, isVerified } = member;
   const set = (to: boolean) =>
-    attempt(space.setVerified(id, to), "That could not be saved. Please try again.");
+    attempt(space.setVerified(id, to), t("That could not be saved. Please try again."));
   return (
     <>
       {isVerified && (
         <p className="safety-same">
           <ShieldCheck aria-hidden />
-          <span>
-            <bdi>{name}</bdi> is marked as verified on all your devices.
-          </span>
+          <span>{t("{name} is marked as verified on all your devices.", { name })}</span>
         </p>
       )}
       <div className="dialog-actions">
         {isVerified ? (
-          <Button onPress={() => set(false)}>Clear verification</Button>
+          <Button onPress={() => set(false)}>{t("Clear verification")}</Button>
         ) : (
           <Button look="primary" startsFocused onPress={() => set(true)}>
-            Mark as verified
+            {t("Mark as verified")}
           </Button>
         )}
       </div>
@@ -150,7 +164,7 @@ export function ComparedDialog({ link, onClose }: CloseProps & { readonly link: 
   if (asked.kind === "failed") throw asked.error;
   if (asked.kind === "opening") return null;
   return (
-    <Dialog title="Safety number" onClose={onClose}>
+    <Dialog title={t("Safety number")} onClose={onClose}>
       <div className="dialog-content">
         <Outcome compared={asked.value} onClose={onClose} />
       </div>
@@ -168,14 +182,16 @@ function Outcome({ compared, onClose }: CloseProps & { readonly compared: Compar
           <p className="safety-same">
             <ShieldCheck aria-hidden />
             <span>
-              The numbers match. If <bdi>{member.name}</bdi> showed you this code, no one is
-              intercepting your messages.
+              {t(
+                "The numbers match. If {name} showed you this code, no one is intercepting your messages.",
+                { name: member.name },
+              )}
             </span>
           </p>
           <div className="dialog-actions">
             {isSaved ? (
               <Button look="primary" startsFocused onPress={onClose}>
-                Done
+                {t("Done")}
               </Button>
             ) : (
               <Button
@@ -183,10 +199,10 @@ function Outcome({ compared, onClose }: CloseProps & { readonly compared: Compar
                 startsFocused
                 onPress={() => {
                   const keeping = space.setVerified(member.id, true).then(() => setSaved(true));
-                  attempt(keeping, "That could not be saved. Please try again.");
+                  attempt(keeping, t("That could not be saved. Please try again."));
                 }}
               >
-                Mark as verified
+                {t("Mark as verified")}
               </Button>
             )}
           </div>
@@ -198,9 +214,10 @@ function Outcome({ compared, onClose }: CloseProps & { readonly compared: Compar
         <p className="safety-notice" role="alert">
           <Shape of="alert" />
           <span>
-            The numbers do <b>not</b> match. <bdi>{compared.member.name}</bdi> has different keys
-            for you, so someone may be intercepting your messages. Do not share anything
-            confidential here, and tell an owner of the space.
+            {rich(
+              "The numbers do <b>not</b> match. {name} has different keys for you, so someone may be intercepting your messages. Do not share anything confidential here, and tell an owner of the space.",
+              { name: compared.member.name, b: <b /> },
+            )}
           </span>
         </p>
       );
@@ -209,12 +226,13 @@ function Outcome({ compared, onClose }: CloseProps & { readonly compared: Compar
         <p className="safety-notice" role="alert">
           <Shape of="alert" />
           <span>
-            This code does not match anyone in your spaces. The person who showed it is not the
-            member you expect, or is using a device they have not linked.
+            {t(
+              "This code does not match anyone in your spaces. The person who showed it is not the member you expect, or is using a device they have not linked.",
+            )}
           </span>
         </p>
       );
     case "no code":
-      return <p>This code is invalid. Scan it again.</p>;
+      return <p>{t("This code is invalid. Scan it again.")}</p>;
   }
 }

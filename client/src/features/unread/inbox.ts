@@ -1,4 +1,5 @@
 /** Orders the mentions of the user and describes where each was written. */
+import { t } from "../../language/t.ts";
 import type { ChannelNews, ConversationRow, Mention } from "../../runtime/api/chat.ts";
 
 /**
@@ -24,9 +25,11 @@ export function mentionLocationText(
   name: string,
   conversation: Pick<ConversationRow, "kind" | "others" | "gone"> | undefined,
 ): string {
-  if (conversation?.kind !== "direct") return `in ${name}`;
+  if (conversation?.kind !== "direct") return t("in {channel}", { channel: name });
   const { others, gone } = conversation;
-  return others.length + gone.length > 1 ? `in your conversation with ${name}` : "to you";
+  return others.length + gone.length > 1
+    ? t("in your conversation with {names}", { names: name })
+    : t("to you");
 }
 
 /** @public Former names, for programs written against earlier releases. */

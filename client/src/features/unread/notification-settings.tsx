@@ -1,5 +1,6 @@
 /** The notification settings: whether this device notifies, previews, and quiet hours. */
 import { useEffect, useState } from "react";
+import { t } from "../../language/t.ts";
 import {
   deviceKey,
   type DeviceNotifies,
@@ -19,7 +20,7 @@ import type { NotifyPermission } from "../../platform/ports.ts";
 import { PushSettings } from "./push-settings.tsx";
 import "./notification-settings.css";
 
-const notSaved = "The setting could not be saved.";
+const notSaved = t("The setting could not be saved.");
 const night: QuietHours = { from: "22:00", to: "07:00" };
 
 export function NotificationSettings() {
@@ -36,12 +37,12 @@ export function NotificationSettings() {
     if ((await ask()) === "granted") await set("text");
   };
   const setQuiet = (hours: QuietHours | undefined) =>
-    attempt(app.setSetting(quietKey, quietValue(hours)), "The quiet hours could not be saved.");
+    attempt(app.setSetting(quietKey, quietValue(hours)), t("The quiet hours could not be saved."));
   return (
     <>
       <div className="field">
         <Switch isOn={isOn} onChange={(on) => attempt(switchTo(on), notSaved)}>
-          Notify me on this device
+          {t("Notify me on this device")}
         </Switch>
         <p className="field-hint" aria-live="polite">
           {hintFor(permission)}
@@ -51,18 +52,18 @@ export function NotificationSettings() {
             isOn={notifies === "text"}
             onChange={(shows) => attempt(set(shows ? "text" : "names"), notSaved)}
           >
-            Show message previews
+            {t("Show message previews")}
           </Switch>
         )}
         {isOn && me !== undefined && <PushSettings device={me.device} />}
       </div>
       <div className="field">
         <Switch isOn={quiet !== undefined} onChange={(on) => setQuiet(on ? night : undefined)}>
-          Quiet hours
+          {t("Quiet hours")}
         </Switch>
         {quiet !== undefined && <Hours kept={quiet} onChange={setQuiet} />}
         <p className="field-hint">
-          Pause notifications on all your devices. Messages still arrive as unread.
+          {t("Pause notifications on all your devices. Messages still arrive as unread.")}
         </p>
       </div>
     </>
@@ -100,8 +101,14 @@ function Hours({ kept, onChange }: HoursProps) {
         if (!currentTarget.contains(relatedTarget)) setTyped(undefined);
       }}
     >
-      <label>From{field("from")}</label>
-      <label>to{field("to")}</label>
+      <label>
+        {t("From", { context: "start time" })}
+        {field("from")}
+      </label>
+      <label>
+        {t("to", { context: "end time" })}
+        {field("to")}
+      </label>
     </div>
   );
 }
@@ -137,12 +144,16 @@ function usePermission() {
 function hintFor(permission: NotifyPermission | "asked" | undefined): string {
   switch (permission) {
     case "denied":
-      return "Your browser blocks notifications for this site. Allow them in the site settings next to the address bar, then turn this on again.";
+      return t(
+        "Your browser blocks notifications for this site. Allow them in the site settings next to the address bar, then turn this on again.",
+      );
     case "missing":
-      return "Notifications are unavailable in this browser or private window. On an iPhone or iPad, install Skein first: Share, then Add to Home Screen.";
+      return t(
+        "Notifications are unavailable in this browser or private window. On an iPhone or iPad, install Skein first: Share, then Add to Home Screen.",
+      );
     case "asked":
-      return "Your browser needs your permission. Turn this on again and choose Allow.";
+      return t("Your browser needs your permission. Turn this on again and choose Allow.");
     default:
-      return "Get notified of new messages while Skein is in the background.";
+      return t("Get notified of new messages while Skein is in the background.");
   }
 }

@@ -4,6 +4,7 @@
  */
 import { useEffect } from "react";
 import { Bell, X } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { oncePerDevice } from "../../platform/once.ts";
 import { deviceKey, deviceValue } from "../../model/settings/notify-settings.ts";
 import { Cell } from "../../platform/observable.ts";
@@ -43,19 +44,19 @@ export function NotifyOffer() {
     const me = app.me.get();
     const isOn = (await app.notifyPermission(true)) === "granted" && me !== undefined;
     if (isOn) await app.setSetting(deviceKey(me.device), deviceValue("text"));
-    showNotice(isOn ? "Notifications are on for this device." : "Notifications stay off.", {
-      label: "Settings",
+    showNotice(isOn ? t("Notifications are on for this device.") : t("Notifications stay off."), {
+      label: t("Settings"),
       run: () => show({ kind: "settings", section: "notifications" }),
     });
   };
   return (
     <BarLine>
       <Bell size={16} aria-hidden />
-      <span className="trouble-words">Get notified of new messages?</span>
-      <Button size="small" onPress={() => attempt(switchOn(), "That could not be saved.")}>
-        Notify me
+      <span className="trouble-words">{t("Get notified of new messages?")}</span>
+      <Button size="small" onPress={() => attempt(switchOn(), t("That could not be saved."))}>
+        {t("Notify me")}
       </Button>
-      <IconButton label="No notifications" onPress={() => offer.set("over")}>
+      <IconButton label={t("No notifications")} onPress={() => offer.set("over")}>
         <X aria-hidden />
       </IconButton>
     </BarLine>

@@ -1,5 +1,6 @@
 /** The link to the Unread page, with the number of unread mentions. */
 import { Inbox } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { useSpace } from "../common/app-context.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { pathOf, type Place } from "../../model/places/place.ts";
@@ -17,11 +18,16 @@ export function UnreadLink({ place }: { readonly place: Place }) {
         {...(isCurrent && { "aria-current": "page" as const })}
       >
         <Inbox aria-hidden />
-        <span className={`row-label${news.length > 0 ? " row-unread" : ""}`}>Unread</span>
+        <span className={`row-label${news.length > 0 ? " row-unread" : ""}`}>{t("Unread")}</span>
         {mentions > 0 && (
           <span className="row-count">
             @{mentions > 99 ? "99+" : mentions}
-            <span className="visually-hidden"> mentions of you</span>
+            <span className="visually-hidden">
+              {" "}
+              {t("{count, plural, one {mentions of you} other {mentions of you}}", {
+                count: mentions,
+              })}
+            </span>
           </span>
         )}
       </a>

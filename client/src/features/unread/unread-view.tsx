@@ -1,5 +1,6 @@
 /** The page that lists everything unread in a space. */
 import { Inbox } from "lucide-react";
+import { t } from "../../language/t.ts";
 import { useSpace } from "../common/app-context.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { WhileAway } from "./while-away.tsx";
@@ -10,12 +11,12 @@ export function UnreadView() {
     <>
       <header className="bar">
         <Inbox className="bar-icon" aria-hidden />
-        <h1 className="bar-title">Unread</h1>
+        <h1 className="bar-title">{t("Unread")}</h1>
       </header>
       <div className="away-page">
         {news.length === 0 ? (
           <p className="panel-quiet">
-            You’re all caught up. New messages and mentions will appear here.
+            {t("You’re all caught up. New messages and mentions will appear here.")}
           </p>
         ) : (
           <WhileAway />

@@ -1,3 +1,5 @@
+import { t } from "../../language/t.ts";
+
 /** The badge with an unread count. */
 export interface UnreadProps {
   readonly count: number;
@@ -10,7 +12,10 @@ export function Unread({ count, isQuiet = false }: UnreadProps) {
   return (
     <span className={`row-count${isQuiet ? " row-count-quiet" : ""}`}>
       {count > 99 ? "99+" : count}
-      <span className="visually-hidden"> unread</span>
+      <span className="visually-hidden">
+        {" "}
+        {t("{count, plural, one {unread} other {unread}}", { count })}
+      </span>
     </span>
   );
 }

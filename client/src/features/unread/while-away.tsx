@@ -5,13 +5,15 @@
 import { useEffect, type ReactNode } from "react";
 import { Hash, MessageSquare } from "lucide-react";
 import type { MemberId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { threadInList } from "../common/between.ts";
 import { messageJumpRequest } from "../common/sought-message.ts";
 import type { ChannelNews } from "../../runtime/api/chat.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
+import { rich } from "../../ui/rich.tsx";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
-import { counted, formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { formatTimeAgo } from "../../ui/time-words.ts";
 import { mentionsInOrder, mentionLocationText } from "./inbox.ts";
@@ -35,10 +37,11 @@ export function WhileAway() {
   const conversationOf = ({ conversation }: Place) =>
     conversations.find((row) => row.space === conversation);
   const noteTitle = ({ channel, conversation }: Place): string =>
-    (app.space(conversation ?? space.tag) ?? space).noteCommentedIn(channel)?.title || "Untitled";
+    (app.space(conversation ?? space.tag) ?? space).noteCommentedIn(channel)?.title ||
+    t("Untitled");
   const channelName = (place: Place) => {
     const { channel, conversation, note } = place;
-    if (note !== undefined) return `comments on ${noteTitle(place)}`;
+    if (note !== undefined) return t("comments on {note}", { note: noteTitle(place) });
     return conversation === undefined
       ? `#${channels.find(({ id }) => id === channel)?.name ?? ""}`
       : (conversationOf(place)?.name ?? "");
@@ -47,7 +50,19 @@ export function WhileAway() {
     const copy = conversation && app.space(conversation);
     const isOfGuests = copy?.guestNote?.get() !== undefined;
     const name = (isOfGuests ? copy.authors() : members).find(({ id }) => id === member)?.name;
-    return isOfGuests && name ? `${name} (guest)` : (name ?? "somebody");
+    return isOfGuests && name ? t("{name} (guest)", { name }) : (name ?? t("somebody"));
+  };
+  const mentionLine = (author: string, of: Place, isTask = false): ReactNode => {
+    const name = <bdi className="away-name">{author}</bdi>;
+    if (of.note === undefined)
+      return (
+        <>
+          {name} <bdi>{mentionLocationText(channelName(of), conversationOf(of))}</bdi>
+        </>
+      );
+    return isTask
+      ? rich("{name} assigned you a task in {note}", { name, note: noteTitle(of) })
+      : rich("{name} in comments on {note}", { name, note: noteTitle(of) });
   };
   const mentions = mentionsInOrder(news);
   // An assignment is stored as a comment, but is listed only as a mention.
@@ -59,7 +74,7 @@ export function WhileAway() {
       {mentions.length > 0 && (
         <section aria-labelledby="away-mentions">
           <h2 id="away-mentions" className="away-title">
-            Mentions of you
+            {t("Mentions of you")}
           </h2>
           <ul>
             {mentions
@@ -72,16 +87,7 @@ export function WhileAway() {
                   message={message}
                 >
                   <span className="text-aside">
-                    <bdi className="away-name">{memberName(author, of)}</bdi>{" "}
-                    <bdi>
-                      {isTask && of.note
-                        ? `assigned you a task in ${noteTitle(of)}`
-                        : mentionLocationText(
-                            channelName(of),
-                            of.note ? undefined : conversationOf(of),
-                          )}
-                    </bdi>
-                    , {formatTimeAgo(atMs, nowMs)}
+                    {mentionLine(memberName(author, of), of, isTask)}, {formatTimeAgo(atMs, nowMs)}
                   </span>
                   <bdi className="away-excerpt">{excerpt}</bdi>
                 </Line>
@@ -89,14 +95,16 @@ export function WhileAway() {
           </ul>
           {mentions.length > mentionsMax && (
             <p className="text-aside">
-              {counted(mentions.length - mentionsMax, "more")} in the channels below.
+              {t("{count, plural, one {# more} other {# more}} in the channels below.", {
+                count: mentions.length - mentionsMax,
+              })}
             </p>
           )}
         </section>
       )}
       <section aria-labelledby="away-channels" hidden={summaries.length === 0}>
         <h2 id="away-channels" className="away-title">
-          While you were away
+          {t("While you were away")}
         </h2>
         <ul>
           {summaries.map((each) => (
@@ -114,8 +122,10 @@ export function WhileAway() {
             >
               <bdi className="away-name">{channelName(each).replace(/^#/u, "")}</bdi>
               <span className="text-aside">
-                {amount(each)} {each.authors.length > 0 && "by "}
-                <bdi>{formatNames(each.authors.map(({ member }) => memberName(member, each)))}</bdi>
+                {amount(
+                  each,
+                  formatNames(each.authors.map(({ member }) => memberName(member, each))),
+                )}
               </span>
             </Line>
           ))}
@@ -125,10 +135,25 @@ export function WhileAway() {
   );
 }
 
-function amount({ count, isMore, authors, note }: ChannelNews): string {
-  const amounts = counted(count, note === undefined ? "message" : "comment");
-  if (authors.length === 0) return `${amounts}, still syncing`;
-  return `${isMore ? "More than " : ""}${amounts}`;
+function amount({ count, isMore, authors, note }: ChannelNews, names: string): string {
+  if (note !== undefined) {
+    if (authors.length === 0)
+      return t("{count, plural, one {# comment} other {# comments}}, still syncing", { count });
+    return isMore
+      ? t("More than {count, plural, one {# comment} other {# comments}} by {names}", {
+          count,
+          names,
+        })
+      : t("{count, plural, one {# comment} other {# comments}} by {names}", { count, names });
+  }
+  if (authors.length === 0)
+    return t("{count, plural, one {# message} other {# messages}}, still syncing", { count });
+  return isMore
+    ? t("More than {count, plural, one {# message} other {# messages}} by {names}", {
+        count,
+        names,
+      })
+    : t("{count, plural, one {# message} other {# messages}} by {names}", { count, names });
 }
 
 interface LineProps {

@@ -17,6 +17,7 @@ const boldName = (author: string, fallback: string): string =>
 export const importedHeader = (author: string, source: ChatSource): string =>
   `${boldName(author, source)} (imported from ${source})`;
 
+// Untranslated: stored, and translated for display in markers.ts.
 export const guestHeader = (author: string): string =>
   `${boldName(author, "Guest")} (via guest link)`;
 

@@ -3,9 +3,12 @@
  * screen. So it contains only the author, the place, and one line of the newest message if the user
  * allows that.
  */
-import { counted, formatNames } from "../text/list-words.ts";
+import { english, t as translate } from "../../language/t.ts";
+import type { Translator } from "../../language/translator.ts";
+import { formatNames } from "../text/list-words.ts";
 import { assignedTask } from "./assignment.ts";
 import { messagePlainText } from "./markdown.ts";
+import { translateMarkers } from "./markers.ts";
 
 export interface Notified {
   /** Undefined while the channel's name is unknown. */
@@ -33,44 +36,120 @@ export interface Notified {
 /** The length limit in UTF-16 units. Systems show two or three lines. */
 const unitsMax = 160;
 
-export function notificationText(about: Notified): {
+interface NotificationText {
   readonly title: string;
   readonly body: string;
-} {
-  const { messages, count, isMore, showsText } = about;
-  const place = describePlace(about);
-  const isOfTwo = about.isDirect === true && about.isGroup !== true;
-  const newest = messages.at(-1);
-  const author = newest?.author || "Somebody";
-  const text = showsText && newest ? lineOf(assignedTask(newest.text) ?? newest.text) : "";
-  const areTasks = messages.every((each) => each.author === author && assignedTask(each.text));
-  if (about.note !== undefined && newest !== undefined && areTasks) {
-    const tasks = messages.length === 1 ? "a task" : counted(messages.length, "task");
-    const note = about.space === undefined ? about.note : `${about.note}, ${about.space}`;
-    return { title: `${author} assigned you ${tasks} in ${note}`, body: text };
-  }
-  if (count <= 1) {
-    if (isOfTwo) return { title: author, body: text };
-    const does = newest?.namesMe === true ? `${author} mentioned you` : author;
-    return { title: `${does} in ${place}`, body: text };
-  }
-  const many = isMore
-    ? `More than ${count.toLocaleString("en-GB")} messages`
-    : counted(count, "message");
-  const names = [...new Set(messages.map((message) => message.author || "Somebody"))];
-  const body = text === "" ? formatNames(names) : `${author}: ${text}`;
-  if (isOfTwo) return { title: `${many} from ${about.channel}`, body };
-  const mention = messages.findLast(({ namesMe }) => namesMe);
-  if (mention === undefined) return { title: `${many} in ${place}`, body };
-  const who = mention.author || "Somebody";
-  return { title: `${who} mentioned you in ${place} (${many.toLowerCase()})`, body };
 }
 
-function describePlace({ channel, note, space, isDirect }: Notified): string {
-  if (isDirect === true) return `your conversation with ${channel}`;
-  const named = channel === undefined ? "a new channel" : `#${channel}`;
-  const place = note === undefined ? named : `comments on ${note}`;
+type Translate = Translator["t"];
+
+export const notificationText = (about: Notified): NotificationText =>
+  textIn(translate, about, translateMarkers);
+
+/** Always English, because the receiver translates it (push-titles.ts). */
+export const pushText = (about: Notified): NotificationText =>
+  textIn(english.t, about, (text) => text);
+
+function textIn(t: Translate, about: Notified, shown: (text: string) => string): NotificationText {
+  const { messages, count, isMore, showsText } = about;
+  const name = placeName(t, about);
+  const newest = messages.at(-1);
+  const author = newest?.author || t("Somebody");
+  const text = showsText && newest ? lineOf(assignedTask(newest.text) ?? shown(newest.text)) : "";
+  const areTasks = messages.every((each) => each.author === author && assignedTask(each.text));
+  if (about.note !== undefined && newest !== undefined && areTasks) {
+    const title = t(
+      "{author} assigned you {count, plural, =1 {a task} one {# task} other {# tasks}} in {note}",
+      { author, count: messages.length, note: name },
+    );
+    return { title, body: text };
+  }
+  const isOfTwo = about.isDirect === true && about.isGroup !== true;
+  const mention = isOfTwo ? undefined : messages.findLast(({ namesMe }) => namesMe);
+  const titles = titlesIn(t, about, name, (mention ?? newest)?.author || t("Somebody"));
+  if (count <= 1) return { title: mention ? titles.mention : titles.one, body: text };
+  const names = [...new Set(messages.map((message) => message.author || t("Somebody")))];
+  const body = text === "" ? formatNames(names) : t("{author}: {text}", { author, text });
+  if (mention === undefined) return { title: isMore ? titles.more : titles.many, body };
+  const title = isMore
+    ? t("{title} (more than {count, plural, one {# message} other {# messages}})", {
+        title: titles.mention,
+        count,
+      })
+    : t("{title} ({count, plural, one {# message} other {# messages}})", {
+        title: titles.mention,
+        count,
+      });
+  return { title, body };
+}
+
+function placeName(t: Translate, { channel, note, space, isDirect }: Notified): string {
+  if (isDirect === true) return channel ?? "";
+  const named = channel === undefined ? t("a new channel") : `#${channel}`;
+  const place = note === undefined ? named : note || t("Untitled");
   return space === undefined ? place : `${place}, ${space}`;
+}
+
+function titlesIn(
+  t: Translate,
+  { note, isDirect, isGroup, count }: Notified,
+  name: string,
+  author: string,
+): Record<"one" | "mention" | "many" | "more", string> {
+  if (isDirect === true && isGroup !== true) {
+    return {
+      one: author,
+      mention: author,
+      many: t("{count, plural, one {# message} other {# messages}} from {name}", { count, name }),
+      more: t("More than {count, plural, one {# message} other {# messages}} from {name}", {
+        count,
+        name,
+      }),
+    };
+  }
+  if (isDirect === true) {
+    return {
+      one: t("{author} in your conversation with {names}", { author, names: name }),
+      mention: t("{author} mentioned you in your conversation with {names}", {
+        author,
+        names: name,
+      }),
+      many: t(
+        "{count, plural, one {# message} other {# messages}} in your conversation with {names}",
+        { count, names: name },
+      ),
+      more: t(
+        "More than {count, plural, one {# message} other {# messages}} in your conversation with {names}",
+        { count, names: name },
+      ),
+    };
+  }
+  if (note !== undefined) {
+    return {
+      one: t("{author} in comments on {note}", { author, note: name }),
+      mention: t("{author} mentioned you in comments on {note}", { author, note: name }),
+      many: t("{count, plural, one {# message} other {# messages}} in comments on {note}", {
+        count,
+        note: name,
+      }),
+      more: t(
+        "More than {count, plural, one {# message} other {# messages}} in comments on {note}",
+        { count, note: name },
+      ),
+    };
+  }
+  return {
+    one: t("{author} in {channel}", { author, channel: name }),
+    mention: t("{author} mentioned you in {channel}", { author, channel: name }),
+    many: t("{count, plural, one {# message} other {# messages}} in {channel}", {
+      count,
+      channel: name,
+    }),
+    more: t("More than {count, plural, one {# message} other {# messages}} in {channel}", {
+      count,
+      channel: name,
+    }),
+  };
 }
 
 function lineOf(text: string): string {

@@ -1,7 +1,7 @@
 /** Separates a poll's votes, which are reactions with an option's emoji, from other reactions. */
 import { isVote, type Poll } from "@skein/shared/chat/poll.ts";
 import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
-import { counted } from "../text/list-words.ts";
+import { english } from "../../language/t.ts";
 
 interface Reaction {
   readonly emoji: string;
@@ -28,11 +28,12 @@ export const pollResults = ({
 export const reactionsBesideVotes = ({ poll, reactions }: Polled): readonly Reaction[] =>
   reactions.filter(({ emoji }) => !isVote(poll, emoji));
 
-/** A message's text. For a poll, a record of its results so far. */
-export function textWithResults(message: Polled): string {
+/** A message's text. For a poll, a record of its results so far, in English unless `t` is given. */
+export function textWithResults(message: Polled, t = english.t): string {
   if (message.poll === undefined) return message.text;
   const results = pollResults(message).map(
-    ({ emoji, text, names }) => `${emoji} ${text} (${counted(names.length, "vote")})`,
+    ({ emoji, text, names }) =>
+      `${emoji} ${text} (${t("{count, plural, one {# vote} other {# votes}}", { count: names.length })})`,
   );
   return [message.text.slice(0, message.text.indexOf("\n")), ...results].join("\n");
 }

@@ -1,5 +1,6 @@
 /** The members that `@` can mention, each under a label that tells namesakes apart. */
 import type { MemberId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 
 export interface RosterMember {
   readonly id: MemberId;
@@ -60,7 +61,7 @@ export class Roster {
   hint(label: string): string | undefined {
     const [member] = this.called(label);
     if (member === undefined || member.label === member.name) return undefined;
-    if (member.isMe) return "you";
-    return this.called(member.name)[0] === member ? "joined first" : "joined later";
+    if (member.isMe) return t("you");
+    return this.called(member.name)[0] === member ? t("joined first") : t("joined later");
   }
 }

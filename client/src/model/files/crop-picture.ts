@@ -1,4 +1,5 @@
 /** Turns a chosen image into a small square JPEG. Only its pixels are copied, so no metadata is. */
+import { t } from "../../language/t.ts";
 import { headBytes, pictureKind } from "./picture-kind.ts";
 import { pictureBytesMax } from "./profile-picture.ts";
 
@@ -15,18 +16,18 @@ export interface Crop {
 
 /** Resolves with the upright image, or with a message for the user. */
 export async function openImage(file: Blob): Promise<ImageBitmap | string> {
-  if (file.size > fileBytesMax) return "This file is too large. Choose an image under 50 MB.";
+  if (file.size > fileBytesMax) return t("This file is too large. Choose an image under 50 MB.");
   let isHeic = false;
   try {
     const head = new Uint8Array(await file.slice(0, headBytes).arrayBuffer());
     if (pictureKind(head) === undefined && pictureKind(head, Infinity) !== undefined)
-      return "This image is too large. Choose one of at most 64 megapixels.";
+      return t("This image is too large. Choose one of at most 64 megapixels.");
     isHeic = /^ftyp(hei|hev|mif1)/u.test(new TextDecoder().decode(head.subarray(4, 12)));
     return await createImageBitmap(file);
   } catch {
     return isHeic
-      ? "This browser cannot open HEIC photos. Save the photo as a JPEG and choose that."
-      : "This file is damaged or is not a supported image. Choose a JPEG, PNG, WebP or GIF.";
+      ? t("This browser cannot open HEIC photos. Save the photo as a JPEG and choose that.")
+      : t("This file is damaged or is not a supported image. Choose a JPEG, PNG, WebP or GIF.");
   }
 }
 
@@ -38,6 +39,7 @@ export function drawCrop(
   image: ImageBitmap,
   crop: Crop,
 ): void {
+  // Untranslated: for developers.
   if (!context) throw new Error("The browser could not create a canvas.");
   const side = cropSide(image, crop);
   const [left, top] = [(image.width - side) * crop.x, (image.height - side) * crop.y];
@@ -56,5 +58,6 @@ export async function encodeCrop(image: ImageBitmap, crop: Crop): Promise<Uint8A
     const jpeg = await canvas.convertToBlob({ type: "image/jpeg", quality });
     if (jpeg.size <= pictureBytesMax) return new Uint8Array(await jpeg.arrayBuffer());
   }
+  // Untranslated: for developers.
   throw new RangeError("The picture could not be compressed enough.");
 }

@@ -1,44 +1,47 @@
 /** Status messages for file transfers that are running or stalled. */
 import type { StallReason, Transfer } from "@skein/shared/device/file-transfers.ts";
+import { t } from "../../language/t.ts";
 import { formatBytes } from "../text/list-words.ts";
 import { isVoice } from "./voice.ts";
 
 export function describeTransfer({ way, bytes, size, stands }: Transfer): string {
   if (stands !== undefined) return describeStall(stands, way);
   const share = size === 0 ? 0 : Math.floor((100 * bytes) / size);
-  return `${way === "out" ? "Sending" : "Downloading"}, ${share} % of ${formatBytes(size)}`;
+  return way === "out"
+    ? t("Sending, {percent} % of {size}", { percent: share, size: formatBytes(size) })
+    : t("Downloading, {percent} % of {size}", { percent: share, size: formatBytes(size) });
 }
 
 export function describeStall(stands: StallReason, way: Transfer["way"]): string {
   switch (stands) {
     case "offline":
       return way === "out"
-        ? "Only on this device: will upload when connected"
-        : "Will download when connected";
+        ? t("Only on this device: will upload when connected")
+        : t("Will download when connected");
     case "nowhere":
-      return "Will download when someone who has it is online";
+      return t("Will download when someone who has it is online");
     case "no room there":
-      return "File storage on the relay is full: ask its operator to raise the limit";
+      return t("File storage on the relay is full: ask its operator to raise the limit");
     case "refused":
-      return "The relay rejected this file because an owner deleted it";
+      return t("The relay rejected this file because an owner deleted it");
     case "read only":
-      return "You have read-only access: will upload when you can write again";
+      return t("You have read-only access: will upload when you can write again");
     case "disk fails":
-      return "This device’s storage is not responding: retrying";
+      return t("This device’s storage is not responding: retrying");
     case "no room here":
-      return "Not enough storage on this device";
+      return t("Not enough storage on this device");
     case "damaged":
-      return "Damaged on this device: attach the file again";
+      return t("Damaged on this device: attach the file again");
   }
 }
 
 const controls = /[\p{Cc}\p{Bidi_Control}]/gu;
 
 /** Removes control and bidirectional characters, which could make a file name look like another. */
-export const plainName = (name: string): string => name.replaceAll(controls, "") || "File";
+export const plainName = (name: string): string => name.replaceAll(controls, "") || t("File");
 
 export const fileLabel = (name: string): string =>
-  isVoice(name) ? "Voice message" : plainName(name);
+  isVoice(name) ? t("Voice message") : plainName(name);
 
 /** @public Former names, for programs written against earlier releases. */
 export { describeTransfer as transferWords, describeStall as standstillWords };

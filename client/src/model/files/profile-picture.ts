@@ -19,6 +19,7 @@ const isSmallJpeg = (bytes: Uint8Array): boolean =>
 export function encodePicture(sinceMs: number, jpeg: Uint8Array | undefined): string {
   if (jpeg !== undefined && !isSmallJpeg(jpeg))
     throw new RangeError(
+      // Untranslated: only programs can pass such a picture.
       `A picture must be a JPEG of at most ${pictureBytesMax} bytes and one megapixel.`,
     );
   return `1 ${Math.floor(sinceMs)} ${btoa(String.fromCharCode(...(jpeg ?? [])))}`;

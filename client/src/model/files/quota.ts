@@ -1,11 +1,15 @@
 /** Describes a relay's quotas and expiry policy to members. */
 import type { Quota, StorageUsage } from "@skein/shared/protocol/relay-storage.ts";
-import { formatBytes, counted } from "../text/list-words.ts";
+import { t } from "../../language/t.ts";
+import { formatBytes } from "../text/list-words.ts";
 
 /** Highest first. A dismissed warning returns at the next level. */
 const warningPercents = [95, 80];
 
-export const quotaLabels = { files: "Files and snapshots", data: "Notes and messages" } as const;
+export const quotaLabels = {
+  files: t("Files and snapshots"),
+  data: t("Notes and messages"),
+} as const;
 export const quotaKinds = ["files", "data"] as const;
 
 export const percentUsed = ({ usedBytes, maxBytes }: Quota): number =>
@@ -17,23 +21,31 @@ export const warningLevel = (quota: Quota): number | undefined =>
 
 export const quotaText = (quota: Quota): string =>
   quota.maxBytes === null
-    ? `${formatBytes(quota.usedBytes)}, no limit`
-    : `${formatBytes(quota.usedBytes)} of ${formatBytes(quota.maxBytes)} (${percentUsed(quota)}%)`;
+    ? t("{size}, no limit", { size: formatBytes(quota.usedBytes) })
+    : t("{size} of {limit} ({percent}%)", {
+        size: formatBytes(quota.usedBytes),
+        limit: formatBytes(quota.maxBytes),
+        percent: percentUsed(quota),
+      });
 
 export function policyText({ idleSpaceDays, idleFileDays }: StorageUsage): string {
-  const rule = (days: number | null, what: string): string[] =>
-    days === null
-      ? []
-      : [`If no member connects for ${counted(days, "day")}, the relay deletes ${what}.`];
   const rules = [
-    ...rule(idleFileDays, "its copies of files and snapshots"),
-    ...rule(idleSpaceDays, "its copy of all messages, notes and files"),
-  ];
+    idleFileDays !== null &&
+      t(
+        "If no member connects for {count, plural, one {# day} other {# days}}, the relay deletes its copies of files and snapshots.",
+        { count: idleFileDays },
+      ),
+    idleSpaceDays !== null &&
+      t(
+        "If no member connects for {count, plural, one {# day} other {# days}}, the relay deletes its copy of all messages, notes and files.",
+        { count: idleSpaceDays },
+      ),
+  ].filter(Boolean);
   if (rules.length === 0)
-    return "The relay stores everything until someone deletes it, even if nobody connects.";
+    return t("The relay stores everything until someone deletes it, even if nobody connects.");
   const recovery =
     idleSpaceDays === null
       ? []
-      : ["Your recovery words stop finding your spaces if you are away that long yourself."];
-  return [...rules, "Devices keep their copies.", ...recovery].join(" ");
+      : [t("Your recovery words stop finding your spaces if you are away that long yourself.")];
+  return [...rules, t("Devices keep their copies."), ...recovery].join(" ");
 }

@@ -309,6 +309,7 @@ export class ChannelWriter {
         continue;
       }
       const understood = understandAmendment(operation);
+      // Untranslated: for developers.
       if (understood.kind !== "known")
         throw new Error(`A committed amendment could not be decoded (${understood.kind}).`);
       this.#amendments.add([{ id, lamport, op: understood.op }]);

@@ -10,6 +10,7 @@ import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import { expiresAtMs, ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { MessageRecord } from "@skein/shared/read-models/message-rows.ts";
+import { t } from "../../language/t.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import type { Message, Quote, Reaction } from "../api/chat.ts";
 import { authorsIn, type ChannelAmendments } from "./channel-amendments.ts";
@@ -110,7 +111,7 @@ export class MessageViews {
     if (amended.isDeleted || this.#hidden.get().has(message))
       return { message, state: "deleted", authorName, text: "" };
     if (core.rules.isBlocked(author))
-      return { message, state: "here", authorName, text: "Blocked message" };
+      return { message, state: "here", authorName, text: t("Blocked message") };
     const { text } = textToShow(core, amended.versions.at(-1)?.text ?? "");
     const shownText = authoredText(
       text,

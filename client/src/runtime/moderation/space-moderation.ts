@@ -6,6 +6,7 @@ import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { blockKey, blockValue } from "../../model/settings/blocking.ts";
 import type { Moderation } from "../api/moderation.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
@@ -16,6 +17,7 @@ import { allSupportModeration } from "../messages/deletion.ts";
 import type { Settings } from "../unread/unread-flags.ts";
 import { appendDeletions, appendSteps } from "./owner-actions.ts";
 import { reconcile, refusedChanges } from "./restricted-channels.ts";
+import { restrictionNotices } from "../../model/chat/markers.ts";
 
 const pageMessages = 500;
 
@@ -28,7 +30,7 @@ export const moderationOf = (
   refusedChanges: (channel) => refusedChanges(core, catalog, channel),
   deleteMessagesOf: (member) => deleteMessagesOf(core, member),
   async setBlocked(member, isBlocked) {
-    if (member === core.me) throw new RangeError("You cannot block yourself.");
+    if (member === core.me) throw new RangeError(t("You cannot block yourself."));
     if (isBlocked === core.rules.isBlocked(member)) return;
     const records = await new SpaceRecords(core.device.kv).all();
     const earlier = records.flatMap(({ key, value }) => (value.within === undefined ? [] : [key]));
@@ -38,7 +40,7 @@ export const moderationOf = (
 
 async function requireOwner(core: SpaceCore): Promise<void> {
   await core.ready;
-  if (!core.rules.mayModerate) throw new Error("Only an owner of the space can do this.");
+  if (!core.rules.mayModerate) throw new Error(t("Only an owner of the space can do this."));
 }
 
 async function setAnnouncementOnly(
@@ -56,9 +58,7 @@ async function setAnnouncementOnly(
   await appendSteps(core, catalog, channel, isOn ? ["restrict", ...cut] : ["open"]);
   if (allSupportModeration(core)) return;
   const notice = draftPost(
-    isOn
-      ? "This channel is now announcement-only. Only owners’ messages are shown."
-      : "Everyone can post in this channel again.",
+    isOn ? restrictionNotices.on : restrictionNotices.off,
     core.device.env.clock.now(),
   );
   if (notice.kind === "ready") await core.append(channel, () => [notice.operation]);
@@ -68,7 +68,7 @@ async function deleteMessagesOf(core: SpaceCore, member: MemberId): Promise<numb
   await requireOwner(core);
   const { tag } = core;
   const { models } = core.device;
-  if ((await models.pending(tag)).length > 0) throw new Error("The history is still loading.");
+  if ((await models.pending(tag)).length > 0) throw new Error(t("The history is still loading."));
   const authors = authorsIn(core);
   let count = 0;
   for (const [channel, counts] of await models.channels(tag)) {

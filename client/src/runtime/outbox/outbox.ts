@@ -25,6 +25,7 @@ import { openOwn } from "./own-entries.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../core/device.ts";
+import { translateMarkers } from "../../model/chat/markers.ts";
 
 /**
  * Only this many of the newest entries are listed, which covers hours of note editing. The
@@ -274,7 +275,7 @@ function timeIn({ kind, payload }: RawOperation): number | undefined {
 }
 
 const excerptOf = (text: string): string =>
-  messagePlainText(withoutPollFooter(text).slice(0, readUnitsMax))
+  messagePlainText(translateMarkers(withoutPollFooter(text).slice(0, readUnitsMax)))
     .slice(0, labelUnitsMax)
     .toWellFormed();
 

@@ -23,6 +23,8 @@ import { preferencesOf, subscribedSpaceOf } from "./recipients.ts";
 import { isTemporary, requestPush } from "./relay-request.ts";
 import { PushSender } from "./sender.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
+import { language } from "../../language/t.ts";
+import { pushTexts } from "../../model/chat/push-texts.ts";
 
 interface LeaderPushOptions {
   readonly device: Device;
@@ -161,6 +163,7 @@ export class LeaderPush {
       page: platform.replica === undefined ? "/" : `/?replica=${platform.replica}`,
       shows: app.lock?.state.get().hasPassphrase === true ? "nothing" : notifies,
       spaces: keys,
+      ...(language !== "en" && { texts: this.#own?.texts ?? pushTexts() }),
       blocking: {
         secret: device.privacy.blockSecret,
         ids: [...new Set(spaces.get().flatMap(({ core }) => blockedIds(core)))],

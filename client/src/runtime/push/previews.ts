@@ -7,9 +7,8 @@ import { type AmendedMessage, signedId } from "@skein/shared/crdt/op/amendment.t
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { isOthersTask } from "../../model/chat/assignment.ts";
 import { alerted } from "../../model/chat/member-mentions.ts";
-import { notificationText } from "../../model/chat/notification-words.ts";
+import { pushText } from "../../model/chat/notification-words.ts";
 import { isQuietIn } from "../../model/settings/push-preferences.ts";
-import { formatNames } from "../../model/text/list-words.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import { textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
@@ -22,6 +21,11 @@ export interface PlannedPush {
   /** The message's entry in this device's log. */
   readonly seq: number;
   readonly preview: PushPreview;
+}
+
+function englishNames(names: readonly string[]): string {
+  const shown = names.length > 3 ? [...names.slice(0, 2), `${names.length - 2} others`] : names;
+  return new Intl.ListFormat("en-GB").format(shown);
 }
 
 /** At most one push for each recipient: messages that are sent together are announced together. */
@@ -59,9 +63,9 @@ export function planPushes(
       .filter(({ namesMe }) => namesMe || !mentionsOnly.includes(channel));
     const newest = messages.at(-1);
     if (newest === undefined) return [];
-    const text = notificationText({
-      channel: isDirect ? formatNames(names.filter((_, at) => members[at] !== member)) : row?.name,
-      note: note && (note.title.trim() || "Untitled"),
+    const text = pushText({
+      channel: isDirect ? englishNames(names.filter((_, at) => members[at] !== member)) : row?.name,
+      note: note?.title.trim(),
       isDirect,
       isGroup: members.length > 2,
       space: undefined,

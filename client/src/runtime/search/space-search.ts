@@ -27,6 +27,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { textToShow } from "../messages/mention-text.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
 import { schedulerOf } from "../core/device.ts";
+import { translateMarkers } from "../../model/chat/markers.ts";
 
 /** The number of notes indexed per step. */
 const notesPerStep = 32;
@@ -268,7 +269,10 @@ export class SpaceSearch {
       message: nameOfStamp(signed),
       authorName: author === undefined ? "" : core.nameOf(author),
       atMs: shownMs(message.timeMs),
-      excerpt: excerptAround(messagePlainText(textToShow(core, textOf(amended)).text), words),
+      excerpt: excerptAround(
+        messagePlainText(translateMarkers(textToShow(core, textOf(amended)).text)),
+        words,
+      ),
     };
   }
 

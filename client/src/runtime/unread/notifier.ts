@@ -19,6 +19,7 @@ import { postOf } from "@skein/shared/chat/post.ts";
 import { covers, mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../../language/t.ts";
 import { notificationText } from "../../model/chat/notification-words.ts";
 import { pathOf } from "../../model/places/place.ts";
 import type { SpaceSummary } from "../api/app.ts";
@@ -296,8 +297,11 @@ export class Notifier {
     return {
       title:
         askers.length === 1
-          ? `${newest.name} asks to join ${name}`
-          : `${askers.length} people ask to join ${name}`,
+          ? t("{name} asks to join {space}", { name: newest.name, space: name })
+          : t("{count, plural, one {# person asks} other {# people ask}} to join {space}", {
+              count: askers.length,
+              space: name,
+            }),
       body: "",
       tag: this.#tagOf(space.tag, "askers"),
       address: this.#addressOf(pathOf({ kind: "space", space: space.tag, list: "members" })),
@@ -345,7 +349,7 @@ export class Notifier {
     const notification: SystemNotification = {
       ...notificationText({
         channel: row?.name,
-        note: note && (note.title.trim() || "Untitled"),
+        note: note?.title.trim(),
         isDirect: row !== undefined && space.conversation.get()?.kind === "direct",
         // Members who left still count: they remain in the conversation's name and have its keys.
         isGroup: core.membership.get().members.size > 2,

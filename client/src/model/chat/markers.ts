@@ -1,0 +1,32 @@
+/** Translates the English markers in a message's text for display. The stored text never changes. */
+import { language, t } from "../../language/t.ts";
+
+// Untranslated: these are posted, for versions that do not know announcement-only channels.
+export const restrictionNotices = {
+  on: "This channel is now announcement-only. Only owners’ messages are shown.",
+  off: "Everyone can post in this channel again.",
+} as const;
+
+export function translateMarkers(text: string): string {
+  if (language === "en") return text;
+  if (text === restrictionNotices.on)
+    return t("This channel is now announcement-only. Only owners’ messages are shown.");
+  if (text === restrictionNotices.off) return t("Everyone can post in this channel again.");
+  return text
+    .replace(
+      /^\*Forwarded(?: from ([^*\n]+))?\*(?=\n|$)/u,
+      (_, name?: string) =>
+        `*${name === undefined ? t("Forwarded") : t("Forwarded from {name}", { name })}*`,
+    )
+    .replace(
+      /^(\*\*[^*\n]+\*\*) \((?:imported from (\w+)|via guest link)\)(?=\n|$)/u,
+      (_, author: string, app?: string) =>
+        `${author} (${app === undefined ? t("via guest link") : t("imported from {app}", { app })})`,
+    )
+    .replace(/^\*Assigned a task to\* (.+)(?=\n)/u, (_, names: string) =>
+      // The spaces end the mentions in languages that write none.
+      t("Assigned a task to {names}", { names: ` ${names} ` })
+        .replaceAll(/ {2,}/g, " ")
+        .trim(),
+    );
+}
