@@ -53,5 +53,5 @@ export function replacesUnsent(
   // Such a log is compared with the snapshot's branches instead.
   if (ambiguousLogs(manifest, heads).has(replica)) return false;
   const to = heads.find((head) => head.replica === replica)?.to ?? 0;
-  return to > storedTo && manifest.logs.some((log) => log.replica === replica && log.to > to);
+  return to > storedTo && manifest.logs.some((log) => log.replica === replica && log.seq > to);
 }
