@@ -3,6 +3,7 @@ import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } fr
 import { useHashLocation } from "wouter/use-hash-location";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../language/t.ts";
+import { shownTitle } from "../model/note/note-labels.ts";
 import type { App } from "../runtime/api/app.ts";
 import { placeKeysOf } from "../platform/place-keys.ts";
 import { messageJumpRequest } from "../features/common/sought-message.ts";
@@ -388,7 +389,7 @@ function useDocumentTitle(app: App, place: Place): void {
   const channel = channels?.find(({ id }) => id === document);
   const name =
     note !== undefined
-      ? note.title.trim() || t("Untitled")
+      ? shownTitle(note.title)
       : channel !== undefined
         ? `${space?.within === undefined ? "#" : ""}${channel.name}`
         : spaces.find(({ tag }) => tag === space?.tag)?.name;

@@ -1,6 +1,7 @@
 /** Returns a function that names a channel, a conversation, a note or a note's comments. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
+import { shownTitle } from "../../model/note/note-labels.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { audienceWith } from "../../runtime/api/audiences.ts";
@@ -17,8 +18,8 @@ export function useTitles(space: Space, other = t("This space")): (document: Doc
     const holder = audienceWith(space, document)?.space ?? space;
     const commented = holder.noteCommentedIn(document);
     if (commented !== undefined)
-      return t("Comments on {title}", { title: commented.title || t("Untitled") });
+      return t("Comments on {title}", { title: shownTitle(commented.title) });
     const note = holder.notes.get().find(({ id }) => id === document);
-    return note === undefined ? other : note.title || t("Untitled");
+    return note === undefined ? other : shownTitle(note.title);
   };
 }

@@ -2,6 +2,7 @@
 import { useEffect, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
+import { shownTitle } from "../../model/note/note-labels.ts";
 import type { FoundTexts, Space } from "../../runtime/api/space.ts";
 import { type Names, textQuery } from "../../model/search/text-query.ts";
 import { marked } from "../../model/text/words.ts";
@@ -91,7 +92,7 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
     const channel = channels.find(({ id }) => id === document);
     if (channel !== undefined) return [`#${channel.name}`];
     const note = notes.find(({ id, trashed }) => id === document && !trashed);
-    return note === undefined ? [] : [note.title.trim() || t("Untitled")];
+    return note === undefined ? [] : [shownTitle(note.title)];
   };
   const names = found.partial.flatMap(nameOf);
   const failed = found.failed?.flatMap(nameOf) ?? [];

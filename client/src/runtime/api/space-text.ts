@@ -1,7 +1,7 @@
 /** User-facing text that names a space and its readers. */
 import { t } from "../../language/t.ts";
 import { formatNames } from "../../model/text/list-words.ts";
-import type { KindOfSpace, SpaceDescription } from "./space-kind.ts";
+import type { SpaceDescription } from "./space-kind.ts";
 
 const readersMax = 20;
 
@@ -18,22 +18,6 @@ export function spaceTitle({ kind, name, isDirect }: SpaceDescription): string {
       return t("Guest link to {name}", { name });
     case "personal":
       return t("Your settings");
-  }
-}
-
-/** Refers to the open space in a sentence. */
-export function thisSpace(kind: KindOfSpace): string {
-  switch (kind) {
-    case "workspace":
-      return "this space";
-    case "conversation":
-      return "this conversation";
-    case "private notes":
-      return "your private notes";
-    case "guest copy":
-      return "this guest copy";
-    case "personal":
-      return "your settings";
   }
 }
 
