@@ -1,0 +1,69 @@
+import { afterAll, beforeAll, expect, it, vi } from "vitest";
+import { noteOf } from "@skein/shared/catalog/catalog-view.ts";
+import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type * as Language from "../../language/t.ts";
+import { Roster } from "../../model/chat/roster.ts";
+import { Cell } from "../../platform/observable.ts";
+import type { App } from "../../runtime/api/app.ts";
+import type { Space } from "../../runtime/api/space.ts";
+
+beforeAll(() => {
+  vi.resetModules();
+  vi.doMock("../../language/t.ts", async (original): Promise<typeof Language> => {
+    const english = await original<typeof Language>();
+    const t: typeof english.t = (...given) => `«${english.t(...given)}»`;
+    return { ...english, language: "de", locale: "de", direction: "rtl", t };
+  });
+});
+
+afterAll(() => {
+  vi.doUnmock("../../language/t.ts");
+  vi.resetModules();
+});
+
+const idOf = (digit: string): DocumentId => digit.repeat(16) as DocumentId;
+const [folder, inner, outer, list] = [idOf("1"), idOf("2"), idOf("3"), idOf("4")];
+const tree = new NoteTree([
+  noteOf(folder, { title: "", kind: "folder" }),
+  noteOf(inner, { title: "Budget", parent: folder }),
+  noteOf(outer, { title: "Budget" }),
+  noteOf(list, { title: "To do" }),
+]);
+const space = {
+  tree: new Cell(tree),
+  notes: new Cell(tree.notes),
+  myRole: new Cell("editor"),
+  guestLinks: new Cell([]),
+  readGuestLinks: async () => [],
+  audiences: { get: (): unknown => [{ kind: "space", name: "Garden", space }] },
+} as unknown as Space;
+
+it("adds tasks to the note that an English member created", async () => {
+  const { taskTargets } = await import("../tasks/message-task.ts");
+  const [first] = await taskTargets({} as App, space);
+  expect(first).toMatchObject({ note: list, label: "«To do»" });
+});
+
+it("translates the labels of namesakes, but resolves links by the English ones", async () => {
+  const { noteLabel } = await import("../../model/note/note-labels.ts");
+  const { byTitle } = await import("./source/named-links.ts");
+  expect(noteLabel(tree, outer)).toBe("Budget («top level»)");
+  expect(noteLabel(tree, inner)).toBe("Budget («Untitled»)");
+  expect(byTitle(space, "Budget (top level)")).toBe(outer);
+  expect(byTitle(space, "Budget (Untitled)")).toBe(inner);
+});
+
+it("stores an assignment's date in English and translates it for display", async () => {
+  const { taskSummary } = await import("../../model/tasks/task-summary.ts");
+  const { shownSummary } = await import("../../model/tasks/date-text.ts");
+  const stored = taskSummary("Dig 📅 2027-03-05", new Roster([]));
+  expect(stored).toBe("Dig due 5 Mar 2027");
+  expect(shownSummary(stored)).toBe("Dig «due 05.03.2027»");
+  expect(shownSummary("due 31 Feb 2027, due 99 Xyz 2027")).toBe("due 31 Feb 2027, due 99 Xyz 2027");
+});
+
+it("mirrors the keys that move a note out of its folder", async () => {
+  const { placeByKey } = await import("./tree/note-places.ts");
+  expect(placeByKey(tree, inner, "ArrowRight")).toMatchObject({ place: { after: folder } });
+});
