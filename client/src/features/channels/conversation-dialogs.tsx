@@ -15,6 +15,7 @@ import { SubmitAction } from "../../ui/dialog-actions.tsx";
 import { useAction } from "../../ui/use-action.ts";
 import { useBlocked } from "../common/moderating.tsx";
 import { formatNames } from "../../model/text/list-words.ts";
+import { shownTitle } from "../../model/note/note-labels.ts";
 
 interface CloseProps {
   readonly onClose: () => void;
@@ -33,8 +34,7 @@ export function ConverseDialog({
   const notes = useMaybeObservable(known && app.space(known.space)?.notes) ?? [];
   const titles = notes.map(
     ({ title, trashed }) =>
-      t("“{name}”", { name: title.trim() || t("Untitled") }) +
-      (trashed ? ` ${t("(in the trash)")}` : ""),
+      t("“{name}”", { name: shownTitle(title) }) + (trashed ? ` ${t("(in the trash)")}` : ""),
   );
   const former = [...(known?.gone ?? []), ...removed.map(({ id }) => id)];
   const blocked = useBlocked(space);

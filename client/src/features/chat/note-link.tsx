@@ -4,6 +4,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { pathOf } from "../../model/places/place.ts";
 import { useLinkTarget } from "../common/use-link-target.ts";
+import { shownTitle } from "../../model/note/note-labels.ts";
 
 export interface NoteLinkProps {
   readonly note: DocumentId;
@@ -27,7 +28,7 @@ export function NoteLink({ note, text, label, anchor, onFollow }: NoteLinkProps)
       href={`#${pathOf({ kind: "note", space, note: row.id })}`}
     >
       <FileText aria-hidden />
-      <bdi>{label || row.title.trim() || t("Untitled")}</bdi>
+      <bdi>{label || shownTitle(row.title)}</bdi>
       {!label && anchor && ` › ${anchor}`}
       {row.trashed && ` ${t("(in the trash)")}`}
     </a>

@@ -2,11 +2,12 @@ import { t } from "../../language/t.ts";
 import type { ListedFile } from "../../runtime/api/files.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { spaceTitle } from "../../runtime/api/space-text.ts";
+import { shownTitle } from "../../model/note/note-labels.ts";
 
 /** The name of the note, channel or conversation that contains the file. */
 export function placeOfFile(space: Space, { channel, message }: ListedFile): string {
   if (message === "") {
-    const title = space.notes.get().find(({ id }) => id === channel)?.title || t("Untitled");
+    const title = shownTitle(space.notes.get().find(({ id }) => id === channel)?.title);
     return space.kind.get() === "guest copy" ? t("{title} (guest copy)", { title }) : title;
   }
   if (space.kind.get() !== "workspace") return spaceTitle(space.description.get());

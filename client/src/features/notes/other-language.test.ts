@@ -60,6 +60,8 @@ it("stores an assignment's date in English and translates it for display", async
   const stored = taskSummary("Dig 📅 2027-03-05", new Roster([]));
   expect(stored).toBe("Dig due 5 Mar 2027");
   expect(shownSummary(stored)).toBe("Dig «due 05.03.2027»");
+  const { translateMarkers } = await import("../../model/chat/markers.ts");
+  expect(translateMarkers(`*Assigned a task to* @Ben\n${stored}`)).toContain("«due 05.03.2027»");
   expect(shownSummary("due 31 Feb 2027, due 99 Xyz 2027")).toBe("due 31 Feb 2027, due 99 Xyz 2027");
 });
 

@@ -10,6 +10,7 @@ import { BlockedMembers } from "./blocking.tsx";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { LinkList } from "../notes/sharing/guest-links.tsx";
 import { useSharing } from "../notes/sharing/use-sharing.ts";
+import { shownTitle } from "../../model/note/note-labels.ts";
 import "./blocked-conversation.css";
 import "./members-panel.css";
 
@@ -60,7 +61,7 @@ export function BlockedConversation(): ReactNode {
 }
 
 function SharedNote({ note }: { readonly note: DocumentId }): ReactNode {
-  const title = useObservable(useSpace().tree).get(note)?.title.trim() || t("Untitled");
+  const title = shownTitle(useObservable(useSpace().tree).get(note)?.title);
   const sharing = useSharing(note);
   return (
     <section className="stack-loose">

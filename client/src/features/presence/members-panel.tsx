@@ -22,6 +22,7 @@ import { BlockedMembers } from "./blocking.tsx";
 import { ExcludedDevices } from "./excluded-devices.tsx";
 import { useDirectMessage } from "./use-direct-message.ts";
 import { hasGuests } from "../../runtime/api/audiences.ts";
+import { shownTitle } from "../../model/note/note-labels.ts";
 import "./members-panel.css";
 
 const JoinRequests = later(async () => (await import("./askers.tsx")).JoinRequests);
@@ -45,7 +46,7 @@ export function MembersPanel() {
     if (where === undefined || isMe || presence === "offline") return status;
     const note = notes.find(({ id }) => id === where);
     const channel = channels.find(({ id }) => id === where);
-    const place = note ? note.title.trim() || t("Untitled") : channel && `#${channel.name}`;
+    const place = note ? shownTitle(note.title) : channel && `#${channel.name}`;
     if (place === undefined) return status;
     if (note === undefined && kind === "conversation")
       return presence === "away"

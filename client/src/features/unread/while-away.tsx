@@ -18,6 +18,8 @@ import { useNow, useObservable } from "../../ui/observable.ts";
 import { formatTimeAgo } from "../../ui/time-words.ts";
 import { mentionsInOrder, mentionLocationText } from "./inbox.ts";
 import { mergeNews } from "./merge-news.ts";
+import { shownTitle } from "../../model/note/note-labels.ts";
+import { shownSummary } from "../../model/tasks/date-text.ts";
 import "./while-away.css";
 
 /** Only this many of the oldest mentions are listed. The rest are found in their channels. */
@@ -37,8 +39,7 @@ export function WhileAway() {
   const conversationOf = ({ conversation }: Place) =>
     conversations.find((row) => row.space === conversation);
   const noteTitle = ({ channel, conversation }: Place): string =>
-    (app.space(conversation ?? space.tag) ?? space).noteCommentedIn(channel)?.title ||
-    t("Untitled");
+    shownTitle((app.space(conversation ?? space.tag) ?? space).noteCommentedIn(channel)?.title);
   const channelName = (place: Place) => {
     const { channel, conversation, note } = place;
     if (note !== undefined) return t("comments on {note}", { note: noteTitle(place) });
@@ -89,7 +90,7 @@ export function WhileAway() {
                   <span className="text-aside">
                     {mentionLine(memberName(author, of), of, isTask)}, {formatTimeAgo(atMs, nowMs)}
                   </span>
-                  <bdi className="away-excerpt">{excerpt}</bdi>
+                  <bdi className="away-excerpt">{isTask ? shownSummary(excerpt) : excerpt}</bdi>
                 </Line>
               ))}
           </ul>

@@ -1,5 +1,6 @@
 /** Translates the English markers in a message's text for display. The stored text never changes. */
-import { language, t } from "../../language/t.ts";
+import { t, language } from "../../language/t.ts";
+import { shownSummary } from "../tasks/date-text.ts";
 
 // Untranslated: these are posted, for versions that do not know announcement-only channels.
 export const restrictionNotices = {
@@ -22,6 +23,10 @@ export function translateMarkers(text: string): string {
       /^(\*\*[^*\n]+\*\*) \((?:imported from (\w+)|via guest link)\)(?=\n|$)/u,
       (_, author: string, app?: string) =>
         `${author} (${app === undefined ? t("via guest link") : t("imported from {app}", { app })})`,
+    )
+    .replace(
+      /^(\*Assigned a task to\* .+\n)(.+)/u,
+      (_, header: string, task: string) => header + shownSummary(task),
     )
     .replace(/^\*Assigned a task to\* (.+)(?=\n)/u, (_, names: string) =>
       // The spaces end the mentions in languages that write none.

@@ -9,6 +9,8 @@ import { formatNames } from "../text/list-words.ts";
 import { assignedTask } from "./assignment.ts";
 import { messagePlainText } from "./markdown.ts";
 import { translateMarkers } from "./markers.ts";
+import { shownSummary } from "../tasks/date-text.ts";
+import { translatedTitle } from "../note/note-labels.ts";
 
 export interface Notified {
   /** Undefined while the channel's name is unknown. */
@@ -44,18 +46,21 @@ interface NotificationText {
 type Translate = Translator["t"];
 
 export const notificationText = (about: Notified): NotificationText =>
-  textIn(translate, about, translateMarkers);
+  textIn(translate, { ...about, note: about.note && translatedTitle(about.note) }, (text) => {
+    const task = assignedTask(text);
+    return task === undefined ? translateMarkers(text) : shownSummary(task);
+  });
 
 /** Always English, because the receiver translates it (push-titles.ts). */
 export const pushText = (about: Notified): NotificationText =>
-  textIn(english.t, about, (text) => text);
+  textIn(english.t, about, (text) => assignedTask(text) ?? text);
 
 function textIn(t: Translate, about: Notified, shown: (text: string) => string): NotificationText {
   const { messages, count, isMore, showsText } = about;
   const name = placeName(t, about);
   const newest = messages.at(-1);
   const author = newest?.author || t("Somebody");
-  const text = showsText && newest ? lineOf(assignedTask(newest.text) ?? shown(newest.text)) : "";
+  const text = showsText && newest ? lineOf(shown(newest.text)) : "";
   const areTasks = messages.every((each) => each.author === author && assignedTask(each.text));
   if (about.note !== undefined && newest !== undefined && areTasks) {
     const title = t(
