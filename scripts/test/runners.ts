@@ -33,7 +33,11 @@ export function check(command: string, ...args: string[]): Runner {
 
 /** Type-checks the source files of every project. Tests are checked by the linter. */
 export async function types(suite: SuiteRun): Promise<Outcome> {
-  const patterns = ["tsconfig.json", "{client,server,shared}/{,src/**/}tsconfig{,.node}.json"];
+  const patterns = [
+    "tsconfig.json",
+    "client/translation/tsconfig.json",
+    "{client,server,shared}/{,src/**/}tsconfig{,.node}.json",
+  ];
   const projects = (await sourceProjects(suite, globSync(patterns, { cwd: root }))).values();
   const wrong: string[] = [];
   const checkNext = async (): Promise<void> => {

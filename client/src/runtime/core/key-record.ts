@@ -41,7 +41,7 @@ export function knownCertificate(
 ): KnownCertificate {
   const parsed = bytes && parseAccessCertificate(bytes);
   if (bytes === undefined || parsed === undefined || isMalformed(parsed)) {
-    throw new Error("The space's access certificate is missing or malformed.");
+    throw new Error("the space's access certificate is missing or malformed");
   }
   return { n: parsed.n, bytes, hash: certificateHash(suite, parsed) };
 }
