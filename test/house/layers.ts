@@ -9,7 +9,7 @@ const order: readonly string[] = [
   ...within("client/src", "language platform storage transport"),
   ...within(
     "client/src/model",
-    "text places settings files chat note content search mentions tasks history export import backup",
+    "text places settings files note chat content search mentions tasks history export import backup",
   ),
   ...within(
     "client/src/runtime",

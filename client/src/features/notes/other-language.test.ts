@@ -56,7 +56,7 @@ it("translates the labels of namesakes, but resolves links by the English ones",
 
 it("stores an assignment's date in English and translates it for display", async () => {
   const { taskSummary } = await import("../../model/tasks/task-summary.ts");
-  const { shownSummary } = await import("../../model/tasks/date-text.ts");
+  const { shownSummary } = await import("../../model/text/date-text.ts");
   const stored = taskSummary("Dig 📅 2027-03-05", new Roster([]));
   expect(stored).toBe("Dig due 5 Mar 2027");
   expect(shownSummary(stored)).toBe("Dig «due 05.03.2027»");

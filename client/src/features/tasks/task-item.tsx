@@ -13,7 +13,7 @@ import { wantedAnchor } from "../notes/source/anchors.ts";
 import type { TaskRow } from "./task-rows.ts";
 import { audienceSuffix } from "../notes/sharing/audience-text.ts";
 import { useOutsiders } from "../notes/sharing/use-sharing.ts";
-import { readableDay } from "../../model/tasks/date-text.ts";
+import { readableDay } from "../../model/text/date-text.ts";
 
 interface TaskItemProps {
   readonly row: TaskRow;

@@ -19,7 +19,7 @@ import { formatTimeAgo } from "../../ui/time-words.ts";
 import { mentionsInOrder, mentionLocationText } from "./inbox.ts";
 import { mergeNews } from "./merge-news.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
-import { shownSummary } from "../../model/tasks/date-text.ts";
+import { shownSummary } from "../../model/text/date-text.ts";
 import "./while-away.css";
 
 /** Only this many of the oldest mentions are listed. The rest are found in their channels. */

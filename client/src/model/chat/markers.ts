@@ -1,6 +1,6 @@
 /** Translates the English markers in a message's text for display. The stored text never changes. */
 import { t, language } from "../../language/t.ts";
-import { shownSummary } from "../tasks/date-text.ts";
+import { shownSummary } from "../text/date-text.ts";
 
 // Untranslated: these are posted, for versions that do not know announcement-only channels.
 export const restrictionNotices = {

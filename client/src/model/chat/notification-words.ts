@@ -9,7 +9,7 @@ import { formatNames } from "../text/list-words.ts";
 import { assignedTask } from "./assignment.ts";
 import { messagePlainText } from "./markdown.ts";
 import { translateMarkers } from "./markers.ts";
-import { shownSummary } from "../tasks/date-text.ts";
+import { shownSummary } from "../text/date-text.ts";
 import { translatedTitle } from "../note/note-labels.ts";
 
 export interface Notified {

@@ -4,8 +4,11 @@ import { locale, t } from "../../language/t.ts";
 import type { PushTexts } from "../../platform/push-port.ts";
 import { assignmentText } from "./assignment.ts";
 import { notificationText, type Notified, pushText } from "./notification-words.ts";
+import { taskNoteTitle } from "../note/note-labels.ts";
 
 type Place = Partial<Notified>;
+
+const fixedLength = (template: string): number => template.replaceAll(/\{\w+\}/g, "").length;
 
 export function pushTexts(): PushTexts {
   const group = { isDirect: true, isGroup: true };
@@ -17,6 +20,7 @@ export function pushTexts(): PushTexts {
     [{ ...group, channel: "{name} and {last}" }, { channel: formatList(["{name}", "{last}"]) }],
     [{ note: "{name}" }],
     [{ note: "" }],
+    [{ note: taskNoteTitle }],
   ];
   const kinds = [
     { text: "", namesMe: false },
@@ -53,6 +57,6 @@ export function pushTexts(): PushTexts {
     locale,
     newMessage: t("New message"),
     nothingNew: t("Checked for new messages."),
-    titles: [...titles.values()].sort((a, b) => b.english.length - a.english.length),
+    titles: [...titles.values()].sort((a, b) => fixedLength(b.english) - fixedLength(a.english)),
   };
 }

@@ -1,5 +1,5 @@
 /** Reads and edits a task's due date, which is part of its text so that every export keeps it. */
-import { dateKinds, dateText } from "./date-text.ts";
+import { dateKinds, dateText } from "../text/date-text.ts";
 
 export interface TaskDate {
   /** The range of the date with its marker, brackets, time and repeater. */

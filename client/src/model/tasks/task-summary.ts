@@ -1,7 +1,7 @@
 import { namesAfterAt } from "../chat/inlines.ts";
 import type { Roster } from "../chat/roster.ts";
 import { readableDates, withReadableDates } from "./due-date.ts";
-import { storedDateText } from "./date-text.ts";
+import { storedDateText } from "../text/date-text.ts";
 
 const unitsMax = 300;
 
