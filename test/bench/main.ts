@@ -10,6 +10,7 @@ import { chatBench } from "./chat.ts";
 import { chatListBench } from "./chat-list.ts";
 import { conversationsBench, membersBench } from "./company.ts";
 import { crdtBench } from "./crdt.ts";
+import { deviceBench } from "./device.ts";
 import { type Bench, lineOf, tableOf } from "./figure.ts";
 import { filesBench } from "./files.ts";
 import { folderBench } from "./folder.ts";
@@ -35,6 +36,7 @@ import { teamBench } from "./team.ts";
 const benches: readonly Bench[] = [
   ...[
     syncBench,
+    deviceBench,
     snapshotBench,
     notesBench,
     importBench,
