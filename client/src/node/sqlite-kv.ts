@@ -193,8 +193,9 @@ class Table {
     const between = "key >= ? AND key < ?";
     this.#get = database.prepare(`SELECT value FROM "${store}" WHERE key = ?`);
     const range = `SELECT key, value FROM "${store}" WHERE ${between} ORDER BY key`;
-    this.#up = database.prepare(`${range} LIMIT ?`);
-    this.#down = database.prepare(`${range} DESC LIMIT ?`);
+    // With a bare parameter as its limit, SQLite compiles the statement again on every call.
+    this.#up = database.prepare(`${range} LIMIT ? + 0`);
+    this.#down = database.prepare(`${range} DESC LIMIT ? + 0`);
     this.#put = database.prepare(
       `INSERT INTO "${store}" VALUES (?, ?) ON CONFLICT (key) DO UPDATE SET value = excluded.value`,
     );

@@ -62,11 +62,13 @@ function conversationsOf(app: LiveApp, space: LiveSpace): LiveChannelRow[] {
   });
 }
 
+/** @param isSparse for a task about single messages; see `ChannelOptions`. */
 export async function withChannel<Result>(
   { id, home }: LiveChannelRow,
   task: (open: LiveChannel) => Promise<Result>,
+  isSparse = false,
 ): Promise<Result> {
-  const open = await home.openChannel(id);
+  const open = await home.openChannel(id, isSparse);
   return task(open).finally(() => open.close());
 }
 

@@ -44,7 +44,7 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
     task: (open: OpenChannel, home: LiveSpace) => Promise<Result>,
   ): Promise<Result> => {
     const channel = await findChannel(app, space, wanted);
-    return withChannel(channel, (open) => task(open, channel.home));
+    return withChannel(channel, (open) => task(open, channel.home), true);
   };
   return {
     channels: () =>
@@ -54,7 +54,7 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
     messages: (channel, { limit = 50, before } = {}) =>
       life.run(async () =>
         before === undefined
-          ? inChannel(channel, (open) => newestMessages(open, limit))
+          ? withChannel(await findChannel(app, space, channel), (open) => newestMessages(open, limit))
           : olderMessages(await findChannel(app, space, channel), before, limit),
       ),
     thread: (message) => life.run(() => readThread(app, space, message)),
@@ -105,8 +105,8 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
         signal,
       ),
     markRead: ({ id, channel }) =>
-      life.write(() =>
-        inChannel(channel, async (open) => open.markRead((await requireRow(open, id)).key)),
+      life.write(async () =>
+        withChannel(await findChannel(app, space, channel), async (open) => open.markRead((await requireRow(open, id)).key)),
       ),
     download: ({ id, channel }, index, { signal } = {}) =>
       life.run(

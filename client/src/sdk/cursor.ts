@@ -64,7 +64,9 @@ export async function messagesAfter(
   }
   const newestFirst: Arrival[] = [];
   for (let end: OrderKey | undefined; left.size > 0;) {
-    const { messages } = await messagesBefore(tx, space, channel, end, pageSize);
+    // The wanted messages are usually the newest ones.
+    const wanted = end === undefined ? [...left.values()].reduce((a, b) => a + b) : pageSize;
+    const { messages } = await messagesBefore(tx, space, channel, end, Math.min(wanted, pageSize));
     if (messages[0] === undefined) break;
     end = orderKey(messages[0]);
     for (const { id, lamport, timeMs, appliedAtMs } of messages.toReversed()) {

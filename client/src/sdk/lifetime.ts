@@ -31,11 +31,15 @@ export class Lifetime {
     task: (signal: AbortSignal) => Promise<Result>,
     signal?: AbortSignal,
   ): Promise<Result> {
+    return this.runUntil(signal ? AbortSignal.any([this.signal, signal]) : this.signal, task);
+  }
+
+  /** Like `run`, for a signal that follows the device's. Combining signals is slow. */
+  async runUntil<Result>(ended: AbortSignal, task: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
     if (this.isClosing) throw closedError();
-    const either = signal === undefined ? this.signal : AbortSignal.any([this.signal, signal]);
-    either.throwIfAborted();
+    ended.throwIfAborted();
     try {
-      return await abortable(task(either), either);
+      return await abortable(task(ended), ended);
     } catch (error) {
       if (!(error instanceof KvFailure)) throw error;
       throw new SkeinError("storage", error.message, { cause: error });

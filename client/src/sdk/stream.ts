@@ -38,7 +38,7 @@ export class Stream {
   }
 
   run<Result>(task: () => Promise<Result>): Promise<Result> {
-    return this.#life.run(task, this.signal);
+    return this.#life.runUntil(this.signal, task);
   }
 
   /** Ends without an error on abort and on close. */

@@ -128,9 +128,13 @@ export function countBelow(
   before: OrderKey | undefined,
 ): number {
   if (before === undefined) return sorted.length;
-  let end = at;
-  while (end < sorted.length && orderKeyAt(sorted, end) < before) end++;
-  return end;
+  let [low, high] = [at, sorted.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (orderKeyAt(sorted, middle) < before) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }
 
 function orderKeyAt(messages: readonly Message[], at: number): OrderKey {

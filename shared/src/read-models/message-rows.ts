@@ -168,7 +168,7 @@ export async function messagesBefore(
   });
   const [hole, segments] = await Promise.all([
     pendingBelow(tx, space, channel, before),
-    segmentsBefore(tx, space, channel, before),
+    segmentsBefore(tx, space, channel, before, limit === 1 ? 1 : segmentsPerRead),
   ]);
   if (hole !== undefined && isBelow(hole, before)) return page(true, hole.first);
   for await (const segment of segments) {
@@ -228,16 +228,19 @@ export async function messagesAt(
   keys: readonly OrderKey[],
 ): Promise<MessageRecord[]> {
   const found: MessageRecord[] = [];
-  let loaded = new Map<OrderKey, MessageRecord>();
+  let loaded: MessageSegment = [];
   for (const key of keys) {
-    if (!loaded.has(key)) {
-      const segment = await segmentWith(tx, space, channel, key);
-      loaded = new Map(segment?.messages.map((message) => [orderKey(message), message]));
-    }
-    const message = loaded.get(key);
+    if (!messageIn(loaded, key))
+      loaded = (await segmentWith(tx, space, channel, key))?.messages ?? [];
+    const message = messageIn(loaded, key);
     if (message !== undefined) found.push(message);
   }
   return found;
+}
+
+function messageIn(segment: MessageSegment, key: OrderKey): MessageRecord | undefined {
+  const message = segment[countBelow(segment, 0, key)];
+  return message && orderKey(message) === key ? message : undefined;
 }
 
 /**
@@ -404,15 +407,16 @@ async function segmentsBefore(
   space: SpaceTag,
   channel: DocumentId,
   before: OrderKey | undefined,
+  limit = segmentsPerRead,
 ): Promise<AsyncIterable<MessageSegment>> {
   const whole = beginningWith(space, channel);
   const rowsBefore = (end: Key) =>
-    tx.range(stores.messages, { ...whole, before: end, reverse: true, limit: segmentsPerRead });
+    tx.range(stores.messages, { ...whole, before: end, reverse: true, limit });
   let rows = await rowsBefore(before === undefined ? whole.before : [space, channel, before]);
   return (async function* () {
     for (;;) {
       for (const { value } of rows) yield unpackMessages(value as MessageColumns);
-      const last = rows[segmentsPerRead - 1];
+      const last = rows[limit - 1];
       if (last === undefined) return;
       rows = await rowsBefore(last.key);
     }

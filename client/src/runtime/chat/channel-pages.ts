@@ -4,7 +4,7 @@
  * dropped, so that memory stays bounded while scrolling.
  */
 import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
-import { compareStamps } from "@skein/shared/crdt/crdt.ts";
+import { compareStamps, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { MessagePage } from "@skein/shared/read-models/message-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -105,6 +105,15 @@ export class ChannelPages {
       ]);
       const messages = [...before.messages, ...from.messages];
       return { messages, place: (valid) => this.#show(valid, before, from.hasMore) };
+    });
+  }
+
+  /** Replaces the window with one message, if it is stored. */
+  only(stamp: Stamp): Promise<void> {
+    const { window, amendments } = this.#options;
+    return this.#enqueue(async () => {
+      const found = await amendments.find(stamp);
+      return found && { messages: [found], place: (valid) => window.show(valid, true, true) };
     });
   }
 

@@ -46,6 +46,8 @@ const inViewMessages = 6;
 export interface ChannelOptions {
   readonly core: SpaceCore;
   readonly channel: DocumentId;
+  /** Loads only the message that `reach` asks for, and no first page, draft or pins. */
+  readonly isSparse?: boolean;
   readonly faults: Observable<SendingFaults>;
   /** The lifetime of new messages in days. 0 means unlimited. */
   readonly staysDays: () => number;
@@ -96,6 +98,10 @@ export class LiveChannel implements OpenChannel {
     const live = new LiveChannel(options);
     // The constructor has subscribed, so a message applied meanwhile comes twice. It is kept once.
     if (!isPreview) await core.ready;
+    if (options.isSparse) {
+      live.#window.prepend({ messages: [], hasMore: true });
+      return live;
+    }
     await core.know([{ kind: "read", document: channel }]);
     await live.#begin();
     // Each pin may need its own database read, so pins load after the list is shown.
@@ -226,7 +232,14 @@ export class LiveChannel implements OpenChannel {
   async reach(message: string): Promise<string | undefined> {
     const here = this.#keyHere(message);
     if (here !== undefined) return here;
-    await this.#options.core.ready;
+    const { core, isSparse } = this.#options;
+    await core.ready;
+    const stamp = stampOfName(message);
+    // In a forked log, the neighbours can include a second message of this name.
+    if (isSparse && stamp && core.logsOf(stamp.id.replica).length === 1) {
+      await this.#pages.only(stamp);
+      if (this.#keyHere(message) !== undefined) return this.#keyHere(message);
+    }
     const stored = await this.#stored(message);
     if (stored === undefined) {
       this.#options.onWanted();

@@ -27,6 +27,7 @@ export async function openChannel(
   space: Pick<Space, "tag" | "within" | "files" | "takeBack" | "channels">,
   { core, catalog, marks, reads, attention, faults, removals, want }: ChannelServices,
   channel: DocumentId,
+  isSparse = false,
 ): Promise<LiveChannel> {
   await Promise.all([
     core.device.privacy.know(space.tag, [channel]),
@@ -41,6 +42,7 @@ export async function openChannel(
   const options: ChannelOptions = {
     core,
     channel,
+    isSparse,
     faults,
     removals,
     staysDays: () => space.channels.get().find(({ id }) => id === channel)?.stays?.days ?? 0,

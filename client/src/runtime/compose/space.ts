@@ -398,8 +398,8 @@ export class LiveSpace implements Space {
     return this.catalog.moveChannel(channel, place);
   }
 
-  openChannel(channel: DocumentId): Promise<LiveChannel> {
-    return openChannel(this, this.#services, channel);
+  openChannel(channel: DocumentId, isSparse = false): Promise<LiveChannel> {
+    return openChannel(this, this.#services, channel, isSparse);
   }
 
   async openThread(channel: DocumentId, message: string): Promise<OpenThread | undefined> {

@@ -232,7 +232,8 @@ export class ReadMarks {
     const all = new Map(isWhole ? [] : this.news.get());
     const { clock } = core.device.env;
     const beganMs = clock.now();
-    for (const channel of channels) {
+    // A program shows no counts, and seldom marks its messages as read.
+    for (const channel of core.device.platform.traits?.includes("program") ? [] : channels) {
       const mark = this.mark(channel);
       this.#counted.set(channel, mark);
       const known = mergeVectors(mark, this.#before.get(channel) ?? none);
