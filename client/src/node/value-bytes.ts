@@ -7,6 +7,7 @@
 import { createPrivateKey, KeyObject, type webcrypto } from "node:crypto";
 import { Deserializer, Serializer } from "node:v8";
 import { copyOf } from "@skein/shared/device/copy.ts";
+import { inlineOperations } from "./inline-crypto.ts";
 
 const bytesTag = 1;
 const keyTag = 2;
@@ -30,6 +31,7 @@ function withKeyBytes(value: unknown): unknown {
 
 function holdsKey(value: unknown): value is object {
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) return false;
+  if (Array.isArray(value)) return value.some(holdsKey);
   if (value instanceof Map || value instanceof Set) return [...value].some(holdsKey);
   return value instanceof CryptoKey || Object.values(value).some(holdsKey);
 }
@@ -88,13 +90,14 @@ function restoreKey(pkcs8: Uint8Array): PrivateKey {
 /** A WebCrypto wrapper that generates extractable keys, so that they can be written to a file. */
 export function storableCrypto(): Crypto {
   const { subtle } = crypto;
+  const inline = inlineOperations(subtle);
   const storable = new Proxy(subtle, {
     get(target, name) {
       if (name === "generateKey") {
         return (algorithm: AlgorithmIdentifier, _extractable: boolean, usages: KeyUsage[]) =>
           target.generateKey(algorithm, true, usages);
       }
-      const member: unknown = Reflect.get(target, name, target);
+      const member: unknown = Reflect.get(inline, name) ?? Reflect.get(target, name, target);
       return typeof member === "function" ? (member.bind(target) as unknown) : member;
     },
   });

@@ -54,7 +54,9 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
     messages: (channel, { limit = 50, before } = {}) =>
       life.run(async () =>
         before === undefined
-          ? withChannel(await findChannel(app, space, channel), (open) => newestMessages(open, limit))
+          ? withChannel(await findChannel(app, space, channel), (open) =>
+              newestMessages(open, limit),
+            )
           : olderMessages(await findChannel(app, space, channel), before, limit),
       ),
     thread: (message) => life.run(() => readThread(app, space, message)),
@@ -106,7 +108,9 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
       ),
     markRead: ({ id, channel }) =>
       life.write(async () =>
-        withChannel(await findChannel(app, space, channel), async (open) => open.markRead((await requireRow(open, id)).key)),
+        withChannel(await findChannel(app, space, channel), async (open) =>
+          open.markRead((await requireRow(open, id)).key),
+        ),
       ),
     download: ({ id, channel }, index, { signal } = {}) =>
       life.run(

@@ -35,7 +35,10 @@ export class Lifetime {
   }
 
   /** Like `run`, for a signal that follows the device's. Combining signals is slow. */
-  async runUntil<Result>(ended: AbortSignal, task: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
+  async runUntil<Result>(
+    ended: AbortSignal,
+    task: (signal: AbortSignal) => Promise<Result>,
+  ): Promise<Result> {
     if (this.isClosing) throw closedError();
     ended.throwIfAborted();
     try {

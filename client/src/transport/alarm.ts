@@ -45,7 +45,8 @@ export class Alarm {
     queueMicrotask(() => {
       this.#isCheckScheduled = false;
       const isThrottled = Math.abs(this.#clock.now() - this.#ranAtMs) < minRoundIntervalMs;
-      if (isThrottled || this.#wakeAtMs() > this.#clock.now()) this.#arm();
+      const wakeAtMs = this.#wakeAtMs();
+      if (isThrottled || wakeAtMs > this.#clock.now()) this.#arm(wakeAtMs);
       else this.#runDue();
     });
   }
@@ -56,10 +57,9 @@ export class Alarm {
     this.#sleepers.clear();
   }
 
-  #arm(): void {
+  #arm(wakeAtMs: number): void {
     clearTimeout(this.#timer);
     if (this.#closed) return;
-    const wakeAtMs = this.#wakeAtMs();
     if (wakeAtMs === Number.POSITIVE_INFINITY) return;
     const delayMs = Math.min(Math.max(0, wakeAtMs - this.#clock.now()), sleepMsMax);
     this.#timer = setTimeout(() => this.#runDue(), Math.ceil(delayMs));
@@ -76,6 +76,6 @@ export class Alarm {
     const now = this.#clock.now();
     this.#ranAtMs = now;
     for (const sleeper of [...this.#sleepers]) if (sleeper.wakeAtMs() <= now) sleeper.tick();
-    this.#arm();
+    this.#arm(this.#wakeAtMs());
   }
 }
