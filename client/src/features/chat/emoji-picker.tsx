@@ -63,7 +63,12 @@ export function Picker({ onPick }: { readonly onPick: (emoji: string) => void })
     >
       {/* Autofocus is appropriate, because the user opened the picker to choose an emoji. */}
       {/* oxlint-disable-next-line jsx-a11y/no-autofocus */}
-      <EmojiPicker.Search className="emoji-search" aria-label={t("Find an emoji")} autoFocus />
+      <EmojiPicker.Search
+        className="emoji-search"
+        aria-label={t("Find an emoji")}
+        placeholder={t("Find an emoji")}
+        autoFocus
+      />
       <EmojiPicker.Viewport className="emoji-viewport">
         <EmojiPicker.Loading className="emoji-note">{t("Loading …")}</EmojiPicker.Loading>
         <EmojiPicker.Empty className="emoji-note">{t("No emoji found.")}</EmojiPicker.Empty>
