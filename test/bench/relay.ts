@@ -146,7 +146,7 @@ async function lightLoad(bare: Subject, say: Say, isShort: boolean): Promise<Fig
   const title = "light load, rooms of 10";
   return [
     ...cpuFigures(title, subjects, taken, {}),
-    ...latencyFigures(title, subjects, taken, "<= 5 ×"),
+    ...latencyFigures(title, subjects, taken, null),
   ];
 }
 

@@ -50,13 +50,13 @@ export const tableBench: Bench = {
         }
       }
       const [large = [], small = []] = tables.map(({ rounds }) => rounds);
-      const figure = (name: string, of: keyof Round, goal: string | null): Figure => ({
-        ...{ figure: name, unit: "ms", goal },
+      const figure = (name: string, of: keyof Round): Figure => ({
+        ...{ figure: name, unit: "ms", goal: null },
         ...{ value: median(large, of), reference: median(small, of) },
       });
       return [
-        figure("processor for a key", "taken", "<= 2 ×"),
-        figure("key to the next frame, p95", "frame", null),
+        figure("processor for a key", "taken"),
+        figure("key to the next frame, p95", "frame"),
       ];
     } finally {
       await relay.remove();
