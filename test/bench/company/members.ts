@@ -19,7 +19,7 @@ export async function addMember(
   host: SpaceCore,
   { kv, store }: Pick<Device, "kv" | "store">,
   number: number,
-): Promise<void> {
+): Promise<Writer> {
   const { device, tag: space, keyring, documents } = host;
   const { suite, env } = device;
   const name = `Member${number}`;
@@ -65,4 +65,5 @@ export async function addMember(
     tx.delete(stores.writers, [space, replica]);
     tx.deleteRange(stores.spares, from, before);
   });
+  return writer;
 }

@@ -10,6 +10,7 @@ import { databaseName } from "@skein/client/storage/idb-kv.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
 import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
+import { type SnapshotPolicy, snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { setTimeout as pause } from "node:timers/promises";
@@ -87,11 +88,21 @@ async function fill(disk: MemoryDisk, origin: string, company: Company): Promise
   return pathOf({ kind: "channel", space: tag, channel: space.core.documents.general });
 }
 
-async function start(disk: MemoryDisk, origin: string): Promise<LiveApp> {
+export async function start(
+  disk: MemoryDisk,
+  origin: string,
+  snapshots: SnapshotPolicy = snapshotPolicy,
+): Promise<LiveApp> {
   const relay = relayOrigin(origin);
   if (relay === undefined) throw new Error(`${origin} is no relay`);
+  const platform = nodePlatform({
+    kv: disk.open(),
+    relay,
+    newPeerSocket: undefined,
+    isReader: false,
+  });
   const app = await openApp({
-    platform: nodePlatform({ kv: disk.open(), relay, newPeerSocket: undefined, isReader: false }),
+    platform: { ...platform, snapshots },
     first: { space: undefined, shown: Promise.resolve() },
     onBug: (error) => {
       throw error;
@@ -101,7 +112,7 @@ async function start(disk: MemoryDisk, origin: string): Promise<LiveApp> {
   return app;
 }
 
-const untilSynced = (app: LiveApp, tag: SpaceTag): Promise<void> =>
+export const untilSynced = (app: LiveApp, tag: SpaceTag): Promise<void> =>
   until(() => {
     const { equal, unknownDevices } = spaceOf(app, tag).sync.get();
     return equal && unknownDevices === 0;

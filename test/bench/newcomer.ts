@@ -1,0 +1,86 @@
+/** A fresh Chromium opens an invite over a slow link, and waits for the newest message. */
+import { cp, mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { freePort } from "../support/free-port.ts";
+import { openBrowser } from "./chat/history.ts";
+import { said, watchPaints } from "./chat/watching.ts";
+import type { Bench, Figure } from "./figure.ts";
+import { openSlowLink } from "./newcomer/slow-link.ts";
+import { newestText, type PreparedSpace, prepareSpace, withRelay } from "./newcomer/space.ts";
+
+interface Arrival {
+  readonly shownMs: number;
+  readonly kilobytes: number;
+  readonly notesMs: number;
+}
+
+const cases = [
+  { part: "10000", messages: 10_000, state: "idle" },
+  { part: "100000", messages: 100_000, state: "idle" },
+  { part: "no-snapshot", messages: 10_000, state: "busy" },
+] as const;
+
+export const newcomerBench: Bench = {
+  name: "newcomer",
+  parts: cases.map(({ part }) => part),
+  about: "a fresh browser joins a large space over a slow link, beside one of 1,000 messages",
+  async run(say, isShort, only) {
+    const measure = async (messages: number, state: "idle" | "busy"): Promise<Arrival> => {
+      say(`${messages} messages`);
+      const space = await prepareSpace(messages);
+      const rounds: Arrival[] = [];
+      while (rounds.length < (isShort ? 1 : 3)) rounds.push(await arrive(space, space[state]));
+      return rounds.sort((a, b) => a.shownMs - b.shownMs)[rounds.length >> 1] as Arrival;
+    };
+    const small = await measure(1_000, "idle");
+    const figures: Figure[] = [];
+    for (const { part, messages, state } of cases) {
+      if (part !== (only ?? (isShort ? cases[0].part : part))) continue;
+      const large = await measure(messages, state);
+      const figure = (name: string, of: keyof Arrival, unit: string): Figure => ({
+        figure: `${name}, ${part}`,
+        value: large[of],
+        unit,
+        reference: small[of],
+        goal: of === "shownMs" ? "<= 1.2 ×" : null,
+      });
+      figures.push(
+        figure("navigation to newest message painted", "shownMs", "ms"),
+        figure("downloaded by then", "kilobytes", "KB"),
+        figure("until notes are listed too", "notesMs", "ms"),
+      );
+    }
+    return figures;
+  },
+};
+
+/** Uses a copy of the relay's data, so that every newcomer is the seventh member. */
+async function arrive({ port, link }: PreparedSpace, data: string): Promise<Arrival> {
+  const folder = await mkdtemp(join(tmpdir(), "skein-bench-arrival-"));
+  await cp(data, folder, { recursive: true });
+  let relayPort = port;
+  while (relayPort === port) relayPort = await freePort();
+  const joinSpace = async (): Promise<Arrival> => {
+    using slow = await openSlowLink(port, relayPort);
+    await using browser = await openBrowser(folder);
+    await browser.addInitScript(watchPaints);
+    const page = await browser.newPage();
+    page.setDefaultTimeout(120_000);
+    await page.goto(link, { waitUntil: "commit" });
+    // Checks in every frame, whereas a locator backs off to half a second.
+    await page.waitForFunction(() => document.querySelector(".join-preview") !== null);
+    await page.getByLabel("Your name").fill("Nora");
+    const [{ at }] = await Promise.all([said(page, newestText), page.keyboard.press("Enter")]);
+    const kilobytes = slow.bytesDown() / 1_000;
+    await page
+      .getByText(/^Note \d+$/)
+      .first()
+      .waitFor();
+    const startMs = await page.evaluate(() => performance.timeOrigin);
+    return { shownMs: at - startMs, kilobytes, notesMs: Date.now() - startMs };
+  };
+  return withRelay(folder, relayPort, joinSpace, port).finally(() =>
+    rm(folder, { recursive: true, force: true }),
+  );
+}
