@@ -694,3 +694,58 @@ it("is kept at the relay by a member who has only confirmed it, while its author
   }, eventually);
   expect(await relay.store.sweepBlobs(world.env.clock.now() + 29 * 86_400_000, 100)).toBe(0);
 }, 270_000);
+
+/** Ana's space, with enough messages for a snapshot. */
+async function busySpace(): Promise<{ space: LiveSpace; general: OpenChannel }> {
+  const ana = await world.browser("Ana").tab();
+  await ana.app.introduce("Ana");
+  const space = spaceOf(ana, await ana.app.createSpace("Garden"));
+  const general = await space.openChannel(space.core.documents.general);
+  for (let at = 0; at < eager.publishEntries; at++) await general.post(`message ${at}`);
+  return { space, general };
+}
+
+it("publishes a due snapshot without the random delay when it creates an invite", async () => {
+  world.snapshots = { ...eager, spreadMs: 1e12 };
+  const { space } = await busySpace();
+  await space.core.untilApplied(space.core.head.get());
+  await link(space);
+  await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
+});
+
+it("shows a newcomer the newest messages before Automerge loads, and writes after it", async () => {
+  world.snapshots = { ...eager, spreadMs: 1e12 };
+  const { space, general } = await busySpace();
+  await write(space, "Roses", ["red"]);
+  await general.edit(general.messages.get().at(-1)?.key ?? "", "corrected");
+  await space.setStays(general.id, 7);
+  const url = await link(space);
+  await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
+
+  const cleo = await world.browser("Cleo").tab();
+  await cleo.app.introduce("Cleo");
+  const { platform } = spaceOf(cleo, await cleo.app.createSpace("Own")).core.device;
+  const automerge = Promise.withResolvers<void>();
+  vi.spyOn(platform, "loadAutomerge").mockReturnValue(automerge.promise);
+  await cleo.app.join(url);
+  const hers = spaceOf(cleo, space.tag);
+  const channel = await hers.openChannel(general.id);
+  await vi.waitFor(() => expect(channel.messages.get().at(-1)?.text).toBe("corrected"), eventually);
+  const pending = await hers.core.device.models.pending(space.tag);
+  expect(pending.map(({ document }) => document)).toContain(hers.core.documents.catalog);
+
+  const writing = Promise.all([channel.post("hello"), hers.createNote("Beans")]);
+  automerge.resolve();
+  await writing;
+  await vi.waitFor(() => {
+    for (const { notes } of [space, hers])
+      expect(
+        notes
+          .get()
+          .map(({ title }) => title)
+          .toSorted(),
+      ).toEqual(["Beans", "Roses"]);
+    expect(general.messages.get().at(-1)?.text).toBe("hello");
+  }, eventually);
+  expect(general.messages.get().at(-1)?.expiresMs).toBeDefined();
+});

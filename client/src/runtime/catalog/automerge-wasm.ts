@@ -5,4 +5,13 @@
 import wasmAddress from "@automerge/automerge/automerge.wasm?url";
 import { initializeWasm } from "@automerge/automerge/slim";
 
-export const loadAutomerge = (): Promise<void> => initializeWasm(wasmAddress);
+let loading: Promise<void> | undefined;
+
+/** Callers share one load, because a second instance would replace the memory of open documents. */
+export function loadAutomerge(): Promise<void> {
+  loading ??= initializeWasm(wasmAddress).catch((error: unknown) => {
+    loading = undefined;
+    throw error;
+  });
+  return loading;
+}

@@ -8,7 +8,7 @@ import { compareStamps, type RawOperation, type Stamp } from "@skein/shared/crdt
 import type { AuthoredChange, WritingActor } from "@skein/shared/crdt/engine/automerge-document.ts";
 import { automergeActor, peerSeed, writePeer } from "@skein/shared/crdt/engine/peer.ts";
 import { authoredChanges } from "@skein/shared/read-models/authored-updates.ts";
-import type { TailUpdate } from "@skein/shared/device/tail-rows.ts";
+import type { DocumentState, TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import type { WriterPosition } from "@skein/shared/device/writer.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { NoteGesture } from "@skein/shared/catalog/catalog-history.ts";
@@ -18,6 +18,9 @@ import type { ChannelField } from "@skein/shared/catalog/channel-fields.ts";
 import { changeKind } from "../core/operation-kinds.ts";
 import { viewInRow } from "./catalog-row.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+
+/** Each wait takes up to five seconds. Together they outlast the retry of a snapshot's part. */
+const pendingWaitsMax = 15;
 
 interface CatalogActor extends WritingActor {
   readonly counter: number;
@@ -39,10 +42,7 @@ export async function readCatalog(
 ): Promise<{ readonly catalog: Catalog<CatalogActor>; readonly upTo: number }> {
   const { device, tag, documents } = core;
   await device.platform.loadAutomerge();
-  const [state, kept] = await Promise.all([
-    device.models.document(tag, documents.catalog),
-    device.models.catalog(tag),
-  ]);
+  const [state, kept] = await Promise.all([verifiedState(core), device.models.catalog(tag)]);
   const catalog = new Catalog<CatalogActor>({
     general: documents.general,
     snapshot: state.snapshot?.bytes,
@@ -50,6 +50,22 @@ export async function readCatalog(
     view: viewInRow(kept),
   });
   return { catalog, upTo: state.upTo };
+}
+
+/** A new device installs a snapshot first, and verifies its catalog once Automerge has loaded. */
+async function verifiedState(core: SpaceCore): Promise<DocumentState> {
+  const { device, tag, documents } = core;
+  for (let waits = 0; waits < pendingWaitsMax; waits++) {
+    // Subscribe before reading, so that a part that arrives in between is not missed.
+    const filled = core.untilFilled(documents.catalog);
+    const state = await device.models.document(tag, documents.catalog);
+    if (!state.pending) {
+      filled.stop();
+      return state;
+    }
+    await filled.once;
+  }
+  throw new Error("the catalog of the installed snapshot is not verified yet");
 }
 
 export class CatalogEngine {

@@ -7,6 +7,7 @@ import { LeaderBackfill } from "../backfill/leader-backfill.ts";
 import { mayOrderDrops } from "../chat/body-drops.ts";
 import { enginesOf } from "../comparison/state-comparison.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { kindOf } from "../core/space-kind.ts";
 import { LeaderHistories } from "../history/leader-pasts.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { EngineSnapshots, type EngineSnapshotsOptions } from "../spaces/engine-snapshots.ts";
@@ -37,6 +38,10 @@ export class LeaderSnapshots extends EngineSnapshots {
     super(options, {
       Coordinator: SnapshotKeeper,
       engines: () => enginesOf(core),
+      firstChannel: () =>
+        device.platform.page.visible.get() && kindOf(core) === "workspace"
+          ? core.documents.general
+          : undefined,
       authorOf: (log) => authorsIn(core).memberOf(log),
       isByOwner: (operation) => core.rules.isByOwner(operation),
       erasures: () => readErasures(device.kv, core.tag),
@@ -107,6 +112,8 @@ export class LeaderSnapshots extends EngineSnapshots {
  */
 async function storeHistories(core: SpaceCore): Promise<void> {
   try {
+    // A new device has none, and would wait for the download of the code.
+    if ((await core.device.models.tails(core.tag)).length === 0) return;
     const { storeAllNoteHistories } = await import("../notes/past.ts");
     await storeAllNoteHistories(core);
   } catch (error) {

@@ -39,8 +39,12 @@ type Handlers = {
 };
 
 const handlers: Handlers = {
-  invite: (sources, { space, codeHash, expiresMs, uses, preview, keys }) =>
-    askRelay(sources, space, { type: "invite", codeHash, expiresMs, uses, preview, keys }),
+  async invite(sources, { space, codeHash, expiresMs, uses, preview, keys }) {
+    const request = { type: "invite", codeHash, expiresMs, uses, preview, keys } as const;
+    const answer = await askRelay(sources, space, request);
+    if (answer.kind === "done") sources.spaces.get(space)?.onInvited();
+    return answer;
+  },
   uninvite: (sources, { space, codeHash }) =>
     askRelay(sources, space, { type: "uninvite", codeHash }),
   token: ({ tokens }, { space, token }) => tokens.enter(space, token),

@@ -208,6 +208,10 @@ export class EngineSpace<Snapshots extends EngineSnapshots = EngineSnapshots>
     this.services.snapshots.keeper.want(document);
   }
 
+  onInvited(): void {
+    this.services.snapshots.keeper.onInvited();
+  }
+
   /** Starts the repair of a corrupted entry by reading it. The read is expected to fail. */
   mend(replica: ReplicaId, seq: number): void {
     this.replica.exchange.read(replica, seq, 1).catch(() => {});

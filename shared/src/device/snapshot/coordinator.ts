@@ -10,6 +10,7 @@ import type { ObjectRef } from "../../crypto/sealed-object.ts";
 import type { Env } from "../../env.ts";
 import type { DocumentId, RegisterName, ReplicaId } from "../../id/id.ts";
 import { DamagedEntries } from "../../log/damage.ts";
+import { knownDocument } from "../../log/known-document.ts";
 import type { LogHead, Split } from "../../log/store.ts";
 import type { TruncationRow } from "../../log/truncation.ts";
 import { codes } from "../../protocol/codes.ts";
@@ -77,6 +78,8 @@ export interface KeeperHost {
   /** Called before derived data is replaced. It is the last chance to save any of it. */
   beforeInstalling?(vector: VersionVector): Promise<void>;
   engines(): Promise<SnapshotEngines>;
+  /** The channel that a new device's user is waiting for. It is installed before the catalog. */
+  firstChannel?(): DocumentId | undefined;
   /** Signs a prune order as an owner, and sends it to every connected relay. */
   order(number: number, snapshot: Uint8Array, rows: readonly TruncationRow[]): Promise<boolean>;
   /** A snapshot by `author`, confirmed by `witnesses` other members, was installed. */
@@ -147,6 +150,7 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
     this.#pendingParts = new PendingPartQueue({
       clock: env.clock,
       againAfterMs: policy.againAfterMs,
+      catalog: knownDocument(suite, space, "catalog"),
       read: () => options.models.pending(space),
       bring: (part) => parts.fill(part),
       onComing: (count) => options.host.onComing(count),
@@ -192,6 +196,12 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
   /** A message was erased: the snapshots stored here may contain it. */
   onErased(): void {
     this.#maintenance.checkAgain();
+  }
+
+  /** Called when this device has invited someone, who should find a snapshot. */
+  onInvited(): void {
+    this.#maintenance.skipPublishDelay();
+    this.#options.host.onChanged();
   }
 
   renewOffered(relay: Session): Promise<boolean> {

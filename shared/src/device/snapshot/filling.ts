@@ -1,8 +1,8 @@
 /**
  * Loads the pending parts of an installed snapshot, a few at a time: documents that the user waits
- * for, then notes, then messages from newest to oldest. An unavailable part blocks nothing else,
- * and is retried after a delay or on demand. Messages wait for their channel's "parked" part, which
- * holds edits and deletions, so that a deleted message is never shown.
+ * for, then each channel's newest messages, then notes, then older messages. An unavailable part
+ * blocks nothing else, and is retried after a delay or on demand. Messages wait for their channel's
+ * "parked" part, which holds edits and deletions, so that a deleted message is never shown.
  */
 import type { Clock } from "../../env.ts";
 import type { DocumentId } from "../../id/id.ts";
@@ -11,6 +11,8 @@ import type { PendingPart } from "./pending-rows.ts";
 export interface PendingPartQueueOptions {
   readonly clock: Clock;
   readonly againAfterMs: number;
+  /** Goes first, because no other document can be opened without it. */
+  readonly catalog?: DocumentId;
   readonly read: () => Promise<readonly PendingPart[]>;
   /** Downloads and stores a part. False if it is unavailable. */
   readonly bring: (part: PendingPart) => Promise<boolean>;
@@ -42,9 +44,10 @@ export class PendingPartQueue {
 
   /** Tries batches of parts until one makes progress. */
   async next(): Promise<"filled" | "not to be had" | "complete"> {
-    const { read, bring, onComing } = this.#options;
+    const { read, bring, onComing, catalog } = this.#options;
     if (this.#parts === undefined || this.#parts.length === 0) {
       this.#parts = (await read()).toSorted(inOrder);
+      if (catalog !== undefined) this.want(catalog);
       onComing(this.#parts.length);
     }
     const parts = this.#parts;
@@ -92,7 +95,11 @@ export class PendingPartQueue {
 const concurrentPartsMax = 4;
 
 function inOrder(a: PendingPart, b: PendingPart): number {
-  const rank = ({ row }: PendingPart): number => (row.kind === "segment" ? 1 : 0);
+  const rank = ({ row }: PendingPart): number => {
+    if (row.kind === "engine") return 1;
+    // Only a channel's newest segment ends just after a message.
+    return row.kind === "parked" || row.before?.endsWith("\0") === true ? 0 : 2;
+  };
   const age = ({ row }: PendingPart): string => (row.kind === "segment" ? row.first : "");
   return rank(a) - rank(b) || (age(a) === age(b) ? 0 : age(a) < age(b) ? 1 : -1);
 }

@@ -51,7 +51,7 @@ import {
   putPending,
 } from "./pending-rows.ts";
 import { putInstalledSnapshot, type InstalledSnapshot } from "./shelf.ts";
-import { reserveSnapshotPosition, putSnapshot, restartTails } from "./tail-beginnings.ts";
+import { putSnapshot, restartTails } from "./tail-beginnings.ts";
 import { isBranchOf, ambiguousLogs } from "./unplaced.ts";
 import { appendRebased, dropReplaced } from "./rebase-rows.ts";
 import { type OwnLogState, type Rebase, replacesUnsent } from "./unsent.ts";
@@ -88,10 +88,9 @@ export const essentialsOf = ({ sessions, parts }: Manifest): readonly Stored[] =
   sessions,
   ...parts.flatMap((part) => {
     // Operation kinds newer than the manifest format are parked, including membership operations.
-    const isOfRecord = parts.some(
-      ({ kind, document }) => kind === "operations" && document === part.document,
-    );
-    return part.kind === "operations" || (part.kind === "parked" && isOfRecord) ? [part] : [];
+    const isOfRecord = (): boolean =>
+      parts.some(({ kind, document }) => kind === "operations" && document === part.document);
+    return part.kind === "operations" || (part.kind === "parked" && isOfRecord()) ? [part] : [];
   }),
 ];
 
@@ -277,7 +276,8 @@ export async function install(
 ): Promise<AppliedState> {
   const { from, before } = beginningWith(space);
   for (const store of replacedStores(projection)) tx.deleteRange(store, from, before);
-  await restartTails(tx, space);
+  const documents = manifest.parts.flatMap((part) => (part.kind === "engine" ? part.document : []));
+  await restartTails(tx, space, documents);
   for (const { replica, timeMs } of manifest.logs) {
     if (timeMs !== undefined) tx.put(stores.clocks, [space, replica], timeMs);
   }
@@ -305,7 +305,6 @@ export async function install(
       }
       case "engine": {
         const { digest, object, vector } = part;
-        await reserveSnapshotPosition(tx, space, document);
         await put({ kind: "engine", digest, object, vector }, part);
         break;
       }

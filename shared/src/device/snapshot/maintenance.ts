@@ -142,6 +142,12 @@ export class SnapshotMaintenance {
     this.look();
   }
 
+  /** Publishes a snapshot that is due as soon as the device is idle. */
+  skipPublishDelay(): void {
+    this.#atMs.set("publish", this.#options.env.clock.now());
+    this.look();
+  }
+
   withdraw(): void {
     const { desk, host } = this.#options;
     desk.setNotice({ ...desk.notice, published: undefined });

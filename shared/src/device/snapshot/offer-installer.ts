@@ -3,6 +3,7 @@
  * device's unsent entries, it rebases them: it signs them again after the snapshot.
  */
 import { isMalformed } from "../../bytes/malformed.ts";
+import type { DocumentId } from "../../id/id.ts";
 import { ownFirst } from "../../log/branch.ts";
 import { knownDocument } from "../../log/known-document.ts";
 import type { Session } from "../../sync/session.ts";
@@ -46,7 +47,9 @@ export class OfferInstaller {
     manifest: Manifest,
     best: () => Offer | undefined,
   ): Promise<Application | "unusable"> {
-    const loaded = await this.#load(offer, manifest, best);
+    const isNew = [...this.#keeper.heads].every(({ replica }) => replica === this.#keeper.ownLog);
+    const onScreen = isNew ? this.#options.host.firstChannel?.() : undefined;
+    const loaded = await this.#load(offer, manifest, best, onScreen);
     return loaded === "unusable" ? loaded : this.#commit(loaded.offer, loaded.installation);
   }
 
@@ -119,9 +122,10 @@ export class OfferInstaller {
     offer: Offer,
     manifest: Manifest,
     best: () => Offer | undefined,
+    onScreen?: DocumentId,
   ): Promise<{ offer: Offer; installation: Installation } | "unusable"> {
     const { gate, keyring } = this.#options;
-    const given = await this.#parts.gather(manifest);
+    const given = await this.#parts.gather(manifest, onScreen);
     if (given === undefined) return "unusable";
     for (const { replica: log, branch } of manifest.logs) {
       if (branch !== undefined) gate.know(log, branch.signer);

@@ -24,12 +24,19 @@ export class PartLoader {
     this.#source = source;
   }
 
-  /** Fetches the objects that an installation needs. Undefined if one is missing or invalid. */
-  async gather(manifest: Manifest): Promise<Map<Stored, Uint8Array> | undefined> {
+  /**
+   * Fetches the objects that an installation needs. Undefined if one is missing or invalid.
+   * @param onScreen the only channel to load now. The catalog is then downloaded but left pending,
+   * because verifying it needs the CRDT engines, which are a larger download than all the rest.
+   */
+  async gather(
+    manifest: Manifest,
+    onScreen?: DocumentId,
+  ): Promise<Map<Stored, Uint8Array> | undefined> {
     const { suite, space } = this.#options.keyring;
     const catalog = catalogIn(manifest, knownDocument(suite, space, "catalog"));
     const needed = [...essentialsOf(manifest), ...catalog];
-    const newest = newestIn(manifest);
+    const newest = newestIn(manifest, onScreen);
     const given = await this.fetch([...needed, ...newest.map(([segment]) => segment)]);
     if (given === undefined || !needed.every((stored) => given.has(stored))) return undefined;
     // These are optional, so their absence does not block joining.
@@ -38,6 +45,7 @@ export class PartLoader {
     for (const [segment, ...parked] of newest) {
       if (!parked.every((stored) => given.has(stored))) given.delete(segment);
     }
+    if (onScreen !== undefined) for (const stored of catalog) given.delete(stored);
     for (const part of manifest.parts) {
       const plain = part.kind === "engine" ? given.get(part) : undefined;
       if (part.kind !== "engine" || plain === undefined) continue;
@@ -91,13 +99,14 @@ export class PartLoader {
 /** The number of channels whose newest messages are loaded before installing. The others follow. */
 const eagerChannelsMax = 32;
 
-/** The catalog is required, because a user who saw an empty list of notes would write into it. */
+/** The catalog must be available, because a space is unusable without its notes and channels. */
 const catalogIn = ({ parts }: Manifest, catalog: DocumentId): Stored[] =>
   parts.flatMap((part) => (part.kind === "engine" && part.document === catalog ? [part] : []));
 
 /** The newest segment of each channel, with the parked operations that amend its messages. */
-const newestIn = ({ parts }: Manifest): (readonly [Stored, ...Stored[]])[] =>
+const newestIn = ({ parts }: Manifest, only?: DocumentId): (readonly [Stored, ...Stored[]])[] =>
   parts
+    .filter(({ document }) => only === undefined || document === only)
     .flatMap((part) =>
       part.kind === "channel" ? part.segments.slice(-1).map((segment) => ({ part, segment })) : [],
     )

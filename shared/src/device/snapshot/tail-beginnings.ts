@@ -13,12 +13,18 @@ import { type DocumentRow, documentRow, type Snapshot } from "../tail-rows.ts";
 /**
  * Deletes all tails and document snapshots. Update numbers skip ahead, so `updatesAfter` tells a
  * tab with an open document to reload it.
+ * @param expected documents whose snapshot may arrive later. Each gets an update number for it.
  */
-export async function restartTails(tx: Writing, space: SpaceTag): Promise<void> {
+export async function restartTails(
+  tx: Writing,
+  space: SpaceTag,
+  expected: readonly DocumentId[] = [],
+): Promise<void> {
   const { from, before } = beginningWith(space);
   const rows = await tx.range(stores.documents, { from, before });
   tx.deleteRange(stores.tails, from, before);
   tx.deleteRange(stores.snapshots, from, before);
+  for (const document of expected) tx.put(stores.documents, [space, document], restartedRow(0));
   for (const { key, value } of rows) {
     const { last } = value as DocumentRow;
     tx.put(stores.documents, key, restartedRow(last));
@@ -32,7 +38,7 @@ const restartedRow = (last: number): DocumentRow => ({
   newest: 0,
 });
 
-/** Call after `restartTails`. Reserves an update number for a snapshot that may arrive later. */
+/** @public Reserves an update number for one snapshot, after `restartTails`. */
 export async function reserveSnapshotPosition(
   tx: Writing,
   space: SpaceTag,
