@@ -16,6 +16,7 @@ import type { Bench, Figure } from "./figure.ts";
 interface Measured {
   readonly openMs: number;
   readonly loadedMs: number;
+  readonly writtenMs: number;
   readonly listedMs: number;
   readonly settleMs: number;
   readonly ownMs: number;
@@ -39,7 +40,7 @@ export const conversationsBench: Bench = benchOf("conversations", 3, [
 
 export const membersBench: Bench = benchOf("members", 10, [
   { count: 200, goals: { openMs: "<= 1.25 ×" } },
-  { count: 1_000, goals: { openMs: "<= 1.5 ×" } },
+  { count: 1_000, goals: { openMs: "<= 1.5 ×", loadedMs: "<= 1.5 ×", writtenMs: "<= 1.5 ×" } },
 ]);
 
 /** Figures of the larger size have it in their name. */
@@ -97,6 +98,7 @@ async function compare(
     return [
       figure("navigation to newest messages painted, warm, p50", "openMs", "ms"),
       figure("until members are loaded and ticks are drawn", "loadedMs", "ms"),
+      figure("until a message written at once is saved", "writtenMs", "ms"),
       figure("until the sidebar lists everything", "listedMs", "ms"),
       figure("processor time until it is connected, and a second more", "settleMs", "ms"),
       figure("key to own message painted", "ownMs", "ms"),
@@ -146,7 +148,25 @@ async function measure(
   }
   const messageMs = ((await thread.taken()) - settleMs) / own.length;
   const ownMs = median(own, "ms");
-  return { openMs, loadedMs, listedMs, settleMs, ownMs, messageMs, heap: await thread.heap() };
+  const heap = await thread.heap();
+  const writtenMs = await firstWriteMs(page, address);
+  return { openMs, loadedMs, writtenMs, listedMs, settleMs, ownMs, messageMs, heap };
+}
+
+async function firstWriteMs(page: Page, address: string): Promise<number> {
+  const { composer } = new DeviceTab(page);
+  const text = `fig ${Date.now()}`;
+  await openingMs(page, address);
+  await composer.fill(text);
+  await page.keyboard.press("Enter");
+  return page.evaluate(async (sought) => {
+    const isSaved = (): boolean =>
+      [...document.querySelectorAll("[data-message]:has(.tick:not(.tick-saving))")].some((row) =>
+        row.textContent.includes(sought),
+      );
+    while (!isSaved()) await new Promise(requestAnimationFrame);
+    return performance.now();
+  }, text);
 }
 
 async function roomsAt(metricsPort: number): Promise<number> {

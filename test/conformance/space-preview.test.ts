@@ -187,3 +187,25 @@ it("hands the space over if its primary owner leaves early", async () => {
   await preparing;
   expect(space.ownership.get().primary).toBe(ben.space.core.me);
 });
+
+it("reads the membership's rows only if they changed, and redraws once", async () => {
+  let page = await reload();
+  const load = async (): Promise<{ reads: number; redraws: number }> => {
+    const { core } = page.space;
+    const operations = vi.spyOn(core.device.models, "operations");
+    const before = core.registersVersion.get();
+    page.paint();
+    await core.ready;
+    const reads = operations.mock.calls.filter(([, id]) => id === core.documents.membership);
+    return { reads: reads.length, redraws: core.registersVersion.get() - before };
+  };
+  expect(await load()).toEqual({ reads: 1, redraws: 1 });
+  page = await reload(page);
+  expect(await load()).toEqual({ reads: 0, redraws: 1 });
+  expect(page.space.members.get()).toHaveLength(2);
+
+  await ana.space.core.appendMembership({ kind: "name", spaceName: "Orchard" });
+  page = await reload(page);
+  expect(await load()).toEqual({ reads: 1, redraws: 1 });
+  expect(page.space.core.membership.get().spaceName).toBe("Orchard");
+});

@@ -258,6 +258,12 @@ class Access implements Writing {
     return range.reverse === true ? rows.reverse() : rows;
   }
 
+  async keys(store: string, from: Key, before: Key): Promise<readonly Key[]> {
+    const bounds = boundsOf(from, before);
+    if (bounds === undefined) return [];
+    return (await this.#read(this.#transaction.objectStore(store).getAllKeys(bounds))) as Key[];
+  }
+
   put(store: string, key: Key, value: unknown): void {
     this.#request(store, (objects) => objects.put?.(withCompactBuffers(value), key as IDBValidKey));
   }

@@ -5,7 +5,7 @@
 import fc from "fast-check";
 import { afterEach, describe, expect, test } from "vitest";
 import { beginningWith, compareKeys } from "./key.ts";
-import { type Key, type Kv, KvFailure, type Range, type Reading } from "./kv.ts";
+import { type Key, keysIn, type Kv, KvFailure, type Range, type Reading } from "./kv.ts";
 
 /** The stores a database under test must have. */
 export const contractStores: readonly string[] = ["a", "b", "c"];
@@ -177,6 +177,8 @@ export function kvContract(name: string, open: () => Promise<KvUnderTest>): void
           tx.range("a", { from: Number.NEGATIVE_INFINITY, before: ["c"] }),
         );
         expect(found.map(({ key }) => key)).toEqual(ordered);
+        const alone = await kv.read(["a"], (tx) => keysIn(tx, "a", -Infinity, ["b"]));
+        expect(alone).toEqual(ordered.slice(0, -1));
       });
 
       test("are compared like that without a database, too", () => {

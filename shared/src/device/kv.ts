@@ -29,7 +29,17 @@ export interface Reading {
     store: string,
     range: Range,
   ): Promise<readonly { readonly key: Key; readonly value: unknown }[]>;
+  /** The keys in a range, in order. A store has this if it is cheaper than `range`. */
+  keys?(store: string, from: Key, before: Key): Promise<readonly Key[]>;
 }
+
+export const keysIn = async (
+  tx: Reading,
+  store: string,
+  from: Key,
+  before: Key,
+): Promise<readonly Key[]> =>
+  tx.keys?.(store, from, before) ?? (await tx.range(store, { from, before })).map(({ key }) => key);
 
 export interface Writing extends Reading {
   /** Stores a copy of the value. A typed-array view is stored without the rest of its buffer. */

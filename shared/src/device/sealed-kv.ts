@@ -11,7 +11,15 @@ import { concatBytes } from "../bytes/bytes.ts";
 import { Reader } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import type { Random } from "../env.ts";
-import type { Durability, Key, Kv, Range, Reading, Writing } from "./kv.ts";
+import {
+  keysIn,
+  type Durability,
+  type Key,
+  type Kv,
+  type Range,
+  type Reading,
+  type Writing,
+} from "./kv.ts";
 import type { Segment } from "./log-segments.ts";
 import type { SpareRow } from "./spares.ts";
 import { stores as storeNames } from "./stores.ts";
@@ -140,6 +148,7 @@ function readRow(seal: RowSeal, store: string, key: Key, value: unknown): unknow
 
 const decryptingTx = (tx: Reading, seal: RowSeal): Reading => ({
   get: async (store, key) => readRow(seal, store, key, await tx.get(store, key)),
+  keys: (store, from, before) => keysIn(tx, store, from, before),
   range: async (store, range: Range) =>
     (await tx.range(store, range)).map(({ key, value }) => ({
       key,

@@ -86,6 +86,7 @@ export class ReceiptScope {
 
   /** How much of `log` a claim of `seq` certainly covers, given the other rows of its vector. */
   certainTo(log: ReplicaId, seq: number, vector: VersionVector, kind: "clock" | "mark"): number {
+    if (!this.#rivals.has(log)) return seq;
     // Older versions qualify nothing, but their clock shows how much of a branch they can have meant.
     const rivals = this.#rivalsOf(log).map((rival) =>
       kind === "clock" ? { ...rival, last: vector.get(rival.log) ?? rival.last } : rival,

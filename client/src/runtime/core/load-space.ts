@@ -1,7 +1,7 @@
 /** Loads the stored state of a space into a tab. */
 import type { LogHead } from "@skein/shared/log/store.ts";
 import type { AppliedEntries } from "./applied-entries.ts";
-import { readOpeningCache, writeOpeningCache } from "./opening-cache.ts";
+import { readMembership, readOpeningCache, writeOpeningCache } from "./opening-cache.ts";
 import { readReceiptRow } from "./receipt-rows.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { SpaceMembers } from "./space-members.ts";
@@ -16,17 +16,18 @@ export async function loadSpace(
   spaceRegisters: SpaceRegisters,
 ): Promise<LogHead | undefined> {
   const { store, models, kv } = core.device;
+  const [readingHeads, readingCache] = [store.heads(core.tag), readOpeningCache(kv, core.tag)];
   const [heads, log, applied, parked, kept, registers, receipts, memo] = await Promise.all([
-    store.heads(core.tag),
+    readingHeads,
     store.ownLog(core.tag, core.replica),
     store.applied(core.tag),
     // Parked operations are those that an older version could not interpret. Read them first,
     // because the leader tab moves them to `operations`.
     models.parked(core.tag),
-    models.operations(core.tag, core.documents.membership),
+    readMembership(core, readingHeads, readingCache),
     store.registers(core.tag),
     readReceiptRow(kv, core.tag),
-    readOpeningCache(kv, core.tag),
+    readingCache,
     core.readOutgoing(),
     core.rules.readSettings(),
   ]);

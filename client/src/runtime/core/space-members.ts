@@ -93,9 +93,11 @@ export class SpaceMembers {
   /** Includes revoked ones: what the member wrote and read on those stays theirs. */
   #everyReplicaOf(member: MemberId): readonly ReplicaId[] {
     const { members, revoked = [] } = this.#core.membership.get();
-    return [members.get(member), ...revoked.filter((each) => each.member === member)].flatMap(
-      (each) => each?.replicas.map(({ replica }) => replica) ?? [],
-    );
+    // Every tick calls this for every member, and `flatMap` is slow.
+    const replicas = members.get(member)?.replicas.map(({ replica }) => replica) ?? [];
+    for (const each of revoked)
+      if (each.member === member) replicas.push(...each.replicas.map(({ replica }) => replica));
+    return replicas;
   }
 
   signerOf(log: ReplicaId): ReplicaId {

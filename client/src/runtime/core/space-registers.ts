@@ -167,6 +167,8 @@ export class SpaceRegisters {
   }
 
   changed(): void {
+    // Each change recomputes the list of members. The end of the load reports one for all.
+    if (this.#core.preview?.outline !== undefined) return;
     this.#core.registersVersion.set(this.#core.registersVersion.get() + 1);
   }
 }
