@@ -20,6 +20,7 @@ import { keysBench } from "./keys.ts";
 import { labBench } from "./lab.ts";
 import { meshBench } from "./mesh.ts";
 import { migrationBench } from "./migration.ts";
+import { newcomerBench } from "./newcomer.ts";
 import { notesBench } from "./notes.ts";
 import { postgresBench } from "./postgres.ts";
 import { relayBench } from "./relay.ts";
@@ -50,6 +51,7 @@ const benches: readonly Bench[] = [
     chatListBench,
     conversationsBench,
     membersBench,
+    newcomerBench,
     roomfulBench,
     teamBench,
     crdtBench,
