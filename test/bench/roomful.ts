@@ -11,7 +11,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { openSkein, type Skein, SkeinError, type SkeinSpace } from "@skein/client/sdk/index.ts";
 import { freePort } from "../support/free-port.ts";
 import { startRelayProcess } from "../support/relay.ts";
-import type { Bench } from "./figure.ts";
+import type { Bench, Figure } from "./figure.ts";
 
 const arriveEveryMs = 300;
 const photoBytes = 3_000_000;
@@ -20,90 +20,102 @@ const refusalMetrics =
 
 export const roomfulBench: Bench = {
   name: "roomful",
-  about: "100 devices behind one address join and open one photo, with default limits",
+  about: "100 devices behind one address join and open one photo, with default limits, against 20",
   async run(say, isShort) {
-    const count = isShort ? 20 : 100;
-    await using started = new AsyncDisposableStack();
-    const folder = await mkdtemp(join(tmpdir(), "skein-roomful-"));
-    started.defer(() => rm(folder, { recursive: true }));
-    const adminPort = await freePort();
-    const { relay, port } = await startRelayProcess({
-      SKEIN_DATA: join(folder, "relay"),
-      SKEIN_ADMIN_PORT: String(adminPort),
-    });
-    started.defer(async () => void (await relay.kill("SIGTERM")));
-    const devices: Skein[] = [];
-    started.defer(async () => void (await Promise.all(devices.map((device) => device.close()))));
-    const open = async (name: string): Promise<Skein> => {
-      const device = await openSkein({
-        data: join(folder, name),
-        name,
-        relay: `http://127.0.0.1:${port}`,
-        relayOnly: true,
-      });
-      devices.push(device);
-      return device;
-    };
-    const teacher = await (await open("Teacher")).createSpace("Class");
-    const photo = randomBytes(photoBytes);
-    const message = await teacher.send("general", "Our trip", {
-      files: [new File([photo], "trip.jpg")],
-    });
-    await teacher.waitFor(message, "sent");
-    const link = await teacher.invite({ uses: count });
-
-    say(`${count} devices join`);
-    const startMs = performance.now();
-    const stalls = monitorEventLoopDelay();
-    stalls.enable();
-    let repeats = 0;
-    // This process can stall for longer than the relay keeps an idle connection open.
-    const joinWith = (device: Skein): Promise<SkeinSpace> =>
-      device.join(link).catch((error: unknown) => {
-        const isCut = error instanceof SkeinError && error.code === "unreachable";
-        if (!isCut || ++repeats > count) throw error;
-        return joinWith(device);
-      });
-    const pupils = await Promise.all(
-      Array.from({ length: count }, async (_, at) => {
-        await pause(at * arriveEveryMs);
-        return joinWith(await open(`Pupil ${at}`));
-      }),
-    );
-    while ((await teacher.members()).length <= count) await pause(50);
-    const joinedMs = performance.now();
-    say("all open the photo");
-    await Promise.all(
-      pupils.map(async (pupil) => {
-        const file = await pupil.download(message, 0);
-        if (!photo.equals(await file.bytes())) throw new Error("the photo differs");
-      }),
-    );
-    const openedMs = performance.now();
-
-    const metrics = await (await fetch(`http://127.0.0.1:${adminPort}/metrics`)).text();
-    const sum = (lines: RegExp): number =>
-      [...metrics.matchAll(lines)].reduce((total, [, value]) => total + Number(value), 0);
-    return [
-      {
-        figure: "requests and sessions refused",
-        value: sum(refusalMetrics),
-        unit: "",
-        goal: "<= 0",
-      },
-      {
-        figure: `${count} devices have joined, one every ${arriveEveryMs} ms`,
-        value: (joinedMs - startMs) / 1_000,
-        unit: "s",
-      },
-      { figure: "joins repeated after a lost connection", value: repeats, unit: "" },
-      { figure: "longest stall of the devices' process", value: stalls.max / 1e9, unit: "s" },
-      { figure: "all have the 3 MB photo", value: (openedMs - joinedMs) / 1_000, unit: "s" },
-      {
-        figure: "frames sent from the address",
-        value: sum(/^skein_messages_in_total (\d+)$/gm),
-        unit: "",
-      },
-    ].map((figure) => ({ reference: null, goal: null, ...figure }));
+    const few = await measureRoom(20, say);
+    if (isShort) return few;
+    const many = await measureRoom(100, say);
+    return many.map((figure, at) => ({ ...figure, reference: few[at]?.value || null }));
   },
 };
+
+async function measureRoom(count: number, say: (words: string) => void): Promise<Figure[]> {
+  await using started = new AsyncDisposableStack();
+  const folder = await mkdtemp(join(tmpdir(), "skein-roomful-"));
+  started.defer(() => rm(folder, { recursive: true }));
+  const adminPort = await freePort();
+  const { relay, port } = await startRelayProcess({
+    SKEIN_DATA: join(folder, "relay"),
+    SKEIN_ADMIN_PORT: String(adminPort),
+  });
+  started.defer(async () => void (await relay.kill("SIGTERM")));
+  const devices: Skein[] = [];
+  started.defer(async () => void (await Promise.all(devices.map((device) => device.close()))));
+  const open = async (name: string): Promise<Skein> => {
+    const device = await openSkein({
+      data: join(folder, name),
+      name,
+      relay: `http://127.0.0.1:${port}`,
+      relayOnly: true,
+    });
+    devices.push(device);
+    return device;
+  };
+  const teacher = await (await open("Teacher")).createSpace("Class");
+  const photo = randomBytes(photoBytes);
+  const message = await teacher.send("general", "Our trip", {
+    files: [new File([photo], "trip.jpg")],
+  });
+  await teacher.waitFor(message, "sent");
+  const link = await teacher.invite({ uses: count });
+
+  say(`${count} devices join`);
+  const startMs = performance.now();
+  const stalls = monitorEventLoopDelay();
+  stalls.enable();
+  let repeats = 0;
+  // This process can stall for longer than the relay keeps an idle connection open.
+  const joinWith = (device: Skein): Promise<SkeinSpace> =>
+    device.join(link).catch((error: unknown) => {
+      const isCut = error instanceof SkeinError && error.code === "unreachable";
+      if (!isCut || ++repeats > count) throw error;
+      return joinWith(device);
+    });
+  const pupils = await Promise.all(
+    Array.from({ length: count }, async (_, at) => {
+      await pause(at * arriveEveryMs);
+      return joinWith(await open(`Pupil ${at}`));
+    }),
+  );
+  while ((await teacher.members()).length <= count) await pause(50);
+  const joinedMs = performance.now();
+  say("all open the photo");
+  await Promise.all(
+    pupils.map(async (pupil) => {
+      const file = await pupil.download(message, 0);
+      if (!photo.equals(await file.bytes())) throw new Error("the photo differs");
+    }),
+  );
+  const openedMs = performance.now();
+
+  const metrics = await (await fetch(`http://127.0.0.1:${adminPort}/metrics`)).text();
+  const sum = (lines: RegExp): number =>
+    [...metrics.matchAll(lines)].reduce((total, [, value]) => total + Number(value), 0);
+  return [
+    {
+      figure: "requests and sessions refused",
+      value: sum(refusalMetrics),
+      unit: "",
+      goal: "<= 0",
+    },
+    {
+      figure: `${count} devices have joined, one every ${arriveEveryMs} ms`,
+      value: (joinedMs - startMs) / 1_000,
+      unit: "s",
+    },
+    { figure: "joins repeated after a lost connection", value: repeats, unit: "" },
+    { figure: "longest stall of the devices' process", value: stalls.max / 1e9, unit: "s" },
+    { figure: "all have the 3 MB photo", value: (openedMs - joinedMs) / 1_000, unit: "s" },
+    {
+      figure: "joining and the photo together",
+      value: (openedMs - startMs) / 1_000,
+      unit: "s",
+      goal: count > 20 ? "<= 7 ×" : null,
+    },
+    {
+      figure: "frames sent from the address",
+      value: sum(/^skein_messages_in_total (\d+)$/gm),
+      unit: "",
+    },
+  ].map((figure) => ({ reference: null, goal: null, ...figure }));
+}

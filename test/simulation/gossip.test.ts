@@ -34,6 +34,18 @@ it("costs the same for few and for many while nothing happens", () => {
   expect(many).toBeLessThan(300);
 });
 
+it.each([2, 40])(
+  "%i active devices exchange under 400 KB an hour while nothing changes",
+  (count) => {
+    const crowd = new Crowd({ seed: 1, count, loss: 0 });
+    crowd.change(crowd.member(0));
+    crowd.run(30_000);
+    const before = crowd.sent.bytes + crowd.received.bytes;
+    crowd.run(120_000);
+    expect((30 * (crowd.sent.bytes + crowd.received.bytes - before)) / count).toBeLessThan(400_000);
+  },
+);
+
 it.each([4, 100])(
   "%i devices that are away probe about once a minute, and notice a death",
   (count) => {
@@ -80,6 +92,13 @@ describe("a device that dies", () => {
     const [noticed, all] = [deaths.map(({ noticedS }) => noticedS), deaths.map(({ allS }) => allS)];
     expect(quantile(noticed, 0.99)).toBeLessThanOrEqual(10);
     expect(quantile(all, 0.99)).toBeLessThanOrEqual(20);
+  });
+
+  it.each([3, 20])("is noticed by its missing heartbeat among %i", (count) => {
+    for (const seed of seeds(15)) {
+      expect(death({ seed, count, loss: 0 }, 60, 20_000).noticedS).toBeLessThanOrEqual(10);
+      expect(death({ seed, count, loss }, 60, 20_000).allS).toBeLessThanOrEqual(20);
+    }
   });
 
   it.each(seeds(5))("is gone for the only other one, who may be cut off, seed %i", (seed) => {

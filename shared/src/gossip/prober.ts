@@ -96,8 +96,9 @@ export class Prober {
   /**
    * Starts probing `replica`. Does nothing if it is already being probed, a limit is reached, or
    * this device seems isolated.
+   * @param extraMs more time for the first reply.
    */
-  ask(replica: ReplicaId, now: number): ProberStep | undefined {
+  ask(replica: ReplicaId, now: number, extraMs = 0): ProberStep | undefined {
     for (const { aloneSteps } of this.#probes.values()) if (aloneSteps > 0) return undefined;
     if (this.#probes.has(replica) || this.#probes.size >= probesMax) return undefined;
     if (!this.#own.may(1, now)) return undefined;
@@ -109,12 +110,12 @@ export class Prober {
       steps: 1,
       controls: 0,
       aloneSteps: 0,
-      nextAt: now + this.#pause(),
+      nextAt: now + this.#pause() + extraMs,
     });
     return this.#createProbe(replica, now);
   }
 
-  /** Sends one probe to a replica that is believed to be gone. There is no retry. */
+  /** Sends one probe to a replica that is not known to be present. There is no retry. */
   call(replica: ReplicaId, now: number): ProberStep | undefined {
     return this.#own.may(1, now) ? this.#createProbe(replica, now) : undefined;
   }
@@ -161,7 +162,9 @@ export class Prober {
     for (const [replica, probe] of this.#probes) {
       if (now < probe.nextAt) continue;
       if (this.#lastMessageAt < probe.beganAt) {
-        probe.nextAt = now + Math.min(this.#pause() * 2 ** probe.aloneSteps++, pauseMsMax);
+        // In a quiet space, a second without any message is normal, so the backoff starts later.
+        const doublings = Math.max(0, probe.aloneSteps++ - 2);
+        probe.nextAt = now + Math.min(this.#pause() * 2 ** doublings, pauseMsMax);
         if (now >= probe.beganAt + aloneMs) steps.push({ kind: "cut off" });
         // Probe another replica, in case only the target is gone.
         const other = this.#other(replica, helper);

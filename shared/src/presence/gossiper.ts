@@ -2,6 +2,7 @@
  * Runs the presence gossip protocol for one device. It pushes changes to a few peers immediately.
  * In each round it probes one peer and compares state with it. There is no central list and known
  * state is not resent, so an idle round costs one probe and one reply in a space of any size.
+ * While nothing changes, active devices exchange heartbeats instead (heartbeats.ts).
  *
  *   change ──▶ a few peers at once ──▶ a few more each …       reaches most in a second
  *          └─▶ mentioned in the next O(log n) probes           reaches nearly all
@@ -16,6 +17,7 @@ import { Prober, type ProberStep } from "../gossip/prober.ts";
 import type { Rumour, RumourContent } from "../gossip/rumour.ts";
 import type { GossipContent, WhisperContent } from "../gossip/whisper-content.ts";
 import type { ReplicaId } from "../id/id.ts";
+import { Heartbeats } from "./heartbeats.ts";
 import { Newcomer } from "./newcomer.ts";
 import { News } from "./news.ts";
 import { Presence, type PresenceOptions } from "./presence.ts";
@@ -29,6 +31,8 @@ const gossiperTimes = {
   quietRoundMs: 2_000,
   /** The round interval while the user is away. The device still replies to probes. */
   idleRoundMs: 15_000,
+  /** Extra time for a reply between devices that are away. Retries would slow a busy one further. */
+  idleReplyMs: 5_000,
   /** Changes within this interval are forwarded in one batch. */
   passGapMs: 250,
   /** A longer gap between calls means sleep. Timers in hidden pages can lag by a minute. */
@@ -55,11 +59,20 @@ export interface Outgoing {
   readonly content: GossipContent | Extract<WhisperContent, { kind: "presence" }>;
 }
 
+interface GossiperOptions extends PresenceOptions {
+  /**
+   * Whether the device is new to the space. It then broadcasts its first update, like its first
+   * entry, which costs each peer less than forwarding it.
+   */
+  readonly isJoining?: boolean;
+}
+
 export class Gossiper {
   readonly presence: Presence;
   readonly #self: ReplicaId;
   readonly #random: Random;
   readonly #prober: Prober;
+  readonly #heartbeats = new Heartbeats();
   #out: Outgoing[] = [];
   readonly #news: News;
   #forwardAt = Number.NEGATIVE_INFINITY;
@@ -68,12 +81,16 @@ export class Gossiper {
   /** Whether the last peer's fingerprint matched ours. */
   #isInSync = false;
   #lastReplyHadNews = false;
+  /** Whether a comparison has brought news since the last reply to a probe. */
+  #hasLearned = false;
   #awakeAt = Number.POSITIVE_INFINITY;
   #isTurnOfNext = false;
   #roundsRested = 0;
   readonly #limits = new GossipRateLimits();
+  #isJoining: boolean;
 
-  constructor(options: PresenceOptions) {
+  constructor(options: GossiperOptions) {
+    this.#isJoining = options.isJoining === true;
     this.presence = new Presence(options);
     this.#news = new News(this.presence);
     this.#self = options.self;
@@ -82,6 +99,8 @@ export class Gossiper {
   }
 
   set(own: OwnPresence): void {
+    // The next round joins or leaves the ring of heartbeats.
+    if (own.status !== this.presence.voice.own.status) this.#hastenRound(this.#awakeAt);
     this.presence.voice.set(own);
   }
 
@@ -94,6 +113,7 @@ export class Gossiper {
     if (!this.presence.voice.said(rumour)) return;
     this.#news.add(this.#self, false);
     this.#sendOwnRumour(rumour);
+    this.#isJoining = false;
   }
 
   /** Called when peers become reachable. `present` lists some of them. */
@@ -138,6 +158,7 @@ export class Gossiper {
     if (lost > 0) this.#restartDiscovery(lost);
     const isFound = this.presence.gaveSign(from, now);
     if (isFound) this.#news.add(from, false);
+    this.#heartbeats.incoming.noteMessage(from, now);
     for (const step of this.#prober.heard(from, now)) this.#do(step, now);
 
     const fresh = this.presence.hear(genuine, from, now);
@@ -145,7 +166,7 @@ export class Gossiper {
     const isOld = this.#newcomer.isLearning && content.kind === "answer";
     if (fresh.length > 0 && this.presence.hereCount === fresh.length) {
       // These are the first known peers, so start probing soon.
-      this.#roundAt = Math.min(this.#roundAt, now + gossiperTimes.roundMs);
+      this.#hastenRound(now);
     }
     for (const { replica } of fresh) {
       if (!isOld) this.#news.add(replica, !isForAll);
@@ -163,10 +184,12 @@ export class Gossiper {
       this.#do(this.#prober.run(from, content.number, content.replica, now), now);
     }
     const isNews = this.#answer(from, content, genuine, now) || fresh.length > 0;
+    this.#hasLearned ||= isNews;
     // If this reply had something new, more may be missing.
     if (content.kind === "answer") {
       this.#lastReplyHadNews = isNews;
-      this.#newcomer.answered(isNews || content.gossip.mentions.length > 0);
+      this.#newcomer.answered(this.#hasLearned);
+      this.#hasLearned = false;
     }
     return isFound || isNews;
   }
@@ -177,6 +200,7 @@ export class Gossiper {
     const has = this.presence.expire(now);
     for (const step of this.#prober.tick(now, () => this.presence.anybody())) this.#do(step, now);
     if (now >= this.#roundAt) this.#round(now);
+    this.#exchangeHeartbeats(now);
     if (this.#news.isUrgent && now >= this.#forwardAt) this.#forwardChanges(now);
     return has;
   }
@@ -187,6 +211,7 @@ export class Gossiper {
       this.presence.voice.dueAtMs,
       this.presence.wakeAtMs,
       this.#prober.wakeAtMs,
+      this.#heartbeats.wakeAtMs,
       this.#roundAt,
       this.#news.isUrgent ? this.#forwardAt : Number.POSITIVE_INFINITY,
     );
@@ -208,14 +233,25 @@ export class Gossiper {
   // Rounds
 
   #round(now: number): void {
+    const others = this.#isActive(this.#self) ? [...this.presence.here()] : [];
+    this.#heartbeats.setRing(
+      this.#self,
+      others.filter((each) => this.#isActive(each)),
+      now,
+    );
     // Skip rounds instead of lengthening them, because a long pause is treated as sleep.
     if (this.#mayRest() && ++this.#roundsRested < restingRounds) {
       return this.#beginRound(now, gossiperTimes.idleRoundMs);
     }
     this.#roundsRested = 0;
+    this.#newcomer.forgetKnown((replica) => this.presence.isHere(replica));
     const stranger = this.#newcomer.nextStranger(this.presence.hereCount > 0);
     const next = stranger ?? this.#nextToAsk();
-    if (next !== undefined) this.#do(this.#prober.ask(next, now), now);
+    if (stranger !== undefined) this.#do(this.#prober.call(stranger, now), now);
+    else if (next !== undefined && this.#needsProbe(next)) {
+      const isUrgent = this.#isActive(this.#self) || this.#isActive(next);
+      this.#do(this.#prober.ask(next, now, isUrgent ? 0 : gossiperTimes.idleReplyMs), now);
+    }
     // Probe a silent replica occasionally, because nothing announces that a partition has healed.
     const isTurn = next === undefined || this.#random.fraction() < 0.2;
     const gone = isTurn ? this.#anySilent(now) : undefined;
@@ -225,6 +261,29 @@ export class Gossiper {
     const isAlone = next === undefined && gone === undefined;
     const isQuiet = this.#news.isNone && this.#isInSync;
     this.#beginRound(now, isIdle || isAlone ? idleRoundMs : isQuiet ? quietRoundMs : roundMs);
+  }
+
+  #hastenRound(now: number): void {
+    this.#roundAt = Math.min(this.#roundAt, now + gossiperTimes.roundMs);
+  }
+
+  #isActive(replica: ReplicaId): boolean {
+    return this.presence.rumourOf(replica)?.status === "online";
+  }
+
+  /** False if heartbeats monitor the replica, and there is nothing to spread or find out. */
+  #needsProbe(replica: ReplicaId): boolean {
+    if (!this.#news.isNone || !this.#isInSync || this.#newcomer.isLearning) return true;
+    if (this.#prober.wakeAtMs < Infinity) return true;
+    return !this.#isActive(this.#self) || !this.#isActive(replica);
+  }
+
+  #exchangeHeartbeats(now: number): void {
+    const late = this.#heartbeats.incoming.takeDue(now);
+    if (late !== undefined && this.presence.isHere(late))
+      this.#do(this.#prober.ask(late, now), now);
+    const to = this.#heartbeats.outgoing.takeDue(now);
+    if (to !== undefined) this.#send(to, { kind: "gossip", gossip: this.#emptyGossip() });
   }
 
   /**
@@ -355,7 +414,12 @@ export class Gossiper {
     const checked = new Set(genuine);
     const hearsay = received.filter((rumour) => !checked.has(rumour)).map(mentionedBy);
     const mentions = [...content.gossip.mentions, ...hearsay];
+    // An update that could not be verified, because its device is not known yet, would fail again.
+    const unverifiable = new Set(
+      received.filter((rumour) => presence.isNews(rumour)).map(({ replica }) => replica),
+    );
     for (const mention of mentions) {
+      if (unverifiable.has(mention.replica) && mention.silentS === undefined) continue;
       isNews = this.#react(mention, from, reply, now) || isNews;
     }
     const mentioned = new Set(mentions.map(({ replica }) => replica));
@@ -418,7 +482,7 @@ export class Gossiper {
   #sendOwnRumour(rumour: Rumour): void {
     const content = { kind: "presence", rumours: [rumour] } as const;
     const crowd = this.#newcomer.crowd(this.presence.hereCount);
-    if (crowd < broadcastPeersMax) return this.#send(undefined, content);
+    if (crowd < broadcastPeersMax || this.#isJoining) return this.#send(undefined, content);
     const received = this.#randomPeers(ownFanout);
     received.push(...this.#newcomer.strangers.slice(0, ownFanout - received.length));
     for (const to of received) this.#send(to, content);
@@ -427,6 +491,8 @@ export class Gossiper {
   #forwardChanges(now: number): void {
     this.#forwardAt = now + Math.max(gossiperTimes.passGapMs, this.#prober.patienceMs / 2);
     const { rumours, mentions } = this.#news.take(now);
+    // Peers that forwarding misses send no probes, so ours have to reach them.
+    if (this.#isActive(this.#self)) this.#hastenRound(now);
     const gossip = { ...this.#emptyGossip(), mentions, rumours };
     const content =
       mentions.length === 0
@@ -451,6 +517,7 @@ export class Gossiper {
   }
 
   #send(to: ReplicaId | undefined, content: Outgoing["content"]): void {
+    if (content.kind !== "presence") this.#heartbeats.outgoing.noteMessage(to, this.#awakeAt);
     this.#out.push({ to, content });
   }
 }

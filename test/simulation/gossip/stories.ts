@@ -71,9 +71,9 @@ export interface Death {
   readonly allS: number;
 }
 
-export function death(options: CrowdOptions, patienceS = 60): Death {
+export function death(options: CrowdOptions, patienceS = 60, afterMs = 2_000): Death {
   const crowd = new Crowd(options);
-  crowd.run(2_000 + Math.floor(crowd.random.fraction() * 1_000));
+  crowd.run(afterMs + Math.floor((crowd.random.fraction() * afterMs) / 2));
   const dead = crowd.anybody();
   dead.isAlive = false;
   const diedAt = crowd.nowMs;

@@ -26,10 +26,11 @@ import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
 import { Gossiper, type Outgoing } from "@skein/shared/presence/gossiper.ts";
+import { RumourVerifier } from "@skein/shared/presence/rumour-verifier.ts";
 import type { OwnPresence } from "@skein/shared/presence/voice.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { Signal } from "@skein/shared/protocol/signal.ts";
-import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper.ts";
+import { verifyWhisper, type Whisper, WhisperWindow } from "@skein/shared/protocol/whisper.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import type { MessageForwarder } from "@skein/shared/sync/passing-on.ts";
@@ -85,6 +86,8 @@ interface ReceivedMessage {
   readonly source: Session;
   readonly publicKey: Uint8Array;
   readonly bytes: Uint8Array;
+  /** Set once its signature is verified. */
+  readonly whisper?: Whisper;
 }
 
 interface DecryptedMessage {
@@ -103,6 +106,7 @@ export class LeaderPresence {
   readonly #options: LeaderPresenceOptions;
   readonly #effects: Effects;
   readonly #gossiper: Gossiper;
+  readonly #verifier: RumourVerifier;
   readonly #window = new WhisperWindow();
   readonly #tabs = new Map<string, TabAttention>();
   /** The last message from each device whose log has not identified it yet. */
@@ -118,7 +122,7 @@ export class LeaderPresence {
   #farewell: Uint8Array | undefined;
 
   constructor(options: LeaderPresenceOptions) {
-    const { device, replica, membership } = options.core;
+    const { device, replica, membership, tag, head } = options.core;
     this.#options = options;
     this.#effects = new Effects(device.onBug);
     this.#gossiper = new Gossiper({
@@ -126,13 +130,20 @@ export class LeaderPresence {
       incarnation: device.env.clock.now(),
       replicasMax: limits.logsMax,
       random: device.env.random,
+      isJoining: this.#isUnknown,
     });
+    this.#verifier = new RumourVerifier(({ key, rumour }) =>
+      verifyRumour(device.suite, key, tag, rumour),
+    );
     const { version, blocks } = device.privacy;
     this.#sharesLocation = derived([version, blocks, membership], () =>
       sharesLocation(options.core),
     );
     this.#cleanups = [
       membership.subscribe(() => this.#retryUnknownSenders()),
+      head.subscribe(() => {
+        if (this.#gossiper.presence.voice.rumour === undefined) options.onDue();
+      }),
       this.#sharesLocation.subscribe(() => this.#update()),
     ];
   }
@@ -183,7 +194,11 @@ export class LeaderPresence {
     // signatures need no check.
     if (equalBytes(publicKey, this.#options.core.sealer.publicKey)) return;
     // Copy the bytes, because the transport owns the frame's buffer.
-    const received = { source, publicKey: publicKey.slice(), bytes: bytes.slice() };
+    this.#receive({ source, publicKey: publicKey.slice(), bytes: bytes.slice() });
+  }
+
+  #receive(received: ReceivedMessage): void {
+    const { source, publicKey } = received;
     this.#effects.start(this.#open(received), (message) => {
       if (message === undefined) return;
       if (typeof message === "string") return this.#ignore(message);
@@ -261,7 +276,7 @@ export class LeaderPresence {
 
   wakeAtMs(): number {
     // Without a session, the only work is expiring known presence.
-    if (this.#sessions().length === 0) return this.#gossiper.presence.wakeAtMs;
+    if (this.#sessions().length === 0 || this.#isUnknown) return this.#gossiper.presence.wakeAtMs;
     return this.#gossiper.wakeAtMs;
   }
 
@@ -302,18 +317,20 @@ export class LeaderPresence {
    */
   #retryUnknownSenders(): void {
     const { core } = this.#options;
-    for (const [replica, { source, publicKey, bytes }] of [...this.#unknownSenders]) {
+    for (const [replica, received] of [...this.#unknownSenders]) {
       if (core.memberOf(replica) === undefined) continue;
       this.#unknownSenders.delete(replica);
-      this.hear(source, publicKey, bytes);
+      this.#receive(received);
     }
   }
 
   #update(): void {
     const now = this.#now();
     this.#gossiper.set(this.#own());
-    if (this.#sessions().length === 0) {
-      this.#gossiper.cutOff(now);
+    const isCutOff = this.#sessions().length === 0;
+    if (isCutOff) this.#gossiper.cutOff(now);
+    if (isCutOff || this.#isUnknown) {
+      this.#gossiper.take();
       if (this.#gossiper.presence.expire(now)) this.#options.onChanged();
       return;
     }
@@ -366,7 +383,7 @@ export class LeaderPresence {
     const { core } = this.#options;
     for (const { to, content } of all) {
       this.#effects.start(core.sealWhisper(encodeWhisperContent(content), to), (sealed) => {
-        for (const session of this.#routesTo(to)) {
+        for (const session of this.#routesTo(to, content.kind !== "gossip")) {
           session.sendWhisper(core.sealer.publicKey, sealed);
         }
       });
@@ -378,14 +395,14 @@ export class LeaderPresence {
    * neighbours. The fallback is also used if the direct connection is silent, since browsers take
    * up to 30 seconds to notice a broken one.
    */
-  #routesTo(to: ReplicaId | undefined): readonly Session[] {
+  #routesTo(to: ReplicaId | undefined, expectsReply: boolean): readonly Session[] {
     const sessions = this.#sessions();
     if (to === undefined) return sessions;
     const direct = sessions.find(({ proven }) => proven.has(to));
     if (direct !== undefined) {
       const now = this.#now();
       const sinceMs = this.#unanswered.get(direct) ?? now;
-      this.#unanswered.set(direct, sinceMs);
+      if (expectsReply) this.#unanswered.set(direct, sinceMs);
       if (now < sinceMs + silentAfterMs) return [direct];
     }
     const relays = sessions.filter(({ withRelay }) => withRelay);
@@ -401,7 +418,8 @@ export class LeaderPresence {
   async #open(received: ReceivedMessage): Promise<DecryptedMessage | IgnoredBecause | undefined> {
     const { core } = this.#options;
     const { publicKey, bytes } = received;
-    const whisper = await verifyWhisper(core.device.suite, core.tag, publicKey, bytes);
+    const whisper =
+      received.whisper ?? (await verifyWhisper(core.device.suite, core.tag, publicKey, bytes));
     // The forwarder cannot inspect the message, so it is not penalized.
     if (isRefusal(whisper)) return whisper.fault;
     if (isRevokedLog(core.membership.get(), whisper.from)) return "of no member";
@@ -409,9 +427,11 @@ export class LeaderPresence {
       const said = await this.#read(whisper);
       const isPlea = typeof said === "object" && said.content.kind === "plea";
       if (isPlea && this.#window.accept(whisper)) return said;
+      // The sender may have been identified during the decryption.
+      if (core.memberOf(whisper.from) !== undefined) return this.#open({ ...received, whisper });
       const strangers = this.#unknownSenders;
       strangers.delete(whisper.from);
-      strangers.set(whisper.from, received);
+      strangers.set(whisper.from, { ...received, whisper });
       // Some senders never become members, so evict the oldest.
       const [oldest] = strangers.keys();
       if (strangers.size > unknownSendersMax && oldest !== undefined) strangers.delete(oldest);
@@ -433,33 +453,31 @@ export class LeaderPresence {
     return { from: whisper.from, nonce: whisper.nonce, content, isForAll };
   }
 
-  /**
-   * Returns the message's potentially new presence updates that have a valid signature. It stops at
-   * the first forged one, since no honest device forwards those.
-   */
+  /** Returns the message's potentially new presence updates that have a valid signature. */
   async #verifiedUpdates(
     from: ReplicaId,
     fromKey: Uint8Array,
     content: Outgoing["content"],
   ): Promise<readonly Rumour[]> {
     const { core, replica } = this.#options;
-    const { suite } = core.device;
-    const genuine: Rumour[] = [];
-    for (const rumour of this.#gossiper.toCheck(from, content)) {
-      if (core.memberOf(rumour.replica) === undefined) continue;
+    const updates = this.#gossiper.toCheck(from, content).flatMap((rumour) => {
+      if (core.memberOf(rumour.replica) === undefined) return [];
       const key =
         rumour.replica === from
           ? fromKey
           : (replica().exchange.holdings.head(rumour.replica)?.publicKey ??
             core.board.introductions.get(rumour.replica)?.publicKey);
-      if (key === undefined) continue;
-      if (!(await verifyRumour(suite, key, core.tag, rumour))) {
-        this.#ignore("with a forged rumour");
-        break;
-      }
-      genuine.push(rumour);
-    }
+      return key === undefined ? [] : [{ rumour, key }];
+    });
+    const genuine = await this.#verifier.validPrefix(updates);
+    if (genuine.length < updates.length) this.#ignore("with a forged rumour");
     return genuine;
+  }
+
+  /** Whether this device has yet to write its first entry. Until then, others ignore its messages. */
+  get #isUnknown(): boolean {
+    const { mayWrite, isIntroduced, membership, replica } = this.#options.core;
+    return mayWrite && !isIntroduced && !membership.get().memberByReplica.has(replica);
   }
 
   #sessions(): Session[] {
