@@ -9,7 +9,7 @@ import { measureTeam } from "./team/real.ts";
 import { simulateTeam } from "./team/simulated.ts";
 
 const repository = join(import.meta.dirname, "../..");
-const parts = ["4", "12", "40", "400"];
+const parts = ["4", "12", "40", "400", "private"];
 
 export const teamBench: Bench = {
   name: "team",
@@ -18,11 +18,11 @@ export const teamBench: Bench = {
   async run(say, isShort, part) {
     const figures: Figure[] = [];
     for (const size of part === undefined ? parts : [part]) {
-      say(`${size} members`);
-      const rows =
-        size === "400" ? await simulated(isShort ? 40 : 400) : await real(Number(size), isShort);
+      const group = size === "private" ? "private channel" : `${size} members`;
+      say(group);
+      const rows = await measure(size, isShort);
       for (const [name, value, unit, reference, goal] of rows) {
-        figures.push({ figure: `${size} members: ${name}`, value, unit, reference, goal });
+        figures.push({ figure: `${group}: ${name}`, value, unit, reference, goal });
       }
     }
     return figures;
@@ -36,6 +36,20 @@ type Row = readonly [
   reference: number | null,
   goal: string | null,
 ];
+
+function measure(part: string, isShort: boolean): Promise<readonly Row[]> {
+  if (part === "private") return inPrivateChannel(isShort ? 4 : 40, isShort);
+  return part === "400" ? simulated(isShort ? 40 : 400) : real(Number(part), isShort);
+}
+
+/** The bytes include those of the enclosing space, which has the same members. */
+async function inPrivateChannel(count: number, isShort: boolean): Promise<readonly Row[]> {
+  const { bytes, idleKb } = await measureTeam(repository, count, isShort, "private");
+  return [
+    [`per message and member, among ${count}`, bytes, "B", null, "<= 2000"],
+    ["per idle hour and member", idleKb, "KB", null, null],
+  ];
+}
 
 async function real(count: number, isShort: boolean): Promise<readonly Row[]> {
   const release =
@@ -56,6 +70,6 @@ async function simulated(count: number): Promise<readonly Row[]> {
   return [
     ["per message and member, simulated", bytes, "B", null, "<= 2000"],
     ["per idle hour and member, simulated", idleKb, "KB", null, "<= 80"],
-    ["per hour and member with everyone at the app, simulated", activeKb, "KB", null, null],
+    ["per hour and member with everyone at the app, simulated", activeKb, "KB", null, "<= 400"],
   ];
 }

@@ -11,6 +11,7 @@ import {
   levelValue,
 } from "@skein/client/model/settings/notify-settings.ts";
 import { readSummaries } from "@skein/client/runtime/conversations/idle-rows.ts";
+import { pendingReadmissions } from "@skein/client/runtime/conversations/readmissions.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { SpaceWatches } from "@skein/shared/device/space-watches.ts";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -28,7 +29,9 @@ import {
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 import { byHand } from "../support/by-hand.ts";
+import { untilIdle } from "../support/idle.ts";
 import { PeerHub } from "../support/peer-hub.ts";
+import { alsoOn } from "../support/second-device.ts";
 
 let world: AppWorld;
 let relay: RelayHost;
@@ -191,6 +194,79 @@ it("a read mark stored just before closing is not hidden by the summary", async 
     .toBeGreaterThan(0);
   const next = await reload(ana);
   await expect.poll(() => rows(next), eventually).toMatchObject([{ unread: 0 }]);
+});
+
+/** Ben has written in a private channel of four, which uses inboxes. */
+async function group() {
+  const [ana, ben, cleo, dan] = await together(world, "Ana", "Ben", "Cleo", "Dan");
+  const others = [ana, cleo, dan].map(({ space }) => space.core.me);
+  const tag = await ben.tab.app.converse(ben.space.tag, { kind: "private", name: "plums", others });
+  await write(ben, tag, "Plums?");
+  for (const each of [ana, cleo, dan])
+    await expect.poll(() => rows(each), eventually).toMatchObject([{ unread: 1 }]);
+  const settled = () => untilIdle(ana.browser, ben.browser, cleo.browser, dan.browser);
+  await settled();
+  return { ana, ben, cleo, dan, tag, settled };
+}
+
+function readerCount({ tab }: Person, tag: SpaceTag): number {
+  const { board, documents, replica } = spaceOf(tab, tag).core;
+  return [...board.readers(documents.general)].filter(
+    ([by, mark]) => by !== replica && mark.size > 0,
+  ).length;
+}
+
+it("in a group, a read mark reaches only the author and the reader's idle device", async () => {
+  const { ana, ben, cleo, dan, tag, settled } = await group();
+  const phone = await alsoOn(world, ana);
+  await expect.poll(() => rows(phone), eventually).toMatchObject([{ unread: 1 }]);
+  await untilIdle(phone.browser, ana.browser);
+  await settled();
+  for (const { tab } of [phone, ben, cleo, dan]) tab.close();
+  (await idle(ana, tag)).tab.close();
+  const reader = await another(phone);
+  await (await channelOf(reader, tag)).markAllRead();
+  await untilIdle(phone.browser);
+  reader.tab.close();
+  const laptop = await page(ana);
+  await expect.poll(() => rows(laptop), eventually).toMatchObject([{ unread: 0 }]);
+  const [author, other] = [await another(ben), await another(cleo)];
+  await expect.poll(() => readerCount(author, tag), eventually).toBe(1);
+  await settled();
+  expect(readerCount(other, tag)).toBe(0);
+});
+
+it("in a group, a read mark made offline is sent by the next page", async () => {
+  const { ben, cleo, dan, tag, ...before } = await group();
+  for (const { tab } of [ben, cleo, dan]) tab.close();
+  const ana = await idle(before.ana, tag);
+  relay.stop();
+  await (await channelOf(ana, tag)).markAllRead();
+  await expect
+    .poll(
+      async () => (await readSummaries(ana.space.core.device.kv)).get(tag)?.row.unread,
+      eventually,
+    )
+    .toBe(0);
+  ana.tab.close();
+  relay.start();
+  const next = await page(ana);
+  await expect.poll(() => opened(next), eventually).toEqual([tag]);
+  const author = await another(ben);
+  await expect.poll(() => readerCount(author, tag), eventually).toBe(1);
+});
+
+it("in a group, every member learns that a readmitted one is back", async () => {
+  const { ana, ben, cleo, tag, settled } = await group();
+  await ana.tab.app.leave(tag);
+  await expect.poll(() => ana.tab.app.space(tag) === undefined, eventually).toBe(true);
+  await settled();
+  await spaceOf(ben.tab, tag).admit([ana.space.core.me]);
+  await expect.poll(() => rows(ana), eventually).toHaveLength(1);
+  await settled();
+  await expect
+    .poll(() => pendingReadmissions(spaceOf(cleo.tab, tag).core).size, eventually)
+    .toBe(0);
 });
 
 it("follows a setting that changes outside it", async () => {

@@ -3,10 +3,10 @@
  * signed value (an "addressed register") per sender. The device lists the hashes of those that it
  * has, and each side sends what the other lacks.
  */
-import { fromHex, toHex } from "../bytes/bytes.ts";
+import { toHex } from "../bytes/bytes.ts";
 import type { Clock } from "../env.ts";
 import type { ReplicaId } from "../id/id.ts";
-import { type InboxFilter, inboxLimits, matchesInbox, shortHashOf } from "../log/addressed.ts";
+import { type InboxFilter, inboxLimits, inboxListOf, shortHashOf } from "../log/addressed.ts";
 import type { StoredRegister } from "../log/store.ts";
 import { codes } from "../protocol/codes.ts";
 import { capabilities } from "../protocol/messages.ts";
@@ -45,6 +45,11 @@ export class InboxSync implements InboxEnd {
     return this.#sessions().length > 0 ? this.#filter : undefined;
   }
 
+  /** The filter, whether or not a relay is connected. */
+  get subscription(): InboxFilter | undefined {
+    return this.#filter;
+  }
+
   subscribe(name: InboxFilter["name"], ownReplicas: readonly ReplicaId[]): void {
     const newestFirst = new Set([this.#options.self, ...ownReplicas.toReversed()]);
     const senders = [...newestFirst].slice(0, inboxLimits.sendersMax);
@@ -70,11 +75,8 @@ export class InboxSync implements InboxEnd {
     for (const session of this.#sessions()) {
       if ((this.#dueAtMs.get(session) ?? -Infinity) > clock.now()) continue;
       this.#dueAtMs.set(session, Infinity);
-      const hashes = [...exchange.holdings.addressed]
-        .filter((register) => matchesInbox(filter, register))
-        .slice(0, inboxLimits.registersMax)
-        .map((register) => fromHex(shortHashOf(register)));
-      session.connection.send({ type: "inbox", space: session.mySpace, ...filter, hashes });
+      const list = inboxListOf(filter, [...exchange.holdings.addressed]);
+      session.connection.send({ type: "inbox", space: session.mySpace, ...list });
     }
   }
 

@@ -1,12 +1,13 @@
 /**
  * Watches idle spaces at a relay without loading them. A watch proves access with a `hello` frame,
- * compares digests, and ends at the first sign of activity. It does not identify the device, so the
+ * compares digests, and ends at the first sign of activity. It proves no replica key, so the
  * relay does not list it as present, and two watches never wake each other. It stores and confirms
  * nothing: the sync session that follows it fetches what is new.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import type { SigningKey, Suite } from "../crypto/suite.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
+import type { InboxList } from "../log/addressed.ts";
 import { accessLabels, accessProofMessage, shownCertificates } from "../protocol/access.ts";
 import { codes } from "../protocol/codes.ts";
 import { limits } from "../protocol/limits.ts";
@@ -17,6 +18,7 @@ import type { Effects } from "../sync/effects.ts";
 import { Holdings } from "../sync/holdings.ts";
 import { Session, type SessionOwner, type SpaceFrame } from "../sync/session.ts";
 import { type HelloPace, isHelloLimit } from "./hello-pace.ts";
+import { hasInboxes } from "./inbox-sync.ts";
 
 export interface SpaceWatch {
   readonly tag: SpaceTag;
@@ -24,6 +26,8 @@ export interface SpaceWatch {
   readonly certificates: readonly Uint8Array[];
   /** The digests of the logs and registers that the device stores. */
   readonly digests: { readonly logs: Uint8Array; readonly registers: Uint8Array };
+  /** The addressed receipts that it stores, which the digests omit. */
+  readonly inbox?: InboxList | undefined;
   writeKey(): Promise<SigningKey>;
   /** Called, maybe repeatedly, if digests differ, another device is present or access fails. */
   onActivity(): void;
@@ -183,6 +187,7 @@ const noNumbers = newLogNumbers(() => 0);
 class WatchSession extends Session {
   readonly #watch: SpaceWatch;
   readonly #onQuiet: () => void;
+  #isListed = false;
 
   constructor(
     connection: Connection,
@@ -209,14 +214,26 @@ class WatchSession extends Session {
     this.connection.send({ type: "digest", space: this.mySpace, ...this.#watch.digests });
   }
 
+  #listInbox(): void {
+    const { inbox } = this.#watch;
+    this.#isListed = true;
+    if (inbox === undefined) return;
+    // Only an open space can ask the others to broadcast their receipts instead.
+    if (!hasInboxes(this)) return this.#watch.onActivity();
+    this.connection.send({ type: "inbox", space: this.mySpace, ...inbox });
+  }
+
   override onFrame(frame: SpaceFrame): void {
     const { logs, registers } = this.#watch.digests;
     const isSame =
-      frame.type === "digest" &&
-      equalBytes(frame.logs, logs) &&
-      equalBytes(frame.registers, registers);
-    if (isSame) this.#onQuiet();
-    else this.#watch.onActivity();
+      frame.type === "missing"
+        ? frame.hashes.length === 0
+        : frame.type === "digest" &&
+          equalBytes(frame.logs, logs) &&
+          equalBytes(frame.registers, registers);
+    if (!isSame) return this.#watch.onActivity();
+    this.#onQuiet();
+    if (!this.#isListed || (frame.type === "missing" && frame.listAgain)) this.#listInbox();
   }
 
   override onEntries(): void {

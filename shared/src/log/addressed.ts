@@ -3,7 +3,7 @@
  * receipts for one member, and is named after that member's inbox. A relay leaves it out of sync
  * digests, and sends it only to devices that ask for that inbox or its sender.
  */
-import { toHex } from "../bytes/bytes.ts";
+import { fromHex, toHex } from "../bytes/bytes.ts";
 import type { RegisterName, ReplicaId } from "../id/id.ts";
 import type { StoredRegister } from "./store.ts";
 
@@ -34,3 +34,16 @@ export const matchesInbox = (filter: InboxFilter, register: StoredRegister): boo
 
 /** Identifies one version in `inbox` frames. */
 export const shortHashOf = ({ bodyHash }: StoredRegister): string => toHex(bodyHash.subarray(0, 8));
+
+/** The content of an `inbox` frame. */
+export interface InboxList extends InboxFilter {
+  readonly hashes: readonly Uint8Array[];
+}
+
+export const inboxListOf = (filter: InboxFilter, held: readonly StoredRegister[]): InboxList => ({
+  ...filter,
+  hashes: held
+    .filter((register) => matchesInbox(filter, register))
+    .slice(0, inboxLimits.registersMax)
+    .map((register) => fromHex(shortHashOf(register))),
+});

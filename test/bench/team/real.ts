@@ -30,6 +30,7 @@ export async function measureTeam(
   checkout: string,
   count: number,
   isShort: boolean,
+  channel: "general" | "private" = "general",
 ): Promise<TeamCosts> {
   await using started = new AsyncDisposableStack();
   const folder = await mkdtemp(join(tmpdir(), "skein-team-"));
@@ -37,9 +38,9 @@ export async function measureTeam(
   const { address, usage } = await startRelay(started, checkout, join(folder, "relay"));
   const sdk = pathToFileURL(join(checkout, "client/src/sdk/index.ts"));
   const { openSkein } = (await import(sdk.href)) as typeof Sdk;
-  const devices: Sdk.Skein[] = [];
+  const devices: Sdk.SkeinDevice[] = [];
   started.defer(async () => void (await Promise.all(devices.map((device) => device.close()))));
-  const open = async (name: string): Promise<Sdk.Skein> => {
+  const open = async (name: string): Promise<Sdk.SkeinDevice> => {
     const device = await openSkein({
       data: join(folder, name),
       name,
@@ -51,13 +52,14 @@ export async function measureTeam(
   };
   const author = await (await open("Author")).createSpace("Team");
   const link = await author.invite({ uses: count });
-  const readers: Sdk.SkeinSpace[] = [];
+  const readers: Sdk.MemberSpace[] = [];
   for (let at = 1; at < count; at++) readers.push(await (await open(`Reader ${at}`)).join(link));
   while ((await author.members()).length < count) await sleep(50);
+  if (channel === "private") await createPrivateChannel(author, readers);
 
   const talk = async (): Promise<void> => {
     const next = sleep(messageEveryMs);
-    const message = await author.send("general", messageText);
+    const message = await author.send(channel, messageText);
     await Promise.all([sleep(1_000), author.waitFor(message, "delivered")]);
     await Promise.all(readers.map((reader) => reader.markRead(message)));
     await Promise.all([next, author.waitFor(message, "read")]);
@@ -80,6 +82,19 @@ export async function measureTeam(
     idleKb: ((rested.bytes - settled.bytes) / count / idleMs) * 3_600,
     idleCpuMs: ((rested.cpuMs - settled.cpuMs) / idleMs) * messageEveryMs,
   };
+}
+
+async function createPrivateChannel(
+  author: Sdk.MemberSpace,
+  readers: readonly Sdk.MemberSpace[],
+): Promise<void> {
+  const members = (await author.members())
+    .map(({ name }) => name)
+    .filter((name) => name !== "Author");
+  await author.createChannel("private", { members });
+  for (const reader of readers) {
+    while (!(await reader.channels()).some(({ name }) => name === "private")) await sleep(250);
+  }
 }
 
 async function startRelay(

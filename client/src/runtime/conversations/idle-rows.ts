@@ -3,7 +3,7 @@
  * memory. A summary is valid only for the logs and registers it was made from: storing a register
  * deletes it in the same transaction, and the log heads are compared when it is read.
  */
-import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { queuedErasures } from "@skein/shared/read-models/erasure-queue.ts";
 import { beginningWith, partOf } from "@skein/shared/device/key.ts";
 import type { Key, Kv, Reading } from "@skein/shared/device/kv.ts";
@@ -11,6 +11,7 @@ import { headOf, type HeadRow } from "@skein/shared/device/segment-rows.ts";
 import type { SpaceWatch } from "@skein/shared/device/space-watches.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import { type InboxList, inboxListOf, isAddressed } from "@skein/shared/log/addressed.ts";
 import { digestedHead, LogDigest, RegisterDigest } from "@skein/shared/log/digest.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { Handover } from "@skein/shared/space/handover.ts";
@@ -21,9 +22,10 @@ import type { ListedConversation } from "./conversations.ts";
  * The schema version. Raise it when the fields change, or the rules that produce them. Other
  * versions are ignored.
  */
-const form = 5;
+const form = 6;
 
-export interface IdleSummary extends ListedConversation, Pick<SpaceWatch, "replica" | "digests"> {
+export interface IdleSummary
+  extends ListedConversation, Pick<SpaceWatch, "replica" | "digests" | "inbox"> {
   /** The time of its last message, or 0. The chat list sorts by it. */
   readonly lastAtMs: number;
   /** Including those who have left. */
@@ -82,14 +84,26 @@ export function putSummary(
     tx.delete(stores.registers, tag);
     if (value === undefined) return true;
     const registers = new RegisterDigest();
-    for (const row of await tx.range(stores.registers, beginningWith(tag))) {
-      registers.add((row.value as StoredRegister).bodyHash);
-    }
+    const rows = await tx.range(stores.registers, beginningWith(tag));
+    const stored = rows.map((row): StoredRegister => ({
+      ...(row.value as StoredRegister),
+      replica: partOf(row.key, 1),
+      name: partOf(row.key, 2),
+    }));
+    for (const each of stored) if (!isAddressed(each)) registers.add(each.bodyHash);
+    const { inbox } = value;
+    if (inbox && hashesIn(inbox) !== hashesIn(inboxListOf(inbox, stored))) return false;
     if (!equalBytes(registers.value(), value.digests.registers)) return false;
     tx.put(stores.registers, tag, { form, value } satisfies Row);
     return true;
   });
 }
+
+const hashesIn = ({ hashes }: InboxList): string =>
+  hashes
+    .map((hash) => toHex(hash))
+    .toSorted()
+    .join();
 
 const unfinished = [stores.outgoing, stores.pending, stores.parked];
 const leased = [stores.files, stores.keptFiles, stores.blobs];

@@ -5,6 +5,7 @@
 import { dominates } from "@skein/shared/clock/version-vector.ts";
 import { dueRelayErasures, nextExpiryMs } from "@skein/shared/read-models/expiry-rows.ts";
 import { readAlreadySentRange } from "@skein/shared/device/unsent-marker.ts";
+import { inboxListOf } from "@skein/shared/log/addressed.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
 import { type Events, sameValue } from "../../platform/observable.ts";
@@ -21,6 +22,8 @@ import { addWorkSource, namesWhere } from "../core/pending-work.ts";
 import { pendingReadmissions } from "./readmissions.ts";
 import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../core/device.ts";
+import { lacksInbox } from "../core/features.ts";
+import { usesInboxes } from "../core/inbox-use.ts";
 
 interface LedSpace {
   readonly replica: Replica;
@@ -114,6 +117,10 @@ async function summarize(
   if (row === undefined || wakeAtMs <= core.device.env.clock.now() || !isIdle(options))
     return undefined;
   const { holdings } = led.replica.exchange;
+  const hasInbox =
+    usesInboxes(core) && !lacksInbox(core.board.features.get(core.replica)?.items ?? []);
+  const filter = hasInbox ? led.replica.inbox.subscription : undefined;
+  if (hasInbox && filter === undefined) return undefined;
   return {
     row,
     news: space.news.get(),
@@ -121,6 +128,7 @@ async function summarize(
     lastAtMs: last?.atMs ?? 0,
     replica: core.replica,
     digests: { logs: holdings.logDigest(), registers: holdings.registerDigest() },
+    inbox: filter && inboxListOf(filter, [...holdings.addressed]),
     members: [...core.membership.get().members.keys()],
     context,
     handover,

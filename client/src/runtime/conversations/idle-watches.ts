@@ -51,6 +51,7 @@ export class IdleWatches {
       certificates,
       replica: summary.replica,
       digests: summary.digests,
+      inbox: summary.inbox,
       writeKey: () => parent.core.device.suite.restoreSigningKey(seeds.write.slice()),
       onActivity: () => this.#idle.wake(tag),
     });

@@ -2,27 +2,20 @@
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { bytesOfId, type MemberId } from "@skein/shared/id/id.ts";
+import { confirmsAdmission, readmittedMembers } from "../core/readmitted.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** Maps each to the operation that added them. A member is back once one of their devices has applied it. */
-export function pendingReadmissions({ membership, board, scope }: SpaceCore): Map<MemberId, OpId> {
-  const { events, members } = membership.get();
-  const departed = new Set<MemberId>();
-  const pending = new Map<MemberId, OpId>();
-  for (const { kind, member, id } of events) {
-    if (kind === "left" || kind === "removed") departed.add(member);
-    else if (kind === "let in" && departed.has(member)) pending.set(member, id);
-  }
+export function pendingReadmissions(core: SpaceCore): Map<MemberId, OpId> {
+  const { events, members } = core.membership.get();
+  const pending = readmittedMembers(core);
   // Ignore replicas that left: they can still receive the readmission before they are deleted.
   const leaving = new Set(events.flatMap(({ kind, id }) => (kind === "left" ? [id.replica] : [])));
   for (const [id, admission] of pending) {
     const member = members.get(id);
     const isBack = member?.replicas.some(
       ({ replica }) =>
-        !leaving.has(replica) &&
-        [...board.clock(replica)].some(
-          ([log, seq]) => scope.logOf(log) === admission.replica && seq >= admission.seq,
-        ),
+        !leaving.has(replica) && confirmsAdmission(core, core.board.clock(replica), admission),
     );
     if (member?.hasLeft !== false || isBack === true) pending.delete(id);
   }

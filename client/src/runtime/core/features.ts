@@ -17,6 +17,7 @@ const ownFeatures = [
   "note-deletion",
   "inbox",
   "ancestor-keys",
+  "conversation-inbox",
 ] as const;
 
 type Feature = (typeof ownFeatures)[number];

@@ -3,17 +3,18 @@
  * of broadcasting them to all devices.
  */
 import type { SpaceCore } from "./space-core.ts";
+import { kindOf } from "./space-kind.ts";
 
 /** Among so few devices a broadcast costs about the same. */
 const broadcastDevicesMax = 3;
 
-/**
- * Excludes conversations. One that is not loaded learns of new read marks only from the relay's
- * digest of it, which omits inboxes.
- */
-export function mayUseInboxes({ record }: SpaceCore): boolean {
-  const { kind, within } = record.get();
-  return kind !== "personal" && within === undefined;
+export function mayUseInboxes(core: SpaceCore): boolean {
+  const { kind, within } = core.record.get();
+  if (within === undefined) return kind !== "personal";
+  // Counts members, because watching an idle conversation's inbox costs the relay a read.
+  return (
+    kindOf(core) === "conversation" && core.membership.get().members.size > broadcastDevicesMax
+  );
 }
 
 export const usesInboxes = (core: SpaceCore): boolean =>

@@ -3,6 +3,7 @@
  * those addressed to one member. The others need a broadcast, because a device of theirs runs an
  * older version or has no such relay.
  */
+import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { hasInboxes } from "@skein/shared/device/inbox-sync.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { registerPace } from "@skein/shared/device/register-pace.ts";
@@ -12,6 +13,7 @@ import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { advertiseInbox, lacksInbox, supports } from "../core/features.ts";
 import { mayUseInboxes, usesInboxes } from "../core/inbox-use.ts";
 import type { LeaderService } from "../core/leader-service.ts";
+import { confirmsAdmission, readmittedMembers } from "../core/readmitted.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderPresence } from "../peers/leader-presence.ts";
 
@@ -34,6 +36,7 @@ export class ReceiptRouting implements LeaderService {
   #reviewAtMs = Infinity;
   /** Set while only other devices are connected. */
   #relayLostAtMs: number | undefined;
+  #readmission: OpId | undefined;
   #routed = "";
 
   constructor(space: LedSpace, onDue: () => void) {
@@ -44,7 +47,10 @@ export class ReceiptRouting implements LeaderService {
       this.#reviewAtMs = this.#nowMs;
       onDue();
     };
-    this.#undo = [core.membership.subscribe(review), core.registersVersion.subscribe(review)];
+    // The devices of a conversation list their features in its space.
+    this.#undo = [core, core.outer?.()].flatMap((each) =>
+      each ? [each.membership.subscribe(review), each.registersVersion.subscribe(review)] : [],
+    );
     // Delay the first receipts until their routes are known. A large space would not broadcast them
     // before this time anyway.
     const untilMs = this.#nowMs + registerPace.renewMs;
@@ -71,7 +77,7 @@ export class ReceiptRouting implements LeaderService {
     // broadcast receipts.
     const isWatched =
       !desk.isInLargeSpace && presence.here().some(({ replica }) => this.#isOutdated(replica));
-    const isAddressing = isUsed && !isWatched && !lacksInbox(desk.features);
+    const isAddressing = isUsed && !isWatched && !lacksInbox(desk.features) && !this.#isReturning();
     const withoutInbox = this.#withoutInbox;
     const { size } = core.membership.get().memberByReplica;
     const routed = [isAddressing, size, core.scope.branchCount, ...withoutInbox].join();
@@ -88,6 +94,14 @@ export class ReceiptRouting implements LeaderService {
 
   close(): void {
     for (const undo of this.#undo) undo();
+  }
+
+  /** Every member offers keys to a readmitted one, until a broadcast clock shows them back. */
+  #isReturning(): boolean {
+    const { core, desk } = this.#space;
+    if (this.#readmission === undefined) return false;
+    const clock = [...desk.vectors()].find(({ document }) => document === undefined);
+    return clock === undefined || !confirmsAdmission(core, clock.given, this.#readmission);
   }
 
   /**
@@ -115,13 +129,15 @@ export class ReceiptRouting implements LeaderService {
     const nowMs = this.#nowMs;
     const outdatedAtMs = new Map<ReplicaId, number>();
     const withoutInbox = new Set<MemberId>();
+    const isNested = core.record.get().within !== undefined;
+    this.#readmission = isNested ? readmittedMembers(core).get(core.me) : undefined;
     this.#reviewAtMs = Infinity;
     for (const { id, hasLeft, replicas } of membership.members.values()) {
       for (const device of hasLeft ? [] : replicas) {
         const { replica } = device;
         if (isRevokedLog(membership, replica)) continue;
         if (lacksInbox(core.board.features.get(replica)?.items ?? [])) withoutInbox.add(id);
-        if (supports(core, device, "inbox")) continue;
+        if (supports(core, device, isNested ? "conversation-inbox" : "inbox")) continue;
         const atMs = this.#outdatedAtMs.get(replica) ?? nowMs + waitMs;
         outdatedAtMs.set(replica, atMs);
         if (atMs <= nowMs) withoutInbox.add(id);
