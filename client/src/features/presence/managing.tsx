@@ -150,7 +150,7 @@ export function RemoveMemberDialog({
   return (
     <ConfirmDialog
       title={t("Remove {name} from {where}?", { name, where })}
-      action={deletes ? t("Remove and delete messages") : t("Remove")}
+      action={deletes ? t("Remove and delete messages") : t("Remove", { context: "a member" })}
       onConfirm={remove}
       onClose={onClose}
     >
