@@ -713,7 +713,8 @@ it("publishes a due snapshot without the random delay when it creates an invite"
   await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
 });
 
-it("shows a newcomer the newest messages before Automerge loads, and writes after it", async () => {
+/** Cleo joins a space that has a snapshot, and has begun to download Automerge. */
+async function joinedWithoutAutomerge(isVisible = true) {
   world.snapshots = { ...eager, spreadMs: 1e12 };
   const { space, general } = await busySpace();
   await write(space, "Roses", ["red"]);
@@ -722,19 +723,31 @@ it("shows a newcomer the newest messages before Automerge loads, and writes afte
   const url = await link(space);
   await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
 
-  const cleo = await world.browser("Cleo").tab();
+  const browser = world.browser("Cleo");
+  const cleo = await browser.tab();
+  cleo.visible.set(isVisible);
   await cleo.app.introduce("Cleo");
   const { platform } = spaceOf(cleo, await cleo.app.createSpace("Own")).core.device;
   const automerge = Promise.withResolvers<void>();
-  vi.spyOn(platform, "loadAutomerge").mockReturnValue(automerge.promise);
+  const load = vi.spyOn(platform, "loadAutomerge").mockReturnValue(automerge.promise);
   await cleo.app.join(url);
-  const hers = spaceOf(cleo, space.tag);
+  await vi.waitFor(() => expect(load).toHaveBeenCalled(), eventually);
+  return { space, general, browser, cleo, hers: spaceOf(cleo, space.tag), automerge };
+}
+
+it("shows a newcomer the newest messages before Automerge loads, and writes after it", async () => {
+  const { space, general, hers, automerge } = await joinedWithoutAutomerge();
   const channel = await hers.openChannel(general.id);
   await vi.waitFor(() => expect(channel.messages.get().at(-1)?.text).toBe("corrected"), eventually);
   const pending = await hers.core.device.models.pending(space.tag);
   expect(pending.map(({ document }) => document)).toContain(hers.core.documents.catalog);
+  await vi.waitFor(() => expect(hers.sync.get().coming).toBeGreaterThan(0), eventually);
 
-  const writing = Promise.all([channel.post("hello"), hers.createNote("Beans")]);
+  const writing = Promise.all([
+    channel.post("hello"),
+    hers.createNote("Beans"),
+    hers.createChannel("seeds"),
+  ]);
   automerge.resolve();
   await writing;
   await vi.waitFor(() => {
@@ -746,6 +759,30 @@ it("shows a newcomer the newest messages before Automerge loads, and writes afte
           .toSorted(),
       ).toEqual(["Beans", "Roses"]);
     expect(general.messages.get().at(-1)?.text).toBe("hello");
+    expect(space.channels.get().map(({ name }) => name)).toContain("seeds");
   }, eventually);
   expect(general.messages.get().at(-1)?.expiresMs).toBeDefined();
+});
+
+it("verifies a pending catalog after a reload without a network", async () => {
+  const { space, browser, cleo } = await joinedWithoutAutomerge();
+  browser.online.set(false);
+  cleo.close();
+  const { notes } = spaceOf(await browser.tab(), space.tag);
+  await vi.waitFor(() => expect(notes.get()).toMatchObject([{ title: "Roses" }]), eventually);
+});
+
+it("refuses an export while the catalog is pending", async () => {
+  const { hers, automerge } = await joinedWithoutAutomerge();
+  vi.spyOn(hers.catalog, "untilCurrent").mockResolvedValueOnce();
+  const exporting = hers.exportTo({ write: async () => {} }, {});
+  await expect(exporting).rejects.toThrow("has not finished syncing");
+  automerge.resolve();
+});
+
+it("verifies the catalog before installing on a device without a screen, as in Node", async () => {
+  const { hers, automerge } = await joinedWithoutAutomerge(false);
+  expect(await hers.core.device.models.tails(hers.tag)).toEqual([]);
+  automerge.resolve();
+  await vi.waitFor(() => expect(hers.notes.get()).toHaveLength(1), eventually);
 });

@@ -164,11 +164,7 @@ function Section({ place, heading = false, audience, continues = false }: Sectio
           </span>
         </div>
       )}
-      {isEmpty && audience === undefined && (
-        <p className="list-empty">
-          {mayWrite ? t("No notes yet. Press + to create one.") : t("No notes yet.")}
-        </p>
-      )}
+      {isEmpty && audience === undefined && <NoNotes mayWrite={mayWrite} />}
       <ul ref={list}>
         <Notes parent={undefined} shown={shown} />
         {tree.notes.some(({ id, archived }) => archived && !tree.is("trashed", id)) && (
@@ -367,3 +363,13 @@ const NoteRow = memo(function NoteRow({ note, suffix, isCurrent, isExpanded }: N
     </div>
   );
 });
+
+function NoNotes({ mayWrite }: { readonly mayWrite: boolean }): ReactNode {
+  const isLoading = useObservable(useSpace().sync).coming > 0;
+  const none = mayWrite ? t("No notes yet. Press + to create one.") : t("No notes yet.");
+  return (
+    <p className="list-empty">
+      {isLoading ? t("Notes and channels appear here as soon as they arrive.") : none}
+    </p>
+  );
+}
