@@ -24,7 +24,7 @@ interface Setting {
 
 /** Time for the work that follows joining, and for the receipts that follow the last message. */
 const settleMs = 2_000;
-const burstMessages = 50;
+const burstMessages = 500;
 const memorySamples = 10;
 
 const workNames: readonly [keyof KvWork, string][] = [

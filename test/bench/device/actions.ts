@@ -23,7 +23,7 @@ export interface MeasuredDevice extends DeviceActions {
 }
 
 export interface SdkDevice extends MeasuredDevice {
-  /** Appends one entry for each message, without waiting in between. */
+  /** Commits the messages together, ten to a log entry. */
   sendAtOnce(count: number): Promise<void>;
 }
 

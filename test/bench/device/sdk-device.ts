@@ -12,6 +12,8 @@ import { draftPost } from "@skein/shared/chat/post.ts";
 import { countWork, type KvWork } from "../../support/kv-work.ts";
 import { floorSealer, messageText, type SdkDevice } from "./actions.ts";
 
+const entryMessages = 10;
+
 const [data = ""] = process.argv.slice(2);
 let space: SkeinSpace;
 let work: KvWork | undefined;
@@ -43,11 +45,15 @@ const device: SdkDevice = {
   async sendAtOnce(count) {
     const runtime = runtimeOf(space);
     const { id, home } = await findChannel(runtime.app, runtime.space, "general");
-    const appends = Array.from({ length: count }, () => {
+    const posts = Array.from({ length: count }, () => {
       const draft = draftPost(messageText(++sent), Date.now());
       assert.ok(draft.kind !== "refused");
-      return home.core.append(id, () => [draft.operation]);
+      return draft.operation;
     });
+    const entries = Map.groupBy(posts, (_, at) => Math.floor(at / entryMessages));
+    const appends = [...entries.values()].map((operations) =>
+      home.core.append(id, () => operations, { shares: true }),
+    );
     await Promise.all(appends);
   },
   untilReceived: (count) => until(received, () => received.get() >= count),
