@@ -1,9 +1,11 @@
 /** A channel that is far too long to be in memory: what is shown of it moves, and every place can be reached. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { afterEach, expect, test, vi } from "vitest";
+import { afterEach, expect, onTestFinished, test, vi } from "vitest";
+import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import { ChannelAmendments } from "@skein/client/runtime/messages/channel-amendments.ts";
 import { openGeneral, together } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 
@@ -138,4 +140,33 @@ test("a message is deleted, wherever the channel has gone while that could be un
   await sleep(10_000);
   await channel.reachDay(0);
   await vi.waitFor(() => expect(channel.messages.get()[0]?.isDeleted).toBe(true), eventually);
+});
+
+test("a channel that stays scrolled back does not collect the amendments of new messages", async () => {
+  world = new AppWorld();
+  world.relay();
+  const [{ space }] = await together(world, "Ana", "Ben");
+  const append = async (operations: RawOperation[]) => {
+    const { head, lamport, index } = await space.core.append(
+      space.core.documents.general,
+      () => operations,
+    );
+    await space.core.untilApplied(head.to);
+    return { id: { replica: head.replica, seq: head.to, index }, lamport };
+  };
+  await append(aDay(0));
+  const channel = await openGeneral(space);
+  await channel.reachDay(beginMs);
+  const adding = vi.spyOn(ChannelAmendments.prototype, "addEntry");
+  onTestFinished(() => adding.mockRestore());
+  const message = await append(aDay(1));
+  await append([encodeAmendment({ kind: "react", message, emoji: "👍" })]);
+  const [cache] = adding.mock.contexts as ChannelAmendments[];
+  const cached = () => cache?.of({ ...message, text: "", timeMs: 0 }).amendments;
+  await expect.poll(cached, eventually).toHaveLength(1);
+
+  for (let day = 2; day < days; day++) await append(aDay(day));
+  await expect.poll(cached, eventually).toHaveLength(0);
+  const key = await channel.reachDay(beginMs + dayMs - 1_000);
+  expect(channel.messages.get().find((each) => each.key === key)?.reactions).toHaveLength(1);
 });

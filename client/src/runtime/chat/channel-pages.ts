@@ -117,6 +117,11 @@ export class ChannelPages {
     });
   }
 
+  /** Calls `onLeft` between two reads, so that no page loses the amendments it has just loaded. */
+  prune(): Promise<void> {
+    return this.#enqueue(async () => void this.#options.onLeft());
+  }
+
   #show(messages: readonly StoredMessage[], older: MessagePage, hasNewer: boolean): void {
     this.#options.window.show(messages, older.hasMore, hasNewer);
     this.#options.onLeft();

@@ -42,6 +42,8 @@ const unreadContext = 20;
 const unreadPage = 500;
 /** The number of recent messages that fit on the smallest screen. */
 const inViewMessages = 6;
+/** Beyond the window's end, cached replies, files and amendments are dropped this often. */
+const pruneEveryOperations = 1_000;
 
 export interface ChannelOptions {
   readonly core: SpaceCore;
@@ -90,6 +92,7 @@ export class LiveChannel implements OpenChannel {
   readonly #draft: StoredDraft;
   readonly #unsubscribers: (() => void)[] = [];
   readonly #writer: ChannelWriter;
+  #unprunedOperations = 0;
   #closed = false;
 
   /** @param isPreview do not wait for the space's members to load; see preview-channel.ts. */
@@ -537,6 +540,7 @@ export class LiveChannel implements OpenChannel {
     for (const entry of entries) {
       if (entry.document !== this.id) continue;
       this.#amendments.addEntry(entry);
+      this.#unprunedOperations += entry.operations.length;
       for (const message of messagesOf(entry)) {
         this.#amendments.came(message);
         named.push(this.#amendments.of(message).answers);
@@ -550,6 +554,9 @@ export class LiveChannel implements OpenChannel {
     }
     this.#loadReferenced(named.filter((stamp) => stamp !== undefined));
     if (news) this.#changed();
+    if (!this.#window.hasNewer || this.#unprunedOperations < pruneEveryOperations) return;
+    this.#unprunedOperations = 0;
+    this.#inBackground(this.#pages.prune());
   }
 
   /** Drops cached state for messages that have left the window. */
