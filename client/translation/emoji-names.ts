@@ -10,6 +10,12 @@ interface Annotations {
   };
 }
 
+/** Japanese keyboards type hiragana, but many names are in katakana. */
+const withHiragana = (word: string): string[] => [
+  word,
+  word.replaceAll(/[ァ-ヶ]/g, (kana) => String.fromCharCode(kana.charCodeAt(0) - 0x60)),
+];
+
 /** For each emoji, its name followed by its keywords. */
 export function emojiNames(language: Language): Record<string, readonly string[]> {
   const all = require("emojibase-data/en/data.json") as readonly { emoji: string }[];
@@ -19,7 +25,7 @@ export function emojiNames(language: Language): Record<string, readonly string[]
 
   function wordsOf(emoji: string): string[] {
     const { tts, default: keywords = [] } = annotations[emoji] ?? {};
-    if (tts !== undefined) return [...new Set([...tts, ...keywords])];
+    if (tts !== undefined) return [...new Set([...tts, ...keywords].flatMap(withHiragana))];
     const parts = Array.from(emoji);
     if (/^\p{Regional_Indicator}{2}$/u.test(emoji)) {
       const letters = parts.map((part) => part.charCodeAt(1) - "🇦".charCodeAt(1) + 65);

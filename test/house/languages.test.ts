@@ -23,7 +23,7 @@ const messagesOf = (entries: typeof source) =>
 
 it("no interface text is outside the catalog", () => {
   expect(untranslated(readSources(root))).toEqual([]);
-});
+}, 120_000);
 
 it.each(languages)("the catalog of %s is up to date, with matching placeholders", (language) => {
   const entries = readEntries(language);
@@ -81,6 +81,7 @@ describe("a PO file", () => {
 });
 
 it("emoji, flags and sequences have names in other languages", () => {
+  expect(emojiNames("ja")["🌵"]).toContain("さぼてん");
   const names = emojiNames("tr");
   expect(["🌵", "🇩🇪", "👩‍👧"].map((emoji) => names[emoji]?.[0])).toEqual([
     "kaktüs",

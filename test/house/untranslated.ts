@@ -52,7 +52,8 @@ function textsIn(path: string, code: string, identifiers: ReadonlySet<string>): 
     }
     const name = nameOf(node);
     for (const [field, value] of Object.entries(node)) {
-      for (const [index, child] of [value].flat().entries()) {
+      if (typeof value !== "object" || value === null) continue;
+      for (const [index, child] of (Array.isArray(value) ? value : [value]).entries()) {
         if (typeof (child as ESTree.Node | null)?.type !== "string") continue;
         if (isCode(node, name, field, index)) continue;
         const isShown =

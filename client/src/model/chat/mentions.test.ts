@@ -64,3 +64,9 @@ it.each([
     completionAt(text, text.length, ["Óscar Núñez", "Rosa"], () => ["Crème brûlée"])?.names,
   ).toEqual([name]);
 });
+
+it("completes a name after the full-width ＠ of Japanese keyboards, and writes @", () => {
+  const completion = at("はい、＠B");
+  expect(completion?.names).toEqual(["Ben"]);
+  expect(completed("はい、＠B", completion!, "Ben").text).toBe("はい、@Ben ");
+});

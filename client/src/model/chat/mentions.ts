@@ -14,7 +14,7 @@ export interface Completion {
 
 const shownMax = 6;
 /** Matches `@` and a partial name up to the caret. */
-const begun = /@([^@\n]{0,60})$/u;
+const begun = /[@＠]([^@＠\n]{0,60})$/u;
 
 const begunNote = /\[\[([^\][\n]{0,60})$/u;
 
@@ -80,7 +80,7 @@ export function completed(
 ): { readonly text: string; readonly caret: number } {
   const end = of === "notes" ? "]]" : "";
   const rest = text.slice(text.startsWith(end, to) ? to + end.length : to);
-  const before = `${text.slice(0, from)}${name}${end}`;
+  const before = `${text.slice(0, from).replace(/＠$/u, "@")}${name}${end}`;
   const isApart = /^\s/u.test(rest);
   return { text: `${before}${isApart ? "" : " "}${rest}`, caret: before.length + 1 };
 }

@@ -18,11 +18,11 @@ const triggers: readonly (readonly [Completing["of"], RegExp])[] = [
   ["note", /\[\[([^\][\n\uFFFC]{0,60})$/u],
   // `#` alone does not trigger, because it may start a heading.
   ["tag", /(?<![\p{L}\p{M}\p{N}_/&#])#([\p{L}\p{M}\p{N}\p{Extended_Pictographic}_/-]{1,64})$/u],
-  ["block", /(?<!\S)\/((?:[\p{L}\p{N}][\p{L}\p{M}\p{N} ]{0,23})?)$/u],
-  ["emoji", /(?<![\p{L}\p{N}:]):([\p{L}\p{M}\p{N}_+-]{2,30})$/u],
+  ["block", /(?<!\S)[/／]((?:[\p{L}\p{N}][\p{L}\p{M}\p{N} ]{0,23})?)$/u],
+  ["emoji", /(?<![\p{L}\p{N}:]):([\p{L}\p{M}\p{N}_+-]{2,30}|\p{sc=Han})$/u],
   // Last, because a name can have spaces and would swallow the command in "@Ana /due". A space
   // directly after `@` is ordinary text.
-  ["member", /(?<![\p{L}\p{N}])@((?:[^@\s\uFFFC][^@\n\uFFFC]{0,59})?)$/u],
+  ["member", /(?:(?<![\p{L}\p{N}])@|＠)((?:[^@＠\s\uFFFC][^@＠\n\uFFFC]{0,59})?)$/u],
 ];
 
 /** Returns undefined in code, or if there is no trigger before the caret. */
