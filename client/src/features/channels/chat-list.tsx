@@ -2,6 +2,7 @@
 import { type ReactNode, useCallback, useEffect, useRef } from "react";
 import { Plus, SquarePen } from "lucide-react";
 import { t } from "../../language/t.ts";
+import { MessageLine } from "../common/message-line.tsx";
 import type { Place } from "../../model/places/place.ts";
 import type { ChatList as OpenChatList, ChatRow } from "../../runtime/api/chat-list.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
@@ -97,7 +98,7 @@ function Preview({ row, nowMs }: { readonly row: ChatRow; readonly nowMs: number
             <bdi className="truncated chat-author">{author}</bdi>:{" "}
           </>
         )}
-        <bdi className="truncated">{previewText(last)}</bdi>
+        <MessageLine className="truncated">{previewText(last)}</MessageLine>
       </span>
     </>
   );

@@ -8,6 +8,7 @@ import { ArrowUp, ChartBar, Check, Mic, Paperclip } from "lucide-react";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
+import { messageDirection } from "../../model/chat/message-direction.ts";
 import type { OpenChannel, PostResult } from "../../runtime/api/chat.ts";
 import { Cell } from "../../platform/observable.ts";
 import { firstEdit } from "../common/first-edit.ts";
@@ -354,7 +355,7 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
           ref={field}
           className="composer-field"
           rows={1}
-          dir="auto"
+          dir={messageDirection(text, () => names)}
           aria-label={
             thread
               ? t("Reply in thread")

@@ -5,6 +5,7 @@
 import { useEffect, useMemo } from "react";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { t } from "../../language/t.ts";
+import { MessageLine } from "../common/message-line.tsx";
 import type { Message, MessageInfo, OpenChannel } from "../../runtime/api/chat.ts";
 import { storageCaution } from "../../runtime/api/trouble-words.ts";
 import { useApp, useSpace, useAppNavigation } from "../common/app-context.ts";
@@ -59,10 +60,12 @@ function Details({
   return (
     <>
       {shown !== undefined && (
-        <blockquote className="info-quote" dir="auto">
-          {shown.isDeleted
-            ? t("Message deleted")
-            : withoutNoteLinks(shown.poll?.question ?? translateMarkers(textOrFileNames(shown)))}
+        <blockquote className="info-quote">
+          <MessageLine>
+            {shown.isDeleted
+              ? t("Message deleted")
+              : withoutNoteLinks(shown.poll?.question ?? translateMarkers(textOrFileNames(shown)))}
+          </MessageLine>{" "}
           <footer className="info-when">
             {formatDateTime(shown.atMs, nowMs)}
             {shown.expiresMs !== undefined && `. ${expiryText(shown.expiresMs, nowMs)}`}

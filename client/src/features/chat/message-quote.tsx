@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
+import { MessageLine } from "../common/message-line.tsx";
 import { fileLabel } from "../../model/files/file-words.ts";
 import type { Message, Quote } from "../../runtime/api/chat.ts";
 import { MissingMessageText } from "./channel-stays.tsx";
@@ -35,7 +36,7 @@ export function MessageQuote({
     >
       <span className="visually-hidden">{t("Reply to")} </span>
       {quote.authorName !== "" && <bdi className="truncated quote-author">{quote.authorName}</bdi>}
-      <bdi className="truncated quote-words">{quotedText(quote, channel)}</bdi>
+      <MessageLine className="truncated quote-words">{quotedText(quote, channel)}</MessageLine>
     </BareButton>
   );
 }

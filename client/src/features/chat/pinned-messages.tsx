@@ -1,6 +1,7 @@
 /** The header button that lists a channel's pinned messages. */
 import { Pin } from "lucide-react";
 import { t } from "../../language/t.ts";
+import { MessageLine } from "../common/message-line.tsx";
 import type { OpenChannel } from "../../runtime/api/chat.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { IconButton } from "../../ui/button.tsx";
@@ -36,11 +37,11 @@ export function PinnedMessages({ channel, seek }: PinnedMessagesProps) {
                   <bdi className="row-author">{message.authorName}</bdi>{" "}
                   {formatDateTime(message.atMs, nowMs)}
                 </span>
-                <bdi className="pinned-words">
+                <MessageLine className="pinned-words">
                   {message.isBlocked === true
                     ? t("Blocked message")
                     : excerpt(textOrFileNames(message))}
-                </bdi>
+                </MessageLine>
               </BareButton>
             </li>
           ))}

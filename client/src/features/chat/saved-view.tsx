@@ -2,6 +2,7 @@
 import { type ReactNode, useCallback } from "react";
 import { Bookmark, BookmarkX } from "lucide-react";
 import { t } from "../../language/t.ts";
+import { MessageLine } from "../common/message-line.tsx";
 import { bookmarkKey } from "../../model/settings/bookmarks.ts";
 import type { SavedList } from "../../runtime/api/chat.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -60,7 +61,9 @@ export function SavedView(): ReactNode {
                     <bdi className="away-name">{message.authorName}</bdi>{" "}
                     <bdi>{where(place.channel)}</bdi>, {formatDateTime(message.atMs, nowMs)}
                   </span>
-                  <bdi className="away-excerpt">{excerpt(textOrFileNames(message))}</bdi>
+                  <MessageLine className="away-excerpt">
+                    {excerpt(textOrFileNames(message))}
+                  </MessageLine>
                 </span>
               </BareButton>
               <IconButton

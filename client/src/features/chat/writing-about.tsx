@@ -2,6 +2,7 @@
 import { X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
+import { MessageLine } from "../common/message-line.tsx";
 import type { Message } from "../../runtime/api/chat.ts";
 import { rich } from "../../ui/rich.tsx";
 import { IconButton } from "../../ui/button.tsx";
@@ -28,9 +29,9 @@ export function ComposerContextBar({ channel, isEdit, message, onLeave }: Compos
           ? t("Editing")
           : rich("Replying to {name}", { name: message && <bdi>{message.authorName}</bdi> })}
       </span>
-      <bdi className="row-label">
+      <MessageLine className="row-label">
         {message === undefined ? <MissingMessageText channel={channel} /> : previewText(message)}
-      </bdi>
+      </MessageLine>
       <IconButton
         label={isEdit ? t("Cancel edit") : t("Cancel reply")}
         keys="Esc"

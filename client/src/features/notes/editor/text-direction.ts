@@ -7,18 +7,18 @@ import type { Node } from "@tiptap/pm/model";
 import { Plugin } from "@tiptap/pm/state";
 import { Decoration, DecorationSet } from "@tiptap/pm/view";
 import { direction } from "../../../language/t.ts";
+import { isMentionAddress } from "../../../model/note/mention-address.ts";
+import { textDirection } from "../../../model/text/direction.ts";
 
 type Direction = "ltr" | "rtl";
 /** A block whose direction differs from its parent's. */
 type DirectionChange = readonly [from: number, to: number, dir: Direction];
 
-const rightToLeft =
-  /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 const directed = /(?:List|Item|blockquote|callout|details|table)$/u;
 
-function directionOf({ text, children }: Node): Direction | undefined {
-  const letter = text?.match(/\p{L}/u)?.[0];
-  if (letter !== undefined) return rightToLeft.test(letter) ? "rtl" : "ltr";
+function directionOf({ text, marks, children }: Node): Direction | undefined {
+  if (marks.some(({ attrs }) => isMentionAddress(attrs["href"]))) return undefined;
+  if (text !== undefined) return textDirection(text);
   for (const child of children) {
     const found = directionOf(child);
     if (found !== undefined) return found;

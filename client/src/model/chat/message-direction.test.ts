@@ -1,0 +1,11 @@
+import { expect, it } from "vitest";
+import { messageDirection } from "./message-direction.ts";
+
+it.each([
+  ["@Jürgen (IT) نعم، من OBI غدًا!", "rtl"],
+  ["@أحمد علي, @Jürgen (IT): 3 Säcke?", "ltr"],
+  ["@أحمد علي", "auto"],
+  ["نعم", "auto"],
+])("%s runs %s", (text, direction) => {
+  expect(messageDirection(text, () => ["Jürgen (IT)", "أحمد علي"])).toBe(direction);
+});
