@@ -5,7 +5,7 @@ import chromium from "./playwright.config.ts";
 
 const inChromiumAlone = {
   "they start or steer Chromium itself": [
-    /(copies|crash|first-minute|media|phone|ticks|trouble)\.spec/,
+    /(copies|crash|first-minute|languages|media|phone|ticks|trouble)\.spec/,
     /being composed/,
   ],
   "they watch a page's sockets": [

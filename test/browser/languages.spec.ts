@@ -1,7 +1,191 @@
-/** Input methods and right-to-left text. */
-import { expect } from "@playwright/test";
-import { pairUp } from "./harness/people.ts";
+/** Interface languages, input methods and right-to-left text. */
+import { type Browser, expect } from "@playwright/test";
+import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
+import { keepToRelays, openTab } from "./harness/device.ts";
+import { labelsOf } from "./harness/labels.ts";
+import { attentionOf, notificationsOf } from "./harness/notifications.ts";
+import { arrive, keepsApp, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
+import { clippedTexts, untranslatedTexts } from "./harness/text-faults.ts";
+import { takeTour } from "./harness/tour.ts";
+
+test("in the pseudo-locale, a phone shows nothing untranslated or clipped", async ({
+  browser,
+  relay,
+}) => {
+  const context = await browser.newContext({
+    locale: "en-XA",
+    viewport: { width: 390, height: 844 },
+    hasTouch: true,
+    isMobile: true,
+    reducedMotion: "reduce",
+  });
+  await keepToRelays(context);
+  const tab = await openTab(context, relay.origin);
+  /** The first screen that has each fault. */
+  const faults: Record<string, string> = {};
+  await takeTour({
+    tab,
+    labels: labelsOf(tab.page, "en-XA"),
+    name: "Аня",
+    space: "Сад",
+    message: "Привіт",
+    async onInvite(link) {
+      const other = await arrive(browser, relay, "Богдан");
+      await other.tab.join(link);
+      await other.tab.openChannel();
+      await other.tab.say("Добрий день");
+    },
+    async onScreen(screen) {
+      for (const text of await tab.page.evaluate(untranslatedTexts))
+        faults[`untranslated: ${text}`] ??= screen;
+      for (const text of await tab.page.evaluate(clippedTexts))
+        faults[`clipped: ${text}`] ??= screen;
+    },
+  });
+  expect(faults).toEqual({});
+});
+
+/** A device that records the language folders that its page and its service worker request. */
+async function openDevice(
+  browser: Browser,
+  address: string,
+  locale: string,
+  language: "de" | "ar",
+) {
+  const context = await browser.newContext({ ...keepsApp, locale, permissions: ["notifications"] });
+  await keepToRelays(context);
+  const folders = { page: new Set<string>(), worker: new Set<string>() };
+  context.on("request", (request) => {
+    const folder = /\/assets\/languages-[^/]+\/([^/]+)\//.exec(request.url())?.[1];
+    if (folder !== undefined) folders[request.serviceWorker() ? "worker" : "page"].add(folder);
+  });
+  const tab = await openTab(context, address);
+  const { page } = tab;
+  const composer = page.locator(".composer-field");
+  const say = async (text: string): Promise<void> => {
+    await composer.fill(text);
+    await composer.press("Enter");
+  };
+  return { context, tab, page, language, folders, composer, say, ...labelsOf(page, language) };
+}
+
+// The headless shell has no notifications.
+const testInFullBrowser = test.extend({
+  launchOptions: [chromiumLaunchOptions(), { scope: "worker" }],
+});
+
+testInFullBrowser(
+  "German and Arabic members chat, assign a task and are notified, also after an offline reload",
+  async ({ browser, relay }) => {
+    const jana = await openDevice(browser, relay.origin, "de-AT", "de");
+    await jana.find("textbox", "Your name").fill("Jana");
+    await jana.press("Continue");
+    await jana.find("textbox", "Name of the space").fill("Garten");
+    await jana.press("Create space");
+    await expect(jana.tab.editor).toBeVisible();
+    await jana.command("Invite");
+    const link = await jana.find("textbox", "Invite link").inputValue();
+    await jana.press("Close");
+
+    // The picker keeps the invite and the typed name, and the secret leaves the address again.
+    const omar = await openDevice(browser, link, "en-US", "ar");
+    await omar.page.getByLabel("Your name").fill("عمر");
+    await omar.page.getByLabel("Language").selectOption("العربية");
+    await expect(omar.find("textbox", "Your name")).toHaveValue("عمر");
+    expect(new URL(omar.page.url()).hash).toBe("");
+    await omar.press("Join {space}", { space: "Garten" });
+    await omar.say("مرحبا");
+    expect((await omar.page.locator(".main").boundingBox())?.x).toBe(0);
+    await jana.page.getByRole("link", { name: "general" }).first().click();
+    await expect(jana.tab.message("مرحبا")).toBeVisible();
+
+    for (const each of [jana, omar]) {
+      await each.command("Settings");
+      await each.find("tab", "Notifications").click();
+      await each.page.getByText(each.text("Notify me on this device")).click();
+      await expect(each.find("switch", "Show message previews")).toBeAttached();
+      await each.press("Close");
+      await each.tab.keptForOffline();
+    }
+    await relay.down();
+    try {
+      for (const each of [jana, omar]) {
+        await each.page.reload();
+        await expect(each.page.locator("html")).toHaveAttribute("lang", each.language);
+        await expect(each.find("link", "Tasks")).toBeVisible();
+      }
+      await jana.page.locator(".composer-emoji").click();
+      await jana.find("searchbox", "Find an emoji").fill("Gurke");
+      await jana.page.getByRole("gridcell", { name: "Gurke", exact: true }).click();
+      await expect(jana.composer).toHaveValue("🥒");
+      await jana.say("Gurken gießen");
+    } finally {
+      await relay.up();
+    }
+    // This ends the pause before the next attempt to connect.
+    for (const { page } of [jana, omar])
+      await page.evaluate(() => dispatchEvent(new Event("online")));
+    await expect(omar.tab.message("Gurken gießen")).toBeVisible();
+
+    const mentioned = jana.text("{author} mentioned you in {channel}", {
+      author: "عمر",
+      channel: "#general",
+    });
+    const janas = await attentionOf(jana.tab);
+    await janas.away();
+    await omar.say("@Jana حسنًا");
+    await expect.poll(() => notificationsOf(jana.page)).toEqual([expect.stringMatching(mentioned)]);
+    await janas.back();
+
+    const assigned = omar.text(
+      "{author} assigned you {count, plural, =1 {a task} one {# task} other {# tasks}} in {note}",
+      { author: "Jana", count: 1, note: omar.t("To do", { context: "note title" }) },
+    );
+    const omars = await attentionOf(omar.tab);
+    await omars.away();
+    await jana.tab.message("Gurken gießen").click();
+    await jana.press("More actions");
+    await jana.find("menuitem", "Create task").click();
+    await jana.find("combobox", "Assign to").selectOption("عمر");
+    await jana.press("Create task");
+    await expect.poll(() => notificationsOf(omar.page)).toEqual([expect.stringMatching(assigned)]);
+    await omars.back();
+    await omar.find("link", "Tasks").click();
+    await expect(omar.page.getByRole("checkbox", { name: "Gurken gießen" })).toBeVisible();
+
+    for (const { folders, language } of [jana, omar]) {
+      expect(folders).toEqual({ page: new Set([language]), worker: new Set([language]) });
+    }
+  },
+);
+
+test("changing the language keeps a draft, and changes nothing offline", async ({
+  browser,
+  relay,
+}) => {
+  const { context, tab } = await arrive(browser, relay, "Ana");
+  const { page } = tab;
+  await tab.createSpace("Garden");
+  await tab.openChannel();
+  await tab.composer.fill("Half a thought");
+  await tab.openSettings("Appearance");
+  const picker = page.getByRole("dialog").getByRole("combobox");
+  await context.setOffline(true);
+  await picker.selectOption("Deutsch");
+  await expect(page.getByRole("dialog").getByRole("alert")).toContainText("nothing was changed");
+  await expect(picker).toHaveValue("");
+
+  await context.setOffline(false);
+  await picker.selectOption("Deutsch");
+  const german = labelsOf(page, "de");
+  await expect(german.find("link", "Tasks")).toBeVisible();
+  await german.command("Settings");
+  await german.find("tab", "Appearance").click();
+  await expect(picker).toHaveValue("de");
+  await picker.selectOption("");
+  await expect(tab.composer).toHaveValue("Half a thought");
+});
 
 test("a composition survives a pause and a remote edit, and chat lines have their own direction", async ({
   browser,

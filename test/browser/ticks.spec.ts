@@ -2,7 +2,7 @@
 import { expect } from "@playwright/test";
 import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
 import type { DeviceTab } from "./harness/device.ts";
-import { clickNotification, notificationsOf } from "./harness/notifications.ts";
+import { attentionOf, clickNotification, notificationsOf } from "./harness/notifications.ts";
 import { alsoOn, arrive, keepsApp, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 import { atSecondRelay, hasFleetPrograms, startTwoRelays } from "./harness/two-relays.ts";
@@ -229,25 +229,4 @@ async function leave({ page }: DeviceTab): Promise<() => Promise<unknown>> {
   const address = page.url();
   await page.goto("about:blank");
   return () => page.goto(address);
-}
-
-/**
- * The browser tells every page that it is the one in use, which suits all other tests. Here another tab
- * of the same window lies before it, as it does when somebody reads something else.
- */
-async function attentionOf({ page }: DeviceTab) {
-  const devtools = await page.context().newCDPSession(page);
-  const isUsed = () => page.evaluate(() => document.hasFocus());
-  return {
-    away: async () => {
-      await devtools.send("Emulation.setFocusEmulationEnabled", { enabled: false });
-      const other = await page.context().newPage();
-      await other.bringToFront();
-      await expect.poll(isUsed).toBe(false);
-    },
-    back: async () => {
-      await page.bringToFront();
-      await expect.poll(isUsed).toBe(true);
-    },
-  };
 }
