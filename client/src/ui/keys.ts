@@ -64,7 +64,7 @@ export const shortcuts: readonly {
   readonly rows: readonly (readonly [keys: string, what: string])[];
 }[] = [
   {
-    title: t("Everywhere"),
+    title: t("Everywhere", { context: "in the app" }),
     rows: [
       [mod("K"), t("Find notes, channels, members, commands")],
       ["F6", t("Next region")],
