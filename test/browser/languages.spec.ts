@@ -232,7 +232,18 @@ test("a composition survives a pause and a remote edit, and chat lines have thei
   await page.keyboard.press("Escape");
   await expect(find).toBeHidden();
 
+  // A leading mention does not set the direction.
+  await ben.tab.caretAtEndOf(2);
+  await page.keyboard.type("\n@An");
+  await page.getByRole("option", { name: "Ana" }).click();
+  await page.keyboard.insertText("שלום");
+  const line = await ben.tab.editor.locator("p:has(.mention)").boundingBox();
+  const mention = await ben.tab.editor.locator(".mention").boundingBox();
+  expect(mention!.x + mention!.width).toBeCloseTo(line!.x + line!.width, 0);
+
   await ben.tab.openChannel();
+  await ben.tab.composer.fill("@Ana שלום");
+  await expect(ben.tab.composer).toHaveCSS("direction", "rtl");
   await ben.tab.say("Hello\nשלום לכולם!");
   const [letter = 0, mark = 0] = await page.locator(".message-text p").evaluate(({ lastChild }) =>
     [2, 1].map((fromEnd) => {
