@@ -41,7 +41,7 @@ export function sourceEntries(): Entries {
     .filter((file) => !/\.(test|contract)\./.test(file));
   for (const file of files.sort()) {
     for (const { message, context } of messagesIn(file, readFileSync(join(client, file), "utf8"))) {
-      const id = generateMessageId(message, context);
+      const id = generateMessageId(message, context) as string;
       entries[id] ??= { message, translation: message, origin: [], ...(context && { context }) };
       entries[id].origin?.push([file]);
     }

@@ -80,7 +80,9 @@ async function arrive({ port, link }: PreparedSpace, data: string): Promise<Arri
     const startMs = await page.evaluate(() => performance.timeOrigin);
     return { shownMs: at - startMs, kilobytes, notesMs: Date.now() - startMs };
   };
-  return withRelay(folder, relayPort, joinSpace, port).finally(() =>
-    rm(folder, { recursive: true, force: true }),
-  );
+  try {
+    return await withRelay(folder, relayPort, joinSpace, port);
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
 }

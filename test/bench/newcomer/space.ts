@@ -62,7 +62,11 @@ export async function withRelay<T>(
   publicPort: number = port,
 ): Promise<T> {
   const relay = await startRelay(folder, port, { SKEIN_ORIGIN: `http://localhost:${publicPort}` });
-  return work().finally(() => relay.kill("SIGTERM"));
+  try {
+    return await work();
+  } finally {
+    await relay.kill("SIGTERM");
+  }
 }
 
 async function fill(

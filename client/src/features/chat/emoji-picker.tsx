@@ -62,11 +62,11 @@ export function Picker({ onPick }: { readonly onPick: (emoji: string) => void })
       onEmojiSelect={({ emoji }) => onPick(emoji)}
     >
       {/* Autofocus is appropriate, because the user opened the picker to choose an emoji. */}
-      {/* oxlint-disable-next-line jsx-a11y/no-autofocus */}
       <EmojiPicker.Search
         className="emoji-search"
         aria-label={t("Find an emoji")}
         placeholder={t("Find an emoji")}
+        // oxlint-disable-next-line jsx-a11y/no-autofocus
         autoFocus
       />
       <EmojiPicker.Viewport className="emoji-viewport">

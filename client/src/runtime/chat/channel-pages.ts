@@ -119,7 +119,10 @@ export class ChannelPages {
 
   /** Calls `onLeft` between two reads, so that no page loses the amendments it has just loaded. */
   prune(): Promise<void> {
-    return this.#enqueue(async () => void this.#options.onLeft());
+    return this.#enqueue(async () => {
+      this.#options.onLeft();
+      return undefined;
+    });
   }
 
   #show(messages: readonly StoredMessage[], older: MessagePage, hasNewer: boolean): void {
