@@ -96,9 +96,8 @@ export class Prober {
   /**
    * Starts probing `replica`. Does nothing if it is already being probed, a limit is reached, or
    * this device seems isolated.
-   * @param extraMs more time for the first reply.
    */
-  ask(replica: ReplicaId, now: number, extraMs = 0): ProberStep | undefined {
+  ask(replica: ReplicaId, now: number): ProberStep | undefined {
     for (const { aloneSteps } of this.#probes.values()) if (aloneSteps > 0) return undefined;
     if (this.#probes.has(replica) || this.#probes.size >= probesMax) return undefined;
     if (!this.#own.may(1, now)) return undefined;
@@ -110,12 +109,12 @@ export class Prober {
       steps: 1,
       controls: 0,
       aloneSteps: 0,
-      nextAt: now + this.#pause() + extraMs,
+      nextAt: now + this.#pause(),
     });
     return this.#createProbe(replica, now);
   }
 
-  /** Sends one probe to a replica that is not known to be present. There is no retry. */
+  /** Sends one probe to a replica that is believed to be gone. There is no retry. */
   call(replica: ReplicaId, now: number): ProberStep | undefined {
     return this.#own.may(1, now) ? this.#createProbe(replica, now) : undefined;
   }

@@ -111,24 +111,6 @@ describe("a newcomer", () => {
     expect(probes).toBeGreaterThan(10);
   });
 
-  it("that joins a large space broadcasts only its first update", () => {
-    const eve = new Gossiper({
-      self: replica(9),
-      incarnation: 1,
-      replicasMax: 99,
-      random: dice(1),
-      isJoining: true,
-    });
-    eve.meet(
-      Array.from({ length: 20 }, (_, index) => replica(index + 10)),
-      0,
-    );
-    eve.said(rumour(9));
-    expect(eve.take().map(({ to }) => to)).toEqual([undefined]);
-    eve.said(rumour(9, { version: 2 }));
-    expect(eve.take()).toHaveLength(4);
-  });
-
   it("who is alone says nothing", () => {
     const eve = device(9);
     eve.meet([], 0);
@@ -181,18 +163,6 @@ describe("news", () => {
     const told = own(device(1, crowd));
     expect(told).toHaveLength(4);
     expect(new Set(told).size).toBe(4);
-  });
-
-  it("that cannot be verified are not requested again from their sender", () => {
-    const gossiper = device(1, [2]);
-    gossiper.hear(
-      replica(2),
-      { kind: "gossip", gossip: gossip({ rumours: [rumour(3)] }) },
-      [],
-      false,
-      1_000,
-    );
-    expect(gossiper.take()).toEqual([]);
   });
 
   it("are passed on once, unless everybody heard them", () => {

@@ -31,8 +31,6 @@ const gossiperTimes = {
   quietRoundMs: 2_000,
   /** The round interval while the user is away. The device still replies to probes. */
   idleRoundMs: 15_000,
-  /** Extra time for a reply between devices that are away. Retries would slow a busy one further. */
-  idleReplyMs: 5_000,
   /** Changes within this interval are forwarded in one batch. */
   passGapMs: 250,
   /** A longer gap between calls means sleep. Timers in hidden pages can lag by a minute. */
@@ -59,14 +57,6 @@ export interface Outgoing {
   readonly content: GossipContent | Extract<WhisperContent, { kind: "presence" }>;
 }
 
-interface GossiperOptions extends PresenceOptions {
-  /**
-   * Whether the device is new to the space. It then broadcasts its first update, like its first
-   * entry, which costs each peer less than forwarding it.
-   */
-  readonly isJoining?: boolean;
-}
-
 export class Gossiper {
   readonly presence: Presence;
   readonly #self: ReplicaId;
@@ -81,16 +71,12 @@ export class Gossiper {
   /** Whether the last peer's fingerprint matched ours. */
   #isInSync = false;
   #lastReplyHadNews = false;
-  /** Whether a comparison has brought news since the last reply to a probe. */
-  #hasLearned = false;
   #awakeAt = Number.POSITIVE_INFINITY;
   #isTurnOfNext = false;
   #roundsRested = 0;
   readonly #limits = new GossipRateLimits();
-  #isJoining: boolean;
 
-  constructor(options: GossiperOptions) {
-    this.#isJoining = options.isJoining === true;
+  constructor(options: PresenceOptions) {
     this.presence = new Presence(options);
     this.#news = new News(this.presence);
     this.#self = options.self;
@@ -113,7 +99,6 @@ export class Gossiper {
     if (!this.presence.voice.said(rumour)) return;
     this.#news.add(this.#self, false);
     this.#sendOwnRumour(rumour);
-    this.#isJoining = false;
   }
 
   /** Called when peers become reachable. `present` lists some of them. */
@@ -184,12 +169,10 @@ export class Gossiper {
       this.#do(this.#prober.run(from, content.number, content.replica, now), now);
     }
     const isNews = this.#answer(from, content, genuine, now) || fresh.length > 0;
-    this.#hasLearned ||= isNews;
     // If this reply had something new, more may be missing.
     if (content.kind === "answer") {
       this.#lastReplyHadNews = isNews;
-      this.#newcomer.answered(this.#hasLearned);
-      this.#hasLearned = false;
+      this.#newcomer.answered(isNews || content.gossip.mentions.length > 0);
     }
     return isFound || isNews;
   }
@@ -244,14 +227,9 @@ export class Gossiper {
       return this.#beginRound(now, gossiperTimes.idleRoundMs);
     }
     this.#roundsRested = 0;
-    this.#newcomer.forgetKnown((replica) => this.presence.isHere(replica));
     const stranger = this.#newcomer.nextStranger(this.presence.hereCount > 0);
     const next = stranger ?? this.#nextToAsk();
-    if (stranger !== undefined) this.#do(this.#prober.call(stranger, now), now);
-    else if (next !== undefined && this.#needsProbe(next)) {
-      const isUrgent = this.#isActive(this.#self) || this.#isActive(next);
-      this.#do(this.#prober.ask(next, now, isUrgent ? 0 : gossiperTimes.idleReplyMs), now);
-    }
+    if (next !== undefined && this.#needsProbe(next)) this.#do(this.#prober.ask(next, now), now);
     // Probe a silent replica occasionally, because nothing announces that a partition has healed.
     const isTurn = next === undefined || this.#random.fraction() < 0.2;
     const gone = isTurn ? this.#anySilent(now) : undefined;
@@ -414,12 +392,7 @@ export class Gossiper {
     const checked = new Set(genuine);
     const hearsay = received.filter((rumour) => !checked.has(rumour)).map(mentionedBy);
     const mentions = [...content.gossip.mentions, ...hearsay];
-    // An update that could not be verified, because its device is not known yet, would fail again.
-    const unverifiable = new Set(
-      received.filter((rumour) => presence.isNews(rumour)).map(({ replica }) => replica),
-    );
     for (const mention of mentions) {
-      if (unverifiable.has(mention.replica) && mention.silentS === undefined) continue;
       isNews = this.#react(mention, from, reply, now) || isNews;
     }
     const mentioned = new Set(mentions.map(({ replica }) => replica));
@@ -482,7 +455,7 @@ export class Gossiper {
   #sendOwnRumour(rumour: Rumour): void {
     const content = { kind: "presence", rumours: [rumour] } as const;
     const crowd = this.#newcomer.crowd(this.presence.hereCount);
-    if (crowd < broadcastPeersMax || this.#isJoining) return this.#send(undefined, content);
+    if (crowd < broadcastPeersMax) return this.#send(undefined, content);
     const received = this.#randomPeers(ownFanout);
     received.push(...this.#newcomer.strangers.slice(0, ownFanout - received.length));
     for (const to of received) this.#send(to, content);

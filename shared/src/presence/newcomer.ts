@@ -41,10 +41,6 @@ export class Newcomer {
     this.#previousPeerCount = crowdBefore;
   }
 
-  forgetKnown(isKnown: (replica: ReplicaId) => boolean): void {
-    this.#unknownPeers = this.#unknownPeers.filter((replica) => !isKnown(replica));
-  }
-
   /** The next peer to probe. All are retried until one replies, as they may not know us yet. */
   nextStranger(hasAnswer: boolean): ReplicaId | undefined {
     const stranger = this.#unknownPeers.shift();

@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, it, vi } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { concatBytes } from "../bytes/bytes.ts";
 import type { RawOperation } from "../crdt/crdt.ts";
 import {
@@ -276,11 +276,6 @@ describe("the membership gate", () => {
     const restored = new MembershipGate(context);
     await restored.restore(kept.reverse());
     expect(restored.membership).toEqual(gate.membership);
-
-    using verify = vi.spyOn(suite, "verify");
-    await gate.restore(kept);
-    expect(verify, "examined entries are not verified again").not.toHaveBeenCalled();
-    expect(gate.membership).toEqual(restored.membership);
   });
 
   describe("where an owner who was removed signs another past", () => {

@@ -5,7 +5,6 @@
  */
 import { toHex } from "../bytes/bytes.ts";
 import type { Memo } from "../bytes/memo.ts";
-import { RecentMap } from "../bytes/recent-map.ts";
 import type { Stamp } from "../crdt/crdt.ts";
 import { type DocumentId, prefixOf, type ReplicaId } from "../id/id.ts";
 import { knownDocument } from "../log/known-document.ts";
@@ -50,15 +49,12 @@ const unheardClaims: ReadonlySet<MembershipClaim["kind"]> = new Set([
 ]);
 /** The number of rejected operations to remember for diagnostics. */
 const rejectedMax = 100;
-const examinedMax = 1_000;
 
 export class MembershipGate {
   readonly #context: MembershipContext;
   readonly #document: DocumentId;
   readonly #record = new MembershipRecord();
   readonly #rejected: Unfounded[] = [];
-  /** Results of `examine`, until the same entries are applied and passed to `restore`. */
-  readonly #examined = new RecentMap<string, MembershipVerdict>(examinedMax);
   #storedCount = 0;
 
   constructor(context: MembershipContext) {
@@ -151,10 +147,7 @@ export class MembershipGate {
       if (plain?.document !== this.#document) continue;
       const operations = plain.operations.map((raw, index) => ({ ...raw, index }));
       const { lamport, deps } = plain;
-      const key = this.#keyOf({ replica, seq }, operations.length, hash);
-      const verdict = await this.#verify({ replica, seq, hash, lamport, deps, operations });
-      this.#examined.set(key, verdict);
-      this.#apply(verdict);
+      await this.#take({ replica, seq, hash, lamport, deps, operations });
     }
   }
 
@@ -192,7 +185,7 @@ export class MembershipGate {
     memo?: Memo,
   ): Promise<void> {
     const byEntry = Map.groupBy(kept, ({ id }) => `${id.replica}:${id.seq}`);
-    const checking = [...byEntry.values()].flatMap((operations) => {
+    const checking = [...byEntry].flatMap(([place, operations]) => {
       const [first] = operations;
       if (first === undefined) return [];
       const verify = (): Promise<MembershipVerdict> =>
@@ -206,27 +199,17 @@ export class MembershipGate {
             .map(({ id, kind, payload }) => ({ index: id.index, kind, payload }))
             .sort((a, b) => a.index - b.index),
         });
-      const key = this.#keyOf(first.id, operations.length, first.hash);
-      const examined = as === "kept" ? this.#examined.get(key) : undefined;
-      if (examined === undefined) return memo?.get(key, verify) ?? verify();
-      this.#examined.delete(key);
-      return Promise.resolve(examined);
+      const signer = this.#record.signerOf(first.id.replica);
+      return (
+        memo?.get([place, signer, operations.length, toHex(first.hash)].join(), verify) ?? verify()
+      );
     });
     // Verify in parallel: page load waits, and each check is a round trip to another thread.
     for (const verdict of await Promise.all(checking)) this.#apply(verdict, as);
   }
 
-  #keyOf(
-    { replica, seq }: Pick<ExaminedEntry, "replica" | "seq">,
-    operationCount: number,
-    hash: Uint8Array,
-  ): string {
-    return [
-      `${replica}:${seq}`,
-      this.#record.signerOf(replica),
-      operationCount,
-      toHex(hash),
-    ].join();
+  async #take(entry: MembershipEntry): Promise<void> {
+    this.#apply(await this.#verify(entry));
   }
 
   #verify(entry: MembershipEntry): Promise<MembershipVerdict> {

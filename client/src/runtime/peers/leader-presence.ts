@@ -26,11 +26,10 @@ import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
 import { Gossiper, type Outgoing } from "@skein/shared/presence/gossiper.ts";
-import { RumourVerifier } from "@skein/shared/presence/rumour-verifier.ts";
 import type { OwnPresence } from "@skein/shared/presence/voice.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { Signal } from "@skein/shared/protocol/signal.ts";
-import { verifyWhisper, type Whisper, WhisperWindow } from "@skein/shared/protocol/whisper.ts";
+import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import type { MessageForwarder } from "@skein/shared/sync/passing-on.ts";
@@ -86,8 +85,6 @@ interface ReceivedMessage {
   readonly source: Session;
   readonly publicKey: Uint8Array;
   readonly bytes: Uint8Array;
-  /** Set once its signature is verified. */
-  readonly whisper?: Whisper;
 }
 
 interface DecryptedMessage {
@@ -106,7 +103,6 @@ export class LeaderPresence {
   readonly #options: LeaderPresenceOptions;
   readonly #effects: Effects;
   readonly #gossiper: Gossiper;
-  readonly #verifier: RumourVerifier;
   readonly #window = new WhisperWindow();
   readonly #tabs = new Map<string, TabAttention>();
   /** The last message from each device whose log has not identified it yet. */
@@ -122,7 +118,7 @@ export class LeaderPresence {
   #farewell: Uint8Array | undefined;
 
   constructor(options: LeaderPresenceOptions) {
-    const { device, replica, membership, tag, head } = options.core;
+    const { device, replica, membership } = options.core;
     this.#options = options;
     this.#effects = new Effects(device.onBug);
     this.#gossiper = new Gossiper({
@@ -130,20 +126,13 @@ export class LeaderPresence {
       incarnation: device.env.clock.now(),
       replicasMax: limits.logsMax,
       random: device.env.random,
-      isJoining: this.#isUnknown,
     });
-    this.#verifier = new RumourVerifier(({ key, rumour }) =>
-      verifyRumour(device.suite, key, tag, rumour),
-    );
     const { version, blocks } = device.privacy;
     this.#sharesLocation = derived([version, blocks, membership], () =>
       sharesLocation(options.core),
     );
     this.#cleanups = [
       membership.subscribe(() => this.#retryUnknownSenders()),
-      head.subscribe(() => {
-        if (this.#gossiper.presence.voice.rumour === undefined) options.onDue();
-      }),
       this.#sharesLocation.subscribe(() => this.#update()),
     ];
   }
@@ -194,11 +183,7 @@ export class LeaderPresence {
     // signatures need no check.
     if (equalBytes(publicKey, this.#options.core.sealer.publicKey)) return;
     // Copy the bytes, because the transport owns the frame's buffer.
-    this.#receive({ source, publicKey: publicKey.slice(), bytes: bytes.slice() });
-  }
-
-  #receive(received: ReceivedMessage): void {
-    const { source, publicKey } = received;
+    const received = { source, publicKey: publicKey.slice(), bytes: bytes.slice() };
     this.#effects.start(this.#open(received), (message) => {
       if (message === undefined) return;
       if (typeof message === "string") return this.#ignore(message);
@@ -276,7 +261,7 @@ export class LeaderPresence {
 
   wakeAtMs(): number {
     // Without a session, the only work is expiring known presence.
-    if (this.#sessions().length === 0 || this.#isUnknown) return this.#gossiper.presence.wakeAtMs;
+    if (this.#sessions().length === 0) return this.#gossiper.presence.wakeAtMs;
     return this.#gossiper.wakeAtMs;
   }
 
@@ -317,20 +302,18 @@ export class LeaderPresence {
    */
   #retryUnknownSenders(): void {
     const { core } = this.#options;
-    for (const [replica, received] of [...this.#unknownSenders]) {
+    for (const [replica, { source, publicKey, bytes }] of [...this.#unknownSenders]) {
       if (core.memberOf(replica) === undefined) continue;
       this.#unknownSenders.delete(replica);
-      this.#receive(received);
+      this.hear(source, publicKey, bytes);
     }
   }
 
   #update(): void {
     const now = this.#now();
     this.#gossiper.set(this.#own());
-    const isCutOff = this.#sessions().length === 0;
-    if (isCutOff) this.#gossiper.cutOff(now);
-    if (isCutOff || this.#isUnknown) {
-      this.#gossiper.take();
+    if (this.#sessions().length === 0) {
+      this.#gossiper.cutOff(now);
       if (this.#gossiper.presence.expire(now)) this.#options.onChanged();
       return;
     }
@@ -418,8 +401,7 @@ export class LeaderPresence {
   async #open(received: ReceivedMessage): Promise<DecryptedMessage | IgnoredBecause | undefined> {
     const { core } = this.#options;
     const { publicKey, bytes } = received;
-    const whisper =
-      received.whisper ?? (await verifyWhisper(core.device.suite, core.tag, publicKey, bytes));
+    const whisper = await verifyWhisper(core.device.suite, core.tag, publicKey, bytes);
     // The forwarder cannot inspect the message, so it is not penalized.
     if (isRefusal(whisper)) return whisper.fault;
     if (isRevokedLog(core.membership.get(), whisper.from)) return "of no member";
@@ -427,11 +409,9 @@ export class LeaderPresence {
       const said = await this.#read(whisper);
       const isPlea = typeof said === "object" && said.content.kind === "plea";
       if (isPlea && this.#window.accept(whisper)) return said;
-      // The sender may have been identified during the decryption.
-      if (core.memberOf(whisper.from) !== undefined) return this.#open({ ...received, whisper });
       const strangers = this.#unknownSenders;
       strangers.delete(whisper.from);
-      strangers.set(whisper.from, { ...received, whisper });
+      strangers.set(whisper.from, received);
       // Some senders never become members, so evict the oldest.
       const [oldest] = strangers.keys();
       if (strangers.size > unknownSendersMax && oldest !== undefined) strangers.delete(oldest);
@@ -453,31 +433,33 @@ export class LeaderPresence {
     return { from: whisper.from, nonce: whisper.nonce, content, isForAll };
   }
 
-  /** Returns the message's potentially new presence updates that have a valid signature. */
+  /**
+   * Returns the message's potentially new presence updates that have a valid signature. It stops at
+   * the first forged one, since no honest device forwards those.
+   */
   async #verifiedUpdates(
     from: ReplicaId,
     fromKey: Uint8Array,
     content: Outgoing["content"],
   ): Promise<readonly Rumour[]> {
     const { core, replica } = this.#options;
-    const updates = this.#gossiper.toCheck(from, content).flatMap((rumour) => {
-      if (core.memberOf(rumour.replica) === undefined) return [];
+    const { suite } = core.device;
+    const genuine: Rumour[] = [];
+    for (const rumour of this.#gossiper.toCheck(from, content)) {
+      if (core.memberOf(rumour.replica) === undefined) continue;
       const key =
         rumour.replica === from
           ? fromKey
           : (replica().exchange.holdings.head(rumour.replica)?.publicKey ??
             core.board.introductions.get(rumour.replica)?.publicKey);
-      return key === undefined ? [] : [{ rumour, key }];
-    });
-    const genuine = await this.#verifier.validPrefix(updates);
-    if (genuine.length < updates.length) this.#ignore("with a forged rumour");
+      if (key === undefined) continue;
+      if (!(await verifyRumour(suite, key, core.tag, rumour))) {
+        this.#ignore("with a forged rumour");
+        break;
+      }
+      genuine.push(rumour);
+    }
     return genuine;
-  }
-
-  /** Whether this device has yet to write its first entry. Until then, others ignore its messages. */
-  get #isUnknown(): boolean {
-    const { mayWrite, isIntroduced, membership, replica } = this.#options.core;
-    return mayWrite && !isIntroduced && !membership.get().memberByReplica.has(replica);
   }
 
   #sessions(): Session[] {
