@@ -462,6 +462,18 @@ describe("the list stands", () => {
     await expect.poll(below).toBeLessThanOrEqual(2);
   });
 
+  it("at the bottom when earlier messages push the last one out of the loaded range", async () => {
+    attention.set(true);
+    const channel = new FakeChannel(20);
+    show(channel);
+    await still();
+    channel.arriveLate("r:10:0", 2_500);
+    channel.show(0, 2_000);
+    await expect.poll(() => channel.hasNewer.get()).toBe(false);
+    await expect.poll(() => rows().at(-1)?.textContent).toContain("message 19");
+    await expect.poll(below).toBeLessThanOrEqual(2);
+  });
+
   it("at the bottom when that moves before the list has heard of its own scrolling", async () => {
     const frame = show(new FakeChannel(100));
     await still();

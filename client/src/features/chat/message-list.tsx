@@ -14,7 +14,11 @@ import {
 import { ArrowDown, ArrowUp } from "lucide-react";
 import { Virtualizer, type VirtualizerHandle } from "virtua";
 import { t } from "../../language/t.ts";
-import type { ConversationRow, OpenChannel } from "../../runtime/api/chat.ts";
+import {
+  type ConversationRow,
+  loadedMessagesMax,
+  type OpenChannel,
+} from "../../runtime/api/chat.ts";
 import { announce } from "../../ui/announce.tsx";
 import { SpaceContext, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attention } from "../../ui/attention.ts";
@@ -167,8 +171,10 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     const previousKey = previous.messages.at(-1)?.key;
     const wasAt = messages.findIndex(({ key }) => key === previousKey);
     // More messages arrived than the loaded range holds. Load the newest if the user is at the
-    // bottom and did not jump elsewhere.
-    if (hasNewer && !previous.hasNewer && wasAt >= 0 && atBottom.current && attention.get()) {
+    // bottom and did not jump elsewhere. Earlier messages can push the previous last one out.
+    const hasOverflowed =
+      messages.length >= loadedMessagesMax || (!previous.hasNewer && wasAt >= 0);
+    if (hasNewer && hasOverflowed && atBottom.current && attention.get()) {
       return attempt(channel.toNewest(), newestNotRead);
     }
     // Messages loaded by scrolling down are not new arrivals.

@@ -15,6 +15,9 @@ import type { TextRefusal } from "@skein/shared/chat/message-text.ts";
 import type { MemberMention } from "../../model/chat/member-mentions.ts";
 import type { MessagePlace } from "../../model/settings/bookmarks.ts";
 
+/** The limit of an open channel while messages arrive. Scrolling and jumping load fewer. */
+export const loadedMessagesMax = 2_000;
+
 export interface NewConversation {
   readonly kind: "private" | "direct";
   /** The name of a private channel. */

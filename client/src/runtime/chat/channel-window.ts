@@ -16,6 +16,7 @@ import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { compareStamps, keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
+import { loadedMessagesMax } from "../api/chat.ts";
 import type { WindowRow } from "../messages/message-views.ts";
 
 /** @public */
@@ -26,9 +27,6 @@ interface Page {
   readonly messages: readonly StoredMessage[];
   readonly hasMore: boolean;
 }
-
-/** The limit while messages arrive or are reapplied. The rest are read when scrolled to. */
-const rowsMax = 2_000;
 
 export class ChannelWindow {
   #rows: WindowRow[] = [];
@@ -170,8 +168,8 @@ export class ChannelWindow {
     if (!this.#loaded || !this.#mayHold(message)) return false;
     const isNew = this.#insert(message);
     const { length } = this.#rows;
-    if (length > rowsMax && this.#isReapplying) this.dropOldest(rowsMax / 2);
-    else if (length > rowsMax) this.dropNewest(length - rowsMax);
+    if (length > loadedMessagesMax && this.#isReapplying) this.dropOldest(loadedMessagesMax / 2);
+    else if (length > loadedMessagesMax) this.dropNewest(length - loadedMessagesMax);
     return isNew;
   }
 
