@@ -28,6 +28,8 @@ interface Credential {
 
 const prefix = "skein1_";
 const unpackedBytesMax = 16_000_000;
+/** Spaces are listed separately. Spares only repeat the log, and secret stores limit the length. */
+const omittedStores: readonly string[] = [stores.spaces, stores.spares];
 
 /** The relay must have everything that the folder has written. */
 export async function exportCredential(kv: Kv): Promise<string> {
@@ -74,7 +76,7 @@ function withoutLog(record: SpaceRecord): SpaceRecord {
 const rowsOf = (kv: Kv, space: SpaceTag): Promise<Row[]> =>
   kv.read(deviceStores, async (tx) => {
     const rows: Row[] = [];
-    for (const store of deviceStores.filter((each) => each !== stores.spaces)) {
+    for (const store of deviceStores.filter((each) => !omittedStores.includes(each))) {
       const single = await tx.get(store, space);
       if (single !== undefined) rows.push([store, space, single]);
       for (const { key, value } of await tx.range(store, beginningWith(space)))
