@@ -5,7 +5,7 @@
 import * as Y from "yjs";
 import { defineNote, noteContent } from "@skein/shared/note/note-schema.ts";
 import { type NoteOperation, NoteSession } from "@skein/shared/note/note-session.ts";
-import { encodeNoteUpdate } from "@skein/shared/note/note-operation.ts";
+import { encodeNoteUpdate } from "@skein/shared/crdt/engine/note-operation.ts";
 import { newDocument, YjsDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import { fastest, type Figure } from "./figure.ts";
 import { type Edit, type Recorded, recorded } from "./recorded.ts";

@@ -24,7 +24,7 @@ import { zeroHash } from "@skein/shared/log/chain.ts";
 import { knownDocument } from "@skein/shared/log/known-document.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import type { VerifiedRun } from "@skein/shared/log/store.ts";
-import { encodeNoteUpdate } from "@skein/shared/note/note-operation.ts";
+import { encodeNoteUpdate } from "@skein/shared/crdt/engine/note-operation.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { type NoteOperation, NoteSession } from "@skein/shared/note/note-session.ts";
 import { newSpace, type NewSpace } from "@skein/shared/space/new-space.ts";

@@ -21,7 +21,7 @@ import { chainHashes, labels, verifyHead, zeroHash } from "@skein/shared/log/cha
 import { type Entry, headerAad, headMessage, type Run } from "@skein/shared/log/entry.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { labelled } from "@skein/shared/log/suite.ts";
-import { encodeNoteUpdate } from "@skein/shared/note/note-operation.ts";
+import { encodeNoteUpdate } from "@skein/shared/crdt/engine/note-operation.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
 import { peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";

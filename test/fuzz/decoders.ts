@@ -66,7 +66,7 @@ import { isRefusal } from "@skein/shared/log/refusal.ts";
 import { encodeRegister, parseRegister } from "@skein/shared/log/register.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
-import { decodeNoteUpdate, encodeNoteUpdate } from "@skein/shared/note/note-operation.ts";
+import { decodeNoteUpdate, encodeNoteUpdate } from "@skein/shared/crdt/engine/note-operation.ts";
 import { encodeAccessCertificate, parseAccessCertificate } from "@skein/shared/protocol/access.ts";
 import { encodeBlobPass, parseBlobPass } from "@skein/shared/protocol/blob-pass.ts";
 import {

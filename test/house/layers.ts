@@ -15,7 +15,7 @@ const order: readonly string[] = [
     "client/src/runtime",
     `api crypto core messages search catalog backfill invites relays devices members outbox peers files receipts
      bridge notes comments history comparison mentions tasks unread push chat moderation erasure conversations keys lock backup export
-     import audiences profiles spaces leader compose`,
+     import audiences profiles spaces documents leader compose`,
   ),
   ...within("client/src", "node sdk ui"),
   ...within(
@@ -56,7 +56,7 @@ const clientEngine: readonly string[] = [
   ),
   ...within(
     "client/src/runtime",
-    `crypto/ core/ invites/ relays/ devices/ members/ peers/ receipts/ keys/ lock/ spaces/ leader/
+    `crypto/ core/ invites/ relays/ devices/ members/ peers/ receipts/ keys/ lock/ spaces/ documents/ leader/
      api/devices.ts api/members.ts api/space-text.ts`,
   ),
 ];

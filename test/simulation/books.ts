@@ -20,7 +20,7 @@ import type { TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import type { WriterPosition } from "@skein/shared/device/writer.ts";
 import { documentId, type DocumentId, type ReplicaId } from "@skein/shared/id/id.ts";
 import { runEntriesMax } from "@skein/shared/log/entry.ts";
-import { decodeNoteUpdate, encodeNoteUpdate } from "@skein/shared/note/note-operation.ts";
+import { decodeNoteUpdate, encodeNoteUpdate } from "@skein/shared/crdt/engine/note-operation.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { Connection, Ending } from "@skein/shared/sync/connection.ts";

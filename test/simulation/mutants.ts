@@ -10,7 +10,7 @@ import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { labels } from "@skein/shared/log/chain.ts";
 import { LogDigest } from "@skein/shared/log/digest.ts";
 import { newerRegister, registerLabels } from "@skein/shared/log/register.ts";
-import type { NotePeer } from "@skein/client/runtime/notes/note-peers.ts";
+import type { NotePeer } from "@skein/client/runtime/core/note-peers.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Frame } from "@skein/shared/protocol/messages.ts";
 import { Forks } from "@skein/shared/sync/forks.ts";

@@ -6,7 +6,7 @@
 import { readFileSync } from "node:fs";
 import { initializeWasm } from "@automerge/automerge/slim";
 import * as Y from "yjs";
-import { NotePeers, type NotePeer } from "@skein/client/runtime/notes/note-peers.ts";
+import { NotePeers, type NotePeer } from "@skein/client/runtime/core/note-peers.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
@@ -21,7 +21,7 @@ import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import type { TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import type { Env } from "@skein/shared/env.ts";
 import { documentId, type MemberId, memberId, type ReplicaId } from "@skein/shared/id/id.ts";
-import { encodeNoteUpdate } from "@skein/shared/note/note-operation.ts";
+import { encodeNoteUpdate } from "@skein/shared/crdt/engine/note-operation.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import {
   type NoteEffect,

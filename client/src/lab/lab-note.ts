@@ -4,13 +4,13 @@ import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { canonicalState } from "@skein/shared/crdt/engine/yjs-canonical.ts";
 import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
 import { documentId } from "@skein/shared/id/id.ts";
-import { encodeNoteUpdate } from "@skein/shared/note/note-operation.ts";
+import { encodeNoteUpdate } from "@skein/shared/crdt/engine/note-operation.ts";
 import {
   type NoteEffect,
   type NoteOperation,
   NoteSession,
 } from "@skein/shared/note/note-session.ts";
-import { type NotePeer, NotePeers } from "../runtime/notes/note-peers.ts";
+import { type NotePeer, NotePeers } from "../runtime/core/note-peers.ts";
 import { updateKind } from "../runtime/core/operation-kinds.ts";
 import { addParagraph, boldnessOf, paragraphsOf, textOf } from "./paragraphs.ts";
 import { recordedTypists, recordedBefore } from "./recording.ts";

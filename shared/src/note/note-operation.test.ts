@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { fromHex, toHex } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
-import { decodeNoteUpdate, encodeNoteUpdate } from "./note-operation.ts";
+import { decodeNoteUpdate, encodeNoteUpdate } from "../crdt/engine/note-operation.ts";
 
 describe("the payload of a note's update", () => {
   it("is the peer and then the interned update", () => {

@@ -1,49 +1,14 @@
 /** Decodes stored updates, and derives each author's Yjs client id or Automerge actor. */
-import { toHex } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
-import { RecentMap } from "../bytes/recent-map.ts";
 import type { AuthoredChange } from "../crdt/engine/automerge-document.ts";
-import { automergeActor, peerSeed, readPeer, yjsClientId } from "../crdt/engine/peer.ts";
-import type { AuthoredUpdate } from "../crdt/engine/yjs-document.ts";
-import type { DocumentId, ReplicaId } from "../id/id.ts";
+import { automergeActor, peerSeed, readPeer } from "../crdt/engine/peer.ts";
+import type { DocumentId } from "../id/id.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
-import { decodeNoteUpdate } from "../note/note-operation.ts";
 import type { TailUpdate } from "../device/tail-rows.ts";
-import { changeKind, updateKind } from "../device/placement.ts";
-import { getOrInsert } from "../bytes/maps.ts";
+import { changeKind } from "../device/placement.ts";
 
-/** The cache size per note. An editing session writes many updates under few client ids. */
-const clientsMax = 1_024;
-
-export class NoteAuthors {
-  readonly #suite: VerifyingSuite;
-  readonly #document: DocumentId;
-  readonly #clients = new RecentMap<string, number>(clientsMax);
-
-  constructor(suite: VerifyingSuite, document: DocumentId) {
-    this.#suite = suite;
-    this.#document = document;
-  }
-
-  /** Skips updates that cannot be decoded, as every device does. */
-  authored(updates: readonly TailUpdate[]): AuthoredUpdate[] {
-    return updates.flatMap(({ kind, payload, id, nonce }) => {
-      if (kind !== updateKind) return [];
-      const decoded = decodeNoteUpdate(payload);
-      if (isMalformed(decoded)) return [];
-      const client = this.client(id.replica, nonce, decoded.peer.counter);
-      return [{ client, update: decoded.update }];
-    });
-  }
-
-  client(replica: ReplicaId, nonce: Uint8Array, counter: number): number {
-    const name = `${replica}/${toHex(nonce)}/${counter}`;
-    return getOrInsert(this.#clients, name, () =>
-      yjsClientId(peerSeed(this.#suite, replica, this.#document, nonce, counter)),
-    );
-  }
-}
+export { NoteAuthors } from "../device/update-authors.ts";
 
 /** Decodes catalog changes. Skips those that cannot be decoded, as every device does. */
 export const authoredChanges = (

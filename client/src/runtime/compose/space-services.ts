@@ -19,7 +19,7 @@ import { CommentedNotes } from "../notes/commented-notes.ts";
 import { LeaderRestrictions } from "../moderation/leader-restrictions.ts";
 import { LeaderDocuments } from "../notes/leader-documents.ts";
 import { NoteCopies } from "../notes/note-copies.ts";
-import { NotePeers } from "../notes/note-peers.ts";
+import { NotePeers } from "../core/note-peers.ts";
 import { NotePreferences } from "../notes/note-preferences.ts";
 import { OpenNotes } from "../notes/open-notes.ts";
 import { PublishedNotes } from "../notes/published-notes.ts";

@@ -10,8 +10,8 @@ import { type NoteOperation, NoteSession } from "@skein/shared/note/note-session
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { anchorImportedComments, type ImportedComment } from "./saved-comments.ts";
-import { noteEntries } from "../notes/note-entries.ts";
-import type { NotePeer, NotePeers } from "../notes/note-peers.ts";
+import { noteEntries } from "../core/note-entries.ts";
+import type { NotePeer, NotePeers } from "../core/note-peers.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { rosterOf } from "../messages/member-roster.ts";
 import { bindAssignees } from "../../model/tasks/bind-assignees.ts";

@@ -14,7 +14,7 @@ import type { NotePlan, SpaceCatalog } from "../catalog/catalog.ts";
 import { EarlierNotes } from "./earlier-notes.ts";
 import { untilCurrent } from "./until-current.ts";
 import { writeFirstText } from "./first-text.ts";
-import type { NotePeers } from "../notes/note-peers.ts";
+import type { NotePeers } from "../core/note-peers.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { adviceFor } from "../../model/import/detect-source.ts";
 import { fileNode, line } from "../../model/import/foreign-text.ts";

@@ -9,7 +9,7 @@ import type { OpenNote } from "../api/notes.ts";
 import { cursorReaders } from "./cursor-readers.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import type { LiveNote } from "./note.ts";
-import type { NotePeers } from "./note-peers.ts";
+import type { NotePeers } from "../core/note-peers.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { PresenceFact } from "../core/status.ts";
 import { Cell } from "../../platform/observable.ts";

@@ -16,7 +16,7 @@ import {
   replicaId,
   spaceTag,
 } from "@skein/shared/id/id.ts";
-import { encodeNoteUpdate } from "@skein/shared/note/note-operation.ts";
+import { encodeNoteUpdate } from "@skein/shared/crdt/engine/note-operation.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
 import { plainText } from "../../model/content/content.ts";

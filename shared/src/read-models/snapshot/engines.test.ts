@@ -14,7 +14,7 @@ import { automergeActor, peerSeed, writePeer } from "../../crdt/engine/peer.ts";
 import { canonicalDocument } from "../../crdt/engine/yjs-canonical.ts";
 import { YjsDocument } from "../../crdt/engine/yjs-document.ts";
 import { type DocumentId, documentId, memberId, type ReplicaId } from "../../id/id.ts";
-import { encodeNoteUpdate } from "../../note/note-operation.ts";
+import { encodeNoteUpdate } from "../../crdt/engine/note-operation.ts";
 import { defineNote, noteContent } from "../../note/note-schema.ts";
 import { Catalog } from "../../catalog/catalog.ts";
 import { authoredChanges, NoteAuthors } from "../authored-updates.ts";

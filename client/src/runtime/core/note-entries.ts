@@ -2,10 +2,10 @@
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { WriterPosition } from "@skein/shared/device/writer.ts";
 import { plainBytesMax } from "@skein/shared/log/plain.ts";
-import { encodeNoteUpdate } from "@skein/shared/note/note-operation.ts";
-import type { NoteOperation } from "@skein/shared/note/note-session.ts";
+import { encodeNoteUpdate } from "@skein/shared/crdt/engine/note-operation.ts";
+import type { Taken } from "@skein/shared/crdt/engine/yjs-document.ts";
 import type { NotePeer } from "./note-peers.ts";
-import { updateKind } from "../core/operation-kinds.ts";
+import { updateKind } from "./operation-kinds.ts";
 
 type Build = (position: WriterPosition) => readonly RawOperation[];
 
@@ -20,7 +20,7 @@ const operationHeadBytes = 32;
  * to.
  */
 export function noteEntries(
-  operations: readonly NoteOperation<NotePeer>[],
+  operations: Taken<NotePeer>["updates"],
   before: readonly RawOperation[] = [],
 ): readonly Build[] {
   const entries: Build[] = [];

@@ -1,8 +1,8 @@
 /** Encodes a note edit (operation `0x40`): a Yjs update and the session that wrote it. */
-import { decode } from "../bytes/reader.ts";
-import type { Malformed } from "../bytes/malformed.ts";
-import { Writer } from "../bytes/writer.ts";
-import { type PeerReference, readPeer, writePeer } from "../crdt/engine/peer.ts";
+import { decode } from "../../bytes/reader.ts";
+import type { Malformed } from "../../bytes/malformed.ts";
+import { Writer } from "../../bytes/writer.ts";
+import { type PeerReference, readPeer, writePeer } from "./peer.ts";
 
 export interface NoteUpdate {
   readonly peer: PeerReference;
