@@ -20,6 +20,8 @@ allowBuilds:
   "@photostructure/sqlite": false
   # A database that y-websocket 1.5 can use; our conformance tests only need its client.
   leveldown: false
+  # An optional accelerator for automerge-repo, which only tests use.
+  cbor-extract: false
 patchedDependencies:
   "@tiptap/y-tiptap@3.0.9": patches/@tiptap__y-tiptap@3.0.9.patch
   virtua@0.54.2: patches/virtua@0.54.2.patch
