@@ -1,7 +1,8 @@
 /**
  * Formats and parses invite links (docs/protocol.md section 10):
- * `https://host/#/join/<code>.<secret>`. Pasted links may be surrounded by text, wrapped or
- * truncated. The parser distinguishes these failures so that the UI can explain them.
+ * `https://host/#/join/<code>.<secret>`, or `<page>#/join/<relay>/<code>.<secret>` for another
+ * site's app. Pasted links may be surrounded by text, wrapped or truncated. The parser
+ * distinguishes these failures so that the UI can explain them.
  */
 import { base64UrlLength, fromBase64Url, toBase64Url } from "../bytes/base64url.ts";
 import { Malformed } from "../bytes/malformed.ts";
@@ -24,7 +25,7 @@ export interface InviteToken {
 
 export interface InviteLink extends InviteToken {
   readonly kind: "invite link";
-  /** Scheme, host and port; undefined for a bare `code.secret`. */
+  /** The relay's scheme, host and port; undefined for a bare `code.secret`. */
   readonly origin: string | undefined;
 }
 
@@ -59,6 +60,8 @@ const secretLength = base64UrlLength(inviteSecretBytes);
 const wordPattern = /[^\s<>"']+/g;
 const originPattern = /https?:\/\/[^/?]+/i;
 const joinPattern = /^\/join(?:\/(.*))?/i;
+/** Matches the relay, percent-encoded or not, and the token of a link to another site's page. */
+const pageLinkPattern = /(?:^|#)\/join\/(https?(?::\/\/|[:%])[^\s/]*)\/?([^\s<>"']*)/i;
 /** These match a bare fragment and a bare token. */
 const fragmentPattern = /^#?\/join(?:\/(\S*))?$/i;
 const tokenPattern = new RegExp(`^[\\w-]{${codeLength}}\\.[\\w-]{${secretLength}}$`);
@@ -68,6 +71,8 @@ const trailing: ReadonlySet<string | undefined> = new Set(".,;:!?)]}>*\"'”’�
 /** Finds the invite in pasted text. */
 export function parseInviteLink(text: string): InviteLink | LinkRefusal {
   const pasted = text.trim().replaceAll(/%23(?=\/join)/gi, "#");
+  const [, relay, token = ""] = pageLinkPattern.exec(pasted) ?? [];
+  if (relay !== undefined) return readPageLink(relay, token);
   for (const [word] of pasted.matchAll(wordPattern)) {
     const parts = word.split("#");
     for (let at = 1; at < parts.length; at++) {
@@ -82,6 +87,14 @@ export function parseInviteLink(text: string): InviteLink | LinkRefusal {
   if (fragment !== null) return readToken(fragment[1] ?? "", undefined);
   if (tokenPattern.test(pasted)) return readToken(pasted, undefined);
   return { kind: "refusal", reason: "not a link" };
+}
+
+function readPageLink(relay: string, token: string): InviteLink | LinkRefusal {
+  if (token === "") return { kind: "refusal", reason: "incomplete" };
+  const origin = relay.toLowerCase().replaceAll(/%(?:3a|2f|5b|5d)/g, decodeURIComponent);
+  return /^https?:\/\/[\w.:[\]-]+$/.test(origin)
+    ? readToken(token, origin)
+    : { kind: "refusal", reason: "damaged" };
 }
 
 function readToken(written: string, origin: string | undefined): InviteLink | LinkRefusal {

@@ -1,0 +1,51 @@
+import { expect, it } from "vitest";
+import { formatInviteLink, parseInviteLink } from "@skein/shared/space/invite-link.ts";
+import { checkPage, linkToPage } from "./page-link.ts";
+
+const token = { code: new Uint8Array(8).fill(1), secret: new Uint8Array(16).fill(2) };
+const relay = "https://relay.example:8443";
+const linkTo = (page: unknown, origin = relay): string =>
+  linkToPage(formatInviteLink(origin, token), checkPage(page, "page"));
+const link = linkTo("https://my.app/editor?plan=7");
+
+it("keeps the page's path and query, and puts the relay and the secret in the fragment", () => {
+  expect(link).toBe(
+    "https://my.app/editor?plan=7#/join/https%3A%2F%2Frelay.example%3A8443/AQEBAQEBAQE.AgICAgICAgICAgICAgICAg",
+  );
+});
+
+it("replaces the invite that opened the page", () => {
+  expect(linkTo(new URL(linkTo(link, "https://earlier.example")))).toBe(link);
+});
+
+it.each([relay, "http://localhost:8787", "http://[::1]:8787"])("names the relay %s", (origin) => {
+  const parsed = parseInviteLink(linkTo("https://my.app", origin));
+  expect(parsed).toEqual({ kind: "invite link", origin, ...token });
+});
+
+it.each([
+  `Join us at <${link}>.`,
+  `[the plan](${link})!`,
+  link.replace("#", "%23"),
+  decodeURIComponent(link),
+  new URL(link).hash,
+  linkTo("https://my.app/ada's plan?next=https://other.example/"),
+])("finds the relay in %s", (text) => {
+  expect(parseInviteLink(text)).toEqual({ kind: "invite link", origin: relay, ...token });
+});
+
+it("never takes the page for the relay when the link is truncated or damaged", () => {
+  for (const whole of [link, decodeURIComponent(link)]) {
+    for (let length = whole.indexOf("/join") + 5; length < whole.length; length++)
+      expect(parseInviteLink(whole.slice(0, length))).toMatchObject({ reason: "incomplete" });
+  }
+  for (const damaged of ["ftp%3A%2F%2F", "https%3A%2", "https%3A%2F%2Fme%40", ""]) {
+    const text = link.replace("https%3A%2F%2F", damaged);
+    expect(parseInviteLink(text)).toMatchObject({ reason: "damaged" });
+  }
+});
+
+it.each(["", "/editor", "localhost:5173", "file:///a.html", "https://me:pw@my.app", 7])(
+  "refuses the page %j",
+  (page) => expect(() => linkTo(page)).toThrow("`page` must be a full address"),
+);
