@@ -9,7 +9,9 @@ const flags: Readonly<Record<string, Setting<unknown>>> = {
   "--host <address>": settings.host,
   "--data <folder>": settings.dataFolder,
   "--origin <url>": settings.origins,
+  "--app-origins <urls>": settings.appOrigins,
 };
+const repeatable: readonly Setting<unknown>[] = [settings.origins, settings.appOrigins];
 
 export async function serveMain(args: readonly string[]): Promise<void> {
   const command = new Command("skein serve")
@@ -19,7 +21,7 @@ export async function serveMain(args: readonly string[]): Promise<void> {
   for (const [flag, setting] of Object.entries(flags)) {
     command.option(flag, setting.what, (text: string, earlier?: string) => {
       const value = checked(setting, unquote(text));
-      const isRepeated = setting === settings.origins && earlier !== undefined;
+      const isRepeated = repeatable.includes(setting) && earlier !== undefined;
       return (process.env[setting.name] = isRepeated ? `${earlier},${value}` : value);
     });
   }

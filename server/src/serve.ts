@@ -52,6 +52,7 @@ export interface ServeOptions {
       Pick<
         Config,
         | "admin"
+        | "appOrigins"
         | "drainNoticeMs"
         | "isUnlimited"
         | "proxies"
@@ -118,7 +119,13 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
     }));
 
   const encrypted = config.tls !== undefined;
-  const origins = new Origins({ listed: config.origins, host: config.host, port, encrypted });
+  const origins = new Origins({
+    listed: config.origins,
+    apps: config.appOrigins,
+    host: config.host,
+    port,
+    encrypted,
+  });
   const visitorOf = visitors({ proxies: config.proxies, log });
   const meter = new Meter();
   const onBug = (error: unknown): void => log.error({ error }, "internal error");

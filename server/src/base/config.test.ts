@@ -64,6 +64,15 @@ test.each([
     "https://a.example:443, http://10.0.0.1:8787,",
     { origins: ["https://a.example", "http://10.0.0.1:8787"] },
   ],
+  ...[
+    " HTTPS://My.App:443/ , http://localhost:5173,",
+    "https://my.app http://localhost:5173/",
+    '"https://my.app","http://localhost:5173"',
+  ].map((text): [string, string, object] => [
+    "SKEIN_APP_ORIGINS",
+    text,
+    { appOrigins: ["https://my.app", "http://localhost:5173"], origins: undefined },
+  ]),
   ["SKEIN_CONNECT", "https://relay.example", { otherRelays: ["https://relay.example"] }],
   [
     "SKEIN_STUN",
@@ -95,6 +104,11 @@ test.each([
   ["SKEIN_ORIGIN", "ftp://skein.example", /does not begin with http/],
   ["SKEIN_ORIGIN", "https://skein.example/app", /only a scheme, host and port are allowed/],
   ["SKEIN_ORIGIN", ",", /contains no address/],
+  ["SKEIN_APP_ORIGINS", "*", /contains a wildcard/],
+  ["SKEIN_APP_ORIGINS", "https://*.my.app", /contains a wildcard/],
+  ["SKEIN_APP_ORIGINS", "localhost:5173", /does not begin with http/],
+  ["SKEIN_APP_ORIGINS", "null", /does not begin with http/],
+  ["SKEIN_APP_ORIGINS", "https://my.app/editor", /only a scheme, host and port are allowed/],
   ["SKEIN_CONNECT", "wss://relay.example", /does not begin with http/],
   ["SKEIN_STUN", "turn:me@turn.example", /is not a host or host:port/],
   ["SKEIN_STUN", ",", /contains no server/],

@@ -26,6 +26,8 @@ export interface Config {
   readonly s3?: S3Config | undefined;
   /** The relay's public origins. Undefined means this machine's own addresses. */
   readonly origins: readonly string[] | undefined;
+  /** Origins of other sites whose pages may use this relay. */
+  readonly appOrigins?: readonly string[];
   /** Origins of other relays that the app may also talk to. */
   readonly otherRelays: readonly string[];
   /** STUN servers offered to devices for direct connections, as `stun:host:port`. */
@@ -98,6 +100,7 @@ export function readConfig(environment: Environment): ConfigVerdict {
     ...(read(settings.redisCluster) === "on" && { isRedisCluster: true }),
     s3: readS3((row) => read<string>(row), problems),
     origins,
+    appOrigins: read(settings.appOrigins),
     otherRelays: read(settings.otherRelays),
     stunServers: read(settings.stunServers),
     proxies: read(settings.proxies),

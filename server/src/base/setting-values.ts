@@ -153,6 +153,13 @@ export function parseOrigins(text: string): readonly string[] | InvalidSetting {
   return origins.length === 0 ? new InvalidSetting("contains no address") : [...new Set(origins)];
 }
 
+/** Also accepts spaces between origins. `URL` would accept a wildcard, which matches no page. */
+export function parseAppOrigins(text: string): readonly string[] | InvalidSetting {
+  return text.includes("*")
+    ? new InvalidSetting("contains a wildcard, but each origin must be listed in full")
+    : parseOrigins(text.replaceAll(/[\s;"']+/g, ","));
+}
+
 /** Returns the servers in WebRTC's format, `stun:host:port`. */
 export function parseStunServers(text: string): readonly string[] | InvalidSetting {
   const servers: string[] = [];

@@ -6,6 +6,7 @@ import { s3Settings } from "./s3-settings.ts";
 import {
   integerBetween,
   parseAddresses,
+  parseAppOrigins,
   parseBytes,
   parseDatabaseUrl,
   parseDuration,
@@ -105,6 +106,14 @@ export const settings = {
     example: "https://skein.example",
     unset: undefined,
     parse: parseOrigins,
+  }),
+  appOrigins: setting<readonly string[]>({
+    name: "SKEIN_APP_ORIGINS",
+    standard: "none",
+    what: "Origins of other sites whose apps may use this relay, separated by commas.",
+    example: "https://app.example,http://localhost:5173",
+    unset: [],
+    parse: parseAppOrigins,
   }),
   otherRelays: setting<readonly string[]>({
     name: "SKEIN_CONNECT",

@@ -28,6 +28,7 @@ import {
   createServer as createPlainServer,
   STATUS_CODES,
 } from "../net/node-http.ts";
+import { allowOrigin } from "../net/cross-origin.ts";
 import type { Origins } from "../net/origins.ts";
 import { proxyWarnings } from "../net/proxy-warnings.ts";
 import type { PushRoutes } from "./push-routes.ts";
@@ -104,12 +105,15 @@ export function requestHandler(
   options: HttpOptions,
 ): (request: IncomingMessage, response: ServerResponse) => void {
   const routes = new Routes(options);
-  const { log, meter, visitorOf } = options;
-  const warn = proxyWarnings(log, options.now);
+  const { log, meter, visitorOf, origins, now } = options;
+  const warn = proxyWarnings(log, now);
   return (request, response) => {
     const { id } = visitorOf(request);
     // A WebSocket handshake ends up here only if it lost its Upgrade header on the way.
     if (request.headers["sec-websocket-key"] !== undefined) warn("upgrade");
+    // A page that asks first learns of the refusal without ever opening a WebSocket.
+    const { origin } = request.headers;
+    if (request.url === "/connection" && !origins.admits(origin, now())) warn("origin");
     // A user can quote this id to the operator, who can find it in the log.
     response.setHeader("X-Request-Id", id);
     response.once("finish", () => {
@@ -214,6 +218,7 @@ class Routes {
 
   /** Lists the STUN servers that devices on different networks use to connect directly. */
   #stun(request: IncomingMessage, response: ServerResponse): void {
+    allowOrigin(request, response, this.#options.origins, this.#options.now());
     response.setHeader("Cache-Control", "no-cache");
     if (!isRead(request)) return refuseMethod(response, "GET, HEAD");
     return answerJson(response, this.#options.stunServers);

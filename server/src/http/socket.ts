@@ -20,6 +20,7 @@ import { LimitedSocket, type SocketRates, socketRates, type ProtocolHandler } fr
 import type { Log } from "../base/log.ts";
 import type { Meter, UpgradeRefusal } from "../base/meter.ts";
 import { STATUS_CODES } from "../net/node-http.ts";
+import { originRefusal } from "../net/cross-origin.ts";
 import type { Origins } from "../net/origins.ts";
 import { Outgoing, paces } from "../net/outgoing.ts";
 import { proxyWarnings, type WarnOfProxy } from "../net/proxy-warnings.ts";
@@ -260,9 +261,8 @@ export class Sockets {
       return { reason: "foreign_host", status: 403, words };
     }
     if (!origins.admits(request.headers.origin, now)) {
-      const words = "Pages from this origin may not connect.";
       this.#warn("origin");
-      return { reason: "foreign_origin", status: 403, words };
+      return { reason: "foreign_origin", status: 403, words: originRefusal };
     }
     const speak = (line: LimitedSocket, id: string): ProtocolHandler => {
       const talk = (wire: Wire) => connect(wire, origin);

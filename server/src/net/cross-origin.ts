@@ -1,4 +1,4 @@
-/** CORS for routes that only pages from the relay's own origins may call. */
+/** CORS for routes that only pages from the relay's own origins and listed apps may call. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { answerText } from "./answers.ts";
 import type { Origins } from "./origins.ts";
@@ -10,21 +10,34 @@ export interface CrossOriginOptions {
   readonly methods: string;
 }
 
+export const originRefusal =
+  "Pages from this origin may not use this relay. See SKEIN_APP_ORIGINS.";
+
+/** Lets the calling page read the response, and returns true, if its origin is allowed. */
+export function allowOrigin(
+  { headers: { origin } }: IncomingMessage,
+  response: ServerResponse,
+  origins: Origins,
+  nowMs: number,
+): boolean {
+  response.setHeader("Vary", "Origin");
+  if (!origins.admits(origin, nowMs)) return false;
+  if (origin !== undefined) {
+    response.setHeader("Access-Control-Allow-Origin", origin);
+    response.setHeader("Access-Control-Expose-Headers", "Date, Retry-After");
+  }
+  return true;
+}
+
 /** Returns true if it has responded, by refusing the origin or answering a preflight request. */
 export function answeredCrossOrigin(
   request: IncomingMessage,
   response: ServerResponse,
   { origins, nowMs, methods }: CrossOriginOptions,
 ): boolean {
-  const { origin } = request.headers;
-  if (!origins.admits(origin, nowMs)) {
-    answerText(response, 403, "Pages from this origin may not use this relay.");
+  if (!allowOrigin(request, response, origins, nowMs)) {
+    answerText(response, 403, originRefusal);
     return true;
-  }
-  if (origin !== undefined) {
-    response.setHeader("Access-Control-Allow-Origin", origin);
-    response.setHeader("Access-Control-Expose-Headers", "Date, Retry-After");
-    response.setHeader("Vary", "Origin");
   }
   if (request.method !== "OPTIONS") return false;
   response.setHeader("Access-Control-Allow-Methods", methods);

@@ -1,7 +1,7 @@
 /**
  * Determines the relay's own origins, against which `Origin` and `Host` headers are checked. Pages
- * from other origins are refused. Access proofs are valid only for one of these origins, so they
- * cannot be replayed at another relay (docs/protocol/access.md).
+ * from other origins are refused unless the operator lists them. Access proofs are valid only for
+ * the relay's own origins, so they cannot be replayed at another relay (docs/protocol/access.md).
  */
 import { hostname, networkInterfaces } from "node:os";
 import { isLoopback } from "../base/address.ts";
@@ -10,6 +10,8 @@ import type { Visitor } from "./visitor.ts";
 export interface OriginsOptions {
   /** The configured origins. Undefined means the machine's own addresses. */
   readonly listed: readonly string[] | undefined;
+  /** Other sites whose pages may use the relay. They never count as its own address. */
+  readonly apps?: readonly string[] | undefined;
   /** The address that the relay listens on. */
   readonly host: string;
   readonly port: number;
@@ -42,7 +44,8 @@ export class Origins {
 
   /** Whether pages of this origin may connect. A request without one is no page's, and may. */
   admits(origin: string | undefined, nowMs: number): boolean {
-    return origin === undefined || this.all(nowMs).includes(origin);
+    const { apps = [] } = this.#options;
+    return origin === undefined || apps.includes(origin) || this.all(nowMs).includes(origin);
   }
 
   all(nowMs: number): readonly string[] {

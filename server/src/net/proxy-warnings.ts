@@ -10,7 +10,7 @@ export const proxyFixes = {
 const messages = {
   upgrade: `A WebSocket request arrived without its Upgrade header (426). ${proxyFixes.upgrade}`,
   host: `A connection named a Host that is not this relay's (403). ${proxyFixes.origin} ${proxyFixes.host}`,
-  origin: `A connection came from a page of another origin (403). ${proxyFixes.origin}`,
+  origin: `A connection came from a page of another origin (403). ${proxyFixes.origin} If the page is an app on another site, add its origin to SKEIN_APP_ORIGINS instead.`,
 };
 
 export type WarnOfProxy = (cause: keyof typeof messages) => void;
