@@ -50,6 +50,7 @@ export interface EngineSnapshotsOptions {
 type Pruning = Pick<TruncationStatement, "number" | "rows">;
 type ContentHooks =
   | "engines"
+  | "canReplay"
   | "firstChannel"
   | "authorOf"
   | "isByOwner"

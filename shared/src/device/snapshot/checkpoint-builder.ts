@@ -78,6 +78,8 @@ export interface EngineState {
 }
 
 export interface SnapshotEngines {
+  /** A document that this device has no engine for and never reads. It is stored unverified. */
+  readonly unread?: DocumentId;
   /**
    * Applies causally ordered `updates` to `snapshot` (undefined: an empty document). Blocked and
    * invalid updates are handled as in a normal load. Returns undefined if the document is

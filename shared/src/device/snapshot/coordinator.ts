@@ -78,6 +78,8 @@ export interface KeeperHost {
   /** Called before derived data is replaced. It is the last chance to save any of it. */
   beforeInstalling?(vector: VersionVector): Promise<void>;
   engines(): Promise<SnapshotEngines>;
+  /** False once the space has content of which this device cannot build a snapshot. */
+  canReplay?(): Promise<boolean>;
   /** The channel that a new device's user is waiting for. It is installed before the catalog. */
   firstChannel?(): DocumentId | undefined;
   /** Signs a prune order as an owner, and sends it to every connected relay. */
@@ -251,6 +253,10 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
 
   erasures(): Promise<readonly DoneErasure[]> {
     return this.#options.host.erasures?.() ?? Promise.resolve([]);
+  }
+
+  canReplay(): Promise<boolean> | undefined {
+    return this.#options.host.canReplay?.();
   }
 
   get erasedDocuments(): ErasedDocuments | undefined {

@@ -60,6 +60,7 @@ export interface SnapshotMaintenanceHost {
   /** The messages that this device has erased. */
   erasures?(): Promise<readonly DoneErasure[]>;
   readonly erasedDocuments?: ErasedDocuments | undefined;
+  canReplay?(): Promise<boolean> | undefined;
   /** Loads the CRDT engines on first use. */
   checkpointPorts(): Promise<CheckpointPorts>;
   /** Signs a prune order and sends it to every connected relay. */
@@ -93,6 +94,7 @@ export class SnapshotMaintenance {
   readonly #options: SnapshotMaintenanceOptions;
   #closed = false;
   #busy = false;
+  #canReplay = true;
   /**
    * When each job may start, chosen at random once it is due. Jobs back off separately, so a full
    * relay does not block witnessing.
@@ -223,10 +225,11 @@ export class SnapshotMaintenance {
       case "publish":
         return (
           host.mayWrite &&
+          this.#canReplay &&
           (this.#unpublished() >= policy.publishEntries || this.#isAskedForMore(nowMs))
         );
       case "witness":
-        return this.#witnessing.toWitness() !== undefined;
+        return this.#canReplay && this.#witnessing.toWitness() !== undefined;
       case "renew":
         return this.#leases.isDue(nowMs);
       case "order": {
@@ -241,14 +244,19 @@ export class SnapshotMaintenance {
       case "check":
         return this.#stale.check();
       case "publish":
-        return this.#publish();
+        return this.#ifReplayable(() => this.#publish());
       case "witness":
-        return this.#witnessing.witness();
+        return this.#ifReplayable(() => this.#witnessing.witness());
       case "renew":
         return this.#leases.renew();
       case "order":
         return this.#order();
     }
+  }
+
+  async #ifReplayable(job: () => Promise<boolean>): Promise<boolean> {
+    this.#canReplay = (await this.#options.host.canReplay?.()) ?? true;
+    return !this.#canReplay || job();
   }
 
   // Current offers

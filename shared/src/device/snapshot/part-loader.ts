@@ -74,6 +74,7 @@ export class PartLoader {
     { digest }: Stored,
   ): Promise<boolean> {
     const { engines } = await this.#keeper.checkpointPorts();
+    if (document === engines.unread) return true;
     const state = await engines.advance(document, plain, []);
     return state !== undefined && equalBytes(state.digest, digest);
   }

@@ -4,17 +4,14 @@
  * first paint. Automerge's WebAssembly must already be loaded (automerge-document.ts).
  */
 import { AutomergeDocument } from "../../crdt/engine/automerge-document.ts";
-import { canonicalDocument } from "../../crdt/engine/yjs-canonical.ts";
-import { YjsDocument } from "../../crdt/engine/yjs-document.ts";
 import type { DocumentId } from "../../id/id.ts";
 import type { VerifyingSuite } from "../../log/suite.ts";
 import { defineNote } from "../../note/note-schema.ts";
 import { catalogGenesis } from "../../catalog/catalog-genesis.ts";
-import { authoredChanges, NoteAuthors } from "../authored-updates.ts";
+import { authoredChanges } from "../authored-updates.ts";
 import type { TailUpdate } from "../../device/tail-rows.ts";
 import type { EngineState, SnapshotEngines } from "../../device/snapshot/checkpoint-builder.ts";
-
-const label = "skein/engine-state/1";
+import { advanceYjs, engineStateLabel } from "../../device/snapshot/yjs-state.ts";
 
 /** @param catalog the space's only Automerge document. */
 export function snapshotEngines(suite: VerifyingSuite, catalog: DocumentId): SnapshotEngines {
@@ -22,26 +19,8 @@ export function snapshotEngines(suite: VerifyingSuite, catalog: DocumentId): Sna
     advance: async (document, snapshot, updates) =>
       document === catalog
         ? advanceCatalog(suite, catalog, snapshot, updates)
-        : advanceNote(suite, document, snapshot, updates),
+        : advanceYjs(suite, document, snapshot, updates, defineNote),
   };
-}
-
-function advanceNote(
-  suite: VerifyingSuite,
-  document: DocumentId,
-  snapshot: Uint8Array | undefined,
-  updates: readonly TailUpdate[],
-): EngineState | undefined {
-  const note = new YjsDocument();
-  defineNote(note.doc);
-  try {
-    if (snapshot !== undefined && !note.load(snapshot)) return undefined;
-    note.apply(new NoteAuthors(suite, document).authored(updates));
-    if (note.damage !== undefined) return undefined;
-    return { bytes: note.snapshot(), digest: suite.hash(label, canonicalDocument(note)) };
-  } finally {
-    note.close();
-  }
 }
 
 function advanceCatalog(
@@ -54,7 +33,10 @@ function advanceCatalog(
   try {
     document.apply(authoredChanges(suite, catalog, updates));
     if (document.damage !== undefined) return undefined;
-    return { bytes: document.snapshot(), digest: suite.hash(label, document.canonicalState()) };
+    return {
+      bytes: document.snapshot(),
+      digest: suite.hash(engineStateLabel, document.canonicalState()),
+    };
   } finally {
     document.close();
   }

@@ -1,0 +1,18 @@
+import { beginningWith } from "@skein/shared/device/key.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import type { SpaceCore } from "./space-core.ts";
+
+/**
+ * Whether the space has no content except connected documents. Notes and disappearing messages need
+ * a catalog, and a device without chat parks its operations.
+ */
+export function hasOnlyDocuments({ device, tag, documents }: SpaceCore): Promise<boolean> {
+  const others = [stores.parked, stores.messages];
+  return device.kv.read([stores.documents, ...others], async (tx) => {
+    const [catalog, ...rows] = await Promise.all([
+      tx.get(stores.documents, [tag, documents.catalog]),
+      ...others.map((store) => tx.range(store, { ...beginningWith(tag), limit: 1 })),
+    ]);
+    return catalog === undefined && rows.flat().length === 0;
+  });
+}

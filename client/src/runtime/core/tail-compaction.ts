@@ -1,0 +1,70 @@
+/**
+ * Keeps documents fast to open. When a document's list of updates since its last snapshot (its tail)
+ * grows long, the leader tab replaces it with a snapshot, one document at a time. The logs are not
+ * changed. Another tab that has the document open merges the snapshot on its next read.
+ */
+import type { Snapshot } from "@skein/shared/device/tail-rows.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { schedulerOf } from "./device.ts";
+import type { SpaceCore } from "./space-core.ts";
+
+const firstAfterMs = 10_000;
+const intervalMs = 60_000;
+
+export interface TailCompaction {
+  readonly core: SpaceCore;
+  readonly leaderEpoch: number;
+  readonly onFenced: () => void;
+  /** Undefined leaves the document for a later run. */
+  readonly snapshotOf: (
+    document: DocumentId,
+    shouldStop: () => boolean,
+  ) => Promise<Pick<Snapshot, "bytes" | "upTo"> | undefined>;
+}
+
+/** Returns a function that stops compaction. */
+export function startCompaction(options: TailCompaction): () => void {
+  const { device, tag } = options.core;
+  const timer = schedulerOf(device).timer();
+  let isStopped = false;
+  const schedule = (afterMs: number): void => {
+    timer.start(afterMs, () => {
+      compactTails(options, () => isStopped)
+        .catch((error: unknown) => device.troubles.storage(`compaction ${tag}`, error))
+        .finally(() => {
+          if (!isStopped) schedule(intervalMs);
+        });
+    });
+  };
+  schedule(firstAfterMs);
+  return () => {
+    isStopped = true;
+    timer.cancel();
+    device.troubles.storage(`compaction ${tag}`, undefined);
+  };
+}
+
+/** Returns the documents whose tails were replaced. */
+export async function compactTails(
+  { core: { device, tag }, leaderEpoch, onFenced, snapshotOf }: TailCompaction,
+  shouldStop: () => boolean,
+): Promise<readonly DocumentId[]> {
+  const compacted: DocumentId[] = [];
+  for (const { document, wantsSnapshot } of await device.models.tails(tag)) {
+    if (!wantsSnapshot) continue;
+    await device.typing.longPause();
+    if (shouldStop()) break;
+    const snapshot = await snapshotOf(document, shouldStop);
+    if (shouldStop()) break;
+    if (snapshot === undefined) continue;
+    const { bytes, upTo } = snapshot;
+    const outcome = await device.store.replaceTail(tag, leaderEpoch, document, bytes, upTo);
+    if (outcome === "fenced") {
+      onFenced();
+      break;
+    }
+    if (outcome === "applied") compacted.push(document);
+  }
+  device.troubles.storage(`compaction ${tag}`, undefined);
+  return compacted;
+}

@@ -1,0 +1,21 @@
+/** Compacts the stored updates of Yjs documents on a device that has no code for notes. */
+import { advanceYjs } from "@skein/shared/device/snapshot/yjs-state.ts";
+import type { LeaderFeature } from "../core/leader-feature.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { startCompaction, type TailCompaction } from "../core/tail-compaction.ts";
+
+export function compactDocuments(
+  core: SpaceCore,
+  leaderEpoch: number,
+  onFenced: () => void,
+): LeaderFeature {
+  const { device, tag, documents } = core;
+  const snapshotOf: TailCompaction["snapshotOf"] = async (document) => {
+    if (document === documents.catalog) return undefined;
+    const { snapshot, updates, upTo, pending } = await device.models.document(tag, document);
+    if (pending) return undefined;
+    const state = advanceYjs(device.suite, document, snapshot?.bytes, updates);
+    return state && { bytes: state.bytes, upTo };
+  };
+  return { close: startCompaction({ core, leaderEpoch, onFenced, snapshotOf }) };
+}

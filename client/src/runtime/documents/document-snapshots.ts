@@ -1,0 +1,26 @@
+/**
+ * The snapshots of a device that has no code for chat, notes or the catalog. It loads any snapshot,
+ * but builds and verifies them only while the space has nothing except connected documents.
+ */
+import { SnapshotCoordinator } from "@skein/shared/device/snapshot/coordinator.ts";
+import { advanceYjs } from "@skein/shared/device/snapshot/yjs-state.ts";
+import { hasOnlyDocuments } from "../core/only-documents.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { SnapshotContent } from "../spaces/engine-snapshots.ts";
+
+export function documentSnapshots(core: SpaceCore): SnapshotContent {
+  const { catalog } = core.documents;
+  return {
+    Coordinator: SnapshotCoordinator,
+    engines: async () => ({
+      unread: catalog,
+      advance: async (document, snapshot, updates) =>
+        document === catalog
+          ? undefined
+          : advanceYjs(core.device.suite, document, snapshot, updates),
+    }),
+    canReplay: () => hasOnlyDocuments(core),
+    // An owner prunes only what its own snapshot covers, which here is never a disappearing message.
+    limitPruning: async (_, pruning) => pruning,
+  };
+}
