@@ -20,10 +20,6 @@ const engineExceptions = [
   // The requests between tabs include search.
   "core/leader-link.ts imports type ../../model/search/text-query.ts",
   "core/leader-requests.ts imports type ../../model/search/text-query.ts",
-  "leader/answers.ts imports type ../search/searches.ts",
-  // The released `OpenSpaces` offers the app's conversations.
-  "spaces/open-spaces.ts imports type ../conversations/conversations.ts",
-  "spaces/open-spaces.ts imports type ../conversations/idle-conversations.ts",
 ].map((line) => `client/src/runtime/${line}: the engine does not know chat or notes`);
 
 it("every import follows the layers", () => {

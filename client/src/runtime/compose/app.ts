@@ -9,7 +9,6 @@ import {
   sameValue,
 } from "../../platform/observable.ts";
 import type { NotifyPermission } from "../../platform/ports.ts";
-import type { DatabaseEnd } from "../../storage/idb-kv.ts";
 import type {
   App,
   CopiedSpace,
@@ -17,7 +16,6 @@ import type {
   SpacePutAway,
   SpaceSummary,
   StorageState,
-  TokenAnswer,
   Trouble,
 } from "../api/app.ts";
 import type { NewConversation, SavedList } from "../api/chat.ts";
@@ -33,30 +31,26 @@ import type {
   DeviceManager,
 } from "../api/devices.ts";
 import type { Space } from "../api/space.ts";
-import type { AskedRow, InvitePreview, InviteRefusal } from "../api/invites.ts";
+import type { AskedRow, InviteRefusal } from "../api/invites.ts";
 import type { Revocations } from "../api/revocation.ts";
 import type { Network } from "../api/sync.ts";
 import type { Backup, BackupOptions } from "../api/transfer.ts";
 import type { WorkJournal } from "../api/work.ts";
 import { startConversation } from "../conversations/start-conversation.ts";
-import { assertName } from "../core/assert-name.ts";
 import { type Device, type Platform, schedulerOf } from "../core/device.ts";
 import { personalSpace } from "../core/space-directory.ts";
 import { untilWritten } from "../core/until-written.ts";
 import { askedRows } from "../invites/asked-rows.ts";
 import type { DeviceLock } from "../lock/device-lock.ts";
 import { checkReopened } from "../lock/sign-out-check.ts";
-import { enterToken } from "../relays/enter-token.ts";
 import { AppServices } from "./app-services.ts";
-import { warnUntilSaved } from "../core/database-watch.ts";
 import { openDevice } from "./open-device.ts";
 import type { LiveSpace } from "./space.ts";
-import { type WorkReport, workReportOf } from "../core/pending-work.ts";
 import { bookmarksIn, type MessagePlace } from "../../model/settings/bookmarks.ts";
-import type { Admit } from "../spaces/space-entry.ts";
 import type { DeletionPlan, NotePlace, NoteSharing } from "../api/note-sharing.ts";
 import type { FileCopyProblems } from "../api/files.ts";
 import type { Profiles } from "../api/profiles.ts";
+import { EngineApp } from "../leader/engine-app.ts";
 
 const writtenWithinMs = 3_000;
 
@@ -97,7 +91,7 @@ export async function openApp(options: AppOptions): Promise<LiveApp> {
   return app;
 }
 
-export class LiveApp implements App {
+export class LiveApp extends EngineApp<LiveSpace> implements App {
   readonly me: Observable<Me | undefined>;
   readonly spaces: Observable<readonly SpaceSummary[]>;
   readonly asked: Observable<readonly AskedRow[]>;
@@ -116,6 +110,7 @@ export class LiveApp implements App {
   #workJournal: Promise<WorkJournal> | undefined;
 
   constructor(device: Device, lock: DeviceLock) {
+    super();
     const services = new AppServices(this, device, lock);
     this.#services = services;
     this.lock = lock;
@@ -135,6 +130,10 @@ export class LiveApp implements App {
     this.saving = device.troubles.saving;
   }
 
+  protected get tab(): AppServices {
+    return this.#services;
+  }
+
   /** Loads what the first paint needs, then joins the leader election. */
   begin(first: FirstView | undefined): Promise<void> {
     this.#services.held.allowsIdle = first !== undefined;
@@ -143,11 +142,6 @@ export class LiveApp implements App {
 
   get shown(): Promise<void> {
     return this.#services.device.shown;
-  }
-
-  /** @internal For tests, which wait until nothing is pending. */
-  workReport(): WorkReport {
-    return workReportOf(this.#services.device);
   }
 
   countTabs(): Promise<number> {
@@ -172,16 +166,7 @@ export class LiveApp implements App {
     });
   }
 
-  /** Releases all resources, as when the tab closes. */
-  close(): void {
-    this.#services.close();
-  }
-
   // The user and their devices
-
-  introduce(name: string): Promise<void> {
-    return this.#services.account.introduce(name);
-  }
 
   recoveryWords(secret?: string): Promise<string | undefined> {
     return this.#services.account.recoveryWords(secret);
@@ -197,14 +182,6 @@ export class LiveApp implements App {
 
   async profiles(): Promise<Profiles> {
     return (await import("../profiles/profiles.ts")).profilesOf(this.#services.held);
-  }
-
-  async rename(name: string): Promise<void> {
-    assertName(name);
-    // The setting reaches the user's other devices, and also this one if the tab dies before the
-    // next line.
-    await this.setSetting("name", name);
-    await this.#services.account.called(name);
   }
 
   async ownDevices(): Promise<Observable<readonly OwnDevice[]>> {
@@ -240,10 +217,6 @@ export class LiveApp implements App {
     return openSavedList(this, space);
   }
 
-  setSetting(key: string, value: string): Promise<void> {
-    return this.#services.account.setSetting(key, value);
-  }
-
   async notifyPermission(asks: boolean): Promise<NotifyPermission> {
     const port = await this.#services.device.platform.loadNotifications?.();
     if (port === undefined) return "missing";
@@ -252,32 +225,8 @@ export class LiveApp implements App {
 
   // Spaces
 
-  space(tag: SpaceTag): LiveSpace | undefined {
-    return this.#services.held.space(tag);
-  }
-
   async copySpace(source: Space, name: string): Promise<CopiedSpace> {
     return (await import("../import/copy-space.ts")).copySpace(this, source, name);
-  }
-
-  async createSpace(
-    name: string,
-    {
-      ranked = true,
-      admit,
-    }: { readonly ranked?: boolean; readonly admit?: Admit | undefined } = {},
-  ): Promise<SpaceTag> {
-    assertName(name);
-    const core = await this.#services.held.found(
-      "shared",
-      name,
-      this.#services.account.current,
-      {
-        admission: { kind: "founder", isRanked: ranked },
-      },
-      admit,
-    );
-    return core.tag;
   }
 
   converse(within: SpaceTag, conversation: NewConversation): Promise<SpaceTag> {
@@ -321,14 +270,6 @@ export class LiveApp implements App {
     return this.#services.joining.bringBack(tag);
   }
 
-  readInvite(link: string): Promise<InvitePreview | InviteRefusal> {
-    return this.#services.joining.readInvite(link);
-  }
-
-  join(link: string): Promise<SpaceTag | InviteRefusal> {
-    return this.#services.joining.join(link);
-  }
-
   ask(link: string): Promise<"asked" | InviteRefusal> {
     return this.#services.joining.ask(link);
   }
@@ -343,16 +284,8 @@ export class LiveApp implements App {
     return this.#services.network.setOffline(offline);
   }
 
-  setRelayOnly(relayOnly: boolean): Promise<void> {
-    return this.#services.network.setRelayOnly(relayOnly);
-  }
-
   connectNow(): void {
     this.#services.link.wish({ kind: "connect now" });
-  }
-
-  enterToken(space: SpaceTag, token: string): Promise<TokenAnswer> {
-    return enterToken(this.#services.link, space, token);
   }
 
   // Storage
@@ -385,21 +318,8 @@ export class LiveApp implements App {
     return texts.filter((text) => text !== "").join("\n\n");
   }
 
-  databaseLost(reopened: Promise<void>): void {
-    const isSaving = (): boolean =>
-      !this.#services.lifecycle.isClosed &&
-      this.#services.held.cores.get().some(({ pending }) => pending > 0);
-    const { device } = this.#services;
-    void warnUntilSaved(device.troubles, reopened, isSaving, schedulerOf(device));
-  }
-
   ownsDatabase(kv: Kv): Promise<boolean> {
     return checkReopened(this.#services, this.lock, kv);
-  }
-
-  /** Called when the database connection ends permanently. This tab can store nothing more. */
-  databaseEnded(end: DatabaseEnd): void {
-    this.#services.lifecycle.databaseEnded(end);
   }
 }
 

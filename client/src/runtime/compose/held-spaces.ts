@@ -1,41 +1,43 @@
-/** Combines opening, entering and leaving spaces into the directory that a tab's services use. */
+/** The app's directory of spaces: the engine's, with offered and idle conversations. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
-import type { Parting } from "@skein/shared/space/parting.ts";
-import type { OwnIdentity } from "../core/identity.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import type { SpaceRecord } from "../core/space-records.ts";
-import { OpenSpaces, type OpenSpacesOptions } from "../spaces/open-spaces.ts";
-import type { Admit, Entrance } from "../spaces/space-entry.ts";
+import { OpenSpaces, type OpenSpacesOptions, type StoredRecords } from "../spaces/open-spaces.ts";
+import type { Entrance } from "../spaces/space-entry.ts";
 import type { LiveSpace } from "./space.ts";
 import type { Deferral, Offer } from "../devices/judge-offer.ts";
+import type { ListedConversation } from "../conversations/conversations.ts";
+import type { IdleConversations } from "../conversations/idle-conversations.ts";
 
 /** @public */
 export { loadBeginnings } from "../spaces/space-entry.ts";
 
-export type HeldSpacesOptions = OpenSpacesOptions<LiveSpace>;
+export interface HeldSpacesOptions extends OpenSpacesOptions<LiveSpace> {
+  readonly newSpace: (core: SpaceCore, listed?: ListedConversation) => LiveSpace;
+}
 
 export class HeldSpaces extends OpenSpaces<LiveSpace> {
+  /** Whether conversations may stay unopened. Headless programs open all of them. */
+  allowsIdle = false;
+  declare idle: IdleConversations | undefined;
+  readonly #options: HeldSpacesOptions;
+
   constructor(options: HeldSpacesOptions) {
-    super(options, () => import("./leader.ts"));
+    super(options);
+    this.#options = options;
   }
 
-  join(tag: SpaceTag, entrance: Entrance, identity: OwnIdentity): Promise<boolean> {
-    return this.entry.join(tag, entrance, identity);
-  }
-
-  foundPersonal(identity: OwnIdentity): Promise<void> {
-    return this.entry.foundPersonal(identity);
-  }
-
-  found(
-    kind: SpaceKind,
-    name: string,
-    identity: OwnIdentity,
-    more?: Partial<SpaceRecord>,
-    admit?: Admit,
-  ): Promise<SpaceCore> {
-    return this.entry.found(kind, name, identity, more, admit);
+  protected override async findIdle(records: StoredRecords): Promise<void> {
+    const { IdleConversations: Idle } = await import("./leader.ts");
+    const settings = this.personal.get();
+    if (settings === undefined || this.isClosed || !this.allowsIdle) return;
+    this.idle = new Idle({
+      ...this.#options,
+      settings,
+      spaces: this.all,
+      isOpen: (tag) => this.isOpen(tag),
+      open: (core, listed) => this.addWoken(this.#options.newSpace(core, listed)),
+    });
+    await this.idle.begin(records);
   }
 
   async enterHandedOver(tag: SpaceTag, entrance: Entrance): Promise<void> {
@@ -44,13 +46,5 @@ export class HeldSpaces extends OpenSpaces<LiveSpace> {
 
   takeOffer(offer: Offer): Promise<Deferral | undefined> {
     return this.entry.takeOffer(offer);
-  }
-
-  enterOwn(tag: SpaceTag, entrance: Entrance): Promise<void> {
-    return this.entry.enterOwn(tag, entrance);
-  }
-
-  part(tag: SpaceTag, event: Exclude<Parting, "over">): Promise<void> {
-    return this.exit.part(tag, event);
   }
 }

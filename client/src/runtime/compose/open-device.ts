@@ -1,21 +1,18 @@
 /** Opens the database and assembles the `Device` that all services of a tab share. */
-import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
 import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import { CannotOpenDatabase } from "../../storage/cannot-open.ts";
 import { databaseName } from "../../storage/idb-kv.ts";
 import { relayOrigin } from "../../transport/address.ts";
 import type { Device } from "../core/device.ts";
-import { ReadPrivacy } from "../core/read-privacy.ts";
-import { TabChannel } from "../core/tabs.ts";
 import { Troubles } from "../core/troubles.ts";
-import { TypingScheduler } from "../core/typing-turns.ts";
 import { lazyBulk } from "../crypto/bulk.ts";
 import { webSuite } from "../crypto/web-suite.ts";
 import { DeviceLock } from "../lock/device-lock.ts";
 import type { AppOptions, LiveApp } from "./app.ts";
 import { trackTransactions } from "../core/pending-work.ts";
 import { Scheduler } from "../../platform/scheduler.ts";
+import { newDevice } from "../core/new-device.ts";
 
 /** @param app undefined until the app has been created from the result. */
 export async function openDevice(
@@ -59,30 +56,21 @@ export async function openDevice(
     onUnsealed: (error) => troubles.storage("sealing", error),
   });
   const kv = trackTransactions(lock.kv, scheduler);
-  const tabs = new TabChannel({
-    channel: platform.newChannel(name),
-    id: toHex(platform.env.random.bytes(8)),
-    onNewerVersion: () => {
-      troubles.raise({ kind: "update needed", atMs: platform.env.clock.now() });
-    },
-  });
   const device: Device = {
-    name,
-    platform: { ...platform, marks: lock.marks },
-    env: platform.env,
-    suite,
-    kv,
-    store: new KvDeviceStore(kv, suite),
-    models: new ReadModels(kv),
-    tabs,
-    troubles,
-    privacy: new ReadPrivacy(),
-    relay,
+    ...newDevice({
+      name,
+      platform: { ...platform, marks: lock.marks },
+      suite,
+      kv,
+      store: new KvDeviceStore(kv, suite),
+      models: new ReadModels(kv),
+      troubles,
+      relay,
+      scheduler,
+      onBug,
+    }),
     shown: options.first?.shown ?? Promise.resolve(),
     previewed: options.first?.isChannel ? options.first.space : undefined,
-    typing: new TypingScheduler(platform.env.clock, scheduler),
-    scheduler,
-    onBug,
   };
   return { device, lock };
 }

@@ -25,9 +25,6 @@ import { OpenNotes } from "../notes/open-notes.ts";
 import { PublishedNotes } from "../notes/published-notes.ts";
 import { type SendingFaults, sendingFaultsOf } from "../outbox/sending-faults.ts";
 import { SpaceOutbox } from "../outbox/space-outbox.ts";
-import { SpaceConnections } from "../peers/space-connections.ts";
-import { Ending } from "../spaces/ending.ts";
-import { spaceNameOf, storeName } from "../spaces/space-summary.ts";
 import { lazyTasks } from "../tasks/lazy-tasks.ts";
 import { ReadMarks } from "../unread/read-marks.ts";
 import { ReadReporter } from "../unread/read-reporter.ts";
@@ -64,11 +61,8 @@ export class SpaceServices {
   readonly commented: CommentedNotes;
   readonly channels: ChannelList;
   readonly channelSettings: ChannelSettings;
-  readonly network: SpaceConnections;
   readonly outbox: SpaceOutbox;
   readonly faults: Observable<SendingFaults>;
-  readonly ending: Ending;
-  readonly name: Observable<string>;
   readonly files: () => Promise<SpaceFiles>;
   readonly tasks: ReturnType<typeof lazyTasks>;
   readonly removals: Removals;
@@ -87,9 +81,6 @@ export class SpaceServices {
     this.settings = settings;
     this.want = (document) => link.wish({ kind: "want", space: tag, document });
     this.marks = this.#register(new ReadMarks(core, settings));
-    this.network = new SpaceConnections(core, link);
-    core.isAlone = () => this.network.isAlone;
-    this.#register({ close: core.catchUp.follow(link.status) });
     this.catalog = this.#register(new SpaceCatalog(core));
     const { catalog, marks } = this;
     this.outbox = this.#register(new SpaceOutbox(core, link, catalog.tree));
@@ -130,9 +121,6 @@ export class SpaceServices {
       listed,
     });
     this.channelSettings = new ChannelSettings(core, catalog, settings, this.channels.conversation);
-    this.ending = this.#register(new Ending(core));
-    this.name = spaceNameOf(core);
-    this.#register({ close: storeName(core, this.name) });
     this.#register({ close: this.inner.followNames(core) });
   }
 

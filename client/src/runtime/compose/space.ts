@@ -1,6 +1,6 @@
 /** Implements the `Space` interface by forwarding each member to the service that provides it. */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { ChannelDescription, Place, TagChange } from "@skein/shared/catalog/catalog.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import type { Vault } from "../../model/import/vault-file.ts";
@@ -13,19 +13,11 @@ import type { NoteComments } from "../api/comments.ts";
 import type { SpaceTasks } from "../api/tasks.ts";
 import type { SpaceFiles } from "../api/files.ts";
 import type { LiveAuthors, NoteHistory } from "../api/history.ts";
-import type { AskerRow, InviteLink, InviteOptions, InviteRow } from "../api/invites.ts";
-import type {
-  DeviceTrace,
-  FurtherDevice,
-  MemberHistory,
-  MemberRow,
-  Ownership,
-  RemovedMember,
-  Role,
-} from "../api/members.ts";
+import type { AskerRow, InviteRow } from "../api/invites.ts";
+import type { DeviceTrace, FurtherDevice, MemberHistory, RemovedMember } from "../api/members.ts";
 import type { NoteRow, OpenNote, NoteActivity, NoteMentions } from "../api/notes.ts";
 import type { SpaceRelay } from "../api/relay.ts";
-import type { FoundTexts, Space, SpaceEnding, SpaceRename } from "../api/space.ts";
+import type { FoundTexts, Space, SpaceRename } from "../api/space.ts";
 import type {
   Comparison,
   DeviceConnections,
@@ -51,16 +43,14 @@ import type { AttentionReporter } from "../core/attention-desk.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { askerRows, inviteRows } from "../invites/invite-rows.ts";
-import { removeMember, setRole, admit } from "../keys/member-changes.ts";
+import { admit } from "../keys/member-changes.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import {
   furtherDevices,
   hasRevokedDevices,
   acknowledgeDevices,
 } from "../members/further-devices.ts";
-import { memberRows, removedMembers, removers } from "../members/members.ts";
-import { ownRole, waitingForFirst } from "../members/own-standing.ts";
-import { ownership } from "../members/ownership.ts";
+import { removedMembers, removers } from "../members/members.ts";
 import { verifiedKey, verifiedValue } from "../members/safety.ts";
 import { noteTimes } from "../notes/note-times.ts";
 import type { PublishedNotes } from "../notes/published-notes.ts";
@@ -81,10 +71,9 @@ import { audiencesOf, guestNoteOf } from "../conversations/note-audiences.ts";
 import type { NoteGuestLink } from "../api/note-sharing.ts";
 import { SpaceGuestLinks } from "../audiences/space-guest-links.ts";
 import { renamesOf } from "../profiles/renames.ts";
+import { BaseSpace } from "../spaces/base-space.ts";
 
-export class LiveSpace implements Space {
-  readonly tag: SpaceTag;
-  readonly name: Observable<string>;
+export class LiveSpace extends BaseSpace implements Space {
   readonly notes: Observable<readonly NoteRow[]>;
   readonly tree: Observable<NoteTree>;
   readonly favourites: Observable<readonly DocumentId[]>;
@@ -103,7 +92,6 @@ export class LiveSpace implements Space {
   readonly description: Observable<SpaceDescription>;
   readonly guestLinks: SpaceGuestLinks;
   readonly innerSpaces: Observable<readonly SpaceDescription[]>;
-  readonly within: SpaceTag | undefined;
   readonly inner: Conversations;
   readonly audiences: Observable<readonly NoteAudience[]>;
   readonly allAudiences: Observable<readonly NoteAudience[]>;
@@ -111,31 +99,24 @@ export class LiveSpace implements Space {
   readonly openNotes: OpenNotes;
   readonly requests: ConversationRequests;
   readonly removals: Removals;
-  readonly members: Observable<readonly MemberRow[]>;
   readonly isLoaded: Cell<boolean> = new Cell(false);
   readonly removedMembers: Observable<readonly RemovedMember[]>;
   readonly removers: Observable<readonly string[] | undefined>;
   readonly furtherDevices: Observable<readonly FurtherDevice[]>;
   readonly hasRevokedDevices: Observable<boolean>;
-  readonly myRole: Observable<Role>;
-  readonly ownership: Observable<Ownership>;
   readonly isRemoved: Observable<boolean>;
-  readonly waitingForFirst: Observable<boolean>;
   readonly sync: Observable<SyncState>;
   readonly outbox: Observable<readonly OutboxItem[]>;
   readonly connections: Observable<readonly DeviceConnections[]>;
   readonly comparison: Observable<Comparison | undefined>;
   readonly invites: Observable<readonly InviteRow[]>;
   readonly askers: Observable<readonly AskerRow[]>;
-  readonly ending: Observable<SpaceEnding | undefined>;
   readonly renames: Observable<readonly SpaceRename[]>;
   readonly summary: Observable<SpaceSummary>;
   readonly sharesReads: Observable<boolean>;
-  readonly core: SpaceCore;
   readonly catalog: SpaceCatalog;
   readonly publishing: PublishedNotes;
   readonly #services: SpaceServices;
-  readonly #personal: Observable<PersonalSettings | undefined> | undefined;
 
   /**
    * @param settingsByKey the same settings as one map.
@@ -151,12 +132,9 @@ export class LiveSpace implements Space {
     listed?: ListedConversation,
     personal?: Observable<PersonalSettings | undefined>,
   ) {
+    super(core, link, settingsByKey, personal);
     const { tag, device } = core;
-    this.core = core;
-    this.#personal = personal;
-    this.tag = tag;
     this.kind = derived([core.record, core.membership], () => kindOf(core));
-    this.within = core.record.get().within;
     const services = new SpaceServices({
       core,
       link,
@@ -171,7 +149,6 @@ export class LiveSpace implements Space {
     this.publishing = services.publishing;
     this.inner = services.inner;
     this.removals = services.removals;
-    this.name = services.name;
     this.renames = renamesOf(core);
     this.notes = services.catalog.notes;
     this.tree = services.catalog.tree;
@@ -183,9 +160,8 @@ export class LiveSpace implements Space {
     this.conversationAlone = services.channels.conversationAlone;
     this.numberedName = services.channels.numberedName;
     this.merged = services.channels.merged;
-    this.connections = services.network.connections;
-    this.comparison = services.network.comparison;
-    this.ending = services.ending.state;
+    this.connections = this.network.connections;
+    this.comparison = this.network.comparison;
     this.description = derived(
       [descriptionOf(core, settingsByKey), this.numberedName],
       (description, name) => (name === undefined ? description : { ...description, name }),
@@ -201,16 +177,12 @@ export class LiveSpace implements Space {
     this.news = this.inner.news(services.channels.news);
     this.sync = this.inner.sync(syncStateOf(core, link.status, services.outbox.waiting));
     this.outbox = this.inner.outbox(services.outbox.items);
-    this.members = memberRows(core, link.status, device.platform.page.active, settingsByKey);
     void core.ready.then(() => this.isLoaded.set(true));
     this.removedMembers = removedMembers(core);
     this.removers = removers(core);
     this.furtherDevices = furtherDevices(core);
     this.hasRevokedDevices = hasRevokedDevices(core);
     this.isRemoved = derived([core.record], ({ removed }) => removed !== undefined);
-    this.myRole = ownRole(core);
-    this.ownership = ownership(core, this.myRole);
-    this.waitingForFirst = waitingForFirst(core);
     this.invites = inviteRows(core, link.status);
     this.askers = askerRows(core, link.status);
     this.sharesReads = derived([device.privacy.sharing(tag)], (sharing) => sharing?.shares ?? true);
@@ -228,7 +200,8 @@ export class LiveSpace implements Space {
     this.#services.deletion.lead(leading !== undefined);
   }
 
-  close(): void {
+  override close(): void {
+    super.close();
     this.guestLinks.close();
     this.#services.close();
   }
@@ -481,24 +454,9 @@ export class LiveSpace implements Space {
     return admit(this.core, members);
   }
 
-  removeMember(member: MemberId): Promise<void> {
-    return removeMember(this.core, member);
-  }
-
-  setRole(member: MemberId, role: Role): Promise<void> {
-    return setRole(this.core, member, role);
-  }
-
   async namePrimary(member: MemberId, secret?: string): Promise<void> {
     const { namePrimary } = await import("../keys/ownership-changes.ts");
     return namePrimary(this.core, member, secret);
-  }
-
-  async prepareToLeave(): Promise<void> {
-    await this.core.ready;
-    if (this.ownership.get().primary !== this.core.me) return;
-    const { handOverToSenior } = await import("../keys/ownership-changes.ts");
-    return handOverToSenior(this.core);
   }
 
   async restrictInvites(ownersOnly: boolean): Promise<void> {
@@ -538,18 +496,6 @@ export class LiveSpace implements Space {
     return this.#services.settings.setSetting(verifiedKey(member), verified ? verifiedValue : "");
   }
 
-  async createInvite(
-    options: InviteOptions,
-  ): Promise<InviteLink | { readonly kind: "failed"; readonly detail: string }> {
-    const [{ createInvite }, { awaitRevocations, revocationPending }] = await Promise.all([
-      import("../invites/invites.ts"),
-      import("../devices/await-revocations.ts"),
-    ]);
-    if (!(await awaitRevocations(this.core, this.#personal?.get())))
-      return { kind: "failed", detail: revocationPending };
-    return createInvite(this.core, this.#services.link, options);
-  }
-
   async revokeInvite(
     invite: string,
   ): Promise<{ readonly kind: "done" } | { readonly kind: "failed"; readonly detail: string }> {
@@ -581,15 +527,15 @@ export class LiveSpace implements Space {
   }
 
   syncNow(): void {
-    this.#services.network.syncNow();
+    this.network.syncNow();
   }
 
   watchConnections(): () => void {
-    return this.#services.network.watchConnections();
+    return this.network.watchConnections();
   }
 
   compareStates(isNew = true): () => void {
-    return this.#services.network.compareStates(isNew);
+    return this.network.compareStates(isNew);
   }
 
   async relay(): Promise<SpaceRelay> {

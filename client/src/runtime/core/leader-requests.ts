@@ -1,6 +1,6 @@
 /**
  * Declares the requests that any tab can send to the leader, the one tab of a device that syncs.
- * `LeaderLink.ask` sends them, and the type checker demands a handler for each in leader/answers.ts.
+ * `LeaderLink.ask` sends them, and the type checker demands a handler for each in compose/app-answers.ts.
  */
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { BlobId, DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";

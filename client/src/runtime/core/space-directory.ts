@@ -1,12 +1,12 @@
 /**
  * The interface through which services list, open, create and join the spaces of this device.
- * compose/held-spaces.ts implements it.
+ * spaces/open-spaces.ts implements it.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { OwnIdentity } from "./identity.ts";
-import type { OpenSpace } from "./open-space.ts";
+import type { LoadedSpace, OpenSpace } from "./open-space.ts";
 import type { PersonalSettings } from "./settings.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { SpaceRecord, SpaceRecords } from "./space-records.ts";
@@ -14,7 +14,7 @@ import type { SpaceRecord, SpaceRecords } from "./space-records.ts";
 type StoredRecords = Awaited<ReturnType<SpaceRecords["all"]>>;
 type Entrance = Omit<SpaceRecord, "replica">;
 
-export interface SpaceDirectory<Opened extends OpenSpace = OpenSpace> {
+export interface SpaceDirectory<Opened extends LoadedSpace = OpenSpace> {
   /** Includes the personal space, the hidden one that holds the user's settings. */
   readonly cores: Observable<readonly SpaceCore[]>;
   /** Excludes the personal space. */
@@ -40,8 +40,10 @@ export interface SpaceDirectory<Opened extends OpenSpace = OpenSpace> {
   stop(): void;
 }
 
+export type EngineDirectory = SpaceDirectory<LoadedSpace>;
+
 /** Throws until the user has entered a name. */
-export function personalSpace(held: SpaceDirectory): [SpaceCore, PersonalSettings] {
+export function personalSpace(held: EngineDirectory): [SpaceCore, PersonalSettings] {
   const core = held.cores.get().find(({ record }) => record.get().kind === "personal");
   const settings = held.personal.get();
   // Untranslated: an error for developers.

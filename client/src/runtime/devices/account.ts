@@ -12,7 +12,7 @@ import { assertName } from "../core/assert-name.ts";
 import type { Device } from "../core/device.ts";
 import { custodyOf, IdentityRecord, type OwnIdentity } from "../core/identity.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
-import { type SpaceDirectory, personalSpace } from "../core/space-directory.ts";
+import { type EngineDirectory, personalSpace } from "../core/space-directory.ts";
 import type { StorageWatch } from "../core/storage-state.ts";
 
 /** Problems that explain why the device has no identity. They are cleared once it has one. */
@@ -31,11 +31,11 @@ export class Account {
   readonly custody: Observable<Custody> = derived([this.identity], custodyOf);
   readonly record: IdentityRecord;
   readonly #device: Device;
-  readonly #held: SpaceDirectory;
+  readonly #held: EngineDirectory;
   readonly #link: LeaderLink;
   readonly #storage: StorageWatch;
 
-  constructor(device: Device, held: SpaceDirectory, link: LeaderLink, storage: StorageWatch) {
+  constructor(device: Device, held: EngineDirectory, link: LeaderLink, storage: StorageWatch) {
     this.#device = device;
     this.#held = held;
     this.#link = link;

@@ -56,7 +56,7 @@ import { addressesToHand, keysToHand } from "../core/key-record.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { OwnIdentity } from "../core/identity.ts";
-import type { SpaceDirectory } from "../core/space-directory.ts";
+import type { EngineDirectory } from "../core/space-directory.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 import {
   bringWithin,
@@ -359,7 +359,7 @@ export interface Entrance {
 /** Adds the invite's space to the device, unless it is there already. */
 export async function acceptInvite(
   device: Device,
-  held: SpaceDirectory,
+  held: EngineDirectory,
   identity: OwnIdentity,
   found: FoundInvite,
 ): Promise<SpaceTag | InviteRefusal> {

@@ -1,9 +1,9 @@
 /** Leaves the spaces that an owner has deleted for everyone, once their waiting period is over. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Device } from "../core/device.ts";
-import type { SpaceDirectory } from "../core/space-directory.ts";
+import type { EngineDirectory } from "../core/space-directory.ts";
 
-interface Spaces extends Pick<SpaceDirectory, "all"> {
+interface Spaces extends Pick<EngineDirectory, "all"> {
   part(tag: SpaceTag, event: "leave"): Promise<void>;
 }
 

@@ -20,8 +20,8 @@ interface StatusSources {
   readonly spaces: LedSpaces;
   readonly tokens: SpaceTokens;
   readonly relays: LeaderRelays;
-  readonly frontDesk: JoinRequestInbox;
-  readonly watches: { look(status: LeaderStatus): void } | undefined;
+  readonly frontDesk?: JoinRequestInbox;
+  readonly watches?: { look(status: LeaderStatus): void } | undefined;
 }
 
 export class StatusPublisher {
@@ -91,7 +91,7 @@ export class StatusPublisher {
         elsewhere: relays.elsewhere(tag),
       });
     }
-    const desks = new Map([...led.all.keys()].map((tag) => [tag, frontDesk.facts(tag)]));
+    const desks = new Map([...led.all.keys()].map((tag) => [tag, frontDesk?.facts(tag) ?? []]));
     return { network: this.#network(spaces), spaces, desks };
   }
 

@@ -6,7 +6,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { InvitePreview, InviteRefusal } from "../api/invites.ts";
 import type { Device } from "../core/device.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { type SpaceDirectory, personalSpace } from "../core/space-directory.ts";
+import { type EngineDirectory, personalSpace } from "../core/space-directory.ts";
 import type { Account } from "../devices/account.ts";
 
 const loadInvites = () => import("../invites/invites.ts");
@@ -14,10 +14,10 @@ const loadAsked = () => import("../invites/asked.ts");
 
 export class Joining {
   readonly #device: Device;
-  readonly #held: SpaceDirectory;
+  readonly #held: EngineDirectory;
   readonly #account: Account;
 
-  constructor(device: Device, held: SpaceDirectory, account: Account) {
+  constructor(device: Device, held: EngineDirectory, account: Account) {
     this.#device = device;
     this.#held = held;
     this.#account = account;

@@ -1,39 +1,39 @@
 /** Opens and closes a tab's spaces to match their stored records, which other tabs change too. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
-import { isDeletedLocally } from "@skein/shared/space/parting.ts";
+import { isDeletedLocally, type Parting } from "@skein/shared/space/parting.ts";
 import { Cell, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpacePutAway, SpaceSummary } from "../api/app.ts";
-import type { Conversations, ListedConversation } from "../conversations/conversations.ts";
-import type { IdleConversations } from "../conversations/idle-conversations.ts";
 import type { Device } from "../core/device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
-import type { OpenSpace } from "../core/open-space.ts";
+import type { LoadedSpace } from "../core/open-space.ts";
 import { PersonalSettings } from "../core/settings.ts";
 import { SpaceCore } from "../core/space-core.ts";
 import { type SpaceRecord, SpaceRecords, spaceRecords } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
-import { SpaceEntry } from "./space-entry.ts";
+import { type Admit, type Entrance, SpaceEntry } from "./space-entry.ts";
 import { SpaceExit } from "./space-exit.ts";
+import type { IdleSpaces } from "../core/idle-spaces.ts";
+import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 
-type StoredRecords = Awaited<ReturnType<SpaceRecords["all"]>>;
+export type StoredRecords = Awaited<ReturnType<SpaceRecords["all"]>>;
 type Leading = { readonly epoch: number; readonly onFenced: () => void } | undefined;
 
-type ManagedSpace = OpenSpace & {
-  readonly catalog: { readonly painted: Promise<unknown> };
-  readonly inner: Conversations;
-  lead(leading: Leading): void;
+export interface ManagedSpace extends LoadedSpace {
+  readonly summary: Observable<SpaceSummary>;
+  readonly catalog?: { readonly painted: Promise<unknown> };
+  /** The spaces that are nested in this one. */
+  readonly inner?: { add(space: LoadedSpace): void; remove(space: LoadedSpace): void };
+  lead?(leading: Leading): void;
   close(): void;
-};
-
-type LoadIdle = () => Promise<{ readonly IdleConversations: typeof IdleConversations }>;
+}
 
 export interface OpenSpacesOptions<Space> {
   readonly device: Device;
   /** Throws until the user has created an identity. */
   readonly me: () => OwnIdentity;
   readonly status: Observable<LeaderStatus>;
-  readonly newSpace: (core: SpaceCore, listed?: ListedConversation) => Space;
+  readonly newSpace: (core: SpaceCore) => Space;
   /** Called when a space has been added to `all`. */
   readonly onOpened: () => void;
 }
@@ -48,16 +48,13 @@ export class OpenSpaces<Space extends ManagedSpace> {
   /** Undefined until the user has created an identity. */
   readonly personal = new Cell<PersonalSettings | undefined>(undefined);
   readonly isWhole = new Cell(false);
-  /** Whether conversations may stay unopened. Headless programs open all of them. */
-  allowsIdle = false;
   /**
    * The *idle* conversations: those listed from a cached summary and not loaded, so not in `all`
    * and `cores` yet.
    */
-  idle: IdleConversations | undefined;
+  idle: IdleSpaces | undefined;
   protected readonly entry: SpaceEntry;
   protected readonly exit: SpaceExit;
-  readonly #loadIdle: LoadIdle;
   readonly #waking = new Map<SpaceTag, Space>();
   readonly #options: OpenSpacesOptions<Space>;
   readonly #device: Device;
@@ -70,11 +67,10 @@ export class OpenSpaces<Space extends ManagedSpace> {
   #leading: Leading;
   #closed = false;
 
-  constructor(options: OpenSpacesOptions<Space>, loadIdle: LoadIdle) {
+  constructor(options: OpenSpacesOptions<Space>) {
     this.#options = options;
     this.#device = options.device;
     this.#records = new SpaceRecords(options.device.kv);
-    this.#loadIdle = loadIdle;
     const host = {
       ...options,
       records: this.#records,
@@ -164,7 +160,33 @@ export class OpenSpaces<Space extends ManagedSpace> {
    */
   lead(leading: Leading): void {
     this.#leading = leading;
-    for (const space of this.all.get()) space.lead(leading);
+    for (const space of this.all.get()) space.lead?.(leading);
+  }
+
+  join(tag: SpaceTag, entrance: Entrance, identity: OwnIdentity): Promise<boolean> {
+    return this.entry.join(tag, entrance, identity);
+  }
+
+  foundPersonal(identity: OwnIdentity): Promise<void> {
+    return this.entry.foundPersonal(identity);
+  }
+
+  found(
+    kind: SpaceKind,
+    name: string,
+    identity: OwnIdentity,
+    more?: Partial<SpaceRecord>,
+    admit?: Admit,
+  ): Promise<SpaceCore> {
+    return this.entry.found(kind, name, identity, more, admit);
+  }
+
+  enterOwn(tag: SpaceTag, entrance: Entrance): Promise<void> {
+    return this.entry.enterOwn(tag, entrance);
+  }
+
+  part(tag: SpaceTag, event: Exclude<Parting, "over">): Promise<void> {
+    return this.exit.part(tag, event);
   }
 
   /** Stops starting new work, because the database is gone. */
@@ -200,7 +222,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
       const records = this.#closed ? [] : await this.#records.all();
       const kept = records.filter(({ value }) => !isDeletedLocally(value));
       // If the summaries cannot be read, every conversation is opened.
-      await (this.#findingIdle = this.#findIdle(kept).catch(() => {}));
+      await (this.#findingIdle = this.findIdle(kept).catch(() => {}));
       const active = kept.filter(({ key }) => !this.#closed && this.idle?.all.has(key) !== true);
       await Promise.all(active.map(({ key, value }) => this.#openStored(key, value)));
       await this.#untilListed();
@@ -210,26 +232,26 @@ export class OpenSpaces<Space extends ManagedSpace> {
     this.isWhole.set(true);
   }
 
-  async #findIdle(records: StoredRecords): Promise<void> {
-    const { IdleConversations: Idle } = await this.#loadIdle();
-    const settings = this.personal.get();
-    if (settings === undefined || this.#closed || !this.allowsIdle) return;
-    this.idle = new Idle({
-      ...this.#options,
-      settings,
-      spaces: this.all,
-      isOpen: (tag) => this.#opening.has(tag),
-      open: (core, listed) => {
-        this.#waking.set(core.tag, this.#options.newSpace(core, listed));
-        // Deferred, because a view may request the space while it renders, when no observable may
-        // change.
-        this.#opening.set(
-          core.tag,
-          Promise.resolve().then(() => this.#opened(core)),
-        );
-      },
-    });
-    await this.idle.begin(records);
+  /** Sets `idle`. Without it, every space is opened. */
+  protected async findIdle(_records: StoredRecords): Promise<void> {}
+
+  protected get isClosed(): boolean {
+    return this.#closed;
+  }
+
+  protected isOpen(tag: SpaceTag): boolean {
+    return this.#opening.has(tag);
+  }
+
+  /** Adds a space that was idle. */
+  protected addWoken(space: Space): void {
+    this.#waking.set(space.tag, space);
+    // Deferred, because a view may request the space while it renders, when no observable may
+    // change.
+    this.#opening.set(
+      space.tag,
+      Promise.resolve().then(() => this.#opened(space.core)),
+    );
   }
 
   /**
@@ -249,7 +271,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
   }
 
   #untilListed(): Promise<unknown> {
-    return Promise.all(this.all.get().map((space) => space.catalog.painted));
+    return Promise.all(this.all.get().map((space) => space.catalog?.painted ?? Promise.resolve()));
   }
 
   #isOtherCopy(core: SpaceCore, { replica }: SpaceRecord): boolean {
@@ -261,7 +283,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
     if (space?.core !== core) return;
     this.all.set(this.all.get().filter((other) => other !== space));
     this.cores.set(this.cores.get().filter((other) => other !== core));
-    this.#parentOf(core)?.inner.remove(space);
+    this.#parentOf(core)?.inner?.remove(space);
     this.#opening.delete(core.tag);
     this.#summarise();
     space.close();
@@ -305,11 +327,11 @@ export class OpenSpaces<Space extends ManagedSpace> {
       a.core.record.get().sinceMs - b.core.record.get().sinceMs;
     this.all.set([...this.all.get(), space].sort(bySince));
     for (const each of this.all.get()) {
-      if (each.within === core.tag) space.inner.add(each);
+      if (each.within === core.tag) space.inner?.add(each);
     }
-    this.#parentOf(core)?.inner.add(space);
+    this.#parentOf(core)?.inner?.add(space);
     if (core.record.get().left !== undefined) this.exit.finish(core);
-    space.lead(this.#leading);
+    space.lead?.(this.#leading);
     const summarise = () => this.#summarise();
     this.#unsubscribers.push(space.summary.subscribe(summarise), core.record.subscribe(summarise));
     this.#summarise();

@@ -6,7 +6,7 @@ import type { Device } from "../core/device.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import { namesWhere, type ReplicaReport, type WorkReport } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import type { SpaceDirectory } from "../core/space-directory.ts";
+import type { EngineDirectory } from "../core/space-directory.ts";
 
 interface LedSpace {
   readonly core: SpaceCore;
@@ -18,7 +18,7 @@ interface LedSpace {
 /** The work that any tab can report, whether or not it is the leader. */
 export function tabWork(
   device: Device,
-  held: SpaceDirectory,
+  held: EngineDirectory,
   link: LeaderLink,
 ): Partial<WorkReport> {
   const ofSpaces = held.cores.get().flatMap((core) => {

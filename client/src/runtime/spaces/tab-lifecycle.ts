@@ -6,7 +6,7 @@ import { type Device, schedulerOf } from "../core/device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import type { NetworkSettings } from "../core/network-settings.ts";
-import type { SpaceDirectory } from "../core/space-directory.ts";
+import type { EngineDirectory } from "../core/space-directory.ts";
 import type { StorageWatch } from "../core/storage-state.ts";
 import type { Account } from "../devices/account.ts";
 import { followTabs, applyStatus } from "./tab-updates.ts";
@@ -16,13 +16,13 @@ const checkStorageEveryMs = 60_000;
 
 interface TabServices {
   readonly device: Device;
-  readonly held: SpaceDirectory;
+  readonly held: EngineDirectory;
   readonly link: LeaderLink;
   readonly account: Account;
   readonly settingsRecord: DeviceSettingsRecord;
   readonly network: NetworkSettings;
   readonly storage: StorageWatch;
-  readonly backups: { backedUp(): void };
+  readonly backups?: { backedUp(): void };
   readonly role: {
     readonly isLeading: boolean;
     begin(durable: boolean): void;
@@ -124,7 +124,7 @@ export class TabLifecycle {
       visible.subscribe(() => {
         if (visible.get()) link.wish({ kind: "check connection" });
       }),
-      device.tabs.on("backed up", () => backups.backedUp()),
+      device.tabs.on("backed up", () => backups?.backedUp()),
       device.tabs.on("records", () => this.#recordsChanged()),
       link.status.subscribe(() => {
         void role.endSpaces();

@@ -3,7 +3,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Device } from "../core/device.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import type { NetworkSettings } from "../core/network-settings.ts";
-import type { SpaceDirectory } from "../core/space-directory.ts";
+import type { EngineDirectory } from "../core/space-directory.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { applyRebase, noteCopiedPosts } from "../core/rebased.ts";
 import { reportSpaceProblems } from "./space-troubles.ts";
@@ -12,7 +12,7 @@ import { kindOf } from "../core/space-kind.ts";
 /** Returns the functions that unsubscribe. */
 export function followTabs(
   device: Device,
-  held: SpaceDirectory,
+  held: EngineDirectory,
   link: LeaderLink,
   { offline, relayOnly }: NetworkSettings,
 ): (() => void)[] {
@@ -53,7 +53,7 @@ export function followTabs(
 }
 
 export function applyStatus(
-  held: SpaceDirectory,
+  held: EngineDirectory,
   { spaces }: LeaderStatus,
   isLeading: boolean,
 ): void {
@@ -70,7 +70,7 @@ export function applyStatus(
     const isSeen =
       within === undefined ||
       kindOf(core) === "private notes" ||
-      !!held.space(core.tag)?.conversation.get();
+      !!held.space(core.tag)?.conversation?.get();
     reportSpaceProblems(core, status, isSeen, isRevoked);
   }
 }

@@ -1,0 +1,29 @@
+/** Completes the `Device` that all services of a tab share, once its database is open. */
+import { toHex } from "@skein/shared/bytes/bytes.ts";
+import type { Device } from "./device.ts";
+import { ReadPrivacy } from "./read-privacy.ts";
+import { TabChannel } from "./tabs.ts";
+import { TypingScheduler } from "./typing-turns.ts";
+
+type DeviceParts = Required<
+  Omit<Device, "env" | "tabs" | "privacy" | "shown" | "previewed" | "typing">
+>;
+
+export function newDevice(parts: DeviceParts): Device {
+  const { name, platform, troubles, scheduler } = parts;
+  const tabs = new TabChannel({
+    channel: platform.newChannel(name),
+    id: toHex(platform.env.random.bytes(8)),
+    onNewerVersion: () => {
+      troubles.raise({ kind: "update needed", atMs: platform.env.clock.now() });
+    },
+  });
+  return {
+    ...parts,
+    env: platform.env,
+    tabs,
+    privacy: new ReadPrivacy(),
+    shown: Promise.resolve(),
+    typing: new TypingScheduler(platform.env.clock, scheduler),
+  };
+}

@@ -1,0 +1,92 @@
+/** The part of an open space that does not depend on its content: its name, members and invites. */
+import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { Observable } from "../../platform/observable.ts";
+import type { InviteLink, InviteOptions } from "../api/invites.ts";
+import type { MemberRow, Ownership, Role } from "../api/members.ts";
+import type { SpaceEnding } from "../api/space.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { removeMember, setRole } from "../keys/member-changes.ts";
+import type { PersonalSettings } from "../core/settings.ts";
+import { memberRows } from "../members/members.ts";
+import { ownRole, waitingForFirst } from "../members/own-standing.ts";
+import { ownership } from "../members/ownership.ts";
+import { Ending } from "./ending.ts";
+import { spaceNameOf, storeName } from "./space-summary.ts";
+import { SpaceConnections } from "../peers/space-connections.ts";
+
+export class BaseSpace {
+  protected readonly network: SpaceConnections;
+  readonly tag: SpaceTag;
+  readonly core: SpaceCore;
+  readonly within: SpaceTag | undefined;
+  readonly name: Observable<string>;
+  readonly members: Observable<readonly MemberRow[]>;
+  readonly myRole: Observable<Role>;
+  readonly ownership: Observable<Ownership>;
+  readonly waitingForFirst: Observable<boolean>;
+  readonly ending: Observable<SpaceEnding | undefined>;
+  readonly #personal: Observable<PersonalSettings | undefined> | undefined;
+  readonly #link: LeaderLink;
+  readonly #cleanups: readonly (() => void)[];
+
+  constructor(
+    core: SpaceCore,
+    link: LeaderLink,
+    settingsByKey: Observable<ReadonlyMap<string, string> | undefined>,
+    personal?: Observable<PersonalSettings | undefined>,
+  ) {
+    const { tag, device } = core;
+    this.#link = link;
+    this.core = core;
+    this.#personal = personal;
+    this.tag = tag;
+    this.within = core.record.get().within;
+    this.members = memberRows(core, link.status, device.platform.page.active, settingsByKey);
+    this.myRole = ownRole(core);
+    this.ownership = ownership(core, this.myRole);
+    this.waitingForFirst = waitingForFirst(core);
+    this.name = spaceNameOf(core);
+    this.network = new SpaceConnections(core, link);
+    core.isAlone = () => this.network.isAlone;
+    const ending = new Ending(core);
+    this.ending = ending.state;
+    this.#cleanups = [
+      core.catchUp.follow(link.status),
+      storeName(core, this.name),
+      () => ending.close(),
+    ];
+  }
+
+  removeMember(member: MemberId): Promise<void> {
+    return removeMember(this.core, member);
+  }
+
+  setRole(member: MemberId, role: Role): Promise<void> {
+    return setRole(this.core, member, role);
+  }
+
+  async prepareToLeave(): Promise<void> {
+    await this.core.ready;
+    if (this.ownership.get().primary !== this.core.me) return;
+    const { handOverToSenior } = await import("../keys/ownership-changes.ts");
+    return handOverToSenior(this.core);
+  }
+
+  async createInvite(
+    options: InviteOptions,
+  ): Promise<InviteLink | { readonly kind: "failed"; readonly detail: string }> {
+    const [{ createInvite }, { awaitRevocations, revocationPending }] = await Promise.all([
+      import("../invites/invites.ts"),
+      import("../devices/await-revocations.ts"),
+    ]);
+    if (!(await awaitRevocations(this.core, this.#personal?.get())))
+      return { kind: "failed", detail: revocationPending };
+    return createInvite(this.core, this.#link, options);
+  }
+
+  /** The subclass closes `core`, after its own services. */
+  close(): void {
+    for (const cleanup of this.#cleanups) cleanup();
+  }
+}
