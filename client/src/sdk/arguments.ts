@@ -2,6 +2,7 @@
 import { isEmoji } from "@skein/shared/chat/amendment.ts";
 import { nameFault } from "@skein/shared/space/name.ts";
 import { SkeinError } from "./errors.ts";
+import { checkPage } from "./page-link.ts";
 import type { MemberSpace, SkeinDevice } from "./types.ts";
 
 /** Returns the value to use, or throws. */
@@ -59,6 +60,7 @@ const file = rule(
   "a File",
   (value) => value instanceof Blob && "name" in value && isString(value.name),
 );
+const awareness = rule("an Awareness", (value) => "setLocalState" in Object(value));
 const role = oneOf("owner", "editor", "reader");
 const wait = options({ signal });
 const number = rule(
@@ -108,6 +110,7 @@ export const spaceSignatures: Signatures<MemberSpace> = {
         (value) => Number.isSafeInteger(value) && Number(value) > 0,
       ),
       expiresAt: rule("a future Date", (value) => value instanceof Date && value > new Date()),
+      page: checkPage,
       signal,
     }),
   },
@@ -117,6 +120,7 @@ export const spaceSignatures: Signatures<MemberSpace> = {
   setRole: { member: text, role },
   removeMember: { member: text },
   leave: { options: wait },
+  connect: { name: label, doc: object, options: options({ connect: flag, awareness }) },
   channels: {},
   createChannel: { name: label, options: options({ members: listOf(text) }) },
   startConversation: { members: listOf(text) },
@@ -158,7 +162,7 @@ export const spaceSignatures: Signatures<MemberSpace> = {
 };
 
 /** These methods throw on invalid arguments. The others reject. */
-const synchronous = new Set(["spaces", "space", "onPresence", "subscribe", "changes"]);
+const synchronous = new Set(["spaces", "space", "onPresence", "subscribe", "changes", "connect"]);
 
 /** Replaces the methods of `api`. @param guard runs before each call, and may throw. */
 export function withChecks<Api extends object>(

@@ -4,12 +4,15 @@ export type SkeinErrorCode =
   | "folder-in-use"
   | "invalid-input"
   | "invite-refused"
+  | "malformed"
   | "no-relay"
   | "not-found"
   | "read-only"
   | "refused"
   | "storage"
-  | "unreachable";
+  | "too-large"
+  | "unreachable"
+  | "unsupported";
 
 /** An expected failure. `code` is stable; `message` is for people. */
 export class SkeinError extends Error {

@@ -4,6 +4,7 @@ import type { SkeinDevice, SkeinOptions } from "./types.ts";
 
 /** @public */
 export { SkeinError, type SkeinErrorCode } from "./errors.ts";
+export type * from "./provider-types.ts";
 export type * from "./types.ts";
 
 /** Opens a device folder and starts syncing. One process can hold a folder at a time. */

@@ -7,7 +7,14 @@ import { SkeinError } from "./errors.ts";
 /** Closing gives up when no write has finished for this long: the disk has failed. */
 const stalledAfterMs = 60_000;
 
+/** Collects changes in memory before it writes them. */
+export interface WriteBuffer {
+  flush(): Promise<void>;
+  destroy(): void;
+}
+
 export class Lifetime {
+  readonly buffers = new Set<WriteBuffer>();
   readonly #ending = new AbortController();
   readonly signal: AbortSignal = this.#ending.signal;
   /** True while the disk refuses writes, which the runtime retries without end. */
@@ -26,6 +33,15 @@ export class Lifetime {
     return this.#stalled !== undefined;
   }
 
+  checkOpen(): void {
+    if (this.isClosing) throw closedError();
+  }
+
+  /** Resolves once the changes in `buffers` are stored or refused. */
+  async flush(): Promise<void> {
+    await Promise.all(Array.from(this.buffers, (buffer) => buffer.flush()));
+  }
+
   /** Runs `task`, and rejects early when `signal` aborts or the device closes. */
   async run<Result>(
     task: (signal: AbortSignal) => Promise<Result>,
@@ -39,7 +55,7 @@ export class Lifetime {
     ended: AbortSignal,
     task: (signal: AbortSignal) => Promise<Result>,
   ): Promise<Result> {
-    if (this.isClosing) throw closedError();
+    this.checkOpen();
     ended.throwIfAborted();
     try {
       return await abortable(task(ended), ended);
@@ -72,6 +88,9 @@ export class Lifetime {
   }
 
   async close(): Promise<void> {
+    for (const buffer of this.buffers) buffer.destroy();
+    // The buffers report a failing disk themselves.
+    this.write(() => this.flush()).catch(() => {});
     this.#stalled = setTimeout(() => this.#ending.abort(closedError()), stalledAfterMs);
     await this.#writes;
     clearTimeout(this.#stalled);
@@ -79,7 +98,7 @@ export class Lifetime {
   }
 }
 
-const closedError = (): SkeinError => new SkeinError("closed", "The device is closed.");
+export const closedError = (): SkeinError => new SkeinError("closed", "The device is closed.");
 
 async function abortable<Result>(work: Promise<Result>, signal: AbortSignal): Promise<Result> {
   const aborted = Promise.withResolvers<never>();

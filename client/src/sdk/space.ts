@@ -17,6 +17,9 @@ import { changes } from "./changes.ts";
 import { conversationsFacade } from "./conversations.ts";
 import { membersFacade } from "./members.ts";
 import { noteTreeFacade } from "./note-tree.ts";
+import { documentsFacade } from "./documents.ts";
+import { inTurn } from "./turns.ts";
+import { linkToPage } from "./page-link.ts";
 import { search } from "./search.ts";
 
 const inviteLifeMs = 7 * 86_400_000;
@@ -58,6 +61,15 @@ export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Mem
     ...conversationsFacade(app, space, life),
     ...noteTreeFacade(space, life),
     ...membersFacade(app, space, life),
+    ...documentsFacade(
+      {
+        core,
+        link: space.link,
+        peers: space.notePeers,
+        inTurn: (write) => inTurn(space, life, write),
+      },
+      life,
+    ),
     id: space.tag,
     get name() {
       return space.name.get();
@@ -74,7 +86,7 @@ export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Mem
           throw new SkeinError("not-found", `There is no request from ${member}.`);
         await space.requests.accept(sender);
       }),
-    invite: ({ role = "editor", uses, expiresAt, signal } = {}) =>
+    invite: ({ role = "editor", uses, expiresAt, page, signal } = {}) =>
       life.run(async (ended) => {
         const expiresMs = expiresAt?.getTime() ?? Date.now() + inviteLifeMs;
         await untilState(({ network }) => network.kind === "connected", ended);
@@ -82,11 +94,12 @@ export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Mem
         if ("isDone" in core.record.get().admission) await facade.sync({ signal });
         const link = await space.createInvite({ role, uses, expiresMs });
         if (link.kind === "failed") throw new SkeinError("refused", link.detail);
-        return link.url;
+        return linkToPage(link.url, page);
       }, signal),
     sync: ({ signal } = {}) =>
       life.run(async (ended) => {
         await core.ready;
+        await life.flush();
         // The status lags behind a commit, so the log position is checked as well.
         const head = core.head.get();
         const inSync = untilState(

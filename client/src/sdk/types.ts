@@ -1,4 +1,5 @@
 /** The SDK's public types. They name nothing from the runtime, so that it can change freely. */
+import type { DocumentSpace } from "./provider-types.ts";
 
 export interface SkeinOptions {
   /** The device folder. It is created if missing, and holds the device's keys. */
@@ -108,7 +109,7 @@ export interface SkeinDevice extends Skein {
 }
 
 /** A space with all that a member can do. Members are addressed by id or name. */
-export interface MemberSpace extends SkeinSpace {
+export interface MemberSpace extends SkeinSpace, DocumentSpace {
   requests(): Promise<readonly string[]>;
   acceptRequests(member: string): Promise<void>;
   /** For owners. */
@@ -177,6 +178,8 @@ export interface InviteOptions extends WaitOptions {
   readonly role?: Role;
   readonly uses?: number;
   readonly expiresAt?: Date;
+  /** The full address of your own page, which the link then opens. Its fragment is replaced. */
+  readonly page?: string | URL;
 }
 
 export interface SendOptions {

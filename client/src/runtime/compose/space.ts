@@ -432,6 +432,10 @@ export class LiveSpace extends BaseSpace implements Space {
     return exportSpace(this, target, options);
   }
 
+  get link(): LeaderLink {
+    return this.#services.link;
+  }
+
   get notePeers(): SpaceServices["peers"] {
     return this.#services.peers;
   }

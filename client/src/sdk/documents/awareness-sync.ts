@@ -1,0 +1,149 @@
+/** Exchanges a document's awareness states with other tabs and devices, encrypted and never stored. */
+import {
+  applyAwarenessUpdate,
+  type Awareness,
+  encodeAwarenessUpdate,
+  removeAwarenessStates,
+} from "y-protocols/awareness";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { decode } from "@skein/shared/bytes/reader.ts";
+import { Writer } from "@skein/shared/bytes/writer.ts";
+import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { Timer } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../../runtime/core/device.ts";
+import type { SpaceAwareness } from "../../runtime/core/leader-link.ts";
+import { SkeinError } from "../errors.ts";
+import type { DocumentHost } from "./binding.ts";
+
+const sendEveryMs = 50;
+/** How long a cursor waits for the edits that it points into. */
+const holdMsMax = 300;
+const stateBytesMax = 8_192;
+
+type Changes = Readonly<Record<"added" | "updated" | "removed", readonly number[]>>;
+
+interface AwarenessSyncOptions extends DocumentHost {
+  readonly id: DocumentId;
+  readonly awareness: Awareness;
+  readonly origin: unknown;
+  hasUnsavedEdits(): boolean;
+  report(error: SkeinError): void;
+}
+
+/** Runs from a provider's `connect` to its `disconnect`. */
+export class AwarenessSync {
+  readonly #options: AwarenessSyncOptions;
+  readonly #timer: Timer;
+  readonly #cleanups: readonly (() => void)[];
+  /** Only the device that announced a client id can change its state. */
+  readonly #devices = new Map<number, ReplicaId>();
+  #online: ReadonlySet<ReplicaId> = new Set();
+  /** Whether the next message asks everyone to repeat their state. */
+  #wantsStates = true;
+
+  constructor(options: AwarenessSyncOptions) {
+    const { core, link, awareness } = options;
+    this.#options = options;
+    this.#timer = schedulerOf(core.device).timer();
+    const onUpdate = ({ added, updated, removed }: Changes): void => {
+      for (const client of removed) this.#devices.delete(client);
+      if ([...added, ...updated, ...removed].includes(awareness.clientID)) this.#sendSoon();
+    };
+    awareness.on("update", onUpdate);
+    this.#cleanups = [
+      () => awareness.off("update", onUpdate),
+      link.onAwareness.on((message) => this.#receive(message)),
+      link.status.subscribe(() => this.#followPresence()),
+      core.device.platform.page.onLeave(() => this.#send(new Map())),
+    ];
+    this.#followPresence();
+    this.#repeatState();
+  }
+
+  /** Sends a change that is waiting. */
+  flush(): void {
+    if (this.#timer.isSet) this.#send();
+  }
+
+  /** The local state stays, for the next `connect`. */
+  close(): void {
+    for (const cleanup of this.#cleanups) cleanup();
+    this.#send(new Map());
+    this.#remove([...this.#devices.keys()]);
+  }
+
+  #followPresence(): void {
+    const { core, link } = this.#options;
+    const devices = link.status.get().spaces.get(core.tag)?.presence ?? [];
+    const before = this.#online;
+    const online = devices.flatMap((each) => (each.presence === "offline" ? [] : each.replica));
+    this.#online = new Set(online);
+    const hasLeft = (device: ReplicaId): boolean => before.has(device) && !this.#online.has(device);
+    this.#remove([...this.#devices].flatMap(([client, device]) => (hasLeft(device) ? client : [])));
+    if (online.every((device) => before.has(device))) return;
+    this.#wantsStates = true;
+    this.#repeatState();
+  }
+
+  #remove(clients: number[]): void {
+    removeAwarenessStates(this.#options.awareness, clients, this.#options.origin);
+  }
+
+  /** Advances the state's clock, without which a receiver that has removed it would ignore it. */
+  #repeatState(): void {
+    const { awareness } = this.#options;
+    awareness.setLocalState(awareness.getLocalState());
+  }
+
+  #sendSoon(): void {
+    if (this.#timer.isSet) return;
+    this.#timer.start(sendEveryMs, () => {
+      if (this.#options.hasUnsavedEdits()) this.#timer.start(holdMsMax, () => this.#send());
+      else this.#send();
+    });
+  }
+
+  /** @param states an empty map announces that this client has left. */
+  #send(states = this.#options.awareness.states): void {
+    const { core, link, awareness, id: document } = this.#options;
+    const { device, tag: space, replica: from, nonce } = core;
+    this.#timer.cancel();
+    const state = encodeAwarenessUpdate(awareness, [awareness.clientID], states);
+    if (state.length > stateBytesMax) {
+      const problem = `The awareness state exceeds ${stateBytesMax} bytes, and was not sent.`;
+      return this.#options.report(new SkeinError("too-large", problem));
+    }
+    const update = new Writer().u8(Number(this.#wantsStates)).raw(state).finish();
+    this.#wantsStates = false;
+    const message = { space, document, from, nonce, update };
+    device.tabs.post({ kind: "awareness", ...message });
+    link.onAwareness.emit(message);
+    if (this.#online.size === 0 && this.#devices.size === 0) return;
+    core
+      .sealWhisper(encodeWhisperContent({ kind: "awareness", document, update }), undefined)
+      .then((sealed) => link.wish({ kind: "whisper", space, sealed }), device.onBug);
+  }
+
+  #receive({ space, document, from, update }: SpaceAwareness): void {
+    const { core, awareness, id, origin } = this.#options;
+    if (space !== core.tag || document !== id) return;
+    const message = decode(update, (reader) => ({
+      wantsStates: reader.u8() === 1,
+      clients: reader.varint(),
+      client: reader.varint(),
+      clock: reader.varint(),
+      state: reader.bytes(stateBytesMax),
+    }));
+    if (isMalformed(message) || message.clients !== 1) return;
+    const { client, wantsStates } = message;
+    if (client === awareness.clientID || (this.#devices.get(client) ?? from) !== from) return;
+    try {
+      applyAwarenessUpdate(awareness, update.subarray(1), origin);
+    } catch (error) {
+      core.device.onBug(error);
+    }
+    if (awareness.states.has(client)) this.#devices.set(client, from);
+    if (wantsStates) this.#repeatState();
+  }
+}

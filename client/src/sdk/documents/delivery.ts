@@ -1,0 +1,34 @@
+/** Derives how far this device's changes to a document have got. */
+import { isCutOff } from "../../runtime/core/cut-off.ts";
+import { lastRebase } from "../../runtime/core/rebased.ts";
+import type { SpaceCore } from "../../runtime/core/space-core.ts";
+import { SkeinError } from "../errors.ts";
+import type { Delivery } from "../provider-types.ts";
+
+/** An error is the reason why the latest edits were refused. */
+export type SaveState = "loading" | "unsaved" | "saved" | SkeinError;
+
+export const readOnlyError = (core: SpaceCore): SkeinError =>
+  new SkeinError(
+    "read-only",
+    core.mayOnlyRead
+      ? "Readers cannot edit. Other members will not get these changes."
+      : "This member was removed from the space. Other members will not get these changes.",
+  );
+
+/** @param ownSeq the position of this device's last entry for the document, or 0. */
+export function deliveryOf(core: SpaceCore, state: SaveState, ownSeq: number): Delivery {
+  if (state instanceof SkeinError) return "refused";
+  if (state !== "saved") return state;
+  if (ownSeq === 0) return "none";
+  const { log, ledger } = core;
+  // A rebase moves unsent entries to later positions.
+  const seq = Math.max(ownSeq, lastRebase(core)?.to ?? 0);
+  if (isCutOff(core, { replica: log, seq })) return "refused";
+  for (const replica of core.membership.get().memberByReplica.keys()) {
+    const isOther = core.signerOf(replica) !== core.replica;
+    if (isOther && ledger.deliveredTo(replica, log) >= seq) return "delivered";
+  }
+  if (seq <= core.sent.get().sentTo) return "sent";
+  return core.mayWrite ? "waiting" : "refused";
+}

@@ -1,0 +1,293 @@
+/** Implements `Provider`: the state and events of one connected document. */
+import { Awareness } from "y-protocols/awareness";
+import * as Y from "yjs";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { Cell, derived, Events, type Observable } from "../../platform/observable.ts";
+import { documentNamed } from "../../runtime/documents/stored-document.ts";
+import { waitingForFirst } from "../../runtime/members/own-standing.ts";
+import { SkeinError } from "../errors.ts";
+import { closedError, type Lifetime, when, type WriteBuffer } from "../lifetime.ts";
+import type {
+  Delivery,
+  Provider,
+  ProviderEvents,
+  ProviderStatus,
+  SharedDocument,
+} from "../provider-types.ts";
+import type { WaitOptions } from "../types.ts";
+import { AwarenessSync } from "./awareness-sync.ts";
+import type { Bind, DocumentHost } from "./binding.ts";
+import { deliveryOf, readOnlyError, type SaveState } from "./delivery.ts";
+import { asSkeinError, DocumentSync } from "./document-sync.ts";
+
+/** Own entries are applied at once, unless the leader tab is being replaced. */
+const appliedMsMax = 5_000;
+
+type Listener = (event: never) => void;
+
+/** The states in which `waitFor` keeps waiting once the changes are saved. */
+const statesBefore: ReadonlyMap<string, readonly Delivery[]> = new Map([
+  ["saved", []],
+  ["sent", ["waiting"]],
+  ["delivered", ["waiting", "sent"]],
+]);
+
+/** Lasts from `connect` to `disconnect`. */
+interface Connection {
+  readonly awareness: AwarenessSync;
+  isLoaded: boolean;
+}
+
+export class DocumentProvider<Shared extends SharedDocument>
+  implements Provider<Shared>, WriteBuffer
+{
+  readonly doc: Shared;
+  readonly awareness: Awareness;
+  readonly onDestroy = new Events<void>();
+  status: ProviderStatus = "disconnected";
+  synced = false;
+  readonly #host: DocumentHost;
+  readonly #life: Lifetime;
+  readonly #id: DocumentId;
+  readonly #loadBinding: () => Promise<Bind>;
+  readonly #listeners = new Map<string, Map<Listener, "on" | "once">>();
+  readonly #state = new Cell<SaveState>("loading");
+  readonly #ownSeq = new Cell(0);
+  readonly #delivery: Observable<Delivery>;
+  readonly #loaded = Promise.withResolvers<void>();
+  readonly #firstSync = Promise.withResolvers<void>();
+  readonly whenLoaded: Promise<void> = this.#loaded.promise;
+  readonly whenSynced: Promise<void> = this.#firstSync.promise;
+  #connection: Connection | undefined;
+  #sync: DocumentSync | undefined;
+  #opening: Promise<void> | undefined;
+  #closing: Promise<void> | undefined;
+  #isDestroyed = false;
+
+  constructor(
+    host: DocumentHost,
+    life: Lifetime,
+    name: string,
+    doc: Shared,
+    awareness: Awareness | undefined,
+    loadBinding: () => Promise<Bind>,
+  ) {
+    const { core, link } = host;
+    this.#host = host;
+    this.#life = life;
+    this.#id = documentNamed(core, name);
+    this.#loadBinding = loadBinding;
+    this.doc = doc;
+    this.awareness = awareness ?? new Awareness(doc instanceof Y.Doc ? doc : new Y.Doc());
+    if (awareness === undefined) this.onDestroy.on(() => this.awareness.destroy());
+    this.#delivery = this.#deliveryOf(this.#state, this.#ownSeq);
+    const refusal = derived([link.status], ({ spaces }) => {
+      const network = spaces.get(core.tag)?.network;
+      return network?.kind === "refused"
+        ? `${network.relay} refuses this space: ${network.reason}`
+        : "";
+    });
+    const cleanups = [
+      refusal.subscribe(
+        () => refusal.get() && this.report(new SkeinError("refused", refusal.get())),
+      ),
+      this.#delivery.subscribe(() => this.#onDelivery()),
+      this.#ownSeq.subscribe(() => this.#connection?.awareness.flush()),
+      link.status.subscribe(() => this.#updateStatus()),
+      core.vector.subscribe(() => this.#updateStatus()),
+      core.record.subscribe(() => core.record.get().left !== undefined && this.destroy()),
+    ];
+    for (const cleanup of cleanups) this.onDestroy.on(cleanup);
+    // A program need not await these.
+    for (const promise of [this.whenLoaded, this.whenSynced]) promise.catch(() => {});
+    life.buffers.add(this);
+  }
+
+  get delivery(): Delivery {
+    return this.#delivery.get();
+  }
+
+  get readOnly(): boolean {
+    return !this.#host.core.mayWrite;
+  }
+
+  on(name: string, listener: Listener): void {
+    getOrInsert(this.#listeners, name, () => new Map()).set(listener, "on");
+  }
+
+  once(name: string, listener: Listener): void {
+    getOrInsert(this.#listeners, name, () => new Map()).set(listener, "once");
+  }
+
+  off(name: string, listener: Listener): void {
+    this.#listeners.get(name)?.delete(listener);
+  }
+
+  connect(): void {
+    if (this.#connection !== undefined || this.#isDestroyed) return;
+    const awareness = new AwarenessSync({
+      ...this.#host,
+      id: this.#id,
+      awareness: this.awareness,
+      origin: this,
+      hasUnsavedEdits: () => this.#state.get() === "unsaved",
+      report: (error) => this.report(error),
+    });
+    this.#connection = { awareness, isLoaded: false };
+    this.#opening ??= this.#open();
+    void this.#load(this.#connection);
+    this.#updateStatus();
+  }
+
+  disconnect(): void {
+    const connection = this.#connection;
+    if (connection === undefined) return;
+    this.#sync?.saveBeforePause();
+    this.#connection = undefined;
+    connection.awareness.close();
+    this.#updateStatus();
+  }
+
+  destroy(): void {
+    if (this.#isDestroyed) return;
+    this.#isDestroyed = true;
+    this.disconnect();
+    const closing = this.#sync?.close() ?? this.#opening?.then(() => this.#sync?.close());
+    this.#closing = Promise.resolve(closing).finally(() => {
+      this.#life.buffers.delete(this);
+      if (this.#life.isClosing) this.#endWaits(closedError());
+    });
+    this.onDestroy.emit();
+    this.#listeners.clear();
+  }
+
+  waitFor(level: string, { signal }: WaitOptions = {}): Promise<void> {
+    return this.#life.run(async (ended) => {
+      const earlier = statesBefore.get(level);
+      if (earlier === undefined)
+        throw new SkeinError("invalid-input", "`level` must be one of: saved, sent, delivered.");
+      await this.flush();
+      if (this.#connection === undefined)
+        await when(this.#state, (state) => state !== "loading" && state !== "unsaved", ended);
+      const state = this.#state.get();
+      if (state instanceof SkeinError) throw state;
+      // Later edits must not prolong the wait.
+      const delivery = this.#deliveryOf(new Cell("saved"), new Cell(this.#ownSeq.get()));
+      const reached = await when(delivery, (each) => !earlier.includes(each), ended);
+      if (reached === "refused") throw readOnlyError(this.#host.core);
+    }, signal);
+  }
+
+  async flush(): Promise<void> {
+    await this.#opening;
+    await (this.#closing ?? this.#sync?.save());
+  }
+
+  report(error: SkeinError): void {
+    if (this.#listeners.get("error")?.size) this.#emit("error", error);
+    else this.#host.core.device.onBug(error);
+  }
+
+  async #open(): Promise<void> {
+    const { core } = this.#host;
+    try {
+      const [bind] = await Promise.all([this.#loadBinding(), core.ready]);
+      // The last page's edits may be in the log, but not in the document's rows yet.
+      await core.untilApplied(core.head.get(), appliedMsMax);
+      this.#sync = new DocumentSync({
+        ...this.#host,
+        id: this.#id,
+        bind,
+        origin: this,
+        state: this.#state,
+        ownSeq: this.#ownSeq,
+        isPaused: () => this.#connection === undefined,
+        report: (error) => this.report(error),
+      });
+    } catch (cause) {
+      const error = asSkeinError(cause);
+      this.#state.set(error);
+      this.#endWaits(error);
+      this.report(error);
+    }
+  }
+
+  #endWaits(error: SkeinError): void {
+    for (const { reject } of [this.#loaded, this.#firstSync]) reject(error);
+  }
+
+  async #load(connection: Connection): Promise<void> {
+    await this.#opening;
+    if (this.#sync === undefined) return;
+    await this.#sync.resume();
+    if (connection !== this.#connection) return;
+    connection.isLoaded = true;
+    this.#loaded.resolve();
+    this.#updateStatus();
+  }
+
+  #deliveryOf(state: Observable<SaveState>, ownSeq: Observable<number>): Observable<Delivery> {
+    const { core } = this.#host;
+    return derived(
+      [state, ownSeq, core.sent, core.record, core.membership, core.registersVersion],
+      (saveState, seq) => deliveryOf(core, saveState, seq),
+    );
+  }
+
+  #onDelivery(): void {
+    this.#emit("delivery", this.delivery);
+    // The member lost write access after these changes were saved.
+    if (this.delivery === "refused" && this.#state.get() === "saved")
+      this.report(readOnlyError(this.#host.core));
+  }
+
+  #updateStatus(): void {
+    const status = this.#currentStatus();
+    if (status !== this.status) {
+      this.status = status;
+      this.#setSynced(false);
+      this.#emit("status", { status: this.status });
+    }
+    if (this.status !== "connected" || this.synced || !hasHistory(this.#host)) return;
+    void this.#sync?.read().then((isComplete) => {
+      if (isComplete && this.status === "connected") this.#setSynced(true);
+    });
+  }
+
+  #currentStatus(): ProviderStatus {
+    if (this.#connection === undefined) return "disconnected";
+    const { core, link } = this.#host;
+    const space = link.status.get().spaces.get(core.tag);
+    if (space === undefined || !this.#connection.isLoaded) return "connecting";
+    if (space.network.kind === "connected" || space.peers.direct.length > 0) return "connected";
+    return space.network.kind === "connecting" ? "connecting" : "disconnected";
+  }
+
+  #setSynced(synced: boolean): void {
+    if (synced === this.synced) return;
+    this.synced = synced;
+    if (synced) this.#firstSync.resolve();
+    this.#emit("synced", synced);
+    this.#emit("sync", synced);
+  }
+
+  #emit<Name extends keyof ProviderEvents>(name: Name, event: ProviderEvents[Name]): void {
+    for (const [listener, mode] of Array.from(this.#listeners.get(name) ?? [])) {
+      if (mode === "once") this.off(name, listener);
+      try {
+        listener(event as never);
+      } catch (error) {
+        this.#host.core.device.onBug(error);
+      }
+    }
+  }
+}
+
+/** Whether this device has stored and applied all that a connected relay or peer has. */
+function hasHistory({ core, link }: DocumentHost): boolean {
+  const space = link.status.get().spaces.get(core.tag);
+  if (space === undefined || waitingForFirst(core).get()) return false;
+  const { equal, missing, snapshots } = space;
+  return equal && missing + snapshots.coming === 0 && snapshots.phase === "settled";
+}

@@ -1,0 +1,121 @@
+/**
+ * Stores the opaque updates of a program's document in a Yjs document, the *carrier*
+ * (docs/protocol/documents.md). Every version syncs and snapshots a carrier as it does a note, and
+ * Yjs discards the bytes of deleted updates.
+ */
+import * as Y from "yjs";
+import { concatBytes } from "../../bytes/bytes.ts";
+import { isMalformed, type Malformed } from "../../bytes/malformed.ts";
+import { decode } from "../../bytes/reader.ts";
+import { Writer } from "../../bytes/writer.ts";
+
+export const updateFormats = { yjs: 1, automerge: 2 } as const;
+
+export interface CarriedUpdate {
+  readonly format: number;
+  /** Sorts an update after those that it depends on. CRDTs are slow in any other order. */
+  readonly order: number;
+  readonly bytes: Uint8Array;
+  /** The carrier's items that hold it. */
+  readonly chunks: readonly Uint8Array[];
+}
+
+interface Chunk extends Omit<CarriedUpdate, "chunks"> {
+  readonly index: number;
+  readonly count: number;
+}
+
+const rootName = "updates";
+/** A chunk must fit into one operation. */
+const chunkBytesMax = 48_000;
+
+export class UpdateCarrier {
+  readonly #doc: Y.Doc;
+  /** One list per writer, because Yjs merges the tombstones of adjacent items by one client. */
+  readonly #lists: Y.Array<unknown>;
+  /** Keyed by their last chunk. */
+  readonly #decoded = new WeakMap<Uint8Array, CarriedUpdate>();
+  #own: Y.Array<Uint8Array> | undefined;
+  #lastOrder = 0;
+
+  constructor(doc: Y.Doc) {
+    this.#doc = doc;
+    this.#lists = doc.getArray(rootName);
+  }
+
+  /** The complete updates, in order. Each call returns the same object for the same update. */
+  read(): CarriedUpdate[] {
+    const updates = this.#writerLists()
+      .flatMap((list) => list.toArray().flatMap((_, at, items) => this.#endingAt(items, at) ?? []))
+      .sort((a, b) => a.order - b.order);
+    this.#lastOrder = Math.max(this.#lastOrder, updates.at(-1)?.order ?? 0);
+    return updates;
+  }
+
+  /** @param replaced updates that `bytes` includes, in order. They are deleted. */
+  add(format: number, bytes: Uint8Array, replaced: readonly CarriedUpdate[] = []): CarriedUpdate {
+    this.#lastOrder = Math.min(this.#lastOrder + 1, Number.MAX_SAFE_INTEGER);
+    const order = replaced[0]?.order ?? this.#lastOrder;
+    const count = Math.ceil(bytes.length / chunkBytesMax);
+    const chunks = Array.from({ length: count }, (_, index) => {
+      const part = bytes.subarray(index * chunkBytesMax, (index + 1) * chunkBytesMax);
+      return new Writer().u8(format).varint(order).varint(index).varint(count).raw(part).finish();
+    });
+    this.#doc.transact(() => {
+      if (this.#own === undefined || this.#own._item?.deleted) {
+        this.#own = new Y.Array();
+        this.#lists.push([this.#own]);
+      }
+      this.#own.push(chunks);
+      if (replaced.length > 0) this.#delete(new Set(replaced.flatMap((each) => each.chunks)));
+    });
+    const update = { format, order, bytes, chunks };
+    const last = chunks.at(-1);
+    if (last !== undefined) this.#decoded.set(last, update);
+    return update;
+  }
+
+  #writerLists(): Y.Array<unknown>[] {
+    return this.#lists.toArray().filter((list) => list instanceof Y.Array);
+  }
+
+  #delete(chunks: ReadonlySet<unknown>): void {
+    for (const list of this.#writerLists()) {
+      const items = list.toArray();
+      for (let at = items.length - 1; at >= 0; at--) if (chunks.has(items[at])) list.delete(at);
+    }
+  }
+
+  /** The update whose last chunk is `items[at]`, if there is one. */
+  #endingAt(items: readonly unknown[], at: number): CarriedUpdate | undefined {
+    const item = items[at];
+    if (!(item instanceof Uint8Array)) return undefined;
+    const known = this.#decoded.get(item);
+    if (known !== undefined) return known;
+    const last = decodeChunk(item);
+    if (isMalformed(last) || last.index !== last.count - 1 || last.index > at) return undefined;
+    const chunks: Uint8Array[] = [];
+    const parts: Uint8Array[] = [];
+    for (let index = 0; index < last.count; index++) {
+      const each = items[at - last.index + index];
+      if (!(each instanceof Uint8Array)) return undefined;
+      const chunk = decodeChunk(each);
+      if (isMalformed(chunk) || chunk.index !== index || chunk.count !== last.count)
+        return undefined;
+      chunks.push(each);
+      parts.push(chunk.bytes);
+    }
+    const update = { format: last.format, order: last.order, bytes: concatBytes(...parts), chunks };
+    this.#decoded.set(item, update);
+    return update;
+  }
+}
+
+const decodeChunk = (chunk: Uint8Array): Chunk | Malformed =>
+  decode(chunk, (reader) => ({
+    format: reader.u8(),
+    order: reader.varint(),
+    index: reader.varint(),
+    count: reader.varint(),
+    bytes: reader.rest(),
+  }));
