@@ -12,8 +12,11 @@ importers:
 
   .:
     dependencies:
+      y-protocols:
+        specifier: ^1.0.6
+        version: 1.0.7(yjs@13.6.33)
       yjs:
-        specifier: 13.6.33
+        specifier: ^13.6.20
         version: 13.6.33
     devDependencies:
       '@automerge/automerge':

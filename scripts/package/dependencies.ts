@@ -1,7 +1,7 @@
 /**
  * Copies dependencies into dist/node_modules as pnpm installed them, with their locked versions,
  * patches and licences. Those in the root package.json are left for npm to install: code that comes
- * in a package per platform, and Yjs, of which a program must load only one copy.
+ * in a package per platform, and Yjs and y-protocols, of which a program must load only one copy.
  */
 import { cpSync, existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
@@ -21,7 +21,10 @@ export function copyDependencies(packages: ReadonlyMap<string, string>): void {
     if (installed === undefined) throw new Error(`${from} needs ${name}, which is not installed`);
     const source = realpathSync(installed);
     const manifest = readManifest(source);
-    if (installedByNpm[name] === manifest.version && !source.includes("patch_hash")) continue;
+    const isSameAsRoot =
+      name in installedByNpm &&
+      readManifest(join(root, "node_modules", name)).version === manifest.version;
+    if (isSameAsRoot && !source.includes("patch_hash")) continue;
     if (name in installedByNpm) {
       throw new Error(`${name} is patched or has another version than in the root package.json`);
     }

@@ -8,6 +8,7 @@ import { cpSync, existsSync, globSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import manifest from "../../package.json" with { type: "json" };
 import { hashFiles, isCurrent, root, toolPath, writeStamp } from "../workspace.ts";
+import { bundleBrowser } from "./browser.ts";
 import { compile, dist, packagesUsedBy, rewritePaths, write, writeAliases } from "./compile.ts";
 import { copyDependencies } from "./dependencies.ts";
 import { compiledPath } from "./layout.ts";
@@ -48,6 +49,10 @@ async function build(): Promise<void> {
   const sdk = 'export * from "./client/src/sdk/index.js";\n';
   write("index.js", sdk);
   write("index.d.ts", sdk);
+  for (const file of await bundleBrowser()) {
+    write(`browser/${file.fileName}`, file.type === "chunk" ? file.code : String(file.source));
+  }
+  write("browser/index.d.ts", 'export * from "../internal/client/src/sdk/browser/index.js";\n');
   for (const path of ["client/dist", "scripts/launch.mjs"]) {
     cpSync(join(root, path), join(dist, path), { recursive: true, filter: isShipped });
   }

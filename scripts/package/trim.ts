@@ -25,7 +25,6 @@ const unneeded: Readonly<Record<string, RegExp>> = {
   "node-addon-api": /\.h$/,
   "markdown-it": /^(bin|dist)$/,
   papaparse: /^(player$|ISSUE|PR_)/,
-  "y-protocols": /^dist$/,
 };
 /** Only ES modules import these, so their CommonJS builds never load. */
 const importedOnly = /^(@tiptap\/|prosemirror-|lib0$)/;

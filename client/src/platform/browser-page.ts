@@ -15,7 +15,8 @@ export interface BrowserPage extends Required<Page> {
   readonly onRestored: Events<void>;
 }
 
-export function browserPage(): BrowserPage {
+/** @param blanksWhenLeft whether to hide the content of a page that enters the back/forward cache. */
+export function browserPage({ blanksWhenLeft = true } = {}): BrowserPage {
   const [hiding, leaving, onRestored] = [
     new Events<void>(),
     new Events<void>(),
@@ -44,7 +45,7 @@ export function browserPage(): BrowserPage {
 
   state.subscribe(() => {
     const now = state.get();
-    if (hasLeft(now)) conceal();
+    if (hasLeft(now) && blanksWhenLeft) conceal();
     visible.set(now === "visible");
     onInput();
     // A hidden page can be discarded without another event.

@@ -1,126 +1,48 @@
-/** Checks the arguments of every public method, for callers without a type checker. */
+/** The argument rules of the Node SDK's methods. */
 import { isEmoji } from "@skein/shared/chat/amendment.ts";
-import { nameFault } from "@skein/shared/space/name.ts";
-import { SkeinError } from "./errors.ts";
-import { checkPage } from "./page-link.ts";
 import type { MemberSpace, SkeinDevice } from "./types.ts";
-
-/** Returns the value to use, or throws. */
-type Rule = (value: unknown, name: string) => unknown;
-/** In the order of the arguments. */
-type Rules = Readonly<Record<string, Rule>>;
-type Signatures<Api> = Readonly<Record<Exclude<keyof Api, "id" | "name">, Rules>>;
-
-const rule =
-  (expected: string, test: (value: unknown) => boolean): Rule =>
-  (value, name) => {
-    if (test(value)) return value;
-    throw new SkeinError("invalid-input", `\`${name}\` must be ${expected}.`);
-  };
-
-const optional =
-  (required: Rule): Rule =>
-  (value, name) =>
-    value === undefined || value === null ? undefined : required(value, name);
-
-const oneOf = (...values: string[]): Rule =>
-  rule(`one of: ${values.join(", ")}`, (value) => isString(value) && values.includes(value));
+import {
+  amount,
+  baseDeviceSignatures,
+  baseSpaceSignatures,
+  isString,
+  label,
+  object,
+  oneOf,
+  optional,
+  options,
+  rule,
+  signal,
+  text,
+  wait,
+  type Rule,
+  type Signatures,
+} from "./checks.ts";
 
 const listOf =
   (item: Rule): Rule =>
   (value, name) =>
     Array.from(array(value, name) as unknown[], (each, at) => item(each, `${name}[${at}]`));
 
-const options = (fields: Rules): Rule =>
-  optional((value, name) => {
-    const given = object(value, name) as Record<string, unknown>;
-    const known = Object.entries(fields).map(([key, check]): [string, unknown] => [
-      key,
-      optional(check)(given[key], key),
-    ]);
-    return { ...given, ...Object.fromEntries(known) };
-  });
-
-const isString = (value: unknown): value is string => typeof value === "string";
 const array = rule("an array", Array.isArray);
-const object = rule(
-  "an object",
-  (value) => typeof value === "object" && value !== null && !Array.isArray(value),
-);
-const text = rule("a string", isString);
-const label = rule(
-  "text of 1 to 256 bytes",
-  (value) => isString(value) && nameFault(value) === undefined,
-);
-const flag = rule("true or false", (value) => typeof value === "boolean");
-const callback = rule("a function", (value) => typeof value === "function");
-const signal = rule("an AbortSignal", (value) => value instanceof AbortSignal);
 const emoji = rule("an emoji", (value) => isString(value) && isEmoji(value));
 const file = rule(
   "a File",
   (value) => value instanceof Blob && "name" in value && isString(value.name),
 );
-const awareness = rule("an Awareness", (value) => "setLocalState" in Object(value));
-const role = oneOf("owner", "editor", "reader");
-const wait = options({ signal });
-const number = rule(
-  "zero or a positive number",
-  (value) => typeof value === "number" && value >= 0,
-);
-/** Released versions accept digits from a command line. */
-const amount: Rule = (value, name) =>
-  number(isString(value) && /^\d+$/.test(value) ? Number(value) : value, name);
 
 const message: Rule = (value, name) => {
   const { id, channel } = object(value, name) as Record<string, unknown>;
   return { id: text(id, `${name}.id`), channel: text(channel, `${name}.channel`) };
 };
 
-export function checkOptions<Options>(given: Options): Options {
-  const { data } = object(given, "options") as Record<string, unknown>;
-  rule("a folder's path", (value) => isString(value) && value !== "")(data, "data");
-  return options({
-    data: text,
-    name: label,
-    relay: (value, name) => (value instanceof URL ? value.href : text(value, name)),
-    relayOnly: flag,
-    sendOnly: flag,
-    token: text,
-    credential: text,
-    catchUpMs: amount,
-    onError: callback,
-  })(given, "options") as Options;
-}
-
 export const deviceSignatures: Signatures<SkeinDevice> = {
-  spaces: {},
-  space: { space: optional(text) },
-  createSpace: { name: label, options: options({ token: text, ranked: flag, signal }) },
-  join: { link: text, options: wait },
+  ...baseDeviceSignatures,
   credential: { options: wait },
-  close: {},
 };
 
 export const spaceSignatures: Signatures<MemberSpace> = {
-  invite: {
-    options: options({
-      role,
-      uses: rule(
-        "a whole number from 1",
-        (value) => Number.isSafeInteger(value) && Number(value) > 0,
-      ),
-      expiresAt: rule("a future Date", (value) => value instanceof Date && value > new Date()),
-      page: checkPage,
-      signal,
-    }),
-  },
-  sync: { options: wait },
-  members: {},
-  onPresence: { listener: callback },
-  setRole: { member: text, role },
-  removeMember: { member: text },
-  leave: { options: wait },
-  connect: { name: label, doc: object, options: options({ connect: flag, awareness }) },
+  ...baseSpaceSignatures,
   channels: {},
   createChannel: { name: label, options: options({ members: listOf(text) }) },
   startConversation: { members: listOf(text) },
@@ -160,27 +82,3 @@ export const spaceSignatures: Signatures<MemberSpace> = {
   trashNote: { note: text },
   restoreNote: { note: text },
 };
-
-/** These methods throw on invalid arguments. The others reject. */
-const synchronous = new Set(["spaces", "space", "onPresence", "subscribe", "changes", "connect"]);
-
-/** Replaces the methods of `api`. @param guard runs before each call, and may throw. */
-export function withChecks<Api extends object>(
-  api: Api,
-  signatures: Signatures<Api>,
-  guard?: (method: string) => void,
-): Api {
-  for (const [method, rules] of Object.entries<Rules>(signatures)) {
-    const unchecked = Reflect.get(api, method) as (...given: unknown[]) => unknown;
-    const call = (...given: unknown[]): unknown => {
-      guard?.(method);
-      return unchecked(...Object.entries(rules).map(([name, check], at) => check(given[at], name)));
-    };
-    Reflect.set(
-      api,
-      method,
-      synchronous.has(method) ? call : async (...given: unknown[]) => call(...given),
-    );
-  }
-  return api;
-}

@@ -131,10 +131,7 @@ export async function newestMessages(open: OpenChannel, limit: number): Promise<
   return [...found.values()].reverse();
 }
 
-export function checkWritable({ core, name }: LiveSpace): void {
-  if (!core.mayWrite)
-    throw new SkeinError("read-only", `This device cannot write in "${name.get()}".`);
-}
+export { checkWritable } from "./apply-change.ts";
 
 export function textError(refusal: TextRefusal): SkeinError {
   const limit =

@@ -1,25 +1,22 @@
 /** Runs the app's runtime on a device folder. Shared by the SDK and the headless peer. */
 import { randomBytes } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
-import type { Kv } from "@skein/shared/device/kv.ts";
 import { nodePeerSockets } from "../node/node-peer-socket.ts";
 import { type NodePlatform, nodePlatform } from "../node/node-platform.ts";
 import type { PeerFolder } from "../node/peer-folder.ts";
 import { type LiveApp, openApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { DeviceSettingsRecord } from "../runtime/core/device-settings.ts";
-import { SpaceRecords } from "../runtime/core/space-records.ts";
 import { isSendingPushes } from "../runtime/push/sender.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import type { SkeinOptions } from "./types.ts";
 import { CopyTurns } from "../node/copy-turns.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import { LaterConversations, staleCopy } from "./later-conversations.ts";
-import { tokenRefusal } from "./tokens.ts";
+import { ownRelay, spacesOf } from "./device-facade.ts";
 
 /** Time for sockets to close cleanly, so that others see at once that this device is gone. */
 const goodbyeMs = 200;
-const retryMs = 200;
 /** How long closing waits for the relay to accept the last messages' push notifications. */
 const pushesWithinMs = 3_000;
 const idleWithinMs = 3_000;
@@ -126,28 +123,5 @@ const hasNews = ({ core, inner }: LiveSpace): boolean =>
 const warn = (error: unknown): void =>
   process.emitWarning(error instanceof Error ? error : String(error));
 
-/** The relay of the folder's oldest space. */
-export async function ownRelay(kv: Kv): Promise<RelayOrigin | undefined> {
-  const records = (await new SpaceRecords(kv).all()).map(({ value }) => value);
-  return records.toSorted((a, b) => a.sinceMs - b.sinceMs)[0]?.relays[0];
-}
-
-export const spacesOf = (app: LiveApp): LiveSpace[] =>
-  app.spaces.get().flatMap(({ tag }) => app.space(tag) ?? []);
-
-/** Waits until the relay accepts a new space, and presents `token` if it asks for one. */
-export async function untilAccepted(
-  app: LiveApp,
-  space: LiveSpace,
-  token: string,
-  signal?: AbortSignal,
-): Promise<void> {
-  while (space.sync.get().network.kind !== "connected") {
-    const isAsked = app.troubles
-      .get()
-      .some((each) => each.kind === "token needed" && each.space === space.tag);
-    if (isAsked && (token === "" || (await app.enterToken(space.tag, token)) === "wrong token"))
-      throw tokenRefusal(token);
-    await pause(retryMs, undefined, { signal });
-  }
-}
+export { ownRelay, spacesOf };
+export { untilAccepted } from "./tokens.ts";

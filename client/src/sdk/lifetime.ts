@@ -1,5 +1,4 @@
 /** Ties calls and waits to an open device, so that closing settles all of them. */
-import { setMaxListeners } from "node:events";
 import { KvFailure } from "@skein/shared/device/kv.ts";
 import { Cell, type Observable } from "../platform/observable.ts";
 import { SkeinError } from "./errors.ts";
@@ -23,10 +22,11 @@ export class Lifetime {
   catchUpMs = 10_000;
   #writes: Promise<unknown> = Promise.resolve();
   /** Set once closing has begun. */
-  #stalled: NodeJS.Timeout | undefined;
+  #stalled: ReturnType<typeof setTimeout> | undefined;
 
   constructor() {
-    setMaxListeners(0, this.signal);
+    // Node warns about more than ten listeners. A bundler may give a page a partial `process`.
+    globalThis.process?.getBuiltinModule?.("node:events").setMaxListeners(0, this.signal);
   }
 
   get isClosing(): boolean {
@@ -69,7 +69,9 @@ export class Lifetime {
   write<Result>(task: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
     const earlier = this.#writes;
     const written = this.run((signal) => earlier.then(() => this.#whileWritable(task, signal)));
-    this.#writes = Promise.allSettled([earlier, written]).then(() => this.#stalled?.refresh());
+    this.#writes = Promise.allSettled([earlier, written]).then(() => {
+      if (this.isClosing && !this.signal.aborted) this.#restartStallTimer();
+    });
     return written;
   }
 
@@ -78,7 +80,7 @@ export class Lifetime {
     signal: AbortSignal,
   ): Promise<Result> {
     const failure = (outcome: string): SkeinError =>
-      new SkeinError("storage", `The device folder cannot be written. This change ${outcome}.`);
+      new SkeinError("storage", `The device's storage cannot be written. This change ${outcome}.`);
     if (this.unsaved.get()) throw failure("was not made");
     const failed = Promise.withResolvers<never>();
     const stop = this.unsaved.subscribe(() =>
@@ -91,10 +93,15 @@ export class Lifetime {
     for (const buffer of this.buffers) buffer.destroy();
     // The buffers report a failing disk themselves.
     this.write(() => this.flush()).catch(() => {});
-    this.#stalled = setTimeout(() => this.#ending.abort(closedError()), stalledAfterMs);
+    this.#restartStallTimer();
     await this.#writes;
     clearTimeout(this.#stalled);
     this.#ending.abort(closedError());
+  }
+
+  #restartStallTimer(): void {
+    clearTimeout(this.#stalled);
+    this.#stalled = setTimeout(() => this.#ending.abort(closedError()), stalledAfterMs);
   }
 }
 

@@ -1,21 +1,26 @@
 /** Implements the SDK's methods that list and manage members, and leave a space. */
-import { setTimeout as pause } from "node:timers/promises";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { outranks } from "@skein/shared/space/membership.ts";
 import { derived, type Observable, sameValue } from "../platform/observable.ts";
-import type { LiveApp } from "../runtime/compose/app.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
 import { SkeinError } from "./errors.ts";
 import type { Lifetime } from "./lifetime.ts";
-import { pick } from "./names.ts";
-import { change, inTurn } from "./turns.ts";
+import { pick } from "./pick.ts";
 import type { Member, MemberSpace, Role } from "./types.ts";
+import { pause } from "./pause.ts";
+import type { SdkApp, SdkSpace } from "./runtime-types.ts";
+import { applyChange, type InTurn } from "./apply-change.ts";
 
 type Members = Pick<MemberSpace, "members" | "onPresence" | "setRole" | "removeMember" | "leave">;
 
+export interface MemberHooks {
+  readonly inTurn?: InTurn;
+  /** The conversations that are left together with the space. */
+  readonly inner?: Observable<readonly Pick<SdkSpace, "tag">[]>;
+}
+
 const pollMs = 50;
 
-export const membersOf = (space: LiveSpace): Observable<readonly Member[]> =>
+export const membersOf = (space: SdkSpace): Observable<readonly Member[]> =>
   derived(
     [space.members],
     (rows) =>
@@ -30,7 +35,12 @@ export const membersOf = (space: LiveSpace): Observable<readonly Member[]> =>
     sameValue,
   );
 
-export function membersFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Members {
+export function membersFacade(
+  app: SdkApp,
+  space: SdkSpace,
+  life: Lifetime,
+  { inTurn = (write) => write(), inner }: MemberHooks,
+): Members {
   const { core } = space;
   const members = membersOf(space);
   const manage = (
@@ -38,8 +48,9 @@ export function membersFacade(app: LiveApp, space: LiveSpace, life: Lifetime): M
     role: Role | undefined,
     task: (id: MemberId) => Promise<void>,
   ): Promise<void> =>
-    life.write(() =>
-      change(space, life, async () => {
+    life.write(async () => {
+      await life.flush();
+      return applyChange(space, inTurn, async () => {
         const member = pick("member", space.members.get(), wanted);
         if (member.isMe) throw new SkeinError("invalid-input", "`member` must be someone else.");
         if (space.myRole.get() !== "owner" || core.record.get().seeds.role !== "owner")
@@ -47,8 +58,8 @@ export function membersFacade(app: LiveApp, space: LiveSpace, life: Lifetime): M
         if (!outranks(core.membership.get(), core.me, member.id, role))
           throw new SkeinError("refused", "Only the primary owner can appoint or remove owners.");
         if (member.role !== role) await task(member.id);
-      }),
-    );
+      });
+    });
   return {
     members: () => life.run(() => core.ready.then(() => members.get())),
     onPresence: (listener) => members.subscribe(() => listener(members.get())),
@@ -56,11 +67,13 @@ export function membersFacade(app: LiveApp, space: LiveSpace, life: Lifetime): M
     removeMember: (member) => manage(member, undefined, (id) => space.removeMember(id)),
     leave: ({ signal } = {}) =>
       life.run(async (ended) => {
-        const parts = [space, ...space.inner.all.get()];
+        const parts = [space, ...(inner?.get() ?? [])];
         if (core.record.get().left === undefined)
-          await life.write(() => inTurn(space, life, () => app.leave(space.tag)));
-        while (parts.some((part) => app.space(part.tag) === part))
-          await pause(pollMs, undefined, { signal: ended });
+          await life.write(async () => {
+            await life.flush();
+            await inTurn(() => app.leave(space.tag));
+          });
+        while (parts.some((part) => app.space(part.tag) === part)) await pause(pollMs, ended);
       }, signal),
   };
 }

@@ -1,28 +1,23 @@
-/** Builds the SDK's object for one space, and implements its invites and `sync`. */
-import { derived } from "../platform/observable.ts";
-import type { SyncState } from "../runtime/api/sync.ts";
+/** Builds the Node SDK's object for one space. */
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
-import { lastRebase } from "../runtime/core/rebased.ts";
 import { chatFacade } from "./chat.ts";
 import { SkeinError } from "./errors.ts";
-import { type Lifetime, when } from "./lifetime.ts";
+import type { Lifetime } from "./lifetime.ts";
 import { notesFacade } from "./notes.ts";
 import { subscribe } from "./subscribe.ts";
 import type { MemberSpace, SkeinSpace } from "./types.ts";
 import { unlessUnsendable } from "./unsendable.ts";
 import { amendFacade } from "./amend.ts";
-import { spaceSignatures, withChecks } from "./arguments.ts";
+import { spaceSignatures } from "./arguments.ts";
 import { changes } from "./changes.ts";
 import { conversationsFacade } from "./conversations.ts";
-import { membersFacade } from "./members.ts";
 import { noteTreeFacade } from "./note-tree.ts";
 import { documentsFacade } from "./documents.ts";
 import { inTurn } from "./turns.ts";
-import { linkToPage } from "./page-link.ts";
 import { search } from "./search.ts";
-
-const inviteLifeMs = 7 * 86_400_000;
+import { baseSpaceFacade, checkJoined } from "./base-space.ts";
+import { withChecks } from "./checks.ts";
 
 interface SpaceRuntime {
   readonly app: LiveApp;
@@ -41,26 +36,20 @@ export function runtimeOf(facade: SkeinSpace): SpaceRuntime {
 
 export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): MemberSpace {
   const { core } = space;
-  const untilState = async (
-    test: (state: SyncState) => boolean,
-    signal: AbortSignal,
-  ): Promise<void> => {
-    const changes = derived([space.sync, core.sent, core.vector], (state) => ({ ...state }));
-    const { network } = await when(
-      changes,
-      (state) => state.network.kind === "refused" || test(state),
-      signal,
-    );
-    if (network.kind !== "refused") return;
-    throw new SkeinError("refused", `${network.relay} refuses this space: ${network.reason}`);
-  };
-  const facade: MemberSpace = {
+  const base = baseSpaceFacade(app, space, life, {
+    inTurn: (write) => inTurn(space, life, write),
+    inner: space.inner.all,
+    async finishSync(inSync) {
+      await unlessUnsendable(app, space, inSync);
+      await space.catalog.untilCurrent();
+    },
+  });
+  const content: Omit<MemberSpace, keyof typeof base> = {
     ...chatFacade(app, space, life),
     ...notesFacade(space, life),
     ...amendFacade(app, space, life),
     ...conversationsFacade(app, space, life),
     ...noteTreeFacade(space, life),
-    ...membersFacade(app, space, life),
     ...documentsFacade(
       {
         core,
@@ -70,10 +59,6 @@ export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Mem
       },
       life,
     ),
-    id: space.tag,
-    get name() {
-      return space.name.get();
-    },
     subscribe: (options = {}) => subscribe(app, space, life, options),
     changes: (options = {}) => changes(app, space, life, options),
     search: (query, { signal } = {}) =>
@@ -86,37 +71,8 @@ export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Mem
           throw new SkeinError("not-found", `There is no request from ${member}.`);
         await space.requests.accept(sender);
       }),
-    invite: ({ role = "editor", uses, expiresAt, page, signal } = {}) =>
-      life.run(async (ended) => {
-        const expiresMs = expiresAt?.getTime() ?? Date.now() + inviteLifeMs;
-        await untilState(({ network }) => network.kind === "connected", ended);
-        // A folder made from a credential (exported keys) must download its log before it writes.
-        if ("isDone" in core.record.get().admission) await facade.sync({ signal });
-        const link = await space.createInvite({ role, uses, expiresMs });
-        if (link.kind === "failed") throw new SkeinError("refused", link.detail);
-        return linkToPage(link.url, page);
-      }, signal),
-    sync: ({ signal } = {}) =>
-      life.run(async (ended) => {
-        await core.ready;
-        await life.flush();
-        // The status lags behind a commit, so the log position is checked as well.
-        const head = core.head.get();
-        const inSync = untilState(
-          ({ equal, waiting, missing, coming }) =>
-            equal &&
-            waiting + missing + coming === 0 &&
-            core.sent.get().storedTo >= Math.max(head, lastRebase(core)?.to ?? 0) &&
-            !space.waitingForFirst.get(),
-          ended,
-        );
-        await unlessUnsendable(app, space, inSync);
-        await space.catalog.untilCurrent();
-      }, signal),
   };
+  const facade = Object.assign(base, content);
   runtimes.set(facade, { app, space, life });
-  return withChecks(facade, spaceSignatures, (method) => {
-    if (method !== "leave" && core.record.get().left !== undefined)
-      throw new SkeinError("not-found", "This device has left the space.");
-  });
+  return withChecks<MemberSpace>(facade, spaceSignatures, (method) => checkJoined(space, method));
 }

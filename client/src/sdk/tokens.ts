@@ -1,5 +1,4 @@
 /** Stores and presents the token that a private relay requires for new spaces. */
-import { setTimeout as pause } from "node:timers/promises";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { DeviceSettingsRecord } from "../runtime/core/device-settings.ts";
@@ -11,8 +10,12 @@ import {
 import type { Admit } from "../runtime/spaces/space-entry.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import { SkeinError } from "./errors.ts";
+import { pause } from "./pause.ts";
+import type { SdkApp, SdkSpace } from "./runtime-types.ts";
+import { checkOrigin } from "./origin-check.ts";
 
 const retryMs = 1_000;
+const pollMs = 200;
 
 export const tokenRefusal = (token: string): SkeinError =>
   new SkeinError(
@@ -50,6 +53,24 @@ export const admitWith =
       if (answer.code === codes.unproven) throw tokenRefusal(token);
       if (answer.code === codes.forbidden || answer.code === codes.quota)
         throw new SkeinError("refused", `${relay} refuses the space: ${answer.detail}`);
-      await pause(retryMs, undefined, { signal });
+      await checkOrigin(device.platform, relay);
+      await pause(retryMs, signal);
     }
   };
+
+/** Waits until the relay accepts a new space, and presents `token` if it asks for one. */
+export async function untilAccepted(
+  app: SdkApp,
+  space: SdkSpace,
+  token: string,
+  signal?: AbortSignal,
+): Promise<void> {
+  while (space.sync.get().network.kind !== "connected") {
+    const isAsked = app.troubles
+      .get()
+      .some((each) => each.kind === "token needed" && each.space === space.tag);
+    if (isAsked && (token === "" || (await app.enterToken(space.tag, token)) === "wrong token"))
+      throw tokenRefusal(token);
+    await pause(pollMs, signal);
+  }
+}

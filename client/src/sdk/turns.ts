@@ -7,7 +7,7 @@ import { CopyTurns } from "../node/copy-turns.ts";
 import { isReachable } from "../node/relay-sockets.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import type { Lifetime } from "./lifetime.ts";
-import { checkWritable } from "./channels.ts";
+import { applyChange } from "./apply-change.ts";
 import { SkeinError } from "./errors.ts";
 import { LaterConversations } from "./later-conversations.ts";
 
@@ -44,18 +44,12 @@ export async function inTurn<Result>(
 }
 
 /** Like `inTurn`, for members who may write. Resolves once reads show the change. */
-export async function change<Result>(
+export function change<Result>(
   space: LiveSpace,
   life: Lifetime,
   write: () => Promise<Result>,
 ): Promise<Result> {
-  await space.core.ready;
-  const result = await inTurn(space, life, () => {
-    checkWritable(space);
-    return write();
-  });
-  await space.core.untilApplied(space.core.head.get());
-  return result;
+  return applyChange(space, (task) => inTurn(space, life, task), write);
 }
 
 /** False if the wait ended without a turn. */

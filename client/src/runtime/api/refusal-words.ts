@@ -58,3 +58,6 @@ export function refusalWords({ reason, detail }: InviteRefusal): Advice {
     advice,
   };
 }
+
+export const isTransientRefusal = ({ reason }: InviteRefusal): boolean =>
+  reason === "relay unreachable" || reason === "other host unreachable" || reason === "too fast";

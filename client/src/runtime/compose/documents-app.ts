@@ -1,0 +1,118 @@
+/** Wires the engine for `skein/browser`: spaces with connected documents, and no chat or notes. */
+import { DocumentReads } from "@skein/shared/device/document-reads.ts";
+import type { Kv } from "@skein/shared/device/kv.ts";
+import { ProjectingStore } from "@skein/shared/device/projecting-store.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { Cell, derived, type Observable } from "../../platform/observable.ts";
+import { Scheduler } from "../../platform/scheduler.ts";
+import type { App, SpaceSummary } from "../api/app.ts";
+import type { SyncState } from "../api/sync.ts";
+import { holdsReplicas } from "../core/database-watch.ts";
+import type { Device } from "../core/device.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+import { newDevice } from "../core/new-device.ts";
+import { NotePeers } from "../core/note-peers.ts";
+import { trackTransactions } from "../core/pending-work.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { Troubles } from "../core/troubles.ts";
+import { webSuite } from "../crypto/web-suite.ts";
+import { EngineApp } from "../leader/engine-app.ts";
+import { EngineTab } from "../leader/engine-tab.ts";
+import { syncStateOf } from "../peers/sync-state.ts";
+import { BaseSpace } from "../spaces/base-space.ts";
+import { OpenSpaces } from "../spaces/open-spaces.ts";
+import { DocumentsRole } from "./documents-leader.ts";
+
+/** It starts no worker for cryptography, because a worker's URL would need the bundler's help. */
+export async function documentsDevice(
+  parts: Pick<Device, "name" | "platform" | "kv" | "relay" | "onBug">,
+): Promise<Device> {
+  const { timers, crypto, env } = parts.platform;
+  const scheduler = new Scheduler(timers);
+  const suite = await webSuite(crypto);
+  const kv = trackTransactions(parts.kv, scheduler);
+  const store = new ProjectingStore(kv, suite);
+  // The released `Device` has the app's read models. Of their additions, the engine calls only this.
+  const chat: Partial<Device["models"]> = { channels: async () => new Map() };
+  const models = Object.assign(new DocumentReads(kv), chat) as Device["models"];
+  const troubles = new Troubles(env.clock);
+  return newDevice({ ...parts, kv, suite, store, models, troubles, scheduler });
+}
+
+export class DocumentsSpace extends BaseSpace {
+  readonly link: LeaderLink;
+  readonly peers: NotePeers;
+  readonly sync: Observable<SyncState>;
+  readonly summary: Observable<SpaceSummary>;
+
+  constructor(core: SpaceCore, link: LeaderLink) {
+    super(core, link, new Cell(undefined));
+    this.link = link;
+    this.peers = new NotePeers(core.device.suite, core.replica, core.nonce);
+    this.sync = syncStateOf(core, link.status, new Cell({ silent: 0 }));
+    this.summary = derived([this.name], (name) => ({ tag: core.tag, name, unread: 0 }));
+  }
+
+  override close(): void {
+    super.close();
+    this.core.close();
+  }
+}
+
+class DocumentsTab extends EngineTab<OpenSpaces<DocumentsSpace>> {
+  readonly role: DocumentsRole = new DocumentsRole(this.roleOptions);
+}
+
+export class DocumentsApp extends EngineApp<DocumentsSpace> {
+  readonly me: App["me"];
+  readonly spaces: App["spaces"];
+  readonly troubles: App["troubles"];
+  readonly unsaved: App["unsaved"];
+  protected readonly tab: DocumentsTab;
+
+  constructor(device: Device) {
+    super();
+    this.tab = new DocumentsTab(
+      device,
+      (options, tab) =>
+        new OpenSpaces({ ...options, newSpace: (core) => new DocumentsSpace(core, tab.link) }),
+    );
+    this.me = this.tab.account.me;
+    this.spaces = this.tab.held.summaries;
+    this.troubles = device.troubles.all;
+    this.unsaved = device.troubles.unsaved;
+  }
+
+  /** Opens the spaces, then joins the leader election. */
+  begin(): Promise<void> {
+    return this.tab.lifecycle.begin(() => true);
+  }
+
+  /** Runs `task` in one tab at a time, after opening the spaces that other tabs have joined. */
+  async whileJoining<Result>(task: () => Promise<Result>, signal: AbortSignal): Promise<Result> {
+    const { name, platform } = this.tab.device;
+    return platform.locks.request(`${name}/joining`, { signal }, async () => {
+      await this.tab.account.readRecords();
+      return task();
+    });
+  }
+
+  /** The user has no other devices to tell. */
+  override rename(name: string): Promise<void> {
+    return this.tab.account.called(name);
+  }
+
+  async leave(space: SpaceTag): Promise<void> {
+    await this.space(space)?.prepareToLeave();
+    return this.tab.held.part(space, "leave");
+  }
+
+  ownsDatabase(kv: Kv): Promise<boolean> {
+    return holdsReplicas(kv, this.tab.held.cores.get());
+  }
+
+  override close(): void {
+    this.tab.link.wish({ kind: "gone" });
+    super.close();
+  }
+}

@@ -1,0 +1,87 @@
+/** Implements a space's invites, members and `sync`, in Node and in browsers. */
+import { derived } from "../platform/observable.ts";
+import type { SyncState } from "../runtime/api/sync.ts";
+import { lastRebase } from "../runtime/core/rebased.ts";
+import { SkeinError } from "./errors.ts";
+import { type Lifetime, when } from "./lifetime.ts";
+import { type MemberHooks, membersFacade } from "./members.ts";
+import { linkToPage } from "./page-link.ts";
+import type { BrowserSpace } from "./browser/types.ts";
+import { unlessOriginRefused } from "./origin-check.ts";
+import type { SdkApp, SdkSpace } from "./runtime-types.ts";
+
+const inviteLifeMs = 7 * 86_400_000;
+
+type BaseFacade = Omit<BrowserSpace, "connect">;
+
+interface SpaceHooks extends MemberHooks {
+  /** Replaces the wait of `sync` for the logs with one that includes it. */
+  finishSync?(inSync: Promise<void>): Promise<void>;
+}
+
+/** `name` is a getter, so extend the result instead of spreading it. */
+export function baseSpaceFacade(
+  app: SdkApp,
+  space: SdkSpace,
+  life: Lifetime,
+  hooks: SpaceHooks = {},
+): BaseFacade {
+  const { core } = space;
+  const untilState = async (
+    test: (state: SyncState) => boolean,
+    signal: AbortSignal,
+  ): Promise<void> => {
+    const changes = derived([space.sync, core.sent, core.vector], (state) => ({ ...state }));
+    const reached = when(
+      changes,
+      (state) => state.network.kind === "refused" || test(state),
+      signal,
+    );
+    const [relay] = core.record.get().relays;
+    const { network } = await (relay === undefined || space.sync.get().network.kind === "connected"
+      ? reached
+      : unlessOriginRefused(core.device.platform, relay, reached));
+    if (network.kind !== "refused") return;
+    throw new SkeinError("refused", `${network.relay} refuses this space: ${network.reason}`);
+  };
+  const facade: BaseFacade = {
+    ...membersFacade(app, space, life, hooks),
+    id: space.tag,
+    get name() {
+      return space.name.get();
+    },
+    invite: ({ role = "editor", uses, expiresAt, page, signal } = {}) =>
+      life.run(async (ended) => {
+        const expiresMs = expiresAt?.getTime() ?? Date.now() + inviteLifeMs;
+        await life.flush();
+        await untilState(({ network }) => network.kind === "connected", ended);
+        // A folder made from a credential (exported keys) must download its log before it writes.
+        if ("isDone" in core.record.get().admission) await facade.sync({ signal });
+        const link = await space.createInvite({ role, uses, expiresMs });
+        if (link.kind === "failed") throw new SkeinError("refused", link.detail);
+        return linkToPage(link.url, page);
+      }, signal),
+    sync: ({ signal } = {}) =>
+      life.run(async (ended) => {
+        await core.ready;
+        await life.flush();
+        // The status lags behind a commit, so the log position is checked as well.
+        const head = core.head.get();
+        const inSync = untilState(
+          ({ equal, waiting, missing, coming }) =>
+            equal &&
+            waiting + missing + coming === 0 &&
+            core.sent.get().storedTo >= Math.max(head, lastRebase(core)?.to ?? 0) &&
+            !space.waitingForFirst.get(),
+          ended,
+        );
+        await (hooks.finishSync?.(inSync) ?? inSync);
+      }, signal),
+  };
+  return facade;
+}
+
+export function checkJoined({ core }: SdkSpace, method: string): void {
+  if (method !== "leave" && core.record.get().left !== undefined)
+    throw new SkeinError("not-found", "This device has left the space.");
+}

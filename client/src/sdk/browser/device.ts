@@ -1,0 +1,105 @@
+/** Opens a device's IndexedDB database, and runs the engine on it once its relay is known. */
+import type { Kv } from "@skein/shared/device/kv.ts";
+import type { Trouble } from "../../runtime/api/app.ts";
+import { pagePlatform } from "../../runtime/core/page-platform.ts";
+import { DocumentsApp, documentsDevice } from "../../runtime/compose/documents-app.ts";
+import type { RelayOrigin } from "../../transport/address.ts";
+import { SkeinError } from "../errors.ts";
+import { hostPage } from "./page.ts";
+import type { BrowserOptions } from "./types.ts";
+import { checkOrigin } from "../origin-check.ts";
+
+interface BrowserDevice {
+  readonly kv: Kv;
+  /** Only the first call counts. @param relay for new spaces. */
+  readonly start: (relay: RelayOrigin) => Promise<DocumentsApp>;
+  readonly checkRelay: (relay: RelayOrigin) => Promise<void>;
+  readonly close: () => Promise<void>;
+}
+
+export async function openBrowserDevice(options: BrowserOptions): Promise<BrowserDevice> {
+  const { data, relayOnly, onError = console.error } = options;
+  // The app's names have no colon. Lock names append to this one after a slash.
+  const name = `skein:${encodeURIComponent(data.toWellFormed())}`;
+  const page = hostPage();
+  const ofPage = pagePlatform(page);
+  let app: DocumentsApp | undefined;
+  let starting: Promise<DocumentsApp> | undefined;
+  let isClosed = false;
+  const opening = await ofPage.openKv({
+    name,
+    onEnd: (end) => app?.databaseEnded(end),
+    onLost: (reopened) => app?.databaseLost(reopened),
+    isIntact: async (kv) => app?.ownsDatabase(kv) ?? true,
+    onBlocked: () => {},
+  });
+  if (opening.kind !== "open")
+    throw new SkeinError("storage", `IndexedDB cannot open "${name}": ${opening.detail}`);
+  const { kv } = opening;
+  // A page in the back/forward cache has released its database and missed the other tabs' messages.
+  const stopReloading = page.onRestored.on(() => location.reload());
+  const onBug = (error: unknown): void => {
+    // Closing interrupts background reads by closing the database under them.
+    if (!isClosed) queueMicrotask(() => onError(error));
+  };
+
+  const start = async (relay: RelayOrigin): Promise<DocumentsApp> => {
+    const platform = {
+      ...ofPage,
+      origin: relay,
+      replica: undefined,
+      // It shows no chat, so the ticks of messages must not wait for it. Documents ignore this trait.
+      traits: ["send-only" as const],
+      // A program that passes a DocHandle has initialised its Automerge.
+      loadAutomerge: async (): Promise<void> => {},
+      loadNotifications: undefined,
+    };
+    app = new DocumentsApp(await documentsDevice({ name, platform, kv, relay, onBug }));
+    reportProblems(app, onBug);
+    if (relayOnly !== undefined) await app.setRelayOnly(relayOnly);
+    await app.begin();
+    checkOrigin(platform, relay).catch(onBug);
+    return app;
+  };
+
+  return {
+    kv,
+    start: (relay) => (starting ??= start(relay)),
+    checkRelay: (relay) => checkOrigin(ofPage, relay),
+    async close() {
+      await Promise.allSettled([starting]);
+      isClosed = true;
+      stopReloading();
+      (app ?? kv).close();
+    },
+  };
+}
+
+/** Reports each problem once, for as long as it lasts. */
+function reportProblems({ troubles }: DocumentsApp, report: (error: SkeinError) => void): void {
+  let reported = new Set<string>();
+  troubles.subscribe(() => {
+    const errors = troubles.get().flatMap((trouble) => errorOf(trouble) ?? []);
+    const byMessage = new Map(errors.map((error) => [error.message, error]));
+    for (const [message, error] of byMessage) if (!reported.has(message)) report(error);
+    reported = new Set(byMessage.keys());
+  });
+}
+
+const storageProblems: Partial<Record<Trouble["kind"], string>> = {
+  "storage full": "The browser's storage is full.",
+  "storage evicted": "The browser has erased this device's database.",
+  "update needed": "A newer version of Skein uses this database. Reload the page.",
+};
+
+function errorOf(trouble: Trouble): SkeinError | undefined {
+  if (trouble.kind === "token needed")
+    return new SkeinError("refused", `${trouble.relay} accepts new spaces only with a \`token\`.`);
+  if (trouble.kind === "fork" && trouble.isStranded === true)
+    return new SkeinError("refused", "This database is a copy that is too old to send changes.");
+  const message =
+    trouble.kind === "storage failed"
+      ? `IndexedDB failed: ${trouble.detail}`
+      : storageProblems[trouble.kind];
+  return message === undefined ? undefined : new SkeinError("storage", message);
+}

@@ -1,0 +1,44 @@
+/** Checks the page's environment, and builds the objects that `skein/browser` returns. */
+import { baseSpaceFacade, checkJoined } from "../base-space.ts";
+import { baseDeviceSignatures, baseSpaceSignatures, checkOptions, withChecks } from "../checks.ts";
+import { deviceFacade, givenRelay } from "../device-facade.ts";
+import { documentsFacade } from "../documents.ts";
+import { SkeinError } from "../errors.ts";
+import { Lifetime } from "../lifetime.ts";
+import { openBrowserDevice } from "./device.ts";
+import type { DocumentsApp, DocumentsSpace } from "../../runtime/compose/documents-app.ts";
+import type { BrowserOptions, BrowserSkein, BrowserSpace } from "./types.ts";
+
+export async function openInBrowser(unchecked: BrowserOptions): Promise<BrowserSkein> {
+  const options = checkOptions(unchecked, "a name for the database");
+  const relay = givenRelay(options.relay);
+  checkEnvironment();
+  const device = await openBrowserDevice(options);
+  const life = new Lifetime();
+  const facade = await deviceFacade<DocumentsSpace, DocumentsApp, BrowserSpace>({
+    ...device,
+    options,
+    relay,
+    life,
+    defaultName: "Anonymous",
+    facadeOf: (app, space) => spaceFacade(app, space, life),
+    whileJoining: (app, task, signal) => app.whileJoining(task, signal),
+  });
+  return withChecks(facade, baseDeviceSignatures);
+}
+
+function spaceFacade(app: DocumentsApp, space: DocumentsSpace, life: Lifetime): BrowserSpace {
+  const facade = Object.assign(baseSpaceFacade(app, space, life), documentsFacade(space, life));
+  return withChecks(facade, baseSpaceSignatures, (method) => checkJoined(space, method));
+}
+
+function checkEnvironment(): void {
+  let missing: string | undefined;
+  if (typeof document === "undefined")
+    missing = 'a web page. Call openSkein after the page has loaded, or import "skein" in Node';
+  else if (!globalThis.isSecureContext)
+    missing = "a secure context. Serve the page over HTTPS or from localhost";
+  else if (!globalThis.indexedDB) missing = "IndexedDB, which this browser has turned off";
+  else if (!navigator.locks) missing = "Web Locks, which this browser lacks";
+  if (missing !== undefined) throw new SkeinError("unsupported", `skein/browser needs ${missing}.`);
+}
