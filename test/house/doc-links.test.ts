@@ -81,3 +81,8 @@ it("reports missing files and anchors, and ignores code", () => {
     ["b.md", "../b.md#comment", "#top", "none.png", "gone.md"].map((url) => `x/a.md: ${url}`),
   );
 });
+
+it.each(["index.html", "main.js"])("the editors page quotes the tested example's %s", (file) => {
+  const example = readFileSync(join(root, "test/examples/codemirror", file), "utf8");
+  expect(pages.get("docs/editors.md")).toContain(example);
+});

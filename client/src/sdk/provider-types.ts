@@ -7,7 +7,7 @@ import type { WaitOptions } from "./types.ts";
 /** The members of automerge-repo's `DocHandle` that a provider uses. */
 export interface AutomergeHandle {
   doc(): unknown;
-  update(change: (doc: never) => unknown): void;
+  update(change: (doc: unknown) => never): void;
   whenReady(): Promise<unknown>;
   on(event: "heads-changed", listener: () => void): unknown;
   off(event: "heads-changed", listener: () => void): unknown;

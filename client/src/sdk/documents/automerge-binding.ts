@@ -25,10 +25,10 @@ export class AutomergeBinding implements Binding {
   apply(updates: readonly Uint8Array[]): readonly Uint8Array[] {
     const valid = this.#acceptValid(updates.filter(isDecodable));
     try {
-      this.#handle.update((doc: Doc) => {
-        const updated = Automerge.loadIncremental(doc, concatenate(valid));
+      this.#handle.update((doc) => {
+        const updated = Automerge.loadIncremental(doc as Doc, concatenate(valid));
         this.#appliedHeads = Automerge.getHeads(updated).join();
-        return updated;
+        return updated as never;
       });
     } catch (error) {
       this.#context.onListenerError(error);

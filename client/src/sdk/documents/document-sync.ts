@@ -104,9 +104,9 @@ export class DocumentSync {
   }
 
   async close(): Promise<void> {
-    const isLoading = this.#options.state.get() === "loading";
+    if (this.#options.state.get() === "loading") void this.#enqueue(() => this.#takeEdits());
     this.saveBeforePause();
-    await this.#enqueue(() => (isLoading ? this.#takeEdits() : this.#compact()));
+    await this.#enqueue(() => this.#compact());
     this.#isClosed = true;
     for (const cleanup of this.#cleanups) cleanup();
     this.#throttle.cancel();
