@@ -14,6 +14,8 @@ import { stores } from "./stores.ts";
 
 /** The tail length at which compaction is due. Loading more updates causes a noticeable delay. */
 const tailUpdatesMax = 500;
+/** Compaction is also due once a tail has this size, and that of the snapshot before it. */
+export const tailBytesMax = 131_072;
 
 /** A catalog change (`0x20`) or note update (`0x40`), with the inputs of its CRDT peer id. */
 export interface TailUpdate extends Stamp {
@@ -67,6 +69,8 @@ export interface DocumentRow {
   readonly newest: number;
   /** As in `TailLength`. */
   readonly changedMs?: number;
+  /** Set if the last compaction left more than `tailBytesMax`. */
+  readonly snapshotBytes?: number;
 }
 
 /** What a row of `tails` holds. Its key has the number of the first update. */
@@ -140,7 +144,9 @@ export async function replaceTail(
   }
   const snapshot: Snapshot = { bytes, upTo, vector };
   tx.put(stores.snapshots, [space, document], snapshot);
-  const after: DocumentRow = { ...row, snapshot: upTo, bytes: left, newest };
+  const { snapshotBytes: _, ...unchanged } = row;
+  const size = bytes.length > tailBytesMax && { snapshotBytes: bytes.length };
+  const after: DocumentRow = { ...unchanged, ...size, snapshot: upTo, bytes: left, newest };
   tx.put(stores.documents, [space, document], after);
   return true;
 }
@@ -183,10 +189,10 @@ export async function tailLengths(tx: Reading, space: SpaceTag): Promise<TailLen
   const rows = await tx.range(stores.documents, beginningWith(space));
   return Promise.all(
     rows.map(async ({ key, value }) => {
-      const { last, snapshot, bytes, changedMs } = value as DocumentRow;
+      const { last, snapshot, bytes, changedMs, snapshotBytes } = value as DocumentRow;
       const document = partOf<DocumentId>(key, 1);
       const updates = last - snapshot;
-      const isLong = updates >= tailUpdatesMax;
+      const isLong = updates >= tailUpdatesMax || bytes >= (snapshotBytes ?? tailBytesMax);
       const wantsSnapshot = isLong && !(await isEnginePending(tx, space, document));
       return { document, updates, bytes, upTo: last, changedMs, wantsSnapshot };
     }),

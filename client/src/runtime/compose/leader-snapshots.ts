@@ -10,6 +10,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { kindOf } from "../core/space-kind.ts";
 import { LeaderHistories } from "../history/leader-pasts.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
+import { hasCarriers } from "../notes/has-carriers.ts";
 import { EngineSnapshots, type EngineSnapshotsOptions } from "../spaces/engine-snapshots.ts";
 
 /** @public */
@@ -38,6 +39,7 @@ export class LeaderSnapshots extends EngineSnapshots {
     super(options, {
       Coordinator: SnapshotKeeper,
       engines: () => enginesOf(core),
+      hasDocuments: () => hasCarriers(core),
       firstChannel: () =>
         device.platform.page.visible.get() && kindOf(core) === "workspace"
           ? core.documents.general

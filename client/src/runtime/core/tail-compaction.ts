@@ -3,18 +3,22 @@
  * grows long, the leader tab replaces it with a snapshot, one document at a time. The logs are not
  * changed. Another tab that has the document open merges the snapshot on its next read.
  */
-import type { Snapshot } from "@skein/shared/device/tail-rows.ts";
+import { type Snapshot, tailBytesMax } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { schedulerOf } from "./device.ts";
 import type { SpaceCore } from "./space-core.ts";
+import { addUpkeep, onUpdateBytes } from "./upkeep.ts";
 
 const firstAfterMs = 10_000;
 const intervalMs = 60_000;
+const soonMs = 500;
 
 export interface TailCompaction {
   readonly core: SpaceCore;
   readonly leaderEpoch: number;
   readonly onFenced: () => void;
+  /** Connected documents are also compacted soon after they grow, and before a program closes. */
+  readonly hasDocuments: () => Promise<boolean>;
   /** Undefined leaves the document for a later run. */
   readonly snapshotOf: (
     document: DocumentId,
@@ -24,22 +28,37 @@ export interface TailCompaction {
 
 /** Returns a function that stops compaction. */
 export function startCompaction(options: TailCompaction): () => void {
-  const { device, tag } = options.core;
-  const timer = schedulerOf(device).timer();
+  const { core, hasDocuments } = options;
+  const { device, tag } = core;
+  const [timer, soon] = [schedulerOf(device).timer(), schedulerOf(device).timer()];
   let isStopped = false;
+  let running: Promise<unknown> = Promise.resolve();
+  /** Undefined until the first update, because a tail may have grown over many short visits. */
+  let addedBytes: number | undefined;
+  const run = (): Promise<unknown> =>
+    (running = running
+      .then(() => (isStopped ? [] : compactTails(options, () => isStopped)))
+      .catch((error: unknown) => device.troubles.storage(`compaction ${tag}`, error)));
+  const runEarly = async (): Promise<unknown> =>
+    addedBytes !== undefined && (await hasDocuments().catch(() => false)) && run();
   const schedule = (afterMs: number): void => {
-    timer.start(afterMs, () => {
-      compactTails(options, () => isStopped)
-        .catch((error: unknown) => device.troubles.storage(`compaction ${tag}`, error))
-        .finally(() => {
-          if (!isStopped) schedule(intervalMs);
-        });
-    });
+    if (!isStopped) timer.start(afterMs, () => void run().then(() => schedule(intervalMs)));
   };
   schedule(firstAfterMs);
+  const stops = [
+    addUpkeep(core, runEarly),
+    onUpdateBytes(core, (bytes) => {
+      addedBytes = (addedBytes ?? tailBytesMax) + bytes;
+      if (addedBytes < tailBytesMax || soon.isSet) return;
+      addedBytes = 0;
+      soon.start(soonMs, () => void runEarly());
+    }),
+  ];
   return () => {
     isStopped = true;
     timer.cancel();
+    soon.cancel();
+    for (const stop of stops) stop();
     device.troubles.storage(`compaction ${tag}`, undefined);
   };
 }

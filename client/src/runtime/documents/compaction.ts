@@ -17,5 +17,6 @@ export function compactDocuments(
     const state = advanceYjs(device.suite, document, snapshot?.bytes, updates);
     return state && { bytes: state.bytes, upTo };
   };
-  return { close: startCompaction({ core, leaderEpoch, onFenced, snapshotOf }) };
+  const hasDocuments = async (): Promise<boolean> => true;
+  return { close: startCompaction({ core, leaderEpoch, onFenced, snapshotOf, hasDocuments }) };
 }

@@ -7,6 +7,7 @@ import { advanceYjs } from "@skein/shared/device/snapshot/yjs-state.ts";
 import { hasOnlyDocuments } from "../core/only-documents.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SnapshotContent } from "../spaces/engine-snapshots.ts";
+import { reclaimSnapshots } from "./reclaim-snapshots.ts";
 
 export function documentSnapshots(core: SpaceCore): SnapshotContent {
   const { catalog } = core.documents;
@@ -19,6 +20,8 @@ export function documentSnapshots(core: SpaceCore): SnapshotContent {
           ? undefined
           : advanceYjs(core.device.suite, document, snapshot, updates),
     }),
+    hasDocuments: () => hasOnlyDocuments(core),
+    reclaim: (relay) => reclaimSnapshots(core, relay),
     canReplay: () => hasOnlyDocuments(core),
     // An owner prunes only what its own snapshot covers, which here is never a disappearing message.
     limitPruning: async (_, pruning) => pruning,

@@ -340,7 +340,7 @@ export class SpaceFiles implements SpaceFilesApi {
   }
 
   async relayUsage(): Promise<RelayUsage> {
-    const { relayStorage } = await import("./relay-storage.ts");
+    const { relayStorage } = await import("../relays/relay-storage.ts");
     return (await relayStorage(this.#core)).usage();
   }
 

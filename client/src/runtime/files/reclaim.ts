@@ -6,7 +6,6 @@
 import { fileKind, fileOf, objectsOf } from "@skein/shared/chat/file.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { openHeld } from "@skein/shared/device/opening.ts";
-import { namesOf, RegisterValues } from "@skein/shared/device/register-board.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
@@ -16,10 +15,10 @@ import { hasBase, hasOutlived, readBackfillState } from "../backfill/backfill-st
 import { longestLifetimeDays } from "../catalog/longest-lifetime.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { setHasRelayBlobs } from "./relay-blobs-flag.ts";
-import { relayStorage } from "./relay-storage.ts";
+import { relayStorage } from "../relays/relay-storage.ts";
+import { publishedIn } from "../relays/renew-snapshots.ts";
 import { renewPublished } from "./renew-published.ts";
 
-const topics = [{ kind: "snapshot" }, { kind: "past" }] as const;
 const readBytesMax = 262_144;
 
 /**
@@ -31,7 +30,7 @@ export async function reclaim(
   session: Session,
   fileChunks: () => Promise<readonly BlobId[] | undefined>,
 ): Promise<boolean> {
-  const { device, tag, keyring } = core;
+  const { device, tag } = core;
   const { store, models, kv } = device;
   const startedMs = Math.floor(device.env.clock.now());
   const relay = await relayStorage(core);
@@ -54,12 +53,9 @@ export async function reclaim(
   // A snapshot or a fork may have replaced the rows while they were read.
   if (graceMs === undefined || (await store.applied(tag)).version !== version) return false;
 
-  const names = (await namesOf(keyring, topics)).map(([name]) => name);
-  const board = new RegisterValues(keyring);
-  await board.know(topics);
-  for (const register of registers) {
-    if (names.includes(register.name) && !(await board.take(register))) return false;
-  }
+  const published = await publishedIn(core, registers);
+  if (published === undefined) return false;
+  const { board, names } = published;
   if (!(await renewPublished(core, board, session, relay))) return false;
   if ((await relay.renew([...applied, ...unapplied])) === "unreachable") return false;
   // A relay that restarted may be a backup from before these renewals.

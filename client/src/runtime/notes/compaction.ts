@@ -3,8 +3,9 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { compactTails, startCompaction, type TailCompaction } from "../core/tail-compaction.ts";
+import { hasCarriers } from "./has-carriers.ts";
 
-export interface CompactionOptions extends Omit<TailCompaction, "snapshotOf"> {
+export interface CompactionOptions extends Omit<TailCompaction, "snapshotOf" | "hasDocuments"> {
   readonly catalog: SpaceCatalog;
   /** How far the user has read in a note. */
   readonly readMark: (note: DocumentId) => VersionVector;
@@ -27,6 +28,7 @@ function withSnapshots(options: CompactionOptions): TailCompaction {
   const { core, catalog, readMark } = options;
   return {
     ...options,
+    hasDocuments: () => hasCarriers(core),
     async snapshotOf(document, shouldStop) {
       if (document === core.documents.catalog) return catalog.snapshot();
       if (core.rules.deletions.erased.get().has(document)) return undefined;

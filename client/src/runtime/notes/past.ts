@@ -29,6 +29,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { Authorship, type Written } from "../../model/history/authorship.ts";
 import { continues, joined, type Sitting, sittingsOf } from "../../model/history/sittings.ts";
 import { thinned } from "../../model/history/thinning.ts";
+import { isCarrier } from "./carriers.ts";
 
 /** The part of a space that the history needs. */
 export interface NotesHolder extends Pick<
@@ -159,6 +160,10 @@ export async function readNoteHistory(
   for (; at < state.updates.length; at++) {
     const update = state.updates[at];
     if (update !== undefined) player.play(update);
+  }
+  if (player.isCarrier) {
+    player.close();
+    return { versions: [], replaced: undefined, newest, moved };
   }
   const authors = await writersOf(core, note, player.clients, state.updates);
   const movedNow = player.moved;
@@ -354,6 +359,10 @@ class UpdateReplayer {
 
   get moved(): readonly MovedTextRange[] {
     return this.#authorship.movedIn(noteContent(this.#session.doc));
+  }
+
+  get isCarrier(): boolean {
+    return isCarrier(this.#session.doc);
   }
 
   get clocks(): Uint8Array {

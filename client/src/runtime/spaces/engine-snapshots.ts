@@ -10,6 +10,10 @@ import type {
   KeptReplica,
   SnapshotCoordinator,
 } from "@skein/shared/device/snapshot/coordinator.ts";
+import type {
+  DocumentPorts,
+  DocumentShare,
+} from "@skein/shared/device/snapshot/document-history.ts";
 import { type MemberOf, offersOf } from "@skein/shared/device/snapshot/notice.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { SnapshotStore } from "@skein/shared/device/snapshot/shelf.ts";
@@ -29,6 +33,13 @@ import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SnapshotFacts } from "../core/status.ts";
 import { applyRebase } from "../core/rebased.ts";
+import { schedulerOf } from "../core/device.ts";
+import { hasOnlyDocuments } from "../core/only-documents.ts";
+import { kindOf } from "../core/space-kind.ts";
+import { addUpkeep, onUpdateBytes, upkeepMsMax } from "../core/upkeep.ts";
+
+const finishPollMs = 10;
+const appliedWithinMs = 1_000;
 
 export interface EngineSnapshotsOptions {
   readonly core: SpaceCore;
@@ -64,6 +75,10 @@ export interface SnapshotContent extends Pick<KeeperHost, ContentHooks> {
   readonly Coordinator: new (options: KeeperOptions) => SnapshotCoordinator;
   /** Excludes the entries that relays must keep. Undefined postpones the pruning. */
   limitPruning(relays: readonly Session[], pruning: Pruning): Promise<Pruning | undefined>;
+  /** Whether the space has connected documents, whose snapshots follow bytes as well as entries. */
+  hasDocuments?(): Promise<boolean>;
+  /** Frees the relay's storage of replaced snapshots, unless another service does. */
+  reclaim?(relay: Session): Promise<void>;
   /** Whether content that the installed snapshot omits is still being fetched. */
   isPending?(): boolean;
   onArrived?(): void;
@@ -81,6 +96,7 @@ export class EngineSnapshots {
   readonly #pendingParts = new Cell(0);
   readonly #disputed = new Set<ReplicaId>();
   #arrived: SnapshotFacts["arrived"];
+  #hasUpdates = false;
   #writtenAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: EngineSnapshotsOptions, content: SnapshotContent) {
@@ -111,6 +127,7 @@ export class EngineSnapshots {
       sealer: core.sealer,
       ownStoredTo: core.sent.get().storedTo,
       policy,
+      ...(kindOf(core) === "workspace" && { documents: this.#documentPorts() }),
       host: {
         ...content,
         isIdle: () => env.clock.now() >= this.idleAtMs(),
@@ -151,6 +168,11 @@ export class EngineSnapshots {
       // erased.
       core.onFilled.on(() => this.keeper.onErased()),
       this.#pendingParts.subscribe(onChanged),
+      onUpdateBytes(core, (bytes) => {
+        this.#hasUpdates = true;
+        this.keeper.onUpdates(bytes);
+      }),
+      addUpkeep(core, () => this.#finish().catch((error: unknown) => this.keeper.onFailed(error))),
     );
   }
 
@@ -189,6 +211,44 @@ export class EngineSnapshots {
   close(): void {
     for (const undo of this.#unsubscribers) undo();
     this.keeper.close();
+  }
+
+  #documentPorts(): DocumentPorts {
+    const { core, replica } = this.#options;
+    return {
+      exchange: replica.exchange,
+      share: () => this.#documentShare(),
+      relayKeepsSnapshots: async () => {
+        if (core.record.get().relays.length > 1) return false;
+        const loaded = await import("../relays/relay-storage.ts").catch(() => undefined);
+        const usage = await (await loaded?.relayStorage(core))?.usage();
+        return typeof usage === "object" && usage.idleFileDays === null;
+      },
+      trim: async (bases) => {
+        for (const { head } of await core.device.store.begin(core.tag, bases))
+          replica.exchange.began(head);
+      },
+      reclaim: async (relay) => this.#content.reclaim?.(relay),
+    };
+  }
+
+  async #documentShare(): Promise<DocumentShare> {
+    const isOnly = await hasOnlyDocuments(this.#options.core);
+    // Looking among the notes would slow down every start.
+    if (!(isOnly || this.#hasUpdates) || !(await this.#content.hasDocuments?.())) return "none";
+    return isOnly ? "only" : "some";
+  }
+
+  /** Resolves once the due jobs are done, and their notice is stored and on its way. */
+  async #finish(): Promise<void> {
+    const { core, desk, replica } = this.#options;
+    if (kindOf(core) !== "workspace" || (await this.#documentShare()) === "none") return;
+    await core.untilApplied(core.head.get(), appliedWithinMs);
+    const isAnnounced = (): boolean =>
+      core.board.notices.get(core.replica)?.published?.entries === desk.notice.published?.entries;
+    const isDone = (): boolean =>
+      replica.exchange.sessions.size === 0 || (!this.keeper.hurry() && isAnnounced());
+    await schedulerOf(core.device).poll(finishPollMs, isDone, upkeepMsMax);
   }
 
   async #orderPruning(

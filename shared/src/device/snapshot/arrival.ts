@@ -29,7 +29,7 @@ import type { Session } from "../../sync/session.ts";
 import type { RegisterValues } from "../register-board.ts";
 import type { Application } from "../store.ts";
 import { type Manifest, type ManifestLog, vectorOf } from "./manifest.ts";
-import { type MemberOf, type Offer, offerKey, offersOf } from "./notice.ts";
+import { type MemberOf, type Offer, offerKey, offersLargeHistory, offersOf } from "./notice.ts";
 import type { SnapshotPolicy } from "./policy.ts";
 import type { SnapshotSource } from "./source.ts";
 import { isBranchOf, ambiguousLogs } from "./unplaced.ts";
@@ -245,15 +245,17 @@ export class SnapshotBootstrap {
     const toFetch = Math.max(...lists.map((each) => this.#toFetch(each)));
     // Relays may depend on this device for each other's entries, which a snapshot does not contain.
     const linksRelays = [...(host.sessions ?? [])].filter(({ withRelay }) => withRelay).length > 1;
-    if (!needsSnapshot && !this.#isPartial && (toFetch < policy.worthEntries || linksRelays)) {
-      this.#options.host.wantSnapshot(false);
-      return this.#finishDeciding();
-    }
     // Wait for our own notice too. It may predate a restore, and a request would overwrite it.
     const expected = lists.flatMap((each) => [...each.notices]);
     const hasAllNotices =
       lists.every(({ noticesComplete }) => noticesComplete) &&
       expected.every(([replica, number]) => board.hasNotice(replica, number));
+    const isWorthIt =
+      toFetch >= policy.worthEntries || (toFetch > 0 && this.#mayBeLarge(hasAllNotices));
+    if (!needsSnapshot && !this.#isPartial && (!isWorthIt || linksRelays)) {
+      this.#options.host.wantSnapshot(false);
+      return this.#finishDeciding();
+    }
     if (!hasAllNotices && now < this.#deadlineMs) return;
     // Treat unknown authors as members for now, since the snapshot's record may include them.
     const offer = this.#best(
@@ -272,6 +274,14 @@ export class SnapshotBootstrap {
     // No snapshot is usable, so fetch whatever entries peers still have.
     this.#options.host.wantSnapshot(needsSnapshot || this.#isPartial);
     this.#finishDeciding();
+  }
+
+  /** Whether a new device should expect large entries. Heads do not state sizes, so notices do. */
+  #mayBeLarge(hasAllNotices: boolean): boolean {
+    const { policy, board, host } = this.#options;
+    if (policy.publishBytes === undefined || host.ownStoredTo > 0 || this.#knowsOthers())
+      return false;
+    return !hasAllNotices || [...board.notices.values()].some(offersLargeHistory);
   }
 
   /** Whether only devices are connected. A relay would always list its logs. */

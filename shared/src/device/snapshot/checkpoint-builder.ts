@@ -30,7 +30,7 @@ import type { BlobId, DocumentId, EpochId, MemberId, ReplicaId } from "../../id/
 import { type Branch, ifBranch, signerOf } from "../../log/branch.ts";
 import { chainHashes, zeroHash } from "../../log/chain.ts";
 import { DamagedEntries } from "../../log/damage.ts";
-import { lastSeq, type Run } from "../../log/entry.ts";
+import { bodyBytes, lastSeq, type Run } from "../../log/entry.ts";
 import type { LogHead } from "../../log/store.ts";
 import { parentOf } from "../branch-parent.ts";
 import { type DeliveredEntry, Delivery, type OpenedEntry, readyOf } from "../delivery.ts";
@@ -185,6 +185,8 @@ export type Advance =
 
 /** The bytes read at a time. One such run per log may wait in memory. */
 const runBytes = 65_536;
+/** A step also ends once it has read this much, because entries can be large. */
+const stepBytes = 16 * 1_048_576;
 
 /**
  * Replays at most `entriesMax` entries after `base` (undefined: from the start), up to `target`. It
@@ -229,6 +231,7 @@ class Step {
   /** Hash of the newest entry that was read, by log. */
   readonly #hashes = new Map<ReplicaId, Uint8Array>();
   readonly #stuck = new Map<ReplicaId, StuckLog["because"]>();
+  #readBytes = 0;
 
   constructor(ports: CheckpointPorts, base: Manifest | undefined, rules?: CheckpointRules) {
     this.#ports = ports;
@@ -283,6 +286,7 @@ class Step {
         delivered.push(...now);
         if (delivered.length >= entriesMax) break;
       }
+      if (delivered.length > 0 && this.#readBytes >= stepBytes) break;
     }
     return delivered;
   }
@@ -303,6 +307,7 @@ class Step {
     if (read === undefined) return false;
     const { run, previous } = read;
     const entries = run.entries.slice(0, last - first + 1);
+    this.#readBytes += bodyBytes(run);
     const { keyring, gate } = this.#ports;
     const hashes = chainHashes(keyring.suite, keyring.space, run, previous);
     if (head?.to === lastSeq(run) && !equalBytes(head.hash, hashes.at(-1) ?? zeroHash)) {

@@ -27,6 +27,7 @@ import type { Application, AppliedState, DeviceStore } from "../store.ts";
 import { SnapshotBootstrap, type SnapshotBootstrapHost } from "./arrival.ts";
 import type { CutLimits } from "./channel-format.ts";
 import type { CheckpointPorts, CheckpointRules, SnapshotEngines } from "./checkpoint-builder.ts";
+import type { DocumentPorts } from "./document-history.ts";
 import type { DoneErasure, ErasedDocuments } from "./erasures.ts";
 import { PendingPartQueue } from "./filling.ts";
 import type { Installation } from "./installation.ts";
@@ -123,6 +124,8 @@ export interface KeeperOptions {
   readonly cutLimits?: CutLimits;
   /** What snapshots do with an application's operations. CRDT documents need none. */
   readonly rules?: CheckpointRules & RebaseRules;
+  /** Without them, snapshots follow entry counts alone. */
+  readonly documents?: DocumentPorts;
   readonly host: KeeperHost;
 }
 
@@ -159,7 +162,14 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
     });
     const common = { env, self, board, source, policy, rules: options.rules, host: this };
     this.#bootstrap = new SnapshotBootstrap({ ...common, noticeName, isPartial });
-    this.#maintenance = new SnapshotMaintenance({ ...common, suite, space, desk, shelf });
+    this.#maintenance = new SnapshotMaintenance({
+      ...common,
+      suite,
+      space,
+      desk,
+      shelf,
+      documents: options.documents,
+    });
     this.#installer = new OfferInstaller(options, this, parts, this.#pendingParts);
     this.#foundations = new Foundations(options, this, source, parts, this.#bootstrap);
     // A peer that still has the pruned entries would keep as a branch what is about to be rebased.
@@ -187,7 +197,7 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
   /** Called when a snapshot notice has arrived. */
   onNotice(): void {
     this.#bootstrap.onNotice();
-    this.#maintenance.look();
+    this.#maintenance.onNotice();
     this.#options.host.onChanged();
   }
 
@@ -204,6 +214,16 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
   onInvited(): void {
     this.#maintenance.skipPublishDelay();
     this.#options.host.onChanged();
+  }
+
+  /** Called with the size of the Yjs updates that were applied. */
+  onUpdates(bytes: number): void {
+    if (this.#maintenance.onUpdates(bytes)) this.#options.host.onChanged();
+  }
+
+  /** Starts a job that connected documents have made due, without its delay. False if none is left. */
+  hurry(): boolean {
+    return this.phase === "settled" && this.#maintenance.hurry();
   }
 
   renewOffered(relay: Session): Promise<boolean> {

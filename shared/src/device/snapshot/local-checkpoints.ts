@@ -82,8 +82,13 @@ export class LocalCheckpoints {
   /**
    * Replays towards `target`, from the local checkpoint if that is older, or else from the first
    * entry. The result may fall short of `target`. Undefined if neither is possible.
+   * @param mayRestart whether to replay from the first entry although a checkpoint exists.
    */
-  async reach(target: VersionVector, isOnFaith: boolean): Promise<Manifest | undefined> {
+  async reach(
+    target: VersionVector,
+    isOnFaith: boolean,
+    mayRestart = true,
+  ): Promise<Manifest | undefined> {
     const { host, policy } = this.#options;
     const base = await this.base();
     if (base !== undefined) {
@@ -92,6 +97,7 @@ export class LocalCheckpoints {
       if (dominates(target, from) && !isAtTarget) return this.replay(base, target);
       // A device cannot confirm the snapshot that it installed, but can compare others with it.
       if (isAtTarget && isOnFaith) return base;
+      if (!mayRestart) return isAtTarget ? base : undefined;
     }
     const ports = await host.checkpointPorts();
     const isWhole = (await ports.log.heads()).every(

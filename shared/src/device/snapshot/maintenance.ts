@@ -10,8 +10,8 @@
  *    its chunks before the notice that offers it is sent.
  * 2. A device confirms only what it has replayed itself, from the first entry or from a snapshot
  *    that more than one member vouches for.
- * 3. A prune order cites only its author's own snapshot, confirmed by another device and refused by
- *    none.
+ * 3. A prune order cites only its author's own snapshot, refused by no device. Another device has
+ *    confirmed it, unless the space has only connected documents and the author holds every entry.
  */
 import { entriesWithin, type VersionVector } from "../../clock/version-vector.ts";
 import { objectKeyBytes, sealObject } from "../../crypto/sealed-object.ts";
@@ -32,12 +32,21 @@ import {
   manifestBytesMax,
   vectorOf,
 } from "./manifest.ts";
-import { type MemberOf, type Offer, offersOf, type SnapshotNotice } from "./notice.ts";
+import {
+  largeHistoryMark,
+  type MemberOf,
+  type Offer,
+  offersOf,
+  type SnapshotNotice,
+  withVerdict,
+} from "./notice.ts";
 import type { SnapshotPolicy } from "./policy.ts";
 import type { HeldSnapshot, SnapshotStore } from "./shelf.ts";
 import type { SnapshotSource } from "./source.ts";
 import { LocalCheckpoints } from "./local-checkpoints.ts";
 import { Witnessing } from "./witnessing.ts";
+import { DocumentHistory, type DocumentPorts } from "./document-history.ts";
+import { trimLogs, trimmable, type TrimmingOptions } from "./log-trimming.ts";
 import { Leases } from "./leases.ts";
 import { StaleSnapshots } from "./stale-snapshots.ts";
 
@@ -85,16 +94,21 @@ export interface SnapshotMaintenanceOptions {
   readonly source: SnapshotSource;
   readonly policy: SnapshotPolicy;
   readonly rules?: CheckpointRules | undefined;
+  readonly documents?: DocumentPorts | undefined;
   readonly host: SnapshotMaintenanceHost;
 }
 
-type Job = "check" | "publish" | "witness" | "renew" | "order";
+type Job = "measure" | "check" | "publish" | "witness" | "renew" | "order" | "trim" | "reclaim";
 
 export class SnapshotMaintenance {
   readonly #options: SnapshotMaintenanceOptions;
   #closed = false;
   #busy = false;
   #canReplay = true;
+  /** Someone was invited, so a due snapshot does not wait for the device to be idle. */
+  #isInvited = false;
+  /** Set by each renewal: once per connection, and daily. */
+  #mayReclaim = false;
   /**
    * When each job may start, chosen at random once it is due. Jobs back off separately, so a full
    * relay does not block witnessing.
@@ -102,8 +116,15 @@ export class SnapshotMaintenance {
   readonly #atMs = new Map<Job, number>();
   #checkAtMs = Number.NEGATIVE_INFINITY;
   #publishedAtMs = Number.NEGATIVE_INFINITY;
+  #publishedEntries = 0;
   /** The number of entries that the last prune order covered. */
   #orderedTo = 0;
+  /** The offer for which an early order was last considered. */
+  #consideredEarly: string | undefined;
+  /** Jobs whose last attempt failed. They are not hurried. */
+  readonly #failed = new Set<Job>();
+  readonly #history: DocumentHistory;
+  readonly #trimming: TrimmingOptions;
   readonly #checkpoints: LocalCheckpoints;
   readonly #witnessing: Witnessing;
   readonly #leases: Leases;
@@ -114,9 +135,12 @@ export class SnapshotMaintenance {
     const common = { ...options, isClosed: () => this.#closed, offers: () => this.#offers() };
     const checkpoints = new LocalCheckpoints(common);
     this.#checkpoints = checkpoints;
+    this.#history = new DocumentHistory(options);
+    this.#trimming = { ...common, checkpoints, connected: () => this.#connected() };
     this.#witnessing = new Witnessing({
       ...common,
       checkpoints,
+      hasOnlyDocuments: () => this.#history.share === "only",
       notices: () => this.#notices(),
       retryAtMs: () => this.#retryAtMs(slowRetryFactor),
     });
@@ -144,10 +168,34 @@ export class SnapshotMaintenance {
     this.look();
   }
 
-  /** Publishes a snapshot that is due as soon as the device is idle. */
+  /** Publishes a snapshot that is due now, for someone who was invited. */
   skipPublishDelay(): void {
+    this.#isInvited = true;
     this.#atMs.set("publish", this.#options.env.clock.now());
     this.look();
+  }
+
+  onNotice(): void {
+    this.#history.onOffersChanged();
+    this.look();
+  }
+
+  /** Returns whether the wake time has changed. */
+  onUpdates(bytes: number): boolean {
+    const wasDue = this.#history.needsMeasuring;
+    this.#history.onUpdates(bytes);
+    if (wasDue || !this.#history.needsMeasuring) return false;
+    this.look();
+    return true;
+  }
+
+  hurry(): boolean {
+    if (this.#closed || this.#connected().length === 0) return false;
+    if (this.#busy) return true;
+    const now = this.#options.env.clock.now();
+    const job = hurriedJobs.find((each) => !this.#failed.has(each) && this.#isWanted(each, now));
+    if (job !== undefined) void this.#run(job);
+    return job !== undefined;
   }
 
   withdraw(): void {
@@ -174,11 +222,20 @@ export class SnapshotMaintenance {
   async tick(): Promise<void> {
     const now = this.#options.env.clock.now();
     if (this.#closed || this.#busy) return;
-    const isFree = this.#options.host.isIdle && this.#connected().length > 0;
+    // A program may write to its documents without a pause.
+    const isIdle = this.#options.host.isIdle || this.#history.share === "only";
+    const isConnected = this.#connected().length > 0;
+    if (isConnected && this.#history.needsMeasuring) return this.#run("measure");
+    const isUrgent = this.#isInvited && this.#isWanted("publish", now);
+    const isFree = (isIdle || isUrgent) && isConnected;
     const job = isFree ? this.#due(now) : undefined;
+    if (isFree && (job === undefined || job === "publish")) this.#isInvited = false;
     const nextMs = now + Math.max(pollIntervalMsMin, this.#options.policy.idleAfterMs);
     this.#checkAtMs = isFree ? Math.min(nextMs, ...this.#atMs.values()) : nextMs;
-    if (job === undefined) return;
+    if (job !== undefined) return this.#run(job);
+  }
+
+  async #run(job: Job): Promise<void> {
     this.#busy = true;
     this.#atMs.delete(job);
     const { host } = this.#options;
@@ -188,7 +245,11 @@ export class SnapshotMaintenance {
     });
     this.#busy = false;
     if (this.#closed) return;
-    if (!worked) this.#atMs.set(job, this.#retryAtMs());
+    if (worked) this.#failed.delete(job);
+    else {
+      this.#failed.add(job);
+      this.#atMs.set(job, this.#retryAtMs(job === "trim" ? slowRetryFactor : 1));
+    }
     this.look();
     host.onChanged();
   }
@@ -212,35 +273,53 @@ export class SnapshotMaintenance {
 
   /** A random delay, because a shared job becomes due on all devices but is needed only once. */
   #delayMs(job: Job): number {
-    const { env, policy } = this.#options;
-    const isOwn = job === "renew" || job === "check";
-    return isOwn ? 0 : Math.floor(env.random.fraction() * policy.spreadMs);
+    const { env, policy, host } = this.#options;
+    if (job === "renew" || job === "check" || job === "trim") return 0;
+    const isUrgent = job !== "witness" && this.#history.share !== "none";
+    const limitMs = isUrgent ? documentSpreadMsPerLog * host.applied.size : Infinity;
+    return Math.floor(env.random.fraction() * Math.min(policy.spreadMs, limitMs));
   }
 
   #isWanted(job: Job, nowMs: number): boolean {
     const { policy, host } = this.#options;
     switch (job) {
+      case "measure":
+        return this.#history.needsMeasuring;
+      case "reclaim":
+        return this.#mayReclaim && host.mayWrite && this.#history.share === "only";
+      case "trim":
+        return this.#history.share === "only" && trimmable(this.#trimming).length > 0;
       case "check":
         return this.#stale.isDue;
       case "publish":
         return (
           host.mayWrite &&
           this.#canReplay &&
-          (this.#unpublished() >= policy.publishEntries || this.#isAskedForMore(nowMs))
+          (this.#history.isLong ||
+            this.#unpublished() >= policy.publishEntries ||
+            this.#isAskedForMore(nowMs))
         );
       case "witness":
         return this.#canReplay && this.#witnessing.toWitness() !== undefined;
       case "renew":
         return this.#leases.isDue(nowMs);
       case "order": {
-        const offer = host.isOwner ? this.#confirmed() : undefined;
-        return offer !== undefined && offer.entries - this.#orderedTo >= policy.truncateEntries;
+        const offer = host.isOwner ? this.#undisputed() : undefined;
+        if (offer === undefined) return false;
+        const isNew = this.#history.share !== "none" && stateOf(offer) !== this.#consideredEarly;
+        return isNew || this.#isPruningDue(offer);
       }
     }
   }
 
   #do(job: Job): Promise<boolean> {
     switch (job) {
+      case "measure":
+        return this.#history.measure(this.#measuredOffer());
+      case "reclaim":
+        return this.#reclaim();
+      case "trim":
+        return trimLogs(this.#trimming);
       case "check":
         return this.#stale.check();
       case "publish":
@@ -248,6 +327,9 @@ export class SnapshotMaintenance {
       case "witness":
         return this.#ifReplayable(() => this.#witnessing.witness());
       case "renew":
+        // A relay ignores an order while an earlier one is pending.
+        this.#consideredEarly = undefined;
+        this.#mayReclaim = true;
         return this.#leases.renew();
       case "order":
         return this.#order();
@@ -270,17 +352,25 @@ export class SnapshotMaintenance {
     return offersOf(this.#notices(), this.#options.host.memberOf);
   }
 
+  /** Largest first. Our own counts even if it is disputed, since the same one would be refused again. */
+  #usableOffers(): Offer[] {
+    const isUsable = (offer: Offer): boolean =>
+      offer.author === this.#options.self ||
+      (offer.refusedBy.length === 0 && !this.#witnessing.isUseless(offer));
+    return this.#offers()
+      .filter(isUsable)
+      .sort((a, b) => b.entries - a.entries);
+  }
+
   /** The number of applied entries that no usable snapshot covers. */
   #unpublished(): number {
+    return entriesWithin(this.#options.host.applied) - (this.#usableOffers()[0]?.entries ?? 0);
+  }
+
+  /** An owner measures from its own snapshot, because it prunes only by that. */
+  #measuredOffer(): Offer | undefined {
     const { self, host } = this.#options;
-    const covered = this.#offers().map((offer) => {
-      // Count our own snapshot even if it is disputed, since the same one would be refused again.
-      const isOurs = offer.author === self;
-      const isUsable =
-        isOurs || (offer.refusedBy.length === 0 && !this.#witnessing.isUseless(offer));
-      return isUsable ? offer.entries : 0;
-    });
-    return entriesWithin(host.applied) - Math.max(0, ...covered);
+    return this.#usableOffers().find(({ author }) => author === self || !host.isOwner);
   }
 
   /** Whether a member asks for a snapshot, and a new one would cover more than our last. */
@@ -295,12 +385,17 @@ export class SnapshotMaintenance {
     return isAsked && entriesWithin(host.applied) > (desk.notice.published?.entries ?? 0);
   }
 
-  #confirmed(): Offer | undefined {
+  /** This device's own offer, unless a member has refused it. */
+  #undisputed(): Offer | undefined {
     const { self } = this.#options;
     return this.#offers().find(
-      ({ author, witnesses, isOwnWitness, refusedBy }) =>
-        author === self && (witnesses.length > 0 || isOwnWitness) && refusedBy.length === 0,
+      ({ author, refusedBy }) => author === self && refusedBy.length === 0,
     );
+  }
+
+  #isPruningDue(offer: Offer): boolean {
+    const { truncateEntries } = this.#options.policy;
+    return isConfirmed(offer) && offer.entries - this.#orderedTo >= truncateEntries;
   }
 
   #connected(): Session[] {
@@ -320,6 +415,8 @@ export class SnapshotMaintenance {
     const left = entriesWithin(host.applied) - entriesWithin(vector);
     // Back off, or the entries that could not be replayed would make it due again at once.
     if (left >= policy.publishEntries) return false;
+    // Likewise, if it would not shorten the history.
+    if (this.#history.isLong && entriesIn(made) === this.#publishedEntries) return false;
     const manifest = encodeManifest(made);
     if (manifest.length > manifestBytesMax) {
       this.#checkpoints.cannot("its list of parts is too long");
@@ -334,7 +431,11 @@ export class SnapshotMaintenance {
     await this.#checkpoints.sweep(made);
     const digest = canonicalDigest(suite, made);
     const published = { digest, root: root.ref, entries: entriesIn(made) };
-    desk.setNotice({ ...desk.notice, published });
+    const notice = { ...desk.notice, published };
+    desk.setNotice(this.#history.isLong ? withVerdict(notice, largeHistoryMark) : notice);
+    this.#witnessing.withdrawSuperseded();
+    this.#history.onOffersChanged();
+    this.#publishedEntries = published.entries;
     this.#publishedAtMs = env.clock.now();
     host.onKept("published");
     host.onChanged();
@@ -347,11 +448,22 @@ export class SnapshotMaintenance {
     return this.#leases.renewOffered(relay);
   }
 
+  async #reclaim(): Promise<boolean> {
+    this.#mayReclaim = false;
+    const [relay] = this.#connected();
+    if (relay !== undefined) await this.#options.documents?.reclaim(relay);
+    return true;
+  }
+
   async #order(): Promise<boolean> {
     const { host, source } = this.#options;
-    const offer = this.#confirmed();
+    const offer = this.#undisputed();
     const manifest = offer && (await source.manifest(offer));
     if (offer === undefined || manifest === undefined || manifest === "void") return false;
+    if (!this.#isPruningDue(offer) && !(await this.#history.mayPruneEarly(isConfirmed(offer)))) {
+      this.#consideredEarly = stateOf(offer);
+      return true;
+    }
     const rows = manifest.logs.map(({ publicKey, seq, hash, branch }) => ({
       publicKey,
       seq,
@@ -361,9 +473,15 @@ export class SnapshotMaintenance {
     // The entry count serves as the order's number, because one author's snapshots only grow.
     if (!(await host.order(offer.entries, offer.digest, rows))) return false;
     this.#orderedTo = offer.entries;
+    this.#consideredEarly = stateOf(offer);
     return true;
   }
 }
+
+const isConfirmed = ({ witnesses, isOwnWitness }: Offer): boolean =>
+  witnesses.length > 0 || isOwnWitness;
+
+const stateOf = (offer: Offer): string => `${offer.entries} ${isConfirmed(offer)}`;
 
 /** Idleness has no event, so it is polled, at most this often. */
 const pollIntervalMsMin = 1_000;
@@ -371,4 +489,10 @@ const pollIntervalMsMin = 1_000;
 /** Multiplies the retry delay for work that is done for other devices and is not urgent. */
 const slowRetryFactor = 10;
 
-const jobs: readonly Job[] = ["check", "renew", "witness", "publish", "order"];
+const jobs: readonly Job[] = ["check", "renew", "witness", "publish", "order", "trim", "reclaim"];
+
+/** The jobs that a program with connected documents finishes before it closes. */
+const hurriedJobs: readonly Job[] = ["measure", "publish", "order", "trim"];
+
+/** Visits to a document can last seconds. More devices need a longer delay to avoid duplicates. */
+const documentSpreadMsPerLog = 500;

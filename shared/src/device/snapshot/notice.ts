@@ -81,6 +81,16 @@ const readPublished = (reader: Reader): Published => ({
   entries: reader.varint(),
 });
 
+/** A reserved verdict by which an author says that its snapshot covers large entries. */
+export const largeHistoryMark: Verdict = {
+  digest: new Uint8Array(hashBytes).fill(0xff),
+  agrees: true,
+};
+
+export const offersLargeHistory = ({ published, verdicts }: SnapshotNotice): boolean =>
+  published !== undefined &&
+  verdicts.some(({ digest }) => equalBytes(digest, largeHistoryMark.digest));
+
 /** Adds a verdict, and drops the oldest if the list is full. */
 export function withVerdict(notice: SnapshotNotice, verdict: Verdict): SnapshotNotice {
   const others = notice.verdicts.filter(({ digest }) => !equalBytes(digest, verdict.digest));

@@ -8,6 +8,11 @@ export interface SnapshotPolicy {
   readonly idleAfterMs: number;
   /** A new snapshot is due when this many entries are in no snapshot. */
   readonly publishEntries: number;
+  /**
+   * In a space with connected documents, a new snapshot is also due when the entries in no snapshot
+   * reach this size, and twice the size of the last one.
+   */
+  readonly publishBytes?: number;
   /** The maximum random delay before a due job, so that only one device does it. */
   readonly spreadMs: number;
   /** The entries that a checkpoint replays per step, which bounds its memory. */
@@ -28,6 +33,7 @@ export const snapshotPolicy: SnapshotPolicy = {
   decideWithinMs: 5_000,
   idleAfterMs: 10_000,
   publishEntries: 2_000,
+  publishBytes: 262_144,
   spreadMs: 5 * 60_000,
   stepEntries: 10_000,
   witnesses: 2,

@@ -20,6 +20,7 @@ interface WitnessingOptions extends SnapshotMaintenanceOptions {
   offers(): Offer[];
   /** When to return to an offer that cannot be judged yet. */
   retryAtMs(): number;
+  hasOnlyDocuments?(): boolean;
 }
 
 export class Witnessing {
@@ -44,6 +45,7 @@ export class Witnessing {
     return this.#options.offers().find(
       (offer) =>
         offer.author !== self &&
+        !this.#isSuperseded(offer) &&
         // Each refusal requires one more witness, so that a single device cannot decide.
         offer.witnesses.length < policy.witnesses + offer.refusedBy.length &&
         !judged.has(toHex(offer.digest)) &&
@@ -74,7 +76,9 @@ export class Witnessing {
     // Some entries that it covers are not applied here yet.
     if (!dominates(host.applied, target)) return skip(this.#options.retryAtMs());
     const installed = await this.#unconfirmedBase();
-    const replayed = await checkpoints.reach(target, installed !== undefined);
+    // Documents have frequent snapshots, and a history that is too large to replay for each.
+    const mayRestart = this.#options.hasOnlyDocuments?.() !== true;
+    const replayed = await checkpoints.reach(target, installed !== undefined, mayRestart);
     if (replayed === undefined || this.#options.isClosed()) return skip();
     if (!isSameVector(vectorOf(replayed), target)) return skip();
     // It follows the other side of a fork (conflicting entries by one signer), which is not its
@@ -101,6 +105,24 @@ export class Witnessing {
     host.onChanged();
     if (!agrees) host.onTrouble({ kind: "disputed", author: offer.author, digest: offer.digest });
     return true;
+  }
+
+  /**
+   * Withdraws the confirmations of snapshots that this device's own has replaced. New devices prefer
+   * a confirmed snapshot, and would download all history since its author's last visit.
+   */
+  withdrawSuperseded(): void {
+    const { desk } = this.#options;
+    const old = this.#options.offers().filter((offer) => this.#isSuperseded(offer));
+    const verdicts = desk.notice.verdicts.filter(
+      ({ digest, agrees }) => !agrees || !old.some((offer) => equalBytes(offer.digest, digest)),
+    );
+    if (verdicts.length < desk.notice.verdicts.length) desk.setNotice({ ...desk.notice, verdicts });
+  }
+
+  #isSuperseded({ entries }: Offer): boolean {
+    const own = this.#options.desk.notice.published?.entries ?? 0;
+    return entries < own && this.#options.hasOnlyDocuments?.() === true;
   }
 
   /** Forgets snapshots that are no longer offered. */

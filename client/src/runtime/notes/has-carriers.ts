@@ -1,0 +1,23 @@
+import { viewInRow } from "../catalog/catalog-row.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+/** A note is also unlisted while it is imported or deleted, and there can be thousands. */
+const examinedMax = 4;
+const withCarriers = new WeakSet<SpaceCore>();
+
+/** Whether a program has connected a document in this space. */
+export async function hasCarriers(core: SpaceCore): Promise<boolean> {
+  if (withCarriers.has(core)) return true;
+  const { device, tag, documents, rules } = core;
+  const [tails, row] = await Promise.all([device.models.tails(tag), device.models.catalog(tag)]);
+  const notes = viewInRow(row)?.notes.map(({ id }) => id) ?? [];
+  const listed = new Set([documents.catalog, ...notes, ...rules.deletions.byNote.get().keys()]);
+  const unlisted = tails.filter(({ document }) => !listed.has(document));
+  for (const { document } of unlisted.slice(0, examinedMax)) {
+    const loaded = await import("./carriers.ts").catch(() => undefined);
+    if (!(await loaded?.isStoredCarrier(core, document))) continue;
+    withCarriers.add(core);
+    return true;
+  }
+  return false;
+}
