@@ -9,6 +9,7 @@ import { linkToPage } from "./page-link.ts";
 import type { BrowserSpace } from "./browser/types.ts";
 import { unlessOriginRefused } from "./origin-check.ts";
 import type { SdkApp, SdkSpace } from "./runtime-types.ts";
+import { finishUpkeep } from "../runtime/core/upkeep.ts";
 
 const inviteLifeMs = 7 * 86_400_000;
 
@@ -57,6 +58,7 @@ export function baseSpaceFacade(
         await untilState(({ network }) => network.kind === "connected", ended);
         // A folder made from a credential (exported keys) must download its log before it writes.
         if ("isDone" in core.record.get().admission) await facade.sync({ signal });
+        await finishUpkeep(core);
         const link = await space.createInvite({ role, uses, expiresMs });
         if (link.kind === "failed") throw new SkeinError("refused", link.detail);
         return linkToPage(link.url, page);

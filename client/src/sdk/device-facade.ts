@@ -14,6 +14,7 @@ import { SpaceRecords } from "../runtime/core/space-records.ts";
 import { joinedBy, UsedLinks } from "../runtime/invites/used-links.ts";
 import type { BrowserSkein, BrowserSpace } from "./browser/types.ts";
 import { pick } from "./pick.ts";
+import { finishUpkeep } from "../runtime/core/upkeep.ts";
 
 interface DeviceHost<Space, App, Facade> {
   readonly kv: Kv;
@@ -82,6 +83,12 @@ export async function deviceFacade<
     await links.add(link, joined);
     return joined;
   };
+  const close = async (): Promise<void> => {
+    await life.close();
+    if (app !== undefined)
+      await Promise.all(spacesOf<Space>(app).map(({ core }) => finishUpkeep(core)));
+    await host.close();
+  };
 
   try {
     await host.prepare?.();
@@ -140,7 +147,7 @@ export async function deviceFacade<
         await space.sync({ signal });
         return space;
       }, signal),
-    close: () => (closing ??= life.close().then(() => host.close())),
+    close: () => (closing ??= close()),
   };
 }
 

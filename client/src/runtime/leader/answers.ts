@@ -13,6 +13,7 @@ import type {
 import type { SpaceTokens } from "../core/space-tokens.ts";
 import type { LeaderNetwork } from "./leader-network.ts";
 import type { LedSpaces } from "./led-spaces.ts";
+import { codes } from "@skein/shared/protocol/codes.ts";
 
 interface AnswerSources {
   readonly device: Device;
@@ -46,7 +47,10 @@ export function answerTab<Sources, Kind extends RequestKind>(
   request: LeaderRequest<Kind>,
 ): Promise<Answer<Kind> | Refusal> {
   const answer = handlers[request.kind]?.(sources, request);
-  return answer ?? Promise.resolve({ kind: "refused", code: 0, detail: "unknown request" });
+  return (
+    answer ??
+    Promise.resolve({ kind: "refused", code: codes.unavailable, detail: "unknown request" })
+  );
 }
 
 async function askRelay(
@@ -56,6 +60,12 @@ async function askRelay(
 ): Promise<RelayAnswer> {
   await spaces.whenConnected(space);
   const relay = network.transport.relayOf(space) ?? device.relay;
-  const answer = await network.transport.request(space, request);
+  const wasConnected = network.transport.stateOf(space).kind === "connected";
+  let answer = await network.transport.request(space, request);
+  // A change of keys replaces the session. Storing or revoking an invite twice is harmless.
+  if (wasConnected && answer.kind === "refused" && answer.code === codes.unavailable) {
+    await spaces.whenConnected(space);
+    answer = await network.transport.request(space, request);
+  }
   return answer.kind === "refused" ? answer : { kind: "done", relay };
 }
