@@ -11,6 +11,7 @@ import { chatListBench } from "./chat-list.ts";
 import { conversationsBench, membersBench } from "./company.ts";
 import { crdtBench } from "./crdt.ts";
 import { deviceBench } from "./device.ts";
+import { editorsBench } from "./editors.ts";
 import { type Bench, lineOf, tableOf } from "./figure.ts";
 import { filesBench } from "./files.ts";
 import { folderBench } from "./folder.ts";
@@ -45,6 +46,7 @@ const benches: readonly Bench[] = [
     chatImportBench,
     tasksBench,
     typingBench,
+    editorsBench,
     tableBench,
     chatBench,
     searchBench,

@@ -9,7 +9,10 @@ import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
 /** @param run is given a way to the page, in a browser of its own each time. */
 export async function withPage<T>(
   folder: string,
-  run: (inBrowser: <R>(ask: (page: Page) => Promise<R>) => Promise<R>) => Promise<T>,
+  run: (
+    inBrowser: <R>(ask: (page: Page) => Promise<R>) => Promise<R>,
+    address: string,
+  ) => Promise<T>,
 ): Promise<T> {
   const outDir = await mkdtemp(join(tmpdir(), "skein-bench-"));
   const root = join(import.meta.dirname, folder);
@@ -38,7 +41,7 @@ export async function withPage<T>(
       } finally {
         await browser.close();
       }
-    });
+    }, address);
   } finally {
     await server.close();
     await rm(outDir, { recursive: true, force: true });
