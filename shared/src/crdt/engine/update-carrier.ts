@@ -57,17 +57,19 @@ export class UpdateCarrier {
     this.#lastOrder = Math.min(this.#lastOrder + 1, Number.MAX_SAFE_INTEGER);
     const order = replaced[0]?.order ?? this.#lastOrder;
     const count = Math.ceil(bytes.length / chunkBytesMax);
-    const chunks = Array.from({ length: count }, (_, index) => {
+    const encoded = Array.from({ length: count }, (_, index) => {
       const part = bytes.subarray(index * chunkBytesMax, (index + 1) * chunkBytesMax);
       return new Writer().u8(format).varint(order).varint(index).varint(count).raw(part).finish();
     });
-    this.#doc.transact(() => {
+    const chunks = this.#doc.transact(() => {
       if (this.#own === undefined || this.#own._item?.deleted) {
         this.#own = new Y.Array();
         this.#lists.push([this.#own]);
       }
-      this.#own.push(chunks);
+      this.#own.push(encoded);
       if (replaced.length > 0) this.#delete(new Set(replaced.flatMap((each) => each.chunks)));
+      // Yjs stores copies, and chunks are found by identity.
+      return this.#own.slice(this.#own.length - count);
     });
     const update = { format, order, bytes, chunks };
     const last = chunks.at(-1);
