@@ -1,6 +1,6 @@
 /** The list of messages in a real browser: where it stands, what counts as read, how one moves in it. */
 import { createRoot, type Root } from "react-dom/client";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { userEvent } from "vitest/browser";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { App } from "../../runtime/api/app.ts";
@@ -471,6 +471,23 @@ describe("the list stands", () => {
     channel.show(0, 2_000);
     await expect.poll(() => channel.hasNewer.get()).toBe(false);
     await expect.poll(() => rows().at(-1)?.textContent).toContain("message 19");
+    await expect.poll(below).toBeLessThanOrEqual(2);
+  });
+
+  it("at the bottom when the loaded range overflows again while the newest are read", async () => {
+    attention.set(true);
+    const channel = new FakeChannel(20);
+    show(channel);
+    await still();
+    vi.spyOn(channel, "toNewest").mockImplementationOnce(async () => {
+      await frames(1);
+      document.querySelector('[role="log"]')?.dispatchEvent(new Event("scroll"));
+      channel.show(2_100, 4_100);
+    });
+    channel.arriveLate("r:10:0", 9_000);
+    channel.show(0, 2_000);
+    await expect.poll(() => rows().at(-1)?.textContent).toContain("message 19");
+    await expect.poll(() => channel.hasNewer.get()).toBe(false);
     await expect.poll(below).toBeLessThanOrEqual(2);
   });
 

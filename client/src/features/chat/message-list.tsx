@@ -165,6 +165,8 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   const lastKey = messages.at(-1)?.key;
   const newestOwnKey = hasNewer ? undefined : messages.findLast(({ isMine }) => isMine)?.key;
   const previousLast = useRef({ messages, hasNewer });
+  /** The newest messages are loading for a user at the bottom, whom shifting rows must not move. */
+  const isFollowing = useRef(false);
   useLayoutEffect(() => {
     const previous = previousLast.current;
     previousLast.current = { messages, hasNewer };
@@ -174,8 +176,11 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     // bottom and did not jump elsewhere. Earlier messages can push the previous last one out.
     const hasOverflowed =
       messages.length >= loadedMessagesMax || (!previous.hasNewer && wasAt >= 0);
-    if (hasNewer && hasOverflowed && atBottom.current && attention.get()) {
-      return attempt(channel.toNewest(), newestNotRead);
+    isFollowing.current = hasNewer && hasOverflowed && atBottom.current && attention.get();
+    if (isFollowing.current) {
+      const reading = channel.toNewest();
+      reading.catch(() => (isFollowing.current = false));
+      return attempt(reading, newestNotRead);
     }
     // Messages loaded by scrolling down are not new arrivals.
     if (previousKey === lastKey || previous.hasNewer || hasNewer) return;
@@ -230,7 +235,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
 
   const onScroll = useCallback(() => {
     const element = scroller.current;
-    if (element === null) return;
+    if (element === null || isFollowing.current) return;
     // The event for a programmatic scroll arrives a frame later. If the list has grown since, the
     // user still counts as being at the bottom.
     if (autoScrollTop.current === "pending" || autoScrollTop.current === element.scrollTop)
