@@ -13,6 +13,7 @@ import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { decodeManifest } from "@skein/shared/device/snapshot/manifest.ts";
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { SnapshotStore } from "@skein/shared/device/snapshot/shelf.ts";
+import { Session } from "@skein/shared/sync/session.ts";
 import { plainText } from "@skein/client/model/content/content.ts";
 import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
 import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
@@ -734,6 +735,24 @@ async function joinedWithoutAutomerge(isVisible = true) {
   await vi.waitFor(() => expect(load).toHaveBeenCalled(), eventually);
   return { space, general, browser, cleo, hers: spaceOf(cleo, space.tag), automerge };
 }
+
+it("publishes a due snapshot for an invite while it is not idle, several chunks at a time", async () => {
+  world.snapshots = { ...eager, idleAfterMs: 60 * minuteMs };
+  const { space } = await busySpace();
+  for (const title of ["Roses", "Beans", "Peas"]) await write(space, title, ["red"]);
+  await space.core.untilApplied(space.core.head.get());
+  const askForBlob = Reflect.get(Session.prototype, "askForBlob");
+  using asked = vi.spyOn(Session.prototype, "askForBlob");
+  let concurrentMax = 0;
+  asked.mockImplementation(function (this: Session, request) {
+    const open = asked.mock.settledResults.filter(({ type }) => type === "incomplete");
+    concurrentMax = Math.max(concurrentMax, open.length);
+    return askForBlob.call(this, request);
+  });
+  await link(space);
+  await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
+  expect(concurrentMax).toBe(4);
+});
 
 it("shows a newcomer the newest messages before Automerge loads, and writes after it", async () => {
   const { space, general, hers, automerge } = await joinedWithoutAutomerge();

@@ -9,6 +9,8 @@ import type { SnapshotMaintenanceOptions } from "./maintenance.ts";
 
 /** New devices use the next offered snapshot if the best one has missing chunks. */
 const renewedOffersMax = 2;
+/** Most notes are a small chunk, and share a round trip. Several large ones could time out. */
+const smallChunkBytes = 16_384;
 
 interface LeasesOptions extends SnapshotMaintenanceOptions {
   isClosed(): boolean;
@@ -79,24 +81,39 @@ export class Leases {
   }
 
   async #uploadTo(session: Session, ids: readonly BlobId[]): Promise<boolean> {
-    const { shelf, host } = this.#options;
+    const { host } = this.#options;
     for (let at = 0; at < ids.length; at += limits.blobsMax) {
       const blobs = ids.slice(at, at + limits.blobsMax);
       const reply = await session.askForBlob({ type: "keep", blobs });
       if (reply.type !== "lacking") return false;
       // Relays accept no uploads from read-only members.
       if (!host.mayWrite) continue;
-      for (const id of reply.blobs) {
-        const bytes = await shelf.get(id);
-        if (bytes === undefined || this.#options.isClosed()) return false;
-        const kept = await session.askForBlob({ type: "blob", bytes });
-        if (kept.type !== "kept") return false;
-        if (kept.code !== 0) {
-          host.onTrouble({ kind: "not kept", code: kept.code });
-          return false;
+      for (const lacking = [...reply.blobs]; lacking.length > 0;) {
+        const batch = await this.#takeBatch(lacking);
+        if (batch === undefined || this.#options.isClosed()) return false;
+        const uploads = batch.map((bytes) => session.askForBlob({ type: "blob", bytes }));
+        for (const kept of await Promise.all(uploads)) {
+          if (kept.type !== "kept") return false;
+          if (kept.code !== 0) {
+            host.onTrouble({ kind: "not kept", code: kept.code });
+            return false;
+          }
         }
       }
     }
     return true;
+  }
+
+  /** Removes the next chunks to upload from `ids` and reads them. Undefined if one is missing. */
+  async #takeBatch(ids: BlobId[]): Promise<Uint8Array[] | undefined> {
+    const batch: Uint8Array[] = [];
+    for (const id of ids.slice(0, limits.blobRequestsMax)) {
+      const bytes = await this.#options.shelf.get(id);
+      if (bytes === undefined) return undefined;
+      batch.push(bytes);
+      if (bytes.length > smallChunkBytes) break;
+    }
+    ids.splice(0, batch.length);
+    return batch;
   }
 }
