@@ -67,6 +67,8 @@ export interface ReplicaHost {
    * fails or its log has forked. Returns whether it is now shown.
    */
   onArriving?(entry: ReadyEntry): boolean;
+  /** Delays applying these entries, so that those that follow share one commit. */
+  turnToApply?(entries: readonly ReadyEntry[]): Promise<void> | undefined;
   /** The outbox, the sync state or receipts may have changed. Calls should be coalesced. */
   onChanged(): void;
   /** Called when a register (a value that any device publishes outside its log) was stored. */
@@ -584,7 +586,9 @@ export class Replica implements ExchangeHost {
       after: this.#delivery.state,
     };
     this.#applying = application;
-    this.#apply(application);
+    const turn = this.#options.host.turnToApply?.(application.entries);
+    if (turn === undefined) this.#apply(application);
+    else this.#effects.start(turn, () => this.#apply(application));
   }
 
   #apply(application: Application): void {

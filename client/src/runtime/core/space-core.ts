@@ -122,6 +122,8 @@ export class SpaceCore {
   readonly onArriving = new Events<ReadyEntry>();
   /** Fires when entries have been applied to the read models. */
   readonly onApplied = new Events<readonly ReadyEntry[]>();
+  /** Fires when this tab starts to wait for entries to be applied. */
+  readonly onAwaited = new Events<void>();
   /** Fires when entries are reapplied from an earlier state, because a forked log was split. */
   readonly onAnew = new Events<void>();
   /** Fires when this tab missed news of applied entries. Listeners must reload their rows. */
@@ -435,7 +437,9 @@ export class SpaceCore {
    * stored, or after a second, so that a new entry can follow them. Undefined if there are none.
    */
   untilSeen(): Promise<void> | undefined {
-    return this.#entries.arrivals.untilSeen();
+    const seen = this.#entries.arrivals.untilSeen();
+    if (seen !== undefined) this.onAwaited.emit();
+    return seen;
   }
 
   /** Resolves once a displayed message is stored. Undefined if it already is. */

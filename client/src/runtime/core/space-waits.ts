@@ -12,6 +12,7 @@ const wantAgainMs = 5_000;
 export async function untilApplied(core: SpaceCore, seq: number, msMax?: number): Promise<void> {
   const isApplied = () => (core.vector.get().get(core.log) ?? 0) >= seq;
   if (isApplied()) return;
+  core.onAwaited.emit();
   await new Promise<void>((done) => {
     const finish = () => {
       cancel?.();

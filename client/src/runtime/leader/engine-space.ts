@@ -36,6 +36,8 @@ import { OwnRegisters } from "../spaces/own-registers.ts";
 import { peerSpaceOf } from "../spaces/peer-space.ts";
 import { replayParked } from "../spaces/replay-parked.ts";
 import { spaceAccess } from "../spaces/space-access.ts";
+import { schedulerOf } from "../core/device.ts";
+import { BurstPace } from "./burst-pace.ts";
 import { type EngineStart, EngineServices } from "./engine-services.ts";
 import type { CopyCoordinator } from "../core/copy-coordinator.ts";
 
@@ -97,6 +99,7 @@ export class EngineSpace<Snapshots extends EngineSnapshots = EngineSnapshots>
   readonly onStoredRegister: Events<void>;
   protected readonly services: EngineServices<Snapshots>;
   readonly #host: EngineHost;
+  readonly #bursts: BurstPace;
   readonly #copies: CopyCoordinator | undefined;
 
   constructor(
@@ -106,6 +109,7 @@ export class EngineSpace<Snapshots extends EngineSnapshots = EngineSnapshots>
   ) {
     this.core = start.core;
     this.#host = host;
+    this.#bursts = new BurstPace(this.core.device.env.clock, schedulerOf(this.core.device));
     const services = new EngineServices(this, host, start, newSnapshots);
     this.services = services;
     this.replica = services.replica;
@@ -117,6 +121,7 @@ export class EngineSpace<Snapshots extends EngineSnapshots = EngineSnapshots>
     this.onStoredRegister = services.broadcast.onRegister;
     this.#copies = this.core.device.platform.newCopyCoordinator?.(this.core, this.replica);
     services.register(this.#copies ?? {});
+    services.register({ close: this.core.onAwaited.on(() => this.#bursts.interrupt()) });
   }
 
   /** The credentials that open the space at a relay. */
@@ -236,8 +241,16 @@ export class EngineSpace<Snapshots extends EngineSnapshots = EngineSnapshots>
   // ReplicaHost
 
   onArriving(entry: ReadyEntry): boolean {
-    const { features, broadcast } = this.services;
-    return features.some((feature) => feature.showsEarly?.(entry)) && broadcast.arriving(entry);
+    return this.#showsEarly(entry) && this.services.broadcast.arriving(entry);
+  }
+
+  turnToApply(entries: readonly ReadyEntry[]): Promise<void> | undefined {
+    if (!entries.every((entry) => this.#showsEarly(entry))) this.#bursts.interrupt();
+    return this.#bursts.next(entries.length);
+  }
+
+  #showsEarly(entry: ReadyEntry): boolean {
+    return this.services.features.some((feature) => feature.showsEarly?.(entry));
   }
 
   onApplied(entries: readonly ReadyEntry[], state: AppliedState): void {
