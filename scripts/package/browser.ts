@@ -13,6 +13,7 @@ const eager = [
   "client/src/runtime/devices/await-revocations.ts",
   "client/src/runtime/devices/beginnings.ts",
   "client/src/runtime/invites/invites.ts",
+  "client/src/runtime/spaces/ending-at-relay.ts",
   "client/src/runtime/spaces/forget-space.ts",
   "client/src/runtime/spaces/leaving.ts",
   "shared/src/device/snapshot/installation.ts",
@@ -46,7 +47,11 @@ export async function bundleBrowser(): Promise<Rolldown.RolldownOutput["output"]
       rolldownOptions: {
         external: /^(yjs$|y-protocols\/|@automerge\/)/,
         preserveEntrySignatures: "strict",
-        output: { comments: { jsdoc: false } },
+        output: {
+          comments: { jsdoc: false },
+          // One file compresses much better than the fifty that its shared modules would make.
+          codeSplitting: { groups: [{ name: "engine", tags: ["$initial"] }] },
+        },
       },
     },
   });

@@ -42,13 +42,13 @@ it.each(workspaces)("the exports of %s are those of the alias table, and exist",
 });
 
 it("the SDK's declarations match its API report", async () => {
-  const files = new Set(["client/src/sdk/index.ts"]);
+  const files = new Set(["client/src/sdk/index.ts", "client/src/sdk/browser/index.ts"]);
   let report = "";
   for (const file of files) {
     const options = { typescript: { declaration: {} }, sourcemap: false };
     const { declaration = "" } = await transformWithOxc(read(file), join(root, file), options);
     const code = declaration.replaceAll(/^\s*\/\*\*[^]*?\*\/\n/gm, "");
-    for (const [specifier] of code.matchAll(/(?<=from ")[^"]+/g))
+    for (const [specifier] of code.matchAll(/(?<=from ")\.[^"]+/g))
       files.add(sourceOf(specifier, file)!);
     report += `// ${file}\n${code}`;
   }

@@ -1,0 +1,55 @@
+/** Holds `skein/browser` to its contents and size. */
+import { relative } from "node:path";
+import { gzipSync } from "node:zlib";
+import { expect, it } from "vitest";
+import { openSkein } from "@skein/client/sdk/browser/index.ts";
+import { DocumentReads } from "@skein/shared/device/document-reads.ts";
+import { bundleBrowser } from "../../scripts/package/browser.ts";
+import { root } from "../../scripts/workspace.ts";
+import { buildSdkPage, initialChunks } from "../support/sdk-page.ts";
+
+const bundle = await bundleBrowser();
+const chunks = initialChunks(bundle);
+const allCode = bundle.map((file) => (file.type === "chunk" ? file.code : "")).join("\n");
+const modules = chunks
+  .flatMap((chunk) => Object.entries(chunk.modules))
+  .filter(([, { renderedLength }]) => renderedLength > 0)
+  .map(([id]) => relative(root, id).replaceAll("\\", "/"));
+
+it("loads no chat or notes, apart from the codecs of owners' settings", () => {
+  const ofApp = /\/(chat|notes?|catalog|messages|conversations|search|read-models|features|ui)\//;
+  expect(modules.filter((path) => ofApp.test(path)).toSorted()).toEqual([
+    "shared/src/catalog/catalog-view.ts",
+    "shared/src/catalog/channel-fields.ts",
+    "shared/src/catalog/note-deletion.ts",
+    "shared/src/chat/announcements.ts",
+    "shared/src/note/comments-channel.ts",
+  ]);
+});
+
+it("contains only idb, and imports the program's Yjs", () => {
+  expect(modules.flatMap((path) => /.*node_modules\/([^/]+)/.exec(path)?.[1] ?? [])).toEqual([
+    "idb",
+  ]);
+  const imported = chunks.flatMap(({ imports }) => imports).filter((name) => !name.endsWith(".js"));
+  expect(new Set(imported)).toEqual(new Set(["yjs", "y-protocols/awareness"]));
+});
+
+it("needs no worker, asset or ICU formatter", () => {
+  expect(allCode.match(/new Worker|import\.meta|\{\w+, (plural|select|number).*/g)).toBeNull();
+});
+
+it("calls only the read models that it has", () => {
+  const called = new Set(allCode.match(/(?<=\bmodels\.)\w+/g));
+  expect([...called].filter((name) => !(name in DocumentReads.prototype))).toEqual(["channels"]);
+});
+
+it("adds at most 237 KB to a page, gzipped and beside Yjs", async () => {
+  const page = await buildSdkPage(bundle, /^(yjs$|y-protocols|@automerge)/);
+  const bytes = page.reduce((sum, { code }) => sum + gzipSync(code, { level: 9 }).length, 0);
+  expect(bytes).toBeLessThanOrEqual(237_000);
+}, 60_000);
+
+it("can be imported on a server, where it refuses to open", async () => {
+  await expect(openSkein({ data: "app" })).rejects.toMatchObject({ code: "unsupported" });
+});
