@@ -17,7 +17,7 @@ import { checkOrigin } from "./origin-check.ts";
 const retryMs = 1_000;
 const pollMs = 200;
 
-export const tokenRefusal = (token: string): SkeinError =>
+const tokenRefusal = (token: string): SkeinError =>
   new SkeinError(
     "refused",
     token === ""

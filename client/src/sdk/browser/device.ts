@@ -18,6 +18,7 @@ interface BrowserDevice {
 }
 
 export async function openBrowserDevice(options: BrowserOptions): Promise<BrowserDevice> {
+  // oxlint-disable-next-line no-console -- The default must not look like an uncaught error.
   const { data, relayOnly, onError = console.error } = options;
   // The app's names have no colon. Lock names append to this one after a slash.
   const name = `skein:${encodeURIComponent(data.toWellFormed())}`;
