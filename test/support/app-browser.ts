@@ -51,17 +51,8 @@ export class Browser {
     this.#stallsMsMax = world.stallsMsMax;
   }
 
-  /** @param options.isUnattended nobody is at it. */
-  async tab(
-    options: {
-      readonly replica?: string;
-      readonly isUnattended?: boolean;
-      readonly unlock?: AppOptions["unlock"];
-      readonly onLocked?: AppOptions["onLocked"];
-      readonly onHide?: AppOptions["onHide"];
-      readonly first?: AppOptions["first"];
-    } = {},
-  ): Promise<Tab> {
+  /** A page in which no app runs yet. */
+  page(options: { readonly replica?: string; readonly isUnattended?: boolean } = {}) {
     const visible = new Cell(true);
     const active = new Cell(options.isUnattended !== true);
     const hiding = new Set<() => void>();
@@ -131,6 +122,21 @@ export class Browser {
       ...(this.#world.registers && { registers: this.#world.registers }),
       describe: () => "a test",
     };
+    return { platform, number, visible, active, hiding, leaving, pageEnded };
+  }
+
+  /** @param options.isUnattended nobody is at it. */
+  async tab(
+    options: {
+      readonly replica?: string;
+      readonly isUnattended?: boolean;
+      readonly unlock?: AppOptions["unlock"];
+      readonly onLocked?: AppOptions["onLocked"];
+      readonly onHide?: AppOptions["onHide"];
+      readonly first?: AppOptions["first"];
+    } = {},
+  ): Promise<Tab> {
+    const { platform, number, visible, active, hiding, leaving, pageEnded } = this.page(options);
     const onBug = (error: unknown) => this.#world.bugs.push(error);
     const app = await openApp({
       ...{ platform, onBug },

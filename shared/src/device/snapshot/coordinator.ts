@@ -192,6 +192,7 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
 
   onListed(session: Session, listed: Listed): void {
     this.#bootstrap.onListed(session, listed);
+    if (this.#maintenance.onListed()) this.#options.host.onChanged();
   }
 
   /** Called when a snapshot notice has arrived. */

@@ -180,6 +180,13 @@ export class SnapshotMaintenance {
     this.look();
   }
 
+  /** A visit to a document may end before the next poll. Returns whether the wake time has changed. */
+  onListed(): boolean {
+    const isUrgent = this.#history.needsMeasuring || this.#history.share !== "none";
+    if (isUrgent) this.look();
+    return isUrgent;
+  }
+
   /** Returns whether the wake time has changed. */
   onUpdates(bytes: number): boolean {
     const wasDue = this.#history.needsMeasuring;
@@ -456,7 +463,7 @@ export class SnapshotMaintenance {
   }
 
   async #order(): Promise<boolean> {
-    const { host, source } = this.#options;
+    const { env, host, source } = this.#options;
     const offer = this.#undisputed();
     const manifest = offer && (await source.manifest(offer));
     if (offer === undefined || manifest === undefined || manifest === "void") return false;
@@ -464,6 +471,13 @@ export class SnapshotMaintenance {
       this.#consideredEarly = stateOf(offer);
       return true;
     }
+    // A relay that is being refilled gets the snapshot and the entries first.
+    const isRefilling =
+      this.#leases.isDue(env.clock.now()) ||
+      this.#connected().some((relay) =>
+        manifest.logs.some(({ replica, seq }) => relay.holdsTo(replica) < seq),
+      );
+    if (isRefilling && !isConfirmed(offer)) return false;
     const rows = manifest.logs.map(({ publicKey, seq, hash, branch }) => ({
       publicKey,
       seq,
@@ -492,7 +506,7 @@ const slowRetryFactor = 10;
 const jobs: readonly Job[] = ["check", "renew", "witness", "publish", "order", "trim", "reclaim"];
 
 /** The jobs that a program with connected documents finishes before it closes. */
-const hurriedJobs: readonly Job[] = ["measure", "publish", "order", "trim"];
+const hurriedJobs: readonly Job[] = ["measure", "renew", "publish", "order", "trim"];
 
 /** Visits to a document can last seconds. More devices need a longer delay to avoid duplicates. */
 const documentSpreadMsPerLog = 500;

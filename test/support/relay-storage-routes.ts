@@ -1,0 +1,44 @@
+/** Adds the HTTP routes `usage`, `keep` and `reclaim` to a relay of an `AppWorld`. */
+import type { ServerResponse } from "node:http";
+import { Reader } from "@skein/shared/bytes/reader.ts";
+import { Writer } from "@skein/shared/bytes/writer.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { readBlobIds, writeBlobIds } from "@skein/shared/log/blob.ts";
+import { SpaceStorage } from "@skein/server/http/space-storage.ts";
+import { relayLimits } from "@skein/server/limits/limits.ts";
+import type { AppWorld, RelayHost } from "./app-world.ts";
+
+export function serveStorage(world: AppWorld, relay: RelayHost, limits = relayLimits): void {
+  const others = relay.fetch.bind(relay);
+  const now = (): number => world.env.clock.now();
+  relay.fetch = async (address, init) => {
+    const [, tag, route] = /\/blobs\/(\w+)\/(\w+)$/.exec(address) ?? [];
+    if (tag === undefined) return others(address, init);
+    // Devices then transfer their blobs in frames.
+    if (!["keep", "usage", "reclaim"].includes(route ?? "")) throw new TypeError("Failed to fetch");
+    const [space, { store }] = [tag as SpaceTag, relay];
+    const body = new Uint8Array(await new Response(init.body).arrayBuffer());
+    if (route === "keep") {
+      const lacking = await store.keepBlobs(
+        space,
+        readBlobIds(new Reader(body)),
+        now() + limits.leaseMs,
+      );
+      return new Response(writeBlobIds(new Writer(), lacking).finish());
+    }
+    let status = 0;
+    let text: string | undefined;
+    const response = {
+      writeHead(code: number) {
+        status = code;
+        return this;
+      },
+      end: (written?: string) => (text = written),
+    } as unknown as ServerResponse;
+    const storage = new SpaceStorage({ store, config: {}, limits, now });
+    await (route === "usage"
+      ? storage.answerUsage(space, response)
+      : storage.answerReclaim(space, body, response));
+    return new Response(text, { status });
+  };
+}
