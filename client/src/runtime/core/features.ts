@@ -22,6 +22,9 @@ const ownFeatures = [
 
 type Feature = (typeof ownFeatures)[number];
 
+/** A `documents-only` device erases nothing, so it must not list these. */
+const erasingFeatures: ReadonlySet<string> = new Set<Feature>(["moderation", "note-deletion"]);
+
 const utf8 = new TextEncoder();
 
 const noInbox = utf8.encode("no-inbox");
@@ -39,7 +42,9 @@ export const advertiseFeatures = (
   traits: readonly string[] = [],
 ): boolean =>
   registers.setItems("features", [
-    ...[...ownFeatures, ...traits].map((name) => utf8.encode(name)),
+    ...[...ownFeatures, ...traits]
+      .filter((name) => !(traits.includes("documents-only") && erasingFeatures.has(name)))
+      .map((name) => utf8.encode(name)),
     ...(lacksInbox(registers.features) ? [noInbox] : []),
   ]);
 

@@ -49,8 +49,8 @@ export async function openBrowserDevice(options: BrowserOptions): Promise<Browse
       ...ofPage,
       origin: relay,
       replica: undefined,
-      // It shows no chat, so the ticks of messages must not wait for it. Documents ignore this trait.
-      traits: ["send-only" as const],
+      // It shows no chat, so the ticks of messages must not wait for it. Documents ignore traits.
+      traits: ["send-only", "documents-only"] as const,
       // A program that passes a DocHandle has initialised its Automerge.
       loadAutomerge: async (): Promise<void> => {},
       loadNotifications: undefined,
