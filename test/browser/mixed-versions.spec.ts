@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { expect } from "@playwright/test";
 import { UserCommand } from "../support/command.ts";
-import { exportFrom } from "../upgrade/fixture.ts";
+import { exportFrom, firstRelease } from "../upgrade/fixture.ts";
 import { buildRelease } from "../upgrade/release.ts";
 import { confirmSnapshot, prune } from "../upgrade/snapshots.ts";
 import type { DeviceTab } from "./harness/device.ts";
@@ -244,6 +244,16 @@ for (const { release, relayVersion, ownerVersion } of pairings) {
         await newcomer.page.close();
       });
     }
+  });
+}
+
+for (const [release, commit] of Object.entries({ "0.1.0": firstRelease, ...commits })) {
+  test(`a ${release} peer and relay carry a program's document and confirm its snapshot`, async () => {
+    // The first release is built here.
+    test.slow();
+    const checkout = await buildRelease(checkouts.current, commit);
+    const words = [process.execPath, "test/upgrade/mixed-documents.ts", checkout];
+    expect(await new UserCommand(checkouts.current, words).output()).toContain("carries");
   });
 }
 

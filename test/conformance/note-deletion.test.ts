@@ -33,6 +33,7 @@ import {
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 import { conversationOf, idle, newcomer } from "../support/chatting.ts";
 import { PeerHub } from "../support/peer-hub.ts";
+import { planText } from "../support/program-documents.ts";
 import { asText, recoverableAtRelay, recoverableOnDevice } from "../support/recoverable.ts";
 
 let world: AppWorld;
@@ -256,6 +257,17 @@ it("spares a note restored at the relay while the owner reaches only a stale pee
   for (const { tab } of [ana, ben]) tab.app.connectNow();
   await expectReadable([ana, ben, cleo], [secret, "sow beans"], ["sow beans"]);
   await expectListed([ana, ben, cleo], ["Minutes"]);
+});
+
+it("erases a file that only a program's document names, and keeps that document", async () => {
+  const [ana] = await talking(world, "Ana");
+  const note = await noteOf(ana, "Contacts", secret);
+  const file = await attach(ana, note);
+  await planText(ana.space, nameOfObject(file));
+  await destroy(ana, note);
+  await expectReadable([ana], [secret, asText(file.key)], []);
+  await expectListed([ana], []);
+  expect(await planText(ana.space)).toBe(nameOfObject(file));
 });
 
 it.each(["online", "offline"])("keeps a file until a copy made %s is deleted too", async (how) => {

@@ -294,4 +294,6 @@ export interface CopiedSpace {
   readonly missing: number;
   /** Some changes had not arrived. */
   readonly isBehind: boolean;
+  /** The space has programs' documents (`space.connect`), which are left out. */
+  readonly omitsDocuments?: true;
 }

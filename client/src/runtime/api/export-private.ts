@@ -38,7 +38,7 @@ export async function exportWithPrivate(
   const rest = await exportEach(app, inner, `${privateFolder}/`, target, options);
   return {
     ...rest,
-    name: own.name,
+    ...own,
     missing: own.missing + rest.missing,
     isBehind: own.isBehind || rest.isBehind,
   };

@@ -16,6 +16,7 @@ import { t } from "../../language/t.ts";
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { NoteFiles } from "../files/note-files.ts";
+import { hasProgramDocuments } from "../notes/program-documents.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { OpenSpace } from "../core/open-space.ts";
@@ -90,7 +91,8 @@ export async function exportSpace(
     channels,
   };
   await target.write(spaceFileName, `${JSON.stringify(file, undefined, 1)}\n`);
-  return { name, missing: files.missing, isBehind };
+  const omitsDocuments = await hasProgramDocuments(space);
+  return { name, missing: files.missing, isBehind, ...(omitsDocuments && { omitsDocuments }) };
 }
 
 async function exportNotes(

@@ -1,0 +1,28 @@
+/** Tells notes from programs' documents (`space.connect`), which are stored alike. Loads Yjs. */
+import { UpdateCarrier } from "@skein/shared/crdt/engine/update-carrier.ts";
+import { YjsDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
+import { NoteAuthors } from "@skein/shared/device/update-authors.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { OpenSpace } from "../core/open-space.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+export async function isProgramDocument(
+  { device, tag }: SpaceCore,
+  id: DocumentId,
+): Promise<boolean> {
+  const { snapshot, updates } = await device.models.document(tag, id);
+  const stored = new YjsDocument();
+  const carrier = new UpdateCarrier(stored.doc);
+  if (snapshot !== undefined && !stored.load(snapshot.bytes)) return false;
+  stored.apply(new NoteAuthors(device.suite, id).authored(updates));
+  return carrier.read().length > 0;
+}
+
+export async function hasProgramDocuments({ core, tree }: OpenSpace): Promise<boolean> {
+  for (const { document } of await core.device.models.tails(core.tag)) {
+    if (document === core.documents.catalog || tree.get().get(document) !== undefined) continue;
+    // A deleted note is unlisted too, until it is erased.
+    if (await isProgramDocument(core, document)) return true;
+  }
+  return false;
+}
