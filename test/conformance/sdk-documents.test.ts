@@ -173,7 +173,9 @@ describe("a Y.Doc", () => {
     await expectText(reader, "A Hallway");
     expect(a.text.toJSON()).toBe("A Hall");
     await expectSoon(async () => (await ana.members()).length, 3);
+    const promotion = new Promise((done) => reader.provider.once("read-only", done));
     await ana.setRole("Cy", "editor");
+    expect(await promotion).toBe(false);
     await expectText(a, "A Hallway");
   });
 
@@ -189,7 +191,7 @@ describe("a Y.Doc", () => {
     await expect(b.provider.waitFor("sent")).rejects.toMatchObject({ code: "read-only" });
     await expectText(editor(await (await open("Cy")).join(await ana.invite())), "Hall secret");
     expect([a.text.toJSON(), b.text.toJSON()]).toEqual(["Hall secret", "!Hall"]);
-    expect(a.errors).toEqual([]);
+    expect([a.errors, b.errors]).toEqual([[], ["refused", "read-only"]]);
     expect([b.provider.status, b.provider.synced]).toEqual(["disconnected", false]);
   });
 

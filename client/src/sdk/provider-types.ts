@@ -55,6 +55,7 @@ export interface ProviderEvents {
   sync: boolean;
   synced: boolean;
   delivery: Delivery;
+  "read-only": boolean;
   /** Without a listener, errors go to `onError`. */
   error: SkeinError;
 }

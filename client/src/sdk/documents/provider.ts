@@ -5,7 +5,6 @@ import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Cell, derived, Events, type Observable } from "../../platform/observable.ts";
 import { documentNamed } from "../../runtime/documents/stored-document.ts";
-import { waitingForFirst } from "../../runtime/members/own-standing.ts";
 import { SkeinError } from "../errors.ts";
 import { closedError, type Lifetime, when, type WriteBuffer } from "../lifetime.ts";
 import type {
@@ -20,6 +19,7 @@ import { AwarenessSync } from "./awareness-sync.ts";
 import type { Bind, DocumentHost } from "./binding.ts";
 import { deliveryOf, readOnlyError, type SaveState } from "./delivery.ts";
 import { asSkeinError, DocumentSync } from "./document-sync.ts";
+import { connectionStatus, hasHistory, refusalOf } from "./space-state.ts";
 
 /** Own entries are applied at once, unless the leader tab is being replaced. */
 const appliedMsMax = 5_000;
@@ -82,13 +82,10 @@ export class DocumentProvider<Shared extends SharedDocument>
     this.awareness = awareness ?? new Awareness(doc instanceof Y.Doc ? doc : new Y.Doc());
     if (awareness === undefined) this.onDestroy.on(() => this.awareness.destroy());
     this.#delivery = this.#deliveryOf(this.#state, this.#ownSeq);
-    const refusal = derived([link.status], ({ spaces }) => {
-      const network = spaces.get(core.tag)?.network;
-      return network?.kind === "refused"
-        ? `${network.relay} refuses this space: ${network.reason}`
-        : "";
-    });
+    const refusal = derived([link.status, core.record], () => refusalOf(host));
+    const readOnly = derived([core.record], () => this.readOnly);
     const cleanups = [
+      readOnly.subscribe(() => this.#emit("read-only", this.readOnly)),
       refusal.subscribe(
         () => refusal.get() && this.report(new SkeinError("refused", refusal.get())),
       ),
@@ -257,11 +254,7 @@ export class DocumentProvider<Shared extends SharedDocument>
 
   #currentStatus(): ProviderStatus {
     if (this.#connection === undefined) return "disconnected";
-    const { core, link } = this.#host;
-    const space = link.status.get().spaces.get(core.tag);
-    if (space === undefined || !this.#connection.isLoaded) return "connecting";
-    if (space.network.kind === "connected" || space.peers.direct.length > 0) return "connected";
-    return space.network.kind === "connecting" ? "connecting" : "disconnected";
+    return this.#connection.isLoaded ? connectionStatus(this.#host) : "connecting";
   }
 
   #setSynced(synced: boolean): void {
@@ -282,12 +275,4 @@ export class DocumentProvider<Shared extends SharedDocument>
       }
     }
   }
-}
-
-/** Whether this device has stored and applied all that a connected relay or peer has. */
-function hasHistory({ core, link }: DocumentHost): boolean {
-  const space = link.status.get().spaces.get(core.tag);
-  if (space === undefined || waitingForFirst(core).get()) return false;
-  const { equal, missing, snapshots } = space;
-  return equal && missing + snapshots.coming === 0 && snapshots.phase === "settled";
 }

@@ -1,25 +1,19 @@
 /** Exchanges version 1 updates with a program's `Y.Doc`, which keeps stock Yjs behaviour. */
 import * as Y from "yjs";
+import { Writer } from "@skein/shared/bytes/writer.ts";
 import { updateFormats } from "@skein/shared/crdt/engine/update-carrier.ts";
 import { SkeinError } from "../errors.ts";
 import type { Binding, BindingContext } from "./binding.ts";
 
-/** Merging takes quadratic time and keeps deleted content, so more is encoded from the document. */
-const mergedMax = { edits: 100, bytes: 16_384 } as const;
-
-interface Edits {
-  /** The state vector before the first one. */
-  readonly before: Map<number, number>;
-  /** Undefined beyond `mergedMax`. */
-  updates: Uint8Array[] | undefined;
-  bytes: number;
-}
+type DeleteSet = ReturnType<typeof Y.createDeleteSet>;
 
 export class YjsBinding implements Binding {
   readonly format = updateFormats.yjs;
   readonly #doc: Y.Doc;
   readonly #context: BindingContext;
-  #edits: Edits | undefined;
+  /** For each client with unsaved structs, the clock of the first. */
+  readonly #unsavedFrom = new Map<number, number>();
+  #deletions: DeleteSet[] = [];
   /** Whether the document has initial content that may not be stored. */
   #mustCompare: boolean;
 
@@ -27,7 +21,7 @@ export class YjsBinding implements Binding {
     this.#doc = doc;
     this.#context = context;
     this.#mustCompare = doc.store.clients.size > 0;
-    doc.on("update", this.#onUpdate);
+    doc.on("afterTransaction", this.#collect);
   }
 
   apply(updates: readonly Uint8Array[]): readonly Uint8Array[] {
@@ -52,15 +46,14 @@ export class YjsBinding implements Binding {
 
   unsaved(): Uint8Array | undefined {
     if (this.#mustCompare) return this.#difference();
-    if (this.#edits === undefined) return undefined;
-    const { before, updates } = this.#edits;
-    if (updates !== undefined) return Y.mergeUpdates(updates);
-    return Y.encodeStateAsUpdate(this.#doc, Y.encodeStateVector(before));
+    if (this.#unsavedFrom.size + this.#deletions.length === 0) return undefined;
+    return encodeEdits(this.#doc, this.#unsavedFrom, Y.mergeDeleteSets(this.#deletions));
   }
 
   markSaved(): void {
     this.#mustCompare = false;
-    this.#edits = undefined;
+    this.#unsavedFrom.clear();
+    this.#deletions = [];
   }
 
   merge(updates: readonly Uint8Array[]): Uint8Array {
@@ -68,17 +61,20 @@ export class YjsBinding implements Binding {
   }
 
   close(): void {
-    this.#doc.off("update", this.#onUpdate);
+    this.#doc.off("afterTransaction", this.#collect);
   }
 
-  readonly #onUpdate = (update: Uint8Array, origin: unknown, _: Y.Doc, at: Y.Transaction): void => {
+  readonly #collect = ({ origin, beforeState, afterState, deleteSet }: Y.Transaction): void => {
     if (origin === this.#context.origin) return;
-    const edits = (this.#edits ??= { before: at.beforeState, updates: [], bytes: 0 });
-    if (edits.bytes > mergedMax.bytes || edits.updates?.length === mergedMax.edits)
-      edits.updates = undefined;
-    edits.updates?.push(update);
-    edits.bytes += update.length;
-    this.#context.onEdited();
+    let isEdit = deleteSet.clients.size > 0;
+    if (isEdit) this.#deletions.push(deleteSet);
+    for (const [client, clock] of afterState) {
+      const before = beforeState.get(client) ?? 0;
+      if (clock === before) continue;
+      isEdit = true;
+      if (!this.#unsavedFrom.has(client)) this.#unsavedFrom.set(client, before);
+    }
+    if (isEdit) this.#context.onEdited();
   };
 
   /** State vectors omit deletions, so only applying the document shows whether it adds anything. */
@@ -95,6 +91,29 @@ export class YjsBinding implements Binding {
     doc.transact(() => updates.forEach((update) => Y.applyUpdate(doc, update)));
     return doc;
   }
+}
+
+/**
+ * Yjs has no suitable function: merging each edit's update takes quadratic time, and encoding from a
+ * state vector repeats every deletion that the document has ever had.
+ */
+function encodeEdits(
+  doc: Y.Doc,
+  from: ReadonlyMap<number, number>,
+  deletions: DeleteSet,
+): Uint8Array {
+  const writer = new Writer().varint(from.size);
+  for (const [client, clock] of from) {
+    const all = doc.store.clients.get(client) ?? [];
+    const structs = all.slice(Y.findIndexSS(all, clock));
+    const encoder = new Y.UpdateEncoderV1();
+    for (const struct of structs) struct.write(encoder, Math.max(0, clock - struct.id.clock));
+    writer.varint(structs.length).varint(client).varint(clock).raw(encoder.toUint8Array());
+  }
+  writer.varint(deletions.clients.size);
+  for (const [client, ranges] of deletions.clients)
+    writer.varint(client).list(ranges, (to, { clock, len }) => to.varint(clock).varint(len));
+  return writer.finish();
 }
 
 /** Throws for an update on which Yjs would fail after applying a part of it. */

@@ -1,0 +1,74 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import * as Y from "yjs";
+import { YjsBinding } from "./yjs-binding.ts";
+
+function bound(client: number) {
+  const doc = new Y.Doc();
+  doc.clientID = client;
+  const binding = new YjsBinding(doc, {
+    origin: "space",
+    stored: () => [],
+    onEdited: () => {},
+    onListenerError: (error) => expect.fail(String(error)),
+  });
+  const take = () => {
+    const update = binding.unsaved();
+    binding.markSaved();
+    return update === undefined ? [] : [update];
+  };
+  return { doc, binding, take, text: doc.getText(), undo: new Y.UndoManager(doc.getText()) };
+}
+
+const contentOf = (doc: Y.Doc) => [doc.getText().toJSON(), doc.getMap("map").toJSON()];
+
+it("converges with edits in any batches, including undone ones and another provider's", () => {
+  const steps = fc.array(fc.tuple(fc.boolean(), fc.nat(5), fc.nat(50)), { minLength: 30 });
+  fc.assert(
+    fc.property(steps, (all) => {
+      const [a, b, outside] = [bound(1), bound(2), bound(3)];
+      const stored: Uint8Array[] = [];
+      const send = (from: typeof a) => {
+        const updates = from.take();
+        stored.push(...updates);
+        expect((from === a ? b : a).binding.apply(updates)).toEqual([]);
+      };
+      for (const [isA, action, number] of all) {
+        const writer = isA ? a : b;
+        const at = number % (writer.text.length + 1);
+        if (action === 0) writer.text.insert(at, `${number}é`);
+        if (action === 1) writer.text.delete(at, Math.min(2, writer.text.length - at));
+        if (action === 2) writer.doc.getMap("map").set("key", Y.Array.from([number]));
+        if (action === 3) writer.undo.undo();
+        if (action === 4) send(writer);
+        if (action !== 5) continue;
+        outside.text.insert(0, "o");
+        Y.applyUpdate(writer.doc, Y.encodeStateAsUpdate(outside.doc), "other provider");
+      }
+      for (const each of [a, b]) send(each);
+      const newcomer = bound(4);
+      newcomer.binding.apply([a.binding.merge(stored)]);
+      for (const { doc } of [b, newcomer]) expect(contentOf(doc)).toEqual(contentOf(a.doc));
+    }),
+    { seed: 1 },
+  );
+});
+
+it("applies and merges later updates, whichever byte of an earlier one is changed", () => {
+  const [author, later] = [bound(1), bound(1_000)];
+  author.text.insert(0, "Hall", { bold: true });
+  author.text.delete(1, 1);
+  author.doc.getMap("map").set("key", Y.Array.from([1, 2]));
+  later.doc.getText("later").insert(0, "Attic");
+  const [[valid = new Uint8Array()], following] = [author.take(), later.take()];
+  for (const at of valid.keys()) {
+    for (const byte of [0, 1, 2, 9, 10, 40, 127, 132, 255]) {
+      const [{ doc, binding }, newcomer] = [bound(2_000), bound(3_000)];
+      const updates = [valid.with(at, byte), ...following];
+      const malformed = binding.apply(updates);
+      newcomer.binding.apply([binding.merge(updates.filter((each) => !malformed.includes(each)))]);
+      const texts = [doc, newcomer.doc].map((each) => each.getText("later").toJSON());
+      expect(texts, `${byte} at ${at}`).toEqual(["Attic", "Attic"]);
+    }
+  }
+});
