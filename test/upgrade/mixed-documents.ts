@@ -37,8 +37,8 @@ async function open(name: string): Promise<SkeinDevice> {
   return running.adopt(device, () => device.close());
 }
 
-async function until(isDone: () => boolean | Promise<boolean>): Promise<void> {
-  while (!(await isDone())) await sleep(50, undefined, { signal });
+async function until(isDone: () => boolean): Promise<void> {
+  while (!isDone()) await sleep(50, undefined, { signal });
 }
 
 const relay = startRelay("relay");
@@ -54,7 +54,7 @@ const policy = pathToFileURL(join(release, "shared/src/device/snapshot/policy.ts
 const script = `import { snapshotPolicy } from ${JSON.stringify(policy)};
   Object.assign(snapshotPolicy, ${JSON.stringify(prompt)});`;
 
-// Each version spans several entries and replaces the last. Closing compacts them.
+// Each version spans several entries and replaces the last, so the document is compacted.
 const versions = 6;
 const doc = new Y.Doc();
 const provider = studio.connect("plan", doc);
@@ -64,10 +64,9 @@ for (let version = 0; version < versions; version++) {
 }
 const { space } = runtimeOf(studio);
 await space.core.untilApplied(space.core.head.get());
-provider.destroy();
 const stored = new StoredDocument(space.core, documentNamed(space.core, "plan"), space.notePeers);
-await until(() => stored.read().then(() => stored.updates.length < versions));
-await space.core.untilApplied(space.core.head.get());
+await stored.read();
+assert.ok(stored.updates.length < versions, "The document was not compacted.");
 const written = [...space.core.vector.get().values()].reduce((sum, seq) => sum + seq);
 Object.assign(snapshotPolicy, prompt, { publishEntries: 1 });
 
