@@ -14,6 +14,8 @@ import { startRelayProcess } from "../support/relay.ts";
 import type { Bench, Figure } from "./figure.ts";
 
 const arriveEveryMs = 300;
+/** Repeated joins count towards the time. The limit only ends a run whose relay is gone. */
+const repeatsMax = 800;
 const photoBytes = 3_000_000;
 const refusalMetrics =
   /^skein_(?:\w+\{.*"(?:429|503|4429|4503|too_often|too_many|full)".*\}|dropped_connections_total) (\d+)$/gm;
@@ -57,7 +59,8 @@ async function measureRoom(count: number, say: (words: string) => void): Promise
     files: [new File([photo], "trip.jpg")],
   });
   await teacher.waitFor(message, "sent");
-  const link = await teacher.invite({ uses: count });
+  // A join that times out may have spent a use.
+  const link = await teacher.invite({ uses: count + repeatsMax });
 
   say(`${count} devices join`);
   const startMs = performance.now();
@@ -68,7 +71,7 @@ async function measureRoom(count: number, say: (words: string) => void): Promise
   const joinWith = (device: Skein): Promise<SkeinSpace> =>
     device.join(link).catch((error: unknown) => {
       const isCut = error instanceof SkeinError && error.code === "unreachable";
-      if (!isCut || ++repeats > count) throw error;
+      if (!isCut || ++repeats > repeatsMax) throw error;
       return joinWith(device);
     });
   const pupils = await Promise.all(
