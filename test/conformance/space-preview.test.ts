@@ -209,3 +209,48 @@ it("reads the membership's rows only if they changed, and redraws once", async (
   expect(await load()).toEqual({ reads: 1, redraws: 1 });
   expect(page.space.core.membership.get().spaceName).toBe("Orchard");
 });
+
+it("lets timers run while it opens many receipts", async () => {
+  await say(ben, "Done");
+  const { space, paint } = await reload();
+  const { device, keyring, board } = space.core;
+  const name = await keyring.registerName("clock");
+  const stored = await device.store.registers(space.tag);
+  const clock = stored.find((each) => each.name === name && each.replica !== space.core.replica);
+  const clocks = Array.from({ length: 100 }).flatMap(() => clock ?? []);
+  vi.spyOn(device.store, "registers").mockResolvedValueOnce([...stored, ...clocks]);
+  const take = board.take.bind(board);
+  let opened = 0;
+  let openedAtTimer: Promise<number> | undefined;
+  vi.spyOn(board, "take").mockImplementation(async (register, memo) => {
+    if (register !== clock) return take(register, memo);
+    opened++;
+    openedAtTimer ??= pause(0).then(() => opened);
+    return false;
+  });
+  paint();
+  await expect.poll(() => opened, eventually).toBe(101);
+  expect(await openedAtTimer).toBeLessThanOrEqual(32);
+});
+
+it("reads the history of joins only after the loaded space is painted", async () => {
+  const page = await reload();
+  const order: string[] = [];
+  void page.space.core.preview?.replaced.then(() => order.push("painted"));
+  const reading = page.space.memberHistory().then(() => order.push("history"));
+  await paintAndLoadSlowly(page);
+  await reading;
+  expect(order).toEqual(["painted", "history"]);
+});
+
+it("looks up a member's receipts once for all ticks", async () => {
+  for (const text of ["Beans", "Peas", "Leeks"]) await say(ben, text);
+  const { channel, space } = ben;
+  const readTo = vi.spyOn(space.core.ledger, "readTo");
+  const levels = (): string[] =>
+    channel.messages.get().map(({ key }) => channel.receipt(key).get().level);
+  expect(levels()).toEqual(["delivered", "delivered", "delivered"]);
+  expect(readTo).toHaveBeenCalledTimes(1);
+  ana.channel.markRead(firstKey(ana));
+  await expect.poll(levels, eventually).toEqual(["read", "delivered", "delivered"]);
+});

@@ -20,6 +20,7 @@ import {
   type Inquiry,
   type Level,
   type MessageInfo,
+  type ProgressCache,
   type Receipt,
   type Roster,
 } from "./receipt.ts";
@@ -123,8 +124,8 @@ export class ReceiptLedger implements Evidence {
   }
 
   /** Returns the receipt to display, and remembers its level so that it never goes back. */
-  receipt(roster: Roster, inquiry: Inquiry): Receipt {
-    const derived = deriveReceipt(this, roster, inquiry);
+  receipt(roster: Roster, inquiry: Inquiry, cache?: ProgressCache): Receipt {
+    const derived = deriveReceipt(this, roster, inquiry, cache);
     this.#remember(inquiry, derived.level);
     return { ...derived, level: greaterLevel(derived.level, this.#shownLevel(inquiry, derived)) };
   }

@@ -12,6 +12,7 @@
  * 4. "Read" does not wait for members who turned read receipts off. They still count if they had
  *    reported reading the message.
  */
+import { getOrInsert } from "../bytes/maps.ts";
 import type { DocumentId, MemberId, ReplicaId } from "../id/id.ts";
 
 /**
@@ -107,21 +108,36 @@ export interface Evidence {
   ): number | undefined;
 }
 
-export function deriveReceipt(evidence: Evidence, roster: Roster, inquiry: Inquiry): Receipt {
-  const [delivered, read] = [new Set<MemberId>(), new Set<MemberId>()];
-  const audience = others(evidence, roster, inquiry);
-  for (const member of audience) {
-    for (const replica of roster.replicasOf(member)) {
-      const reach = reachOf(evidence, roster, inquiry, replica);
-      if (reach === "waiting") continue;
-      delivered.add(member);
-      if (reach === "read") read.add(member);
-    }
-  }
+/** How far a member has received and read one log in one document, on any of their devices. */
+interface Progress {
+  readonly deliveredTo: number;
+  readonly readTo: number;
+  readonly hasLeft: boolean;
+  readonly sharesReads: boolean;
+}
 
-  const sendsReadReceipts = (each: MemberId) => roster.sharesReads(each) && !roster.hasLeft(each);
-  const sharing = audience.filter((each) => read.has(each) || sendsReadReceipts(each)).length;
-  const counts = { delivered: delivered.size, read: read.size, of: audience.length, sharing };
+/** Valid for the durable entries of one log and document, until the evidence or roster changes. */
+export type ProgressCache = Map<MemberId, Progress>;
+
+export function deriveReceipt(
+  evidence: Evidence,
+  roster: Roster,
+  inquiry: Inquiry,
+  cache: ProgressCache = new Map(),
+): Receipt {
+  const counts = { delivered: 0, read: 0, of: 0, sharing: 0 };
+  for (const member of new Set(inquiry.audience)) {
+    if (member === roster.me) continue;
+    const progress = getOrInsert(cache, member, () =>
+      progressOf(evidence, roster, inquiry, member),
+    );
+    const isRead = progress.readTo >= inquiry.seq;
+    const isDelivered = isRead || progress.deliveredTo >= inquiry.seq;
+    if (isDelivered || !progress.hasLeft) counts.of++;
+    if (isDelivered) counts.delivered++;
+    if (isRead) counts.read++;
+    if (isRead || (progress.sharesReads && !progress.hasLeft)) counts.sharing++;
+  }
   // An entry from another of the user's devices that is stored here is already on two devices.
   const isHere = inquiry.durable && roster.signerOf(inquiry.author) !== roster.self;
   const isStored = isHere || evidence.storedTo(inquiry.author) >= inquiry.seq;
@@ -168,18 +184,35 @@ const others = (evidence: Evidence, roster: Roster, inquiry: Inquiry): MemberId[
     return reaches.some((reach) => reach !== "waiting");
   });
 
-function reachOf(
+function progressOf(
   evidence: Evidence,
   roster: Roster,
-  { document, author, seq, durable }: Inquiry,
-  replica: ReplicaId,
-): Reach {
-  if (evidence.readTo(document, replica, author) >= seq) return "read";
-  if (evidence.deliveredTo(replica, author) >= seq) return "delivered";
+  inquiry: Inquiry,
+  member: MemberId,
+): Progress {
+  let [deliveredTo, readTo] = [0, 0];
+  for (const replica of roster.replicasOf(member)) {
+    deliveredTo = Math.max(deliveredTo, heldTo(evidence, roster, inquiry, replica));
+    readTo = Math.max(readTo, evidence.readTo(inquiry.document, replica, inquiry.author));
+  }
+  return {
+    deliveredTo,
+    readTo,
+    hasLeft: roster.hasLeft(member),
+    sharesReads: roster.sharesReads(member),
+  };
+}
+
+function reachOf(evidence: Evidence, roster: Roster, inquiry: Inquiry, replica: ReplicaId): Reach {
+  if (evidence.readTo(inquiry.document, replica, inquiry.author) >= inquiry.seq) return "read";
+  return heldTo(evidence, roster, inquiry, replica) >= inquiry.seq ? "delivered" : "waiting";
+}
+
+function heldTo(evidence: Evidence, roster: Roster, inquiry: Inquiry, replica: ReplicaId): number {
   // The author's device has the entry, whatever its clock says so far.
-  return durable && (replica === roster.self || replica === roster.signerOf(author))
-    ? "delivered"
-    : "waiting";
+  return inquiry.durable && (replica === roster.self || replica === roster.signerOf(inquiry.author))
+    ? Infinity
+    : evidence.deliveredTo(replica, inquiry.author);
 }
 
 function levelOf(

@@ -37,8 +37,10 @@ export function useSpaceEvents(channel: OpenChannel): ReturnType<typeof placeEve
   const renames = useMaybeObservable(space.renames);
   const [events, setEvents] = useState(lastRead.get(space));
   useEffect(() => {
+    // There are no names until the members are loaded.
+    if (!isFirst || names === "") return;
     // If the read fails, the channel works without the lines.
-    if (isFirst) app.shown.then(() => readEvents(space)).then(setEvents, () => {});
+    app.shown.then(() => readEvents(space)).then(setEvents, () => {});
   }, [app, space, isFirst, names, renames]);
   const messages = useObservable(channel.messages);
   const hasNewer = useObservable(channel.hasNewer);

@@ -6,8 +6,13 @@ import { type AttachedFile, objectsOf } from "@skein/shared/chat/file.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
-import { deriveReceipt, type DeviceInfo, type Inquiry } from "@skein/shared/receipt/receipt.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import {
+  deriveReceipt,
+  type DeviceInfo,
+  type Inquiry,
+  type ProgressCache,
+} from "@skein/shared/receipt/receipt.ts";
 import { membersAt } from "@skein/shared/space/member.ts";
 import type { MessageInfo, Receipt } from "../api/chat.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
@@ -36,6 +41,8 @@ export interface ChannelReceiptsOptions {
 export class ChannelReceipts {
   readonly #options: ChannelReceiptsOptions;
   readonly #sources: readonly Observable<unknown>[];
+  /** Shared by the messages of each log, and emptied whenever their receipts may change. */
+  readonly #progress: Observable<Map<ReplicaId, ProgressCache>>;
   readonly #receipts = new Map<string, Observable<Receipt>>();
   readonly #infos = new Map<string, Observable<MessageInfo>>();
 
@@ -45,6 +52,7 @@ export class ChannelReceipts {
     const sharing = core.device.privacy.sharing(core.tag);
     const known = [core.membership, core.registersVersion, core.sent, core.outgoing];
     this.#sources = [changed, ...known, faults, sharing, awaitingPush(core)];
+    this.#progress = derived(this.#sources, () => new Map<ReplicaId, ProgressCache>());
   }
 
   /** Evicts all cached observables except these. Existing subscribers keep theirs. */
@@ -128,7 +136,8 @@ export class ChannelReceipts {
       const of = Math.max(0, core.membership.get().members.size - 1);
       return { level: "saving", delivered: 0, read: 0, of, sharing: 0, reason: undefined };
     }
-    const receipt = core.ledger.receipt(core.roster, this.#inquiry(stored));
+    const cache = getOrInsert(this.#progress.get(), stored.id.replica, () => new Map());
+    const receipt = core.ledger.receipt(core.roster, this.#inquiry(stored), cache);
     const { level, delivered, read, of, sharing } = receipt;
     const counts = { delivered, of, ...(this.#seesReads ? { read, sharing } : unseen) };
     if (core.rules.isRefused(this.#options.channel, stored)) {

@@ -8,6 +8,7 @@ import { stores } from "@skein/shared/device/stores.ts";
 import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "./space-core.ts";
 import { schedulerOf } from "./device.ts";
+import { yieldToUser } from "./yield-to-user.ts";
 
 export interface Outline {
   /** When the user joined. Earlier messages are never unread. */
@@ -68,7 +69,8 @@ export class SpacePreview {
       this.#core.namesChanged();
       return loaded;
     } finally {
-      schedulerOf(this.#core.device).deadline(repaintMs, this.#replaced.resolve);
+      const { device } = this.#core;
+      schedulerOf(device).deadline(repaintMs, () => this.#replaced.resolve(yieldToUser(device)));
     }
   }
 

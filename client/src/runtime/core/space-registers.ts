@@ -13,8 +13,11 @@ import type { SpaceCore } from "./space-core.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
 import type { CoalescedTask, RetryingTask } from "../../platform/scheduler.ts";
 import { schedulerOf, storageTask } from "./device.ts";
+import { yieldToUser } from "./yield-to-user.ts";
 
 const redrawDelayMs = 50;
+/** With 1,000 members, this many receipts take about a frame to decode. */
+const receiptsPerBatch = 32;
 
 /** The registers that every device publishes, independent of documents. */
 export const deviceTopics: readonly RegisterTopic[] = [
@@ -42,11 +45,12 @@ export class SpaceRegisters {
   readonly #redrawReceipts: CoalescedTask;
   readonly #reread: RetryingTask;
   #knowing: Promise<void> = Promise.resolve();
+  #isLoadingReceipts = false;
 
   constructor(core: SpaceCore, members: MembershipGate) {
     this.#redrawReceipts = schedulerOf(core.device).coalesce(
       redrawDelayMs,
-      () => this.changed(),
+      () => (this.#isLoadingReceipts ? this.#redrawReceipts.request() : this.changed()),
       "showing receipts",
     );
     this.#reread = storageTask(core.device, `registers ${core.tag}`, async () => {
@@ -141,17 +145,27 @@ export class SpaceRegisters {
     await this.know(deviceTopics);
     await this.#introduceReaders();
     const own = this.#core.ownReplicas();
-    const take = (ofOwn: boolean) =>
-      Promise.all(
-        receipts.flatMap((each) =>
-          own.has(each.replica) === ofOwn ? [this.registered(each)] : [],
-        ),
-      );
     // Unread counts depend on the user's own marks.
-    await take(true);
+    await Promise.all(
+      receipts.flatMap((each) => (own.has(each.replica) ? this.registered(each) : [])),
+    );
     Promise.all([this.#core.device.shown, this.#core.preview?.replaced])
-      .then(() => take(false))
+      .then(() => this.#loadReceipts(receipts.filter(({ replica }) => !own.has(replica))))
       .catch(this.#reread.request);
+  }
+
+  /** Decodes in batches, between which the user can type and save. Views redraw once, at the end. */
+  async #loadReceipts(receipts: readonly StoredRegister[]): Promise<void> {
+    this.#isLoadingReceipts = true;
+    try {
+      for (let at = 0; at < receipts.length; at += receiptsPerBatch) {
+        if (at > 0) await yieldToUser(this.#core.device);
+        const batch = receipts.slice(at, at + receiptsPerBatch);
+        await Promise.all(batch.map((each) => this.registered(each)));
+      }
+    } finally {
+      this.#isLoadingReceipts = false;
+    }
   }
 
   /** Read-only devices have no log, so they identify themselves in a register. */

@@ -11,7 +11,8 @@ import type { SpaceCore } from "../core/space-core.ts";
 
 export async function memberHistory(core: SpaceCore): Promise<MemberHistory> {
   const { device, tag, documents } = core;
-  await core.ready;
+  // In a large space, these reads would delay the first write.
+  await Promise.all([core.ready, core.preview?.replaced]);
   const [operations, heads] = await Promise.all([
     device.models.operations(tag, documents.membership),
     device.store.heads(tag),
