@@ -5,6 +5,8 @@ import { lastRebase } from "../runtime/core/rebased.ts";
 import { SkeinError } from "./errors.ts";
 import { type Lifetime, when } from "./lifetime.ts";
 import { type MemberHooks, membersFacade } from "./members.ts";
+import { schedulerOf } from "../runtime/core/device.ts";
+import { hasOutdatedKeys, newKeysWait } from "../runtime/keys/outdated-keys.ts";
 import { linkToPage } from "./page-link.ts";
 import type { BrowserSpace } from "./browser/types.ts";
 import { unlessOriginRefused } from "./origin-check.ts";
@@ -43,6 +45,7 @@ export function baseSpaceFacade(
       ? reached
       : unlessOriginRefused(core.device.platform, relay, reached));
     if (network.kind !== "refused") return;
+    if (hasOutdatedKeys(network) && (await getsNewKeys(space))) return untilState(test, signal);
     throw new SkeinError("refused", `${network.relay} refuses this space: ${network.reason}`);
   };
   const facade: BaseFacade = {
@@ -81,6 +84,13 @@ export function baseSpaceFacade(
       }, signal),
   };
   return facade;
+}
+
+async function getsNewKeys({ core, sync }: SdkSpace): Promise<boolean> {
+  const hasKeys = (): boolean => !hasOutdatedKeys(sync.get().network);
+  const isDecided = (): boolean => hasKeys() || core.record.get().removed !== undefined;
+  await schedulerOf(core.device).poll(newKeysWait.pollMs, isDecided, newKeysWait.limitMs);
+  return hasKeys();
 }
 
 export function checkJoined({ core }: SdkSpace, method: string): void {

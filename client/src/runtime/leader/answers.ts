@@ -1,7 +1,7 @@
 /** Answers the requests that tabs send to the leader, the one tab that owns the network. */
 import type { RelayRequest } from "@skein/shared/device/link.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { Device } from "../core/device.ts";
+import { type Device, schedulerOf } from "../core/device.ts";
 import type {
   Answer,
   LeaderRequest,
@@ -11,6 +11,7 @@ import type {
   RequestKind,
 } from "../core/leader-requests.ts";
 import type { SpaceTokens } from "../core/space-tokens.ts";
+import { hasOutdatedKeys, newKeysWait } from "../keys/outdated-keys.ts";
 import type { LeaderNetwork } from "./leader-network.ts";
 import type { LedSpaces } from "./led-spaces.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
@@ -58,13 +59,16 @@ async function askRelay(
   space: SpaceTag,
   request: RelayRequest,
 ): Promise<RelayAnswer> {
+  const untilMs = device.env.clock.now() + newKeysWait.limitMs;
   await spaces.whenConnected(space);
   const relay = network.transport.relayOf(space) ?? device.relay;
-  const wasConnected = network.transport.stateOf(space).kind === "connected";
   let answer = await network.transport.request(space, request);
   // A change of keys replaces the session. Storing or revoking an invite twice is harmless.
-  if (wasConnected && answer.kind === "refused" && answer.code === codes.unavailable) {
-    await spaces.whenConnected(space);
+  while (answer.kind === "refused" && answer.code === codes.unavailable) {
+    const state = network.transport.stateOf(space);
+    const isReturning = state.kind.startsWith("connect") || hasOutdatedKeys(state);
+    if (!isReturning || device.env.clock.now() >= untilMs) break;
+    if (!(await schedulerOf(device).sleep(newKeysWait.pollMs))) break;
     answer = await network.transport.request(space, request);
   }
   return answer.kind === "refused" ? answer : { kind: "done", relay };

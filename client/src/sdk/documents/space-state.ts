@@ -1,4 +1,5 @@
 /** Reads a space's connection state from the leader tab's status, in a provider's terms. */
+import { hasOutdatedKeys } from "../../runtime/keys/outdated-keys.ts";
 import { waitingForFirst } from "../../runtime/members/own-standing.ts";
 import type { ProviderStatus } from "../provider-types.ts";
 import type { DocumentHost } from "./binding.ts";
@@ -23,7 +24,6 @@ export function hasHistory({ core, link }: DocumentHost): boolean {
 export function refusalOf({ core, link }: DocumentHost): string {
   if (core.record.get().removed !== undefined) return "This member was removed from the space.";
   const network = link.status.get().spaces.get(core.tag)?.network;
-  // A remaining member fetches new keys unaided.
-  if (network?.kind !== "refused" || network.reason === "keys have changed") return "";
+  if (network?.kind !== "refused" || hasOutdatedKeys(network)) return "";
   return `${network.relay} refuses this space: ${network.reason}`;
 }
