@@ -129,8 +129,13 @@ describe("a Y.Doc", () => {
       provider.connect();
       await expectSoon(seen, { user: "Ana" });
     }
-    a.provider.awareness.setLocalState({ user: "A".repeat(9_000) });
-    await expectSoon(() => a.errors[0], "too-large");
+    for (let move = 0; move < 100; move++) a.provider.awareness.setLocalStateField("at", move);
+    a.provider.destroy();
+    const again = editor(ana, a.doc);
+    again.provider.awareness.setLocalState({ user: "Anna" });
+    await expectSoon(seen, { user: "Anna" });
+    again.provider.awareness.setLocalState({ user: "A".repeat(9_000) });
+    await expectSoon(() => again.errors[0], "too-large");
     await anaDevice.close();
     await expectSoon(seen, undefined);
   });
@@ -193,6 +198,34 @@ describe("a Y.Doc", () => {
     expect([a.text.toJSON(), b.text.toJSON()]).toEqual(["Hall secret", "!Hall"]);
     expect([a.errors, b.errors]).toEqual([[], ["refused", "read-only"]]);
     expect([b.provider.status, b.provider.synced]).toEqual(["disconnected", false]);
+  });
+
+  it("sends the edits made before leaving, and refuses later ones", async () => {
+    const { ana, bot } = await sdkPair();
+    const b = editor(bot);
+    b.text.insert(0, "Hall");
+    await bot.leave();
+    b.text.insert(4, "way");
+    await expect(b.provider.waitFor("saved")).rejects.toThrow("has left the space");
+    expect([b.provider.delivery, b.errors]).toEqual(["refused", ["read-only"]]);
+    await expectText(editor(ana), "Hall");
+  });
+
+  it("syncs for a member who became a reader with unsent edits", async () => {
+    const { ana, open, botDevice } = await sdkPair();
+    await botDevice.close();
+    await ana.setRole("Bot", "reader");
+    editor(ana).text.insert(0, "Hall");
+    await ana.sync();
+    await ana.invite();
+    let isOffline = true;
+    dropConnections(() => isOffline);
+    const b = editor((await open("Bot")).space());
+    b.doc.getMap("late").set("edit", true);
+    await b.provider.waitFor("saved");
+    isOffline = false;
+    await expectSoon(() => b.provider.synced, true);
+    expect([b.text.toJSON(), b.provider.delivery]).toEqual(["Hall", "refused"]);
   });
 
   it("stores an edit whose first commit was refused", async () => {

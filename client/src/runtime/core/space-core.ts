@@ -139,6 +139,8 @@ export class SpaceCore {
   /** Fires with the error when the database refuses an entry, and with undefined on recovery. */
   readonly onTrouble = new Events<unknown>();
 
+  isClosed = false;
+
   /** Whether no relay or peer is connected, as far as this tab knows. */
   isAlone: () => boolean = () => false;
 
@@ -225,6 +227,7 @@ export class SpaceCore {
   }
 
   close(): void {
+    this.isClosed = true;
     // A load that is abandoned also resolves `ready`.
     if (this.preview) this.preview.outline = undefined;
     this.rules.close();

@@ -52,6 +52,8 @@ export interface SpaceStatus {
   /** Corrupted entries that have not been repaired yet. */
   readonly holes: readonly HoleFact[];
   readonly snapshots: SnapshotFacts;
+  /** Set for a reader who has all that a relay or peer has. Unsendable entries rule out `equal`. */
+  readonly hasAll?: boolean;
   readonly presence: readonly PresenceFact[];
   /** Counts of ignored ephemeral messages by reason, since this tab became the leader. */
   readonly ignored: ReadonlyMap<IgnoredBecause, number>;

@@ -73,6 +73,7 @@ export function statusOf(space: StatusSources, network: Network, peers: PeerFact
       !space.progress.isIdentifyingAuthors &&
       sessions.some((session) => session.equal),
     equalsRelay: sessions.some((session) => session.withRelay && session.equal),
+    ...(space.core.mayOnlyRead && { hasAll: sessions.some((each) => hasAllOf(space, each)) }),
     unknownDevices,
     ...space.damage.facts,
     ownLog: space.replica.ownLog,

@@ -28,6 +28,7 @@ interface AwarenessSyncOptions extends DocumentHost {
   readonly awareness: Awareness;
   readonly origin: unknown;
   hasUnsavedEdits(): boolean;
+  onTabLeft(): void;
   report(error: SkeinError): void;
 }
 
@@ -136,14 +137,18 @@ export class AwarenessSync {
       state: reader.bytes(stateBytesMax),
     }));
     if (isMalformed(message) || message.clients !== 1) return;
-    const { client, wantsStates } = message;
+    const { client, clock, wantsStates } = message;
     if (client === awareness.clientID || (this.#devices.get(client) ?? from) !== from) return;
+    // A new `Awareness` for the same `Y.Doc` counts from zero again.
+    const isRestart = wantsStates || !awareness.states.has(client);
+    if (isRestart && clock > 0) awareness.meta.delete(client);
     try {
       applyAwarenessUpdate(awareness, update.subarray(1), origin);
     } catch (error) {
       core.device.onBug(error);
     }
     if (awareness.states.has(client)) this.#devices.set(client, from);
+    else if (from === core.replica) this.#options.onTabLeft();
     if (wantsStates) this.#repeatState();
   }
 }

@@ -4,6 +4,7 @@ import { lastRebase } from "../../runtime/core/rebased.ts";
 import type { SpaceCore } from "../../runtime/core/space-core.ts";
 import { SkeinError } from "../errors.ts";
 import type { Delivery } from "../provider-types.ts";
+import { departureOf } from "./space-state.ts";
 
 /** An error is the reason why the latest edits were refused. */
 export type SaveState = "loading" | "unsaved" | "saved" | SkeinError;
@@ -11,9 +12,7 @@ export type SaveState = "loading" | "unsaved" | "saved" | SkeinError;
 export const readOnlyError = (core: SpaceCore): SkeinError =>
   new SkeinError(
     "read-only",
-    core.mayOnlyRead
-      ? "Readers cannot edit. Other members will not get these changes."
-      : "This member was removed from the space. Other members will not get these changes.",
+    `${departureOf(core) ?? "Readers cannot edit."} Other members will not get these changes.`,
   );
 
 /** @param ownSeq the position of this device's last entry for the document, or 0. */

@@ -8,12 +8,16 @@ import { SkeinError } from "../errors.ts";
 import type { Bind, DocumentHost } from "./binding.ts";
 import { readOnlyError, type SaveState } from "./delivery.ts";
 import { DocumentSession } from "./document-session.ts";
-import { EditBackup } from "./edit-backup.ts";
+import { confirmLeavingUnless, EditBackup } from "./edit-backup.ts";
+import { canSave } from "./space-state.ts";
 
 /** The first edit is saved at once. Later ones share an entry, and its signature and commit. */
 const saveEveryMs = 250;
 /** The least delays after an edit. The first is short, because many visits are. */
 const compactAfterMs = { first: 3_000, later: 30_000 } as const;
+
+/** A write to `localStorage` takes a moment to reach other processes. */
+const recoverAfterMs = 500;
 
 interface DocumentSyncOptions extends DocumentHost {
   readonly id: DocumentId;
@@ -59,14 +63,15 @@ export class DocumentSync {
       core.onMissed.on(() => void this.read()),
       core.onFilled.on((filled) => filled === id && void this.read()),
       core.record.subscribe(() => {
-        if (core.mayWrite && state.get() instanceof SkeinError) this.#onEdited();
+        if (canSave(core) && state.get() instanceof SkeinError) this.#onEdited();
       }),
       troubles.unsaved.subscribe(() => {
         const message = "This device's storage refuses writes. Changes stay in memory meanwhile.";
         if (troubles.unsaved.get()) options.report(new SkeinError("storage", message));
       }),
-      platform.page.onHide(() => this.#onHide()),
-      platform.page.onLeave(() => this.#onHide()),
+      confirmLeavingUnless(() => this.#backUp()),
+      platform.page.onHide(() => this.#backUp()),
+      platform.page.onLeave(() => this.#backUp()),
     ];
   }
 
@@ -75,6 +80,14 @@ export class DocumentSync {
     await this.#recovering;
     await this.read();
     void this.save();
+  }
+
+  /** Commits the edits that another tab has left behind. */
+  recoverSoon(): void {
+    schedulerOf(this.#options.core.device).after(recoverAfterMs, () => {
+      this.#writing = this.#writing.then(() => this.#attempt(() => this.#recover()));
+      void this.#writing.then(() => this.read());
+    });
   }
 
   /** Applies what is stored now. Resolves with whether that is the whole document. */
@@ -140,7 +153,7 @@ export class DocumentSync {
   #onEdited(): void {
     const { core, state } = this.#options;
     // Yjs and editors tidy up after remote changes. A reader has not tried to edit then.
-    if (this.#isApplying && !core.mayWrite) return;
+    if (this.#isApplying && !canSave(core)) return;
     this.#hasEdits = true;
     if (state.get() !== "loading") state.set("unsaved");
     if (!this.#throttle.isSet) void this.save();
@@ -152,7 +165,7 @@ export class DocumentSync {
     this.#hasEdits = false;
     const edits = this.#session.binding.unsaved();
     if (edits === undefined) return;
-    if (!core.mayWrite) throw readOnlyError(core);
+    if (!canSave(core)) throw readOnlyError(core);
     this.#session.add(edits);
     this.#uncommitted.push(edits);
     state.set("unsaved");
@@ -164,7 +177,7 @@ export class DocumentSync {
   }
 
   #compact(): void {
-    if (this.#options.core.mayWrite) this.#session.compact();
+    if (canSave(this.#options.core)) this.#session.compact();
   }
 
   /** Runs `change` after all earlier writes, and commits what it has added. */
@@ -198,7 +211,7 @@ export class DocumentSync {
       this.#session = this.#newSession();
       this.#uncommitted.length = 0;
       await this.read();
-      throw core.mayWrite ? error : readOnlyError(core);
+      throw canSave(core) ? error : readOnlyError(core);
     }
     ownSeq.set(stored.ownSeq);
   }
@@ -213,17 +226,18 @@ export class DocumentSync {
     }
   }
 
-  #onHide(): void {
+  /** Returns false if closing the page now would lose edits. */
+  #backUp(): boolean {
     const { core, state } = this.#options;
-    if (state.get() === "saved" || !core.mayWrite) return;
-    const edits = this.#session.binding.unsaved();
-    const latest = edits !== undefined && this.#session.surelyFits(edits) ? [edits] : [];
-    this.#backup.write([...this.#uncommitted, ...latest]);
+    if (state.get() === "saved" || !canSave(core)) return true;
     void this.save();
+    const edits = this.#session.binding.unsaved();
+    const fits = edits === undefined || this.#session.surelyFits(edits);
+    return this.#backup.write([...this.#uncommitted, ...(edits && fits ? [edits] : [])]) && fits;
   }
 
   async #recover(): Promise<void> {
-    if (!this.#options.core.mayWrite) return;
+    if (!canSave(this.#options.core)) return;
     await this.#backup.recover((updates) => {
       const { stored, binding } = this.#session;
       for (const update of updates) stored.add(binding.format, update);

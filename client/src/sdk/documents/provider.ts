@@ -19,7 +19,7 @@ import { AwarenessSync } from "./awareness-sync.ts";
 import type { Bind, DocumentHost } from "./binding.ts";
 import { deliveryOf, readOnlyError, type SaveState } from "./delivery.ts";
 import { asSkeinError, DocumentSync } from "./document-sync.ts";
-import { connectionStatus, hasHistory, refusalOf } from "./space-state.ts";
+import { canSave, connectionStatus, hasHistory, refusalOf } from "./space-state.ts";
 
 /** Own entries are applied at once, unless the leader tab is being replaced. */
 const appliedMsMax = 5_000;
@@ -93,7 +93,7 @@ export class DocumentProvider<Shared extends SharedDocument>
       this.#ownSeq.subscribe(() => this.#connection?.awareness.flush()),
       link.status.subscribe(() => this.#updateStatus()),
       core.vector.subscribe(() => this.#updateStatus()),
-      core.record.subscribe(() => core.record.get().left !== undefined && this.destroy()),
+      core.record.subscribe(() => this.#updateStatus()),
     ];
     for (const cleanup of cleanups) this.onDestroy.on(cleanup);
     // A program need not await these.
@@ -106,7 +106,7 @@ export class DocumentProvider<Shared extends SharedDocument>
   }
 
   get readOnly(): boolean {
-    return !this.#host.core.mayWrite;
+    return !canSave(this.#host.core);
   }
 
   on(name: string, listener: Listener): void {
@@ -128,6 +128,7 @@ export class DocumentProvider<Shared extends SharedDocument>
       id: this.#id,
       awareness: this.awareness,
       origin: this,
+      onTabLeft: () => this.#sync?.recoverSoon(),
       hasUnsavedEdits: () => this.#state.get() === "unsaved",
       report: (error) => this.report(error),
     });
