@@ -1,6 +1,9 @@
-import { Counter, Repo, updateText } from "@automerge/automerge-repo";
+import wasmUrl from "@automerge/automerge/automerge.wasm?url";
+import { Counter, initializeWasm, Repo, updateText } from "@automerge/automerge-repo/slim";
 
 export async function mountBoard(form, space, isCreator) {
+  // Automerge's default entry point fails under `vite dev` without configuration.
+  await initializeWasm(wasmUrl);
   // Skein stores and syncs the document, so the repo needs no adapters.
   const handle = new Repo().create();
   const provider = space.connect("board", handle);

@@ -13,7 +13,7 @@ const brief = doc.getXmlFragment("default");
 console.log(JSON.stringify({ brief, board: handle.doc() }));
 
 const paragraph = new Y.XmlElement("paragraph");
-paragraph.push([new Y.XmlText("Checked by the bot")]);
+paragraph.insert(0, [new Y.XmlText("Checked by the bot")]);
 brief.push([paragraph]);
 handle.change((board) => {
   splice(board, ["title"], 0, 0, "Checked: ");

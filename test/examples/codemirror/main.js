@@ -7,15 +7,16 @@ import * as Y from "yjs";
 const show = (id, text) => (document.getElementById(id).textContent = text);
 const showError = (error) => show("error", error.message);
 addEventListener("error", showError);
+addEventListener("hashchange", () => location.reload());
 
 const name = (localStorage.name ??= prompt("Your name") || "Guest");
 const relay = import.meta.env.VITE_RELAY ?? "http://localhost:8787";
-const skein = await openSkein({ data: "shared-editor", name, relay });
+const skein = await openSkein({ data: "shared-editor", name, relay, onError: showError });
 
 // After the first visit, both branches work offline.
 const space = location.hash.startsWith("#/join/")
   ? await skein.join(location.href)
-  : (skein.spaces()[0] ?? (await skein.createSpace("Studio")));
+  : (skein.spaces().at(-1) ?? (await skein.createSpace("Studio")));
 
 const doc = new Y.Doc();
 const provider = space.connect("floor plan", doc);
@@ -34,6 +35,7 @@ new EditorView({
   doc: text.toString(),
   extensions: [
     lineNumbers(),
+    EditorView.editable.of(!provider.readOnly),
     keymap.of([...yUndoManagerKeymap, ...defaultKeymap]),
     yCollab(text, provider.awareness),
   ],
