@@ -121,7 +121,10 @@ export class EngineSpace<Snapshots extends EngineSnapshots = EngineSnapshots>
     this.onStoredRegister = services.broadcast.onRegister;
     this.#copies = this.core.device.platform.newCopyCoordinator?.(this.core, this.replica);
     services.register(this.#copies ?? {});
-    services.register({ close: this.core.onAwaited.on(() => this.#bursts.interrupt()) });
+    const endBurst = (): void => this.#bursts.interrupt();
+    services.register({ close: this.core.onAwaited.on(endBurst) });
+    // A new member is listed before their entry is applied, and a greeting must depend on it.
+    services.register({ close: this.core.membership.subscribe(endBurst) });
   }
 
   /** The credentials that open the space at a relay. */
