@@ -6,6 +6,7 @@ import * as Y from "yjs";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
 import { offersOf } from "@skein/shared/device/snapshot/notice.ts";
+import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import { writeValue } from "@skein/shared/device/value-bytes.ts";
 import { DocumentsApp, documentsDevice } from "@skein/client/runtime/compose/documents-app.ts";
@@ -253,6 +254,7 @@ it(
     const invite = await ana.facade.invite({ role: "owner" });
     ana.leave();
 
+    world.snapshots = { ...snapshotPolicy, publishEntries: 5 };
     const ben = await expectSmallJoin("skein/browser", invite, ana);
     await overwrite(ben, 10);
     await ben.facade.sync();
