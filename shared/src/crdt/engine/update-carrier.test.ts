@@ -1,5 +1,7 @@
+import * as Automerge from "@automerge/automerge";
 import { expect, it } from "vitest";
 import * as Y from "yjs";
+import { fromBase64Url } from "../../bytes/base64url.ts";
 import { UpdateCarrier } from "./update-carrier.ts";
 
 function writer(client: number) {
@@ -56,4 +58,19 @@ it("keeps alternating writers in order, and compacts them to a constant size", (
   exchange(a, b);
   expect(contentOf(b)).toEqual([[200], [201]]);
   expect(Y.encodeStateAsUpdate(b.doc).length).toBeLessThan(100);
+});
+
+/** A compacted Yjs document and an Automerge one, in the format's first version. Never regenerate it. */
+const fixture =
+  "AQTX0ca_BwAHAQd1cGRhdGVzAAEA19HGvwcAAYPX0ca_BwEYAQEAAQEB5cv-3gQABAEAB0hhbGx3YXkAg9fRxr8HAq8BAgMAAYVvSoM812UEAKABARDIIUgKunjC-myUsVP2F7yiAQOKA9Qz3bQxVP07qzhpYHcy0ogVMbGPgP6vDiCUm4MsBgECAwITAiMGQAJWAgwBBAIGEQQTCBUJIQIjAjQCQgVWBFcFgAECfwB_AX8Hf7f04NkGfwB_BwABBgAAAX8BBQIAAwQAAAECAH8DAwF_BXJvb21zAAYHAAcBAQZ-AgQFAQIABRZhdHRpYwcAAAHX0ca_BwEBAQ";
+
+it("opens the fixture of the first version", () => {
+  const [{ doc, carrier }, text] = [writer(1), new Y.Doc()];
+  Y.applyUpdate(doc, fromBase64Url(fixture));
+  const contents = carrier.read().map(({ format, bytes }) => {
+    if (format === 2) return { ...Automerge.load<object>(bytes) };
+    Y.applyUpdate(text, bytes);
+    return text.getText().toJSON();
+  });
+  expect(contents).toEqual(["Hallway", { rooms: ["attic"] }]);
 });
