@@ -78,4 +78,11 @@ export function adjustEntries(modules: string): void {
     "./automerge.wasm": "./dist/mjs/wasm_bindgen_output/nodejs/automerge_wasm_bg.wasm",
   };
   writeFileSync(join(folder, "package.json"), JSON.stringify({ ...readManifest(folder), exports }));
+
+  // Automerge's loader uses a deprecated form of its own function, which logs a warning.
+  const loader = join(folder, "dist/mjs/wasm_bindgen_output/web/index.js");
+  writeFileSync(
+    loader,
+    readFileSync(loader, "utf8").replace("(wasmBlob)", "({ module: wasmBlob })"),
+  );
 }

@@ -1,5 +1,6 @@
 /** The packed tarball, installed outside the checkout and run with each supported Node. */
 import {
+  cpSync,
   existsSync,
   globSync,
   mkdirSync,
@@ -25,6 +26,7 @@ import {
 import { YjsEditor } from "../support/yjs-editor.ts";
 import { shareChatAndNote } from "./harness/journey.ts";
 import { test } from "./harness/test.ts";
+import { bindingCases, codeMirrorCases } from "./package/editor-cases.ts";
 import { noteCases } from "./package/note-cases.ts";
 import type { Installed } from "./package/installed.ts";
 import { scriptCases } from "./package/script-cases.ts";
@@ -52,6 +54,16 @@ async function install(node: NodeVersion, npm: 10 | 12, ...flags: string[]) {
   const project = join(base, `npm ${npm}${flags.join("")}`);
   mkdirSync(project);
   writeFileSync(join(project, "package.json"), '{ "type": "module" }');
+  return installIn(project, node, npm, flags);
+}
+
+function installExample(name: string) {
+  const project = join(base, name);
+  cpSync(join(root, "test/examples", name), project, { recursive: true });
+  return installIn(project, 24, 12, []);
+}
+
+async function installIn(project: string, node: NodeVersion, npm: 10 | 12, flags: string[]) {
   const words = [
     "node",
     npmScript(npm),
@@ -309,3 +321,5 @@ const installed: Installed = {
 };
 scriptCases(installed);
 noteCases(installed);
+test.describe("the CodeMirror example", () => codeMirrorCases(installExample));
+test.describe("the Tiptap, Lexical and Automerge example", () => bindingCases(installExample));
