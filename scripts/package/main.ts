@@ -18,6 +18,9 @@ const sources = ["{client,server,shared}/src/**/*.{ts,tsx,css,json}", "scripts/{
 const nodeSources =
   /^(server|shared|scripts|client\/src\/(headless|node|sdk|model|runtime|storage))\//;
 
+/** Outside dist/, whose own Automerge would otherwise be bundled in place of the program's. */
+const browserFolder = "../build/browser-sdk";
+
 // `npm pack` runs both `prepack` and `prepare`.
 const inputs = hashFiles([
   ...sources,
@@ -25,10 +28,11 @@ const inputs = hashFiles([
   "scripts/**",
   "{.,server,shared}/package.json",
 ]);
-if (!isCurrent(dist, inputs)) await build();
+if (!isCurrent(dist, inputs) || !existsSync(join(dist, browserFolder))) await build();
 
 async function build(): Promise<void> {
   process.stderr.write("Building the package …\n");
+  rmSync(join(dist, browserFolder), { recursive: true, force: true });
   rmSync(dist, { recursive: true, force: true });
   const files = globSync(sources, { cwd: root })
     .map((file) => file.replaceAll("\\", "/"))
@@ -50,9 +54,12 @@ async function build(): Promise<void> {
   write("index.js", sdk);
   write("index.d.ts", sdk);
   for (const file of await bundleBrowser()) {
-    write(`browser/${file.fileName}`, file.type === "chunk" ? file.code : String(file.source));
+    write(
+      join(browserFolder, file.fileName),
+      file.type === "chunk" ? file.code : String(file.source),
+    );
   }
-  write("browser/index.d.ts", 'export * from "../internal/client/src/sdk/browser/index.js";\n');
+  write("browser.d.ts", 'export * from "./internal/client/src/sdk/browser/index.js";\n');
   for (const path of ["client/dist", "scripts/launch.mjs"]) {
     cpSync(join(root, path), join(dist, path), { recursive: true, filter: isShipped });
   }

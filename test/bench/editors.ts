@@ -70,9 +70,10 @@ async function compare(
   say: (words: string) => void,
 ): Promise<Figure[]> {
   const { edits, endContent } = recorded(session);
+  // The reference stays slower after a long burst, so the human pace comes first.
   const paces = [
-    { perSecond: 200, count: isShort ? 500 : 5_000 },
     { perSecond: 5, count: isShort ? 50 : 200 },
+    { perSecond: 200, count: isShort ? 500 : 5_000 },
   ];
   const remaining = edits.map(({ patches }) => patches);
   const measuredCount = paces.reduce((sum, { count }) => sum + count, 0);

@@ -1,5 +1,5 @@
 /** The projects of test/examples, with the installed package and their own editors from npm. */
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { toolPath } from "../../../scripts/workspace.ts";
@@ -99,6 +99,9 @@ export function codeMirrorCases(install: InstallExample): void {
     await using site = await ExampleSite.start(project);
     await site.serve("build");
     expect(existsSync(join(project, "node_modules/@automerge"))).toBe(false);
+    // A copy of Automerge would add megabytes.
+    const scripts = globSync(join(project, "dist/assets/*")).map((file) => readFileSync(file));
+    expect(Buffer.concat(scripts).length).toBeLessThan(1_500_000);
     const firstTab = await site.visit(browser, "Ana");
     const ben = await site.visit(browser, "Ben", await site.invite(firstTab));
     const requests: string[] = [];

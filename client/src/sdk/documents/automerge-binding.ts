@@ -1,11 +1,14 @@
 /** Exchanges changes with a program's automerge-repo `DocHandle`. Import it lazily. */
-import * as Automerge from "@automerge/automerge/slim";
+import * as library from "@automerge/automerge/slim";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { updateFormats } from "@skein/shared/crdt/engine/update-carrier.ts";
 import type { AutomergeHandle } from "../provider-types.ts";
 import type { Binding, BindingContext } from "./binding.ts";
 
-type Doc = Automerge.Doc<unknown>;
+type Doc = library.Doc<unknown>;
+
+// Without this copy, a bundler warns about each function in a project that has no Automerge.
+const Automerge: typeof library = { ...library };
 
 export class AutomergeBinding implements Binding {
   readonly format = updateFormats.automerge;
