@@ -8,7 +8,6 @@ import { documentNamed, StoredDocument } from "@skein/client/runtime/documents/s
 import { type ConnectOptions, type MemberSpace, openSkein } from "@skein/client/sdk/index.ts";
 import { runtimeOf } from "@skein/client/sdk/space.ts";
 import { updateFormats } from "@skein/shared/crdt/engine/update-carrier.ts";
-import { bytesOfId, documentId } from "@skein/shared/id/id.ts";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { Awareness } from "y-protocols/awareness";
 import * as Y from "yjs";
@@ -69,13 +68,6 @@ describe("a Y.Doc", () => {
     expect(pictures?.map((each) => Buffer.compare(each, picture))).toEqual([0]);
     expect(second.doc.getXmlFragment("content").toJSON()).toBe("<wall></wall>");
     expect(doc.clientID).toBe(clientID);
-    const { core } = runtimeOf(ana).space;
-    const id = core.device.suite.hash(
-      "skein/named-document/1",
-      Buffer.from(bytesOfId(core.tag)),
-      Buffer.from("\u00e9"),
-    );
-    expect(documentNamed(core, "e\u0301")).toBe(documentId(id.subarray(0, 8)));
 
     first.provider.destroy();
     const again = editor(ana, doc);

@@ -7,6 +7,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { bridgeOrigin } from "@skein/client/runtime/bridge/bridge.ts";
+import { documentNamed } from "@skein/client/runtime/documents/stored-document.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { addressOfRoom } from "@skein/server/store/yjs-address.ts";
 import { omissionOrigin } from "@skein/shared/crdt/engine/omission.ts";
@@ -14,7 +15,7 @@ import { remoteOrigin } from "@skein/shared/crdt/engine/yjs-document.ts";
 import type { Writing } from "@skein/shared/device/kv.ts";
 import { joined, newSegment, packRun } from "@skein/shared/device/log-segments.ts";
 import { putSpare } from "@skein/shared/device/spares.ts";
-import { epochId, memberId, replicaId, spaceTag } from "@skein/shared/id/id.ts";
+import { documentId, epochId, memberId, replicaId, spaceTag } from "@skein/shared/id/id.ts";
 import type { Entry } from "@skein/shared/log/entry.ts";
 import { saltOfFounder } from "@skein/shared/space/founder.ts";
 import { AES256GCM, ed25519PublicKey, H, KDF, S, x25519PublicKey } from "../support/open-ssl.ts";
@@ -281,6 +282,13 @@ it("the key of a backup", () => {
   expect(sealed).toEqual(Buffer.from(fieldOf(vector["pieces"] as readonly Field[], "sealed")));
 });
 
+it("a program's document is identified by its name in NFC", () => {
+  const tag = Buffer.alloc(16, 7);
+  const hash = H("skein/named-document/1", Buffer.concat([tag, text("caf\u00e9")]));
+  const core = { device: { suite }, tag: spaceTag(tag) };
+  expect(documentNamed(core as never, "cafe\u0301")).toBe(documentId(hash.subarray(0, 8)));
+});
+
 it("no label of the protocol or the code is without such a test", () => {
   const folder = join(import.meta.dirname, "..");
   const read = (...path: string[]) => readFileSync(join(folder, ...path), "utf8");
@@ -297,6 +305,8 @@ it("no label of the protocol or the code is without such a test", () => {
   expect(labels).toContain("skein/segment/1");
   // Origins of Yjs transactions, which are compared and never hashed.
   for (const origin of [bridgeOrigin, omissionOrigin, remoteOrigin]) labels.delete(origin);
+  // An import path.
+  labels.delete("skein/browser");
   const tests = globSync("conformance/vectors-*.test.ts", { cwd: folder }).map((path) =>
     read(path),
   );
