@@ -51,5 +51,5 @@ it("adds at most 237 KB to a page, gzipped and beside Yjs", async () => {
 }, 60_000);
 
 it("can be imported on a server, where it refuses to open", async () => {
-  await expect(openSkein({ data: "app" })).rejects.toMatchObject({ code: "unsupported" });
+  await expect(openSkein({ data: "app" })).rejects.toMatchObject({ code: "storage" });
 });

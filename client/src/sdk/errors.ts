@@ -4,15 +4,12 @@ export type SkeinErrorCode =
   | "folder-in-use"
   | "invalid-input"
   | "invite-refused"
-  | "malformed"
   | "no-relay"
   | "not-found"
   | "read-only"
   | "refused"
   | "storage"
-  | "too-large"
-  | "unreachable"
-  | "unsupported";
+  | "unreachable";
 
 /** An expected failure. `code` is stable; `message` is for people. */
 export class SkeinError extends Error {
@@ -20,6 +17,25 @@ export class SkeinError extends Error {
   readonly code: SkeinErrorCode;
 
   constructor(code: SkeinErrorCode, message: string, options?: ErrorOptions) {
+    super(message, options);
+    this.code = code;
+  }
+}
+
+export type ProviderErrorCode =
+  | "malformed"
+  | "read-only"
+  | "refused"
+  | "storage"
+  | "too-large"
+  | "unsupported";
+
+/** A problem with a connected document. Programs may switch over `SkeinErrorCode`, so that cannot grow. */
+export class ProviderError extends Error {
+  override readonly name = "ProviderError";
+  readonly code: ProviderErrorCode;
+
+  constructor(code: ProviderErrorCode, message: string, options?: ErrorOptions) {
     super(message, options);
     this.code = code;
   }

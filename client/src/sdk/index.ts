@@ -3,7 +3,12 @@ import { openDevice } from "./open.ts";
 import type { SkeinDevice, SkeinOptions } from "./types.ts";
 
 /** @public */
-export { SkeinError, type SkeinErrorCode } from "./errors.ts";
+export {
+  ProviderError,
+  type ProviderErrorCode,
+  SkeinError,
+  type SkeinErrorCode,
+} from "./errors.ts";
 export type * from "./provider-types.ts";
 export type * from "./types.ts";
 

@@ -1,7 +1,7 @@
 /** The public types for syncing a program's own documents (docs/editors.md). */
 import type { Awareness } from "y-protocols/awareness";
 import type { Doc } from "yjs";
-import type { SkeinError } from "./errors.ts";
+import type { ProviderError } from "./errors.ts";
 import type { WaitOptions } from "./types.ts";
 
 /** The members of automerge-repo's `DocHandle` that a provider uses. */
@@ -57,7 +57,7 @@ export interface ProviderEvents {
   delivery: Delivery;
   "read-only": boolean;
   /** Without a listener, errors go to `onError`. */
-  error: SkeinError;
+  error: ProviderError;
 }
 
 interface Listen {

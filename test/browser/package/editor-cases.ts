@@ -222,7 +222,7 @@ export function bindingCases(install: InstallExample): void {
     const program = `
       import { Repo } from "@automerge/automerge-repo";
       import * as node from "skein";
-      import { openSkein, SkeinError } from "skein/browser";
+      import { openSkein, ProviderError } from "skein/browser";
       import { Awareness } from "y-protocols/awareness";
       import * as Y from "yjs";
 
@@ -233,7 +233,7 @@ export function bindingCases(install: InstallExample): void {
       provider.doc satisfies Y.Doc;
       provider.awareness satisfies Awareness;
       provider.on("status", ({ status }) => status satisfies string);
-      provider.on("error", (error) => error satisfies SkeinError);
+      provider.on("error", (error) => error satisfies ProviderError);
       (await space.invite({ page: location.href })) satisfies string;
       space.connect("board", new Repo().create({ votes: 1 })).doc.doc().votes satisfies number;
       (await node.openSkein({ data: "typed" })).space().connect("plan", doc).doc satisfies Y.Doc;

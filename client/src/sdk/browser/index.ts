@@ -3,7 +3,12 @@ import { openInBrowser } from "./open.ts";
 import type { BrowserOptions, BrowserSkein } from "./types.ts";
 
 /** @public */
-export { SkeinError, type SkeinErrorCode } from "../errors.ts";
+export {
+  ProviderError,
+  type ProviderErrorCode,
+  SkeinError,
+  type SkeinErrorCode,
+} from "../errors.ts";
 export type * from "../provider-types.ts";
 /** @public */
 export type { InviteOptions, Member, Role, WaitOptions } from "../types.ts";

@@ -40,5 +40,5 @@ function checkEnvironment(): void {
     missing = "a secure context. Serve the page over HTTPS or from localhost";
   else if (!globalThis.indexedDB) missing = "IndexedDB, which this browser has turned off";
   else if (!navigator.locks) missing = "Web Locks, which this browser lacks";
-  if (missing !== undefined) throw new SkeinError("unsupported", `skein/browser needs ${missing}.`);
+  if (missing !== undefined) throw new SkeinError("storage", `skein/browser needs ${missing}.`);
 }

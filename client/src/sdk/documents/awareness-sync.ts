@@ -13,8 +13,9 @@ import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Timer } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../../runtime/core/device.ts";
 import type { SpaceAwareness } from "../../runtime/core/leader-link.ts";
-import { SkeinError } from "../errors.ts";
+import { ProviderError } from "../errors.ts";
 import type { DocumentHost } from "./binding.ts";
+import { departureOf } from "./space-state.ts";
 
 const sendEveryMs = 50;
 /** How long a cursor waits for the edits that it points into. */
@@ -29,7 +30,7 @@ interface AwarenessSyncOptions extends DocumentHost {
   readonly origin: unknown;
   hasUnsavedEdits(): boolean;
   onTabLeft(): void;
-  report(error: SkeinError): void;
+  report(error: ProviderError): void;
 }
 
 /** Runs from a provider's `connect` to its `disconnect`. */
@@ -110,10 +111,12 @@ export class AwarenessSync {
     const { core, link, awareness, id: document } = this.#options;
     const { device, tag: space, replica: from, nonce } = core;
     this.#timer.cancel();
+    // The device may have joined again, and a relay refuses messages signed with its former key.
+    if (departureOf(core) !== undefined) return;
     const state = encodeAwarenessUpdate(awareness, [awareness.clientID], states);
     if (state.length > stateBytesMax) {
       const problem = `The awareness state exceeds ${stateBytesMax} bytes, and was not sent.`;
-      return this.#options.report(new SkeinError("too-large", problem));
+      return this.#options.report(new ProviderError("too-large", problem));
     }
     const update = new Writer().u8(Number(this.#wantsStates)).raw(state).finish();
     this.#wantsStates = false;

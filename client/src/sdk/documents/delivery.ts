@@ -2,22 +2,22 @@
 import { isCutOff } from "../../runtime/core/cut-off.ts";
 import { lastRebase } from "../../runtime/core/rebased.ts";
 import type { SpaceCore } from "../../runtime/core/space-core.ts";
-import { SkeinError } from "../errors.ts";
+import { ProviderError } from "../errors.ts";
 import type { Delivery } from "../provider-types.ts";
 import { departureOf } from "./space-state.ts";
 
 /** An error is the reason why the latest edits were refused. */
-export type SaveState = "loading" | "unsaved" | "saved" | SkeinError;
+export type SaveState = "loading" | "unsaved" | "saved" | ProviderError;
 
-export const readOnlyError = (core: SpaceCore): SkeinError =>
-  new SkeinError(
+export const readOnlyError = (core: SpaceCore): ProviderError =>
+  new ProviderError(
     "read-only",
     `${departureOf(core) ?? "Readers cannot edit."} Other members will not get these changes.`,
   );
 
 /** @param ownSeq the position of this device's last entry for the document, or 0. */
 export function deliveryOf(core: SpaceCore, state: SaveState, ownSeq: number): Delivery {
-  if (state instanceof SkeinError) return "refused";
+  if (state instanceof ProviderError) return "refused";
   if (state !== "saved") return state;
   if (ownSeq === 0) return "none";
   const { log, ledger } = core;

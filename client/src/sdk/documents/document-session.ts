@@ -8,7 +8,7 @@
  */
 import type { CarriedUpdate } from "@skein/shared/crdt/engine/update-carrier.ts";
 import type { StoredDocument } from "../../runtime/documents/stored-document.ts";
-import { SkeinError } from "../errors.ts";
+import { ProviderError } from "../errors.ts";
 import type { Bind, Binding, BindingContext } from "./binding.ts";
 
 const documentBytesMax = 8 * 2 ** 20;
@@ -32,7 +32,7 @@ export class DocumentSession {
   }
 
   /** Applies the stored updates that are new. Returns an error if it skipped any. */
-  applyNew(): SkeinError | undefined {
+  applyNew(): ProviderError | undefined {
     const updates = this.stored.updates.filter((update) => !this.#outcomes.has(update));
     const readable = updates.filter(({ format }) => format === this.binding.format);
     const malformed = new Set(readable.length > 0 ? this.binding.apply(bytesOf(readable)) : []);
@@ -42,9 +42,9 @@ export class DocumentSession {
       this.#receivedSinceMerge += update.bytes.length;
     }
     if (malformed.size > 0)
-      return new SkeinError("malformed", `Malformed updates were skipped: ${malformed.size}.`);
+      return new ProviderError("malformed", `Malformed updates were skipped: ${malformed.size}.`);
     if (readable.length === updates.length) return undefined;
-    return new SkeinError(
+    return new ProviderError(
       "unsupported",
       "Another kind of document (Yjs or Automerge) has this name too. Its updates were skipped.",
     );
@@ -85,7 +85,7 @@ export class DocumentSession {
     const all = [...bytesOf(applied), ...edits];
     const merged = this.binding.merge(all);
     if (edits.length > 0 && merged.length > documentBytesMax) {
-      throw new SkeinError(
+      throw new ProviderError(
         "too-large",
         `The document has ${merged.length} bytes, and the limit is ${documentBytesMax} (8 MiB). Its latest changes stay in memory, and are saved once it is smaller.`,
       );

@@ -4,7 +4,7 @@ import type { Cell } from "../../platform/observable.ts";
 import type { Timer } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../../runtime/core/device.ts";
 import { StoredDocument } from "../../runtime/documents/stored-document.ts";
-import { SkeinError } from "../errors.ts";
+import { ProviderError } from "../errors.ts";
 import type { Bind, DocumentHost } from "./binding.ts";
 import { readOnlyError, type SaveState } from "./delivery.ts";
 import { DocumentSession } from "./document-session.ts";
@@ -26,7 +26,7 @@ interface DocumentSyncOptions extends DocumentHost {
   readonly state: Cell<SaveState>;
   readonly ownSeq: Cell<number>;
   isPaused(): boolean;
-  report(error: SkeinError): void;
+  report(error: ProviderError): void;
 }
 
 export class DocumentSync {
@@ -63,11 +63,11 @@ export class DocumentSync {
       core.onMissed.on(() => void this.read()),
       core.onFilled.on((filled) => filled === id && void this.read()),
       core.record.subscribe(() => {
-        if (canSave(core) && state.get() instanceof SkeinError) this.#onEdited();
+        if (canSave(core) && state.get() instanceof ProviderError) this.#onEdited();
       }),
       troubles.unsaved.subscribe(() => {
         const message = "This device's storage refuses writes. Changes stay in memory meanwhile.";
-        if (troubles.unsaved.get()) options.report(new SkeinError("storage", message));
+        if (troubles.unsaved.get()) options.report(new ProviderError("storage", message));
       }),
       confirmLeavingUnless(() => this.#backUp()),
       platform.page.onHide(() => this.#backUp()),
@@ -95,7 +95,7 @@ export class DocumentSync {
     const reading = this.#reading
       .then(() => this.#read())
       .catch((error: unknown) => {
-        if (!this.#isClosed) this.#options.report(asSkeinError(error));
+        if (!this.#isClosed) this.#options.report(asProviderError(error));
         return false;
       });
     this.#reading = reading;
@@ -186,7 +186,7 @@ export class DocumentSync {
     const write = async (): Promise<void> => {
       change();
       await this.#commit();
-      if (state.get() instanceof SkeinError) return;
+      if (state.get() instanceof ProviderError) return;
       const isSaved = !this.#hasEdits && this.#uncommitted.length === 0;
       if (isSaved) this.#backup.clear();
       state.set(isSaved ? "saved" : "unsaved");
@@ -220,7 +220,7 @@ export class DocumentSync {
     try {
       if (!this.#isClosed) await write();
     } catch (cause) {
-      const error = asSkeinError(cause);
+      const error = asProviderError(cause);
       this.#options.state.set(error);
       this.#options.report(error);
     }
@@ -246,8 +246,8 @@ export class DocumentSync {
   }
 }
 
-export function asSkeinError(cause: unknown): SkeinError {
-  if (cause instanceof SkeinError) return cause;
+export function asProviderError(cause: unknown): ProviderError {
+  if (cause instanceof ProviderError) return cause;
   const message = cause instanceof Error ? cause.message : String(cause);
-  return new SkeinError("storage", message, { cause });
+  return new ProviderError("storage", message, { cause });
 }

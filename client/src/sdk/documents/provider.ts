@@ -5,7 +5,7 @@ import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Cell, derived, Events, type Observable } from "../../platform/observable.ts";
 import { documentNamed } from "../../runtime/documents/stored-document.ts";
-import { SkeinError } from "../errors.ts";
+import { ProviderError, SkeinError } from "../errors.ts";
 import { closedError, type Lifetime, when, type WriteBuffer } from "../lifetime.ts";
 import type {
   Delivery,
@@ -18,7 +18,7 @@ import type { WaitOptions } from "../types.ts";
 import { AwarenessSync } from "./awareness-sync.ts";
 import type { Bind, DocumentHost } from "./binding.ts";
 import { deliveryOf, readOnlyError, type SaveState } from "./delivery.ts";
-import { asSkeinError, DocumentSync } from "./document-sync.ts";
+import { asProviderError, DocumentSync } from "./document-sync.ts";
 import { canSave, connectionStatus, hasHistory, refusalOf } from "./space-state.ts";
 
 /** Own entries are applied at once, unless the leader tab is being replaced. */
@@ -87,7 +87,7 @@ export class DocumentProvider<Shared extends SharedDocument>
     const cleanups = [
       readOnly.subscribe(() => this.#emit("read-only", this.readOnly)),
       refusal.subscribe(
-        () => refusal.get() && this.report(new SkeinError("refused", refusal.get())),
+        () => refusal.get() && this.report(new ProviderError("refused", refusal.get())),
       ),
       this.#delivery.subscribe(() => this.#onDelivery()),
       this.#ownSeq.subscribe(() => this.#connection?.awareness.flush()),
@@ -169,7 +169,7 @@ export class DocumentProvider<Shared extends SharedDocument>
       if (this.#connection === undefined)
         await when(this.#state, (state) => state !== "loading" && state !== "unsaved", ended);
       const state = this.#state.get();
-      if (state instanceof SkeinError) throw state;
+      if (state instanceof ProviderError) throw state;
       // Later edits must not prolong the wait.
       const delivery = this.#deliveryOf(new Cell("saved"), new Cell(this.#ownSeq.get()));
       const reached = await when(delivery, (each) => !earlier.includes(each), ended);
@@ -182,7 +182,7 @@ export class DocumentProvider<Shared extends SharedDocument>
     await (this.#closing ?? this.#sync?.save());
   }
 
-  report(error: SkeinError): void {
+  report(error: ProviderError): void {
     if (this.#listeners.get("error")?.size) this.#emit("error", error);
     else this.#host.core.device.onBug(error);
   }
@@ -204,14 +204,14 @@ export class DocumentProvider<Shared extends SharedDocument>
         report: (error) => this.report(error),
       });
     } catch (cause) {
-      const error = asSkeinError(cause);
+      const error = asProviderError(cause);
       this.#state.set(error);
       this.#endWaits(error);
       this.report(error);
     }
   }
 
-  #endWaits(error: SkeinError): void {
+  #endWaits(error: Error): void {
     for (const { reject } of [this.#loaded, this.#firstSync]) reject(error);
   }
 

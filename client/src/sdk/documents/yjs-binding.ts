@@ -2,7 +2,7 @@
 import * as Y from "yjs";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { updateFormats } from "@skein/shared/crdt/engine/update-carrier.ts";
-import { SkeinError } from "../errors.ts";
+import { ProviderError } from "../errors.ts";
 import type { Binding, BindingContext } from "./binding.ts";
 
 type DeleteSet = ReturnType<typeof Y.createDeleteSet>;
@@ -131,13 +131,13 @@ function checkUpdate(update: Uint8Array): void {
 const connected = new WeakSet<Y.Doc>();
 
 /** Reports the subdocuments of `doc` that have no provider. Returns a function that stops it. */
-export function watchSubdocuments(doc: Y.Doc, report: (error: SkeinError) => void): () => void {
+export function watchSubdocuments(doc: Y.Doc, report: (error: ProviderError) => void): () => void {
   connected.add(doc);
   const check = (subdocument: Y.Doc): void => {
     if (connected.has(subdocument) || !subdocument.shouldLoad) return;
     const advice = "Connect it separately: space.connect(subdocument.guid, subdocument).";
     const problem = `The content of subdocument "${subdocument.guid}" is not saved or synced.`;
-    report(new SkeinError("unsupported", `${problem} ${advice}`));
+    report(new ProviderError("unsupported", `${problem} ${advice}`));
   };
   // The program's own listener may be about to connect them.
   const checkSoon = ({ loaded }: { readonly loaded: ReadonlySet<Y.Doc> }): void =>
