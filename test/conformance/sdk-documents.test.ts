@@ -231,6 +231,31 @@ describe("a Y.Doc", () => {
     await expectText(editor(bot), "Hallway");
   });
 
+  it.each(["sync", "destroy"])("repeats a failed commit on %s", async (ending) => {
+    const { ana } = await sdkPair();
+    const a = editor(ana);
+    await a.provider.whenSynced;
+    vi.spyOn(runtimeOf(ana).space.core, "append").mockRejectedValueOnce(new Error("No"));
+    a.text.insert(0, "Hall");
+    await expectSoon(() => a.errors, ["storage"]);
+    if (ending === "destroy") a.provider.destroy();
+    await ana.sync();
+    expect((await storedIn(ana)).updates).toHaveLength(1);
+  });
+
+  it("waits for a paused edit if it reconnects during an earlier commit", async () => {
+    const { ana } = await sdkPair();
+    const a = editor(ana);
+    await a.provider.whenSynced;
+    const stop = runtimeOf(ana).space.core.onWritten.on(() => a.provider.connect());
+    onTestFinished(stop);
+    a.text.insert(0, "Hall");
+    a.provider.disconnect();
+    a.text.insert(4, "way");
+    await a.provider.waitFor("saved");
+    expect(["waiting", "sent", "delivered"]).toContain(a.provider.delivery);
+  });
+
   it("skips malformed updates whole, and reports them", async () => {
     const { ana, bot } = await sdkPair();
     const source = new Y.Doc();

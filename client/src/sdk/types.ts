@@ -46,7 +46,7 @@ export interface Skein {
   ): Promise<SkeinSpace>;
   /** Joins and waits for the history. A link that this folder has used before returns at once. */
   join(link: string, options?: WaitOptions): Promise<SkeinSpace>;
-  /** Stores pending changes, ends all waits and releases the folder. It does not wait for the relay. */
+  /** Stores pending changes, ends all waits and releases the folder. Unsent changes stay there. */
   close(): Promise<void>;
 }
 

@@ -10,6 +10,7 @@ import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import type { Network } from "../api/sync.ts";
 import { hashOf, shownKeys } from "../core/key-record.ts";
 import { deriveNextKeys } from "../devices/personal-keys.ts";
+import { hasOutdatedKeys } from "./outdated-keys.ts";
 import { encryptKeyRequest } from "./pleas.ts";
 import { type LeaderKeysOptions, keyRequestMsMax, never } from "./key-options.ts";
 import { backoffMs } from "../../platform/scheduler.ts";
@@ -42,7 +43,7 @@ export class RelayReentry {
   seen(network: Network): Network {
     const isLockedOut = network.kind === "refused" && network.code === codes.unproven;
     this.#isLockedOut = isLockedOut;
-    this.#isOutdated = isLockedOut && network.reason === "keys have changed";
+    this.#isOutdated = isLockedOut && hasOutdatedKeys(network);
     if (network.kind === "connected") this.#outdated = "";
     if (this.#isLockedOut && this.#reenterAtMs === never && this.#mayRequestKeys) {
       this.#refused = this.shown;

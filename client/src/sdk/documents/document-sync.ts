@@ -116,7 +116,14 @@ export class DocumentSync {
     void this.#enqueue(() => {});
   }
 
+  /** Marks the edits of a failed commit as unsaved again. */
+  retryFailed(): void {
+    const state = this.#options.state.get();
+    if (state instanceof ProviderError && state.code === "storage") this.#onEdited();
+  }
+
   async close(): Promise<void> {
+    this.retryFailed();
     if (this.#options.state.get() === "loading") void this.#enqueue(() => this.#takeEdits());
     this.saveBeforePause();
     await this.#enqueue(() => this.#compact());

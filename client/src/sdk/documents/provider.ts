@@ -165,8 +165,9 @@ export class DocumentProvider<Shared extends SharedDocument>
       const earlier = statesBefore.get(level);
       if (earlier === undefined)
         throw new SkeinError("invalid-input", "`level` must be one of: saved, sent, delivered.");
+      const wasPaused = this.#connection === undefined;
       await this.flush();
-      if (this.#connection === undefined)
+      if (wasPaused || this.#connection === undefined)
         await when(this.#state, (state) => state !== "loading" && state !== "unsaved", ended);
       const state = this.#state.get();
       if (state instanceof ProviderError) throw state;
@@ -179,6 +180,7 @@ export class DocumentProvider<Shared extends SharedDocument>
 
   async flush(): Promise<void> {
     await this.#opening;
+    if (!this.#isDestroyed) this.#sync?.retryFailed();
     await (this.#closing ?? this.#sync?.save());
   }
 
