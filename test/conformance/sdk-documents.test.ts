@@ -212,10 +212,12 @@ describe("a Y.Doc", () => {
     await ana.invite();
     let isOffline = true;
     dropConnections(() => isOffline);
-    const b = editor((await open("Bot")).space());
+    const bot = (await open("Bot")).space();
+    const b = editor(bot);
     b.doc.getMap("late").set("edit", true);
     await b.provider.waitFor("saved");
     isOffline = false;
+    runtimeOf(bot).app.connectNow();
     await expectSoon(() => b.provider.synced, true);
     expect([b.text.toJSON(), b.provider.delivery]).toEqual(["Hall", "refused"]);
   });
