@@ -207,12 +207,15 @@ describe("a Y.Doc", () => {
     const { ana, open, botDevice } = await sdkPair();
     await botDevice.close();
     await ana.setRole("Bot", "reader");
-    editor(ana).text.insert(0, "Hall");
-    await ana.sync();
-    await ana.invite();
+    // Until the relay has the new keys, it still accepts the reader's entries.
+    const { record } = runtimeOf(ana).space.core;
+    await expectSoon(() => record.get().certificates.length > 1 && !record.get().undelivered, true);
+    const a = editor(ana);
+    a.text.insert(0, "Hall");
+    await a.provider.waitFor("sent");
     let isOffline = true;
     dropConnections(() => isOffline);
-    const bot = (await open("Bot")).space();
+    const bot = (await open("Bot", { catchUpMs: 0 })).space();
     const b = editor(bot);
     b.doc.getMap("late").set("edit", true);
     await b.provider.waitFor("saved");
