@@ -15,7 +15,7 @@ import { limits } from "@skein/shared/protocol/limits.ts";
 import { type HandedOver, openHandover } from "@skein/shared/space/handover.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import { levelKey, levelValue } from "@skein/client/model/settings/notify-settings.ts";
-import { SpaceCore } from "@skein/client/runtime/core/space-core.ts";
+import { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
 import { SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
 import { textQuery } from "@skein/client/model/search/text-query.ts";
 import { eventually, type Person, spaceOf, textsIn, together } from "../support/app-people.ts";

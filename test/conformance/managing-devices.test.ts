@@ -9,7 +9,7 @@ import { type SpaceRecord, SpaceRecords } from "@skein/client/runtime/core/space
 import { custodyKey, forgetKey } from "@skein/client/runtime/devices/device-requests.ts";
 import { goneKey } from "@skein/client/runtime/devices/signed-out.ts";
 import { PersonalSettings } from "@skein/client/runtime/core/settings.ts";
-import { SpaceCore } from "@skein/client/runtime/core/space-core.ts";
+import { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
 import { ownSpaceOf } from "@skein/client/runtime/devices/own-spaces.ts";
 import { rotateWithout } from "@skein/client/runtime/devices/personal-keys.ts";
 import { memberOf } from "@skein/client/runtime/devices/custody.ts";

@@ -9,7 +9,7 @@ import { pushKey } from "@skein/client/model/settings/push-preferences.ts";
 import type { PushPort } from "@skein/client/platform/push-port.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { readSummaries } from "@skein/client/runtime/conversations/idle-rows.ts";
-import { SpaceCore } from "@skein/client/runtime/core/space-core.ts";
+import { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
 import { newReplica } from "@skein/client/runtime/core/space-records.ts";
 import { readEpochs } from "@skein/client/runtime/keys/key-change.ts";
 import { LackingKeys } from "@skein/client/runtime/keys/lacking-keys.ts";

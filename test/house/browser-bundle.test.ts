@@ -16,15 +16,10 @@ const modules = chunks
   .filter(([, { renderedLength }]) => renderedLength > 0)
   .map(([id]) => relative(root, id).replaceAll("\\", "/"));
 
-it("loads no chat or notes, apart from the codecs of owners' settings", () => {
-  const ofApp = /\/(chat|notes?|catalog|messages|conversations|search|read-models|features|ui)\//;
-  expect(modules.filter((path) => ofApp.test(path)).toSorted()).toEqual([
-    "shared/src/catalog/catalog-view.ts",
-    "shared/src/catalog/channel-fields.ts",
-    "shared/src/catalog/note-deletion.ts",
-    "shared/src/chat/announcements.ts",
-    "shared/src/note/comments-channel.ts",
-  ]);
+it("loads no chat or notes", () => {
+  const ofApp =
+    /\/(app-core|chat|notes?|catalog|messages|conversations|search|read-models|features|ui)\//;
+  expect(modules.filter((path) => ofApp.test(path)).toSorted()).toEqual([]);
 });
 
 it("contains only idb, and imports the program's Yjs", () => {

@@ -6,25 +6,9 @@ import { layerViolations } from "./layers.ts";
 
 const sources = readSources(join(import.meta.dirname, "../.."));
 
-/** The engine's remaining imports of the app. Delete a line with its import, and add none. */
-const engineExceptions = [
-  // `SpaceCore.rules` is released API, so every space evaluates restrictions and note deletions.
-  "core/channel-rules.ts imports @skein/shared/chat/announcements.ts",
-  "core/channel-rules.ts imports @skein/shared/catalog/note-deletion.ts",
-  "core/channel-rules.ts imports type @skein/shared/catalog/channel-fields.ts",
-  "core/note-deletions.ts imports @skein/shared/catalog/note-deletion.ts",
-  "core/note-deletions.ts imports @skein/shared/note/comments-channel.ts",
-  // The released `Device` has the app's store and read models.
-  "core/device.ts imports type @skein/shared/read-models/device-store.ts",
-  "core/device.ts imports type @skein/shared/read-models/read-models.ts",
-  // The requests between tabs include search.
-  "core/leader-link.ts imports type ../../model/search/text-query.ts",
-  "core/leader-requests.ts imports type ../../model/search/text-query.ts",
-].map((line) => `client/src/runtime/${line}: the engine does not know chat or notes`);
-
 it("every import follows the layers", () => {
   expect(sources.has("client/src/main.tsx")).toBe(true);
-  expect(layerViolations(sources).toSorted()).toEqual(engineExceptions.toSorted());
+  expect(layerViolations(sources)).toEqual([]);
 });
 
 it.each([
@@ -45,6 +29,7 @@ it.each([
   ["shared/src/crdt/engine/a.ts", 'import "./automerge-document.ts";', "the engine"],
   ["shared/src/device/a.ts", 'import "@automerge/automerge/slim";', "the engine"],
   ["client/src/runtime/keys/a.ts", 'await import("../chat/a.ts");', "the engine"],
+  ["client/src/runtime/spaces/a.ts", 'import type { A } from "../app-core/a.ts";', "the engine"],
   ["client/src/runtime/leader/a.ts", 'import type { A } from "../notes/a.ts";', "the engine"],
   ["client/src/runtime/core/a.ts", 'import "@skein/shared/read-models/a.ts";', "the engine"],
   ["client/src/runtime/core/a.ts", 'import { a } from "../api/chat.ts";', "the engine"],

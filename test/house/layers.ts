@@ -13,7 +13,7 @@ const order: readonly string[] = [
   ),
   ...within(
     "client/src/runtime",
-    `api crypto core messages search catalog backfill invites relays devices members outbox peers files receipts
+    `api crypto core app-core messages search catalog backfill invites relays devices members outbox peers files receipts
      bridge notes comments history comparison mentions tasks unread push chat moderation erasure conversations keys lock backup export
      import audiences profiles spaces documents leader compose`,
   ),

@@ -1,5 +1,5 @@
 /** Everything that somebody with a space's keys can read from a device's or a relay's store, as one text. */
-import type { SpaceCore } from "@skein/client/runtime/core/space-core.ts";
+import type { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { type ObjectRef, openObject } from "@skein/shared/crypto/sealed-object.ts";
 import { decodeHistoryIndex } from "@skein/shared/read-models/handed-past.ts";

@@ -1,6 +1,6 @@
 /** Revoking a device, and a client that holds its keys and ignores the revocation. */
 import { expect, vi } from "vitest";
-import type { SpaceCore } from "@skein/client/runtime/core/space-core.ts";
+import type { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import { eventually, type Person } from "./app-people.ts";
 import type { Tab } from "./app-world.ts";

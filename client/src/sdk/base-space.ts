@@ -5,7 +5,7 @@ import { lastRebase } from "../runtime/core/rebased.ts";
 import { SkeinError } from "./errors.ts";
 import { type Lifetime, when } from "./lifetime.ts";
 import { type MemberHooks, membersFacade } from "./members.ts";
-import { schedulerOf } from "../runtime/core/device.ts";
+import { schedulerOf } from "../runtime/core/engine-device.ts";
 import { hasOutdatedKeys, newKeysWait } from "../runtime/keys/outdated-keys.ts";
 import { linkToPage } from "./page-link.ts";
 import type { BrowserSpace } from "./browser/types.ts";

@@ -17,7 +17,7 @@ import { type Observable, sameValue } from "../platform/observable.ts";
 import { isBackfilled } from "../runtime/backfill/backfill-state.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
-import type { SpaceCore } from "../runtime/core/space-core.ts";
+import type { SpaceCore } from "../runtime/app-core/space-core.ts";
 import { authorsIn } from "../runtime/messages/channel-amendments.ts";
 import { nameOfStamp } from "../runtime/messages/message-views.ts";
 import { channelsOf } from "./channels.ts";

@@ -4,7 +4,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type OpenChannel, type Message as Row, stampOfName } from "../runtime/api/chat.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
-import type { SpaceCore } from "../runtime/core/space-core.ts";
+import type { SpaceCore } from "../runtime/app-core/space-core.ts";
 import { nameOfStamp } from "../runtime/messages/message-views.ts";
 import { copiedPosts, lastRebase } from "../runtime/core/rebased.ts";
 import { SkeinError } from "./errors.ts";

@@ -8,9 +8,9 @@ import { setTimeout as pause } from "node:timers/promises";
 import { CopyTurns } from "../node/copy-turns.ts";
 import { bytesOfValue, valueOfBytes } from "../node/value-bytes.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
-import type { Device, Platform } from "../runtime/core/device.ts";
+import type { EngineDevice, Platform } from "../runtime/core/engine-device.ts";
 import { PersonalSettings } from "../runtime/core/settings.ts";
-import type { SpaceCore } from "../runtime/core/space-core.ts";
+import type { EngineCore } from "../runtime/core/engine-core.ts";
 import type { OwnReplica } from "../runtime/core/space-records.ts";
 import { isListed } from "../runtime/devices/own-spaces.ts";
 import { SkeinError } from "./errors.ts";
@@ -19,19 +19,19 @@ const waitMsMax = 10_000;
 const pollMs = 20;
 const enteringWork = new Set(["conversation keys", "listing own spaces"]);
 
-const byDevice = new WeakMap<Device, LaterConversations>();
+const byDevice = new WeakMap<EngineDevice, LaterConversations>();
 
 export class LaterConversations {
   #personal: PersonalSettings | undefined;
   #listed: Promise<void> | undefined;
 
   /** Undefined unless the device was opened with a credential. */
-  static of({ device }: SpaceCore): LaterConversations | undefined {
+  static of({ device }: EngineCore): LaterConversations | undefined {
     return byDevice.get(device);
   }
 
   /** Call it for every space that starts syncing. */
-  follow(core: SpaceCore): void {
+  follow(core: EngineCore): void {
     byDevice.set(core.device, this);
     if (core.record.get().kind !== "personal") return;
     this.#personal?.close();
@@ -40,14 +40,14 @@ export class LaterConversations {
   }
 
   /** Whether the next job would find this conversation's keys. */
-  hasStoredKeys({ tag, record }: SpaceCore): boolean {
+  hasStoredKeys({ tag, record }: EngineCore): boolean {
     if (this.#personal === undefined) return false;
     const { sent, head } = this.#personal.core;
     return isListed(this.#personal, tag, record.get()) && sent.get().storedTo >= head.get();
   }
 
   /** Rejects if a write would have to wait for long. */
-  async untilWritable(core: SpaceCore): Promise<void> {
+  async untilWritable(core: EngineCore): Promise<void> {
     await until(() => mayIntroduce(core));
     if (!mayIntroduce(core))
       throw new SkeinError(
@@ -96,20 +96,20 @@ export const staleCopy: NonNullable<Platform["staleCopy"]> = {
 };
 
 /** Whether this device may write its first entry, after which members stop offering the keys. */
-function mayIntroduce(core: SpaceCore): boolean {
+function mayIntroduce(core: EngineCore): boolean {
   const { within, admission, left } = core.record.get();
   if (core.isIntroduced || !within || admission.kind !== "named" || left !== undefined) return true;
   return LaterConversations.of(core)?.hasStoredKeys(core) === true;
 }
 
 /** Whether this job is the first in a conversation, and the relay lacks its first entry. */
-function isEntering({ record, sent }: SpaceCore): boolean {
+function isEntering({ record, sent }: EngineCore): boolean {
   const { admission } = record.get();
   return admission.kind === "named" && admission.isDone === false && sent.get().storedTo === 0;
 }
 
 /** Whether the space is in sync and fully uploaded. Also true if waiting cannot help. */
-function isCurrent(core: SpaceCore): boolean {
+function isCurrent(core: EngineCore): boolean {
   const { catchUp, sent, head } = core;
   if (!catchUp.isOnline || CopyTurns.of(core)?.isOverBranchLimit === true) return true;
   return catchUp.isInSync.get() && sent.get().storedTo >= head.get();

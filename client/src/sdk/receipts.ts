@@ -1,7 +1,7 @@
 /** Implements `waitFor`: waits until one of this device's messages is sent, delivered or read. */
 import { derived } from "../platform/observable.ts";
 import { type OpenChannel, stampOfName } from "../runtime/api/chat.ts";
-import type { SpaceCore } from "../runtime/core/space-core.ts";
+import type { SpaceCore } from "../runtime/app-core/space-core.ts";
 import { currentId, requireRow } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
 import { when } from "./lifetime.ts";

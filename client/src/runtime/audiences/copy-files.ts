@@ -13,7 +13,7 @@ import { until } from "../../platform/observable.ts";
 import { createFileDownloader } from "../api/bring-file.ts";
 import type { FileCopyProblems } from "../api/files.ts";
 import type { NotePlace } from "../api/note-sharing.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import type { NoteRef, NoteSpaces } from "./note-ref.ts";
 import { untilReadable } from "./records.ts";

@@ -8,7 +8,7 @@ import { supports } from "../core/features.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import type { NoteSpace } from "./note-ref.ts";
 import { backoffMs } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /** Batches typing, and lets the presence of the user's other devices arrive. */
 const runAfterMs = 400;

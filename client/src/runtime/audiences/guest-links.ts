@@ -31,7 +31,7 @@ import {
   watchDocument,
 } from "./records.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 const connectMsMax = 20_000;
 const closeMsMax = 20_000;

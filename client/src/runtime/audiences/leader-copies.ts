@@ -5,7 +5,8 @@
  */
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
-import { type Device, schedulerOf } from "../core/device.ts";
+import type { Device } from "../app-core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { startCopyJob } from "./copy-job.ts";

@@ -6,7 +6,7 @@ import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id
 import { t } from "../../language/t.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { hostsGuests } from "../core/space-kind.ts";
-import type { OpenSpace } from "../core/open-space.ts";
+import type { OpenSpace } from "../app-core/open-space.ts";
 import type { SpaceDirectory } from "../core/space-directory.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { SharingRefused } from "../api/note-sharing.ts";

@@ -24,7 +24,7 @@ import {
   watchDocument,
 } from "./records.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /**
  * Longer than an automatic merge takes, so that the user is not asked about edits that are about to

@@ -10,7 +10,7 @@ import type { ApplyOptions } from "./apply-covered.ts";
 import { hasBase, logsToRescan, readBackfillState } from "./backfill-state.ts";
 import type { Backfill, Outcome } from "./backfill.ts";
 import { backoffMs } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /** Long enough for the relay to list its logs again. Doubles with each failure. */
 const retryMs = 6_000;

@@ -13,9 +13,9 @@ import { chainHashes, zeroHash } from "@skein/shared/log/chain.ts";
 import { lastSeq, type Run, runEntriesMax } from "@skein/shared/log/entry.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { fetchEntries, fetchHash } from "./relay-reads.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 export interface ScanResult {
   /** Entries before this seq were not read. */

@@ -15,7 +15,7 @@ import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import { t } from "../../language/t.ts";
 import { newPerson } from "../devices/beginnings.ts";
-import type { Device } from "../core/device.ts";
+import type { Device } from "../app-core/device.ts";
 import { identityRecords, type OwnIdentity, restoreIdentity } from "../core/identity.ts";
 import { keysOf, openedBy } from "../devices/own-spaces.ts";
 import { newReplica, type SpaceRecord, spaceRecords } from "../core/space-records.ts";

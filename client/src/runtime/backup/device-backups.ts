@@ -1,16 +1,17 @@
 /** Backs up and restores the running device, loading the backup code on demand. */
 import type { Backup, BackupOptions } from "../api/transfer.ts";
 import type { IdleConversations } from "../conversations/idle-conversations.ts";
-import type { Device } from "../core/device.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
+import type { Device } from "../app-core/device.ts";
+import type { LeaderLink } from "../app-core/leader-link.ts";
 import type { NetworkSettings } from "../core/network-settings.ts";
 import type { SpaceDirectory } from "../core/space-directory.ts";
 import type { Account } from "../devices/account.ts";
 import type { DeviceLock } from "../lock/device-lock.ts";
+import type { OpenSpace } from "../app-core/open-space.ts";
 
 export class DeviceBackups {
   readonly #device: Device;
-  readonly #held: SpaceDirectory & { readonly idle: IdleConversations | undefined };
+  readonly #held: SpaceDirectory<OpenSpace> & { readonly idle: IdleConversations | undefined };
   readonly #link: LeaderLink;
   readonly #account: Account;
   readonly #lock: DeviceLock;
@@ -18,7 +19,7 @@ export class DeviceBackups {
 
   constructor(
     device: Device,
-    held: SpaceDirectory & { readonly idle: IdleConversations | undefined },
+    held: SpaceDirectory<OpenSpace> & { readonly idle: IdleConversations | undefined },
     link: LeaderLink,
     account: Account,
     lock: DeviceLock,

@@ -17,7 +17,7 @@ import { Catalog, type CatalogEdit } from "@skein/shared/catalog/catalog.ts";
 import type { ChannelField } from "@skein/shared/catalog/channel-fields.ts";
 import { changeKind } from "../core/operation-kinds.ts";
 import { viewInRow } from "./catalog-row.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 
 /** Each wait takes up to five seconds. Together they outlast the retry of a snapshot's part. */
 const pendingWaitsMax = 15;

@@ -37,10 +37,10 @@ import { numberedNames } from "../../model/chat/channel-names.ts";
 import { type CatalogRow, viewInRow } from "./catalog-row.ts";
 import type { CatalogEngine, ChannelWrite, CatalogEditFn } from "./catalog-engine.ts";
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import { backoffMs, type CoalescedTask, type Timer } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /** Changes within this interval are shown and stored as one batch. */
 const refreshEveryMs = 100;

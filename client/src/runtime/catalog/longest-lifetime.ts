@@ -1,4 +1,4 @@
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { viewInRow } from "./catalog-row.ts";
 
 /**

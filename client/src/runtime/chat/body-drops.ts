@@ -4,7 +4,7 @@
  */
 import type { BodyDropsOptions } from "@skein/shared/read-models/body-drops.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 
 const isOwn = (core: SpaceCore, log: ReplicaId): boolean => core.signerOf(log) === core.replica;
 

@@ -7,7 +7,7 @@ import { putPending } from "@skein/shared/device/snapshot/pending-rows.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { messageSince } from "./channel-dates.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 
 it("a moment is found among a thousand messages that share a Lamport time", async () => {
   const [tag, channel] = ["00" as SpaceTag, "01" as DocumentId];

@@ -9,9 +9,9 @@ import { type Draft, stampOfName } from "../api/chat.ts";
 import { besideDatabase, forgetBeside } from "../core/beside-database.ts";
 import { decodeDraft, encodeDraft } from "./draft-form.ts";
 import { Cell, derived } from "../../platform/observable.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /** Discards drafted edits of these entries. Call it before erasing them: a draft has their text. */
 export async function forgetEdits(core: SpaceCore, entries: readonly OpenedEntry[]): Promise<void> {

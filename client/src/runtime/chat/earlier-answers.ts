@@ -3,8 +3,8 @@
  * which threads are read. It runs in the leader tab, the one that syncs.
  */
 import { indexReplies } from "@skein/shared/read-models/answer-rows.ts";
-import type { SpaceCore } from "../core/space-core.ts";
-import { schedulerOf } from "../core/device.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 const retryAfterMs = 30_000;
 

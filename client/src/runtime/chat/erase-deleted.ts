@@ -10,7 +10,7 @@ import { type Erased, eraseQueued } from "@skein/shared/read-models/erasing.ts";
 import { disappears } from "@skein/shared/read-models/expiring.ts";
 import { type DocumentId, prefixOf } from "@skein/shared/id/id.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { announceErased } from "../outbox/hollow-entries.ts";
 import { mayOrderDrops } from "./body-drops.ts";

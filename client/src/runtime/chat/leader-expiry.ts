@@ -21,7 +21,7 @@ import { dropKeyIn, mayOrderDrops } from "./body-drops.ts";
 import { forgetEdits } from "./draft.ts";
 import { eraseDeleted } from "./erase-deleted.ts";
 import type { LeaderFeature } from "../core/leader-feature.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 
 /** The delay before retrying after a storage or relay failure. */
 const retryAfterMs = 3_600_000;

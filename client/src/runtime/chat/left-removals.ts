@@ -6,9 +6,9 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { besideDatabase, forgetBeside, namesBeside } from "../core/beside-database.ts";
 import type { Removals } from "./removals.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { deletionMark as mark, untilNoHold } from "../outbox/deletion-hold.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /**
  * How long to leave a deletion to the tab that recorded it. Taking over too early would send a

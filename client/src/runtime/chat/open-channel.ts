@@ -4,7 +4,7 @@ import type { Observable } from "../../platform/observable.ts";
 import type { Space } from "../api/space.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { AttentionReporter } from "../core/attention-desk.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { ReadMarks } from "../unread/read-marks.ts";
 import type { ReadReporter } from "../unread/read-reporter.ts";

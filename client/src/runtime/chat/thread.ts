@@ -9,10 +9,11 @@ import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import type { Read } from "../messages/channel-reads.ts";
 import { MessageViews, nameOfStamp, rowOf } from "../messages/message-views.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
-import { partsEveryMs, type SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
+import { partsEveryMs } from "../core/engine-core.ts";
 import { ThreadSearch } from "./thread-search.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 export class LiveThread implements OpenThread {
   readonly messages: Observable<readonly Message[]>;

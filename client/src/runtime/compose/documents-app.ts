@@ -8,12 +8,12 @@ import { Scheduler } from "../../platform/scheduler.ts";
 import type { App, SpaceSummary } from "../api/app.ts";
 import type { SyncState } from "../api/sync.ts";
 import { holdsReplicas } from "../core/database-watch.ts";
-import type { Device } from "../core/device.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
+import { EngineLink } from "../core/engine-link.ts";
 import { newDevice } from "../core/new-device.ts";
 import { NotePeers } from "../core/note-peers.ts";
 import { trackTransactions } from "../core/pending-work.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import { EngineCore } from "../core/engine-core.ts";
 import { Troubles } from "../core/troubles.ts";
 import { webSuite } from "../crypto/web-suite.ts";
 import { EngineApp } from "../leader/engine-app.ts";
@@ -25,27 +25,25 @@ import { DocumentsRole } from "./documents-leader.ts";
 
 /** It starts no worker for cryptography, because a worker's URL would need the bundler's help. */
 export async function documentsDevice(
-  parts: Pick<Device, "name" | "platform" | "kv" | "relay" | "onBug">,
-): Promise<Device> {
+  parts: Pick<EngineDevice, "name" | "platform" | "kv" | "relay" | "onBug">,
+): Promise<EngineDevice> {
   const { timers, crypto, env } = parts.platform;
   const scheduler = new Scheduler(timers);
   const suite = await webSuite(crypto);
   const kv = trackTransactions(parts.kv, scheduler);
   const store = new ProjectingStore(kv, suite);
-  // The released `Device` has the app's read models. Of their additions, the engine calls only this.
-  const chat: Partial<Device["models"]> = { channels: async () => new Map() };
-  const models = Object.assign(new DocumentReads(kv), chat) as Device["models"];
+  const models = new DocumentReads(kv);
   const troubles = new Troubles(env.clock);
   return newDevice({ ...parts, kv, suite, store, models, troubles, scheduler });
 }
 
 export class DocumentsSpace extends BaseSpace {
-  readonly link: LeaderLink;
+  readonly link: EngineLink;
   readonly peers: NotePeers;
   readonly sync: Observable<SyncState>;
   readonly summary: Observable<SpaceSummary>;
 
-  constructor(core: SpaceCore, link: LeaderLink) {
+  constructor(core: EngineCore, link: EngineLink) {
     super(core, link, new Cell(undefined));
     this.link = link;
     this.peers = new NotePeers(core.device.suite, core.replica, core.nonce);
@@ -70,12 +68,19 @@ export class DocumentsApp extends EngineApp<DocumentsSpace> {
   readonly unsaved: App["unsaved"];
   protected readonly tab: DocumentsTab;
 
-  constructor(device: Device) {
+  constructor(device: EngineDevice) {
     super();
     this.tab = new DocumentsTab(
       device,
+      EngineLink,
       (options, tab) =>
-        new OpenSpaces({ ...options, newSpace: (core) => new DocumentsSpace(core, tab.link) }),
+        new OpenSpaces(
+          { ...options, newSpace: (core) => new DocumentsSpace(core, tab.link) },
+          async (tag, record) => {
+            const secret = await device.suite.restoreSigningKey(record.replica.secret);
+            return new EngineCore(device, tag, record, options.me, secret, () => undefined);
+          },
+        ),
     );
     this.me = this.tab.account.me;
     this.spaces = this.tab.held.summaries;

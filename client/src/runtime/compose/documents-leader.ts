@@ -1,5 +1,5 @@
 /** Wires the leader tab of `skein/browser`: the engine, with snapshots and compaction of documents. */
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { compactDocuments } from "../documents/compaction.ts";
 import { documentSnapshots } from "../documents/document-snapshots.ts";
 import { engineHandlers } from "../leader/answers.ts";
@@ -12,7 +12,7 @@ import { EngineSnapshots } from "../spaces/engine-snapshots.ts";
 class LedDocuments extends EngineSpace {
   static async begin(
     this: void,
-    core: SpaceCore,
+    core: EngineCore,
     epoch: number,
     host: EngineHost,
   ): Promise<EngineSpace> {

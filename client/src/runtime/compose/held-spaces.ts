@@ -1,17 +1,19 @@
 /** The app's directory of spaces: the engine's, with offered and idle conversations. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import { SpaceCore } from "../app-core/space-core.ts";
 import { OpenSpaces, type OpenSpacesOptions, type StoredRecords } from "../spaces/open-spaces.ts";
 import type { Entrance } from "../spaces/space-entry.ts";
 import type { LiveSpace } from "./space.ts";
 import type { Deferral, Offer } from "../devices/judge-offer.ts";
 import type { ListedConversation } from "../conversations/conversations.ts";
 import type { IdleConversations } from "../conversations/idle-conversations.ts";
+import type { Device } from "../app-core/device.ts";
 
 /** @public */
 export { loadBeginnings } from "../spaces/space-entry.ts";
 
 export interface HeldSpacesOptions extends OpenSpacesOptions<LiveSpace> {
+  readonly device: Device;
   readonly newSpace: (core: SpaceCore, listed?: ListedConversation) => LiveSpace;
 }
 
@@ -22,7 +24,7 @@ export class HeldSpaces extends OpenSpaces<LiveSpace> {
   readonly #options: HeldSpacesOptions;
 
   constructor(options: HeldSpacesOptions) {
-    super(options);
+    super(options, (tag, record) => SpaceCore.open(options.device, tag, record, options.me));
     this.#options = options;
   }
 

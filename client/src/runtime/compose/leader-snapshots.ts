@@ -6,7 +6,7 @@ import { SnapshotKeeper } from "@skein/shared/read-models/snapshot/keeper.ts";
 import { LeaderBackfill } from "../backfill/leader-backfill.ts";
 import { mayOrderDrops } from "../chat/body-drops.ts";
 import { enginesOf } from "../comparison/state-comparison.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { kindOf } from "../core/space-kind.ts";
 import { LeaderHistories } from "../history/leader-pasts.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
@@ -19,6 +19,7 @@ export { enginesOf } from "../comparison/state-comparison.ts";
 export { noticeNameOf } from "../spaces/engine-snapshots.ts";
 
 export interface LeaderSnapshotsOptions extends EngineSnapshotsOptions {
+  readonly core: SpaceCore;
   /**
    * Called before a snapshot with that vector is installed. Resolves with a function to call
    * afterwards.

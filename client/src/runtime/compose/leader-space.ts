@@ -7,7 +7,7 @@ import { indexEarlierAnswers } from "../chat/earlier-answers.ts";
 import { LeaderExpiry } from "../chat/leader-expiry.ts";
 import { type StateComparison, stateComparisonOf } from "../comparison/state-comparison.ts";
 import type { LeaderFeature } from "../core/leader-feature.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { LeaderCommand } from "../core/tabs.ts";
 import { runDeletionTask } from "../erasure/deletion-task.ts";
 import { LeaderFiles } from "../files/leader-files.ts";
@@ -25,7 +25,7 @@ export interface LeaderSpaceHost extends EngineHost {
   onFilesLost?(): void;
 }
 
-export class LeaderSpace extends EngineSpace<LeaderSnapshots> {
+export class LeaderSpace extends EngineSpace<LeaderSnapshots, SpaceCore> {
   readonly handing: Handing;
   readonly #states: StateComparison;
   readonly #files: LeaderFiles;
@@ -40,18 +40,20 @@ export class LeaderSpace extends EngineSpace<LeaderSnapshots> {
     return new LeaderSpace(host, await loadEngineStart(core, leaderEpoch, host));
   }
 
-  private constructor(host: LeaderSpaceHost, start: EngineStart) {
+  private constructor(host: LeaderSpaceHost, start: EngineStart<SpaceCore>) {
+    const { core } = start;
     super(
       host,
       start,
       (options) =>
         new LeaderSnapshots({
           ...options,
+          core,
           onBackfilled: (entries) => this.#onRestored(entries),
           beforeInstalling: (vector) => this.#expiry.beforeInstalling(vector),
         }),
     );
-    const { core, replica, presence, devices, snapshots } = this.services;
+    const { replica, presence, devices, snapshots } = this.services;
     const sessions = (): Iterable<Session> => replica.exchange.sessions;
     this.#states = stateComparisonOf({
       core,
@@ -80,8 +82,8 @@ export class LeaderSpace extends EngineSpace<LeaderSnapshots> {
   }
 
   #features(): readonly LeaderFeature[] {
-    const { core, replica, effects, snapshots } = this.services;
-    const { handing } = this;
+    const { replica, effects, snapshots } = this.services;
+    const { core, handing } = this;
     return [
       // Notes and all other entries wait for the commit.
       { showsEarly: ({ operations }) => operations.some(({ kind }) => kind === postKind) },
@@ -144,10 +146,10 @@ export class LeaderSpace extends EngineSpace<LeaderSnapshots> {
   }
 
   async #eraseNotes(isClosed: () => boolean): Promise<boolean> {
-    const { core, snapshots, replica } = this.services;
+    const { snapshots, replica } = this.services;
     const { eraseNotes } = await import("../erasure/erase-notes.ts");
     return eraseNotes({
-      core,
+      core: this.core,
       files: this.#files,
       isClosed,
       sessions: () => (snapshots.backfill.isPending ? [] : replica.exchange.sessions),

@@ -5,8 +5,8 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { HandingOver } from "../conversations/handing-over.ts";
 import { IdleWatches } from "../conversations/idle-watches.ts";
-import { schedulerOf } from "../core/device.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import { schedulerOf } from "../core/engine-device.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { OwnSpaces } from "../devices/own-spaces.ts";
 import { JoinRequester } from "../invites/asked.ts";
 import { JoinRequestInbox } from "../invites/front-desk.ts";

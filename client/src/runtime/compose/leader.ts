@@ -9,9 +9,10 @@ import type { LiveSpace } from "./space.ts";
 import { EngineLeader } from "../leader/engine-leader.ts";
 import type { EngineLeaderOptions } from "../leader/leader-tab.ts";
 import { appHandlers } from "./app-answers.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 
 /** @public */
-export type { SpaceAwareness } from "../core/leader-link.ts";
+export type { SpaceAwareness } from "../core/engine-link.ts";
 
 // Loaded together with the leader, so that it sees the first message that is sent.
 export { LeaderPush } from "../push/leader-push.ts";
@@ -21,7 +22,7 @@ export { dismissGuestsOf } from "../audiences/guest-links.ts";
 export { LiveChatList } from "../conversations/chat-list.ts";
 export { IdleConversations } from "../conversations/idle-conversations.ts";
 
-export interface LeaderOptions extends EngineLeaderOptions {
+export interface LeaderOptions extends EngineLeaderOptions<SpaceCore> {
   /** Called when another member offers this device the keys of a conversation. */
   readonly onHandedOver: HandingOverHost["enter"];
   /** Syncs which spaces the user belongs to with their other devices. */

@@ -4,7 +4,7 @@ import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import { CannotOpenDatabase } from "../../storage/cannot-open.ts";
 import { databaseName } from "../../storage/idb-kv.ts";
 import { relayOrigin } from "../../transport/address.ts";
-import type { Device } from "../core/device.ts";
+import type { Device } from "../app-core/device.ts";
 import { Troubles } from "../core/troubles.ts";
 import { lazyBulk } from "../crypto/bulk.ts";
 import { webSuite } from "../crypto/web-suite.ts";

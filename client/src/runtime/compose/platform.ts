@@ -4,13 +4,13 @@
  */
 import { type BrowserPage, browserPage } from "../../platform/browser-page.ts";
 import { browserStorage } from "../../platform/browser-storage.ts";
-import type { Platform } from "../core/device.ts";
+import type { Platform } from "../core/engine-device.ts";
 import { pagePlatform, realEnv } from "../core/page-platform.ts";
 
 export { browserStorage, realEnv };
 
 /** @public */
-export type { Platform } from "../core/device.ts";
+export type { Platform } from "../core/engine-device.ts";
 
 /** @public */
 export type {

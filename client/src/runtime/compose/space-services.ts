@@ -11,8 +11,8 @@ import { ChannelList } from "../conversations/channel-list.ts";
 import { ChannelSettings } from "../conversations/channel-settings.ts";
 import { Conversations, type ListedConversation } from "../conversations/conversations.ts";
 import type { AttentionReporter } from "../core/attention-desk.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { LeaderLink } from "../app-core/leader-link.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { SpaceDeletion } from "../erasure/space-deletion.ts";
 import { lazyFiles } from "../files/lazy-files.ts";
 import { CommentedNotes } from "../notes/commented-notes.ts";
@@ -29,7 +29,7 @@ import { lazyTasks } from "../tasks/lazy-tasks.ts";
 import { ReadMarks } from "../unread/read-marks.ts";
 import { ReadReporter } from "../unread/read-reporter.ts";
 import type { Settings } from "../unread/unread-flags.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 interface SpaceServicesOptions {
   readonly core: SpaceCore;

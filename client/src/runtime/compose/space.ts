@@ -40,8 +40,8 @@ import { openChannel } from "../chat/open-channel.ts";
 import type { Removals } from "../chat/removals.ts";
 import type { Conversations, ListedConversation } from "../conversations/conversations.ts";
 import type { AttentionReporter } from "../core/attention-desk.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { LeaderLink } from "../app-core/leader-link.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { askerRows, inviteRows } from "../invites/invite-rows.ts";
 import { admit } from "../keys/member-changes.ts";
 import type { PersonalSettings } from "../core/settings.ts";
@@ -73,7 +73,7 @@ import { SpaceGuestLinks } from "../audiences/space-guest-links.ts";
 import { renamesOf } from "../profiles/renames.ts";
 import { BaseSpace } from "../spaces/base-space.ts";
 
-export class LiveSpace extends BaseSpace implements Space {
+export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
   readonly notes: Observable<readonly NoteRow[]>;
   readonly tree: Observable<NoteTree>;
   readonly favourites: Observable<readonly DocumentId[]>;

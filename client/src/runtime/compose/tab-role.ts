@@ -1,6 +1,7 @@
 /** Starts the app's leader, push messages and notifications when this tab wins the election. */
 import type { App } from "../api/app.ts";
-import { type Device, schedulerOf } from "../core/device.ts";
+import type { Device } from "../app-core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 import type { HeldSpaces } from "./held-spaces.ts";
 import type { Leader, LeaderCopies, LeaderPush } from "./leader.ts";
 import type { Notifier } from "../unread/notifier.ts";
@@ -16,6 +17,7 @@ import {
 } from "../leader/engine-role.ts";
 
 export interface TabRoleOptions extends EngineRoleOptions {
+  readonly device: Device;
   readonly app: Pick<App, "me" | "setting"> & Partial<Pick<App, "lock">>;
   readonly spaces: HeldSpaces;
   /** Applies changes from the user's other devices, such as a rename or a sign-out. */
@@ -54,6 +56,8 @@ export class TabRole extends EngineRole<Leader> {
     return (options) =>
       new LeadingTab({
         ...options,
+        device: this.#device,
+        cores: this.#spaces.cores,
         idle: this.#spaces.idle,
         summarized: this.#spaces.allowsIdle ? this.#spaces.all : undefined,
         onHandedOver: (tag, entrance, readmission) =>

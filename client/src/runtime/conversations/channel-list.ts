@@ -4,7 +4,7 @@ import { levelKey, levelOf } from "../../model/settings/notify-settings.ts";
 import { Cell, derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
 import type { ChannelNews, ChannelRow, ConversationRow } from "../api/chat.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { CommentedNotes } from "../notes/commented-notes.ts";
 import type { ReadMarks } from "../unread/read-marks.ts";
 import { placeIn, placeKey } from "./conversation-place.ts";

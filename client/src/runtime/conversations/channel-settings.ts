@@ -5,7 +5,7 @@
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { ChannelDescription } from "@skein/shared/catalog/catalog.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { Settings } from "../unread/unread-flags.ts";
 import { type ConversationPlace, placeIn, placeKey, placeValue } from "./conversation-place.ts";
 import type { Observable } from "../../platform/observable.ts";

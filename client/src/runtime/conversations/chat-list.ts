@@ -10,8 +10,8 @@ import type { ChatList, ChatPage, ChatRow } from "../api/chat-list.ts";
 import type { Message } from "../api/chat.ts";
 import type { Space } from "../api/space.ts";
 import type { Removals } from "../chat/removals.ts";
-import { schedulerOf } from "../core/device.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import { schedulerOf } from "../core/engine-device.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { readLastMessage } from "../messages/last-message.ts";
 import type { IdleConversations } from "./idle-conversations.ts";
 

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { HeldHandovers } from "@skein/shared/device/register-board.ts";
 import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { Device } from "../core/device.ts";
+import type { Device } from "../app-core/device.ts";
 import { HandingOver } from "./handing-over.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 
 beforeEach(() => {
   vi.useFakeTimers();

@@ -18,11 +18,12 @@ import {
 } from "@skein/shared/space/handover.ts";
 import { countOfKeys } from "@skein/shared/space/invite-bundle.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
-import { type Device, schedulerOf } from "../core/device.ts";
+import type { Device } from "../app-core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 import { copySeeds, fits } from "../invites/invites.ts";
 import { hashOf, keysToHand } from "../core/key-record.ts";
 import type { Observable } from "../../platform/observable.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";

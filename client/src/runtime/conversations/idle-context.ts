@@ -8,7 +8,7 @@ import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { deviceKey } from "../../model/settings/notify-settings.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
-import type { OpenSpace } from "../core/open-space.ts";
+import type { OpenSpace } from "../app-core/open-space.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 import { namesakesIn } from "../members/safety.ts";

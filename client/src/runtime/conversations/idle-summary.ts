@@ -17,11 +17,11 @@ import { type IdleSummary, putSummary, readBacklog } from "./idle-rows.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { hasUnsentPushes } from "../push/sender.ts";
 import { readNotifiedState } from "../unread/told-rows.ts";
-import type { OpenSpace } from "../core/open-space.ts";
+import type { OpenSpace } from "../app-core/open-space.ts";
 import { addWorkSource, namesWhere } from "../core/pending-work.ts";
 import { pendingReadmissions } from "./readmissions.ts";
 import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 import { lacksInbox } from "../core/features.ts";
 import { usesInboxes } from "../core/inbox-use.ts";
 

@@ -5,7 +5,7 @@
 import { locale, t } from "../../language/t.ts";
 import { derived, each, type Observable } from "../../platform/observable.ts";
 import type { NoteAudience } from "../api/audiences.ts";
-import type { OpenSpace } from "../core/open-space.ts";
+import type { OpenSpace } from "../app-core/open-space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { isParticipant } from "../members/describe-space.ts";

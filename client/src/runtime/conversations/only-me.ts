@@ -2,8 +2,9 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { kindOf, onlyMeName } from "../core/space-kind.ts";
 import type { SpaceDirectory } from "../core/space-directory.ts";
+import type { OpenSpace } from "../app-core/open-space.ts";
 
-export async function onlyMe(held: SpaceDirectory, within: SpaceTag): Promise<SpaceTag> {
+export async function onlyMe(held: SpaceDirectory<OpenSpace>, within: SpaceTag): Promise<SpaceTag> {
   const parent = held.space(within);
   if (parent === undefined || parent.within !== undefined)
     // Untranslated: an error for programs.

@@ -2,7 +2,7 @@
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { NewConversation } from "../api/chat.ts";
 import { assertName } from "../core/assert-name.ts";
-import type { OpenSpace } from "../core/open-space.ts";
+import type { OpenSpace } from "../app-core/open-space.ts";
 import type { SpaceDirectory } from "../core/space-directory.ts";
 import type { Account } from "../devices/account.ts";
 import type { Conversations } from "./conversations.ts";

@@ -12,10 +12,10 @@ import {
   encodeEpoch,
   grantsPerEpochMax,
 } from "@skein/shared/space/epoch-operation.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { EngineCore } from "./engine-core.ts";
 import { hostsGuests } from "./space-kind.ts";
 
-export async function admissionOperations(core: SpaceCore): Promise<readonly RawOperation[]> {
+export async function admissionOperations(core: EngineCore): Promise<readonly RawOperation[]> {
   const { device, tag: space, replica } = core;
   const { suite } = device;
   const { memberId: member, deviceCertificate, name } = core.identity();
@@ -60,7 +60,7 @@ export async function admissionOperations(core: SpaceCore): Promise<readonly Raw
  * Records in a new conversation that the devices revoked in its enclosing space never got its keys,
  * so that it needs no key rotation for them.
  */
-function firstDenials(core: SpaceCore): readonly RawOperation[] {
+function firstDenials(core: EngineCore): readonly RawOperation[] {
   const [certificate] = core.record.get().certificates;
   const grants = (core.outer?.()?.membership.get().revoked ?? [])
     .filter(({ member }) => member === core.me || !hostsGuests(core))

@@ -5,19 +5,19 @@
 import { covers, dominates, entriesWithin } from "@skein/shared/clock/version-vector.ts";
 import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
 import { Arrivals } from "./arrivals.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { EngineCore } from "./engine-core.ts";
 import type { SpaceMembers } from "./space-members.ts";
-import { schedulerOf } from "./device.ts";
+import { schedulerOf } from "./engine-device.ts";
 
 export class AppliedEntries {
   readonly arrivals: Arrivals;
-  readonly #core: SpaceCore;
+  readonly #core: EngineCore;
   readonly #members: SpaceMembers;
   readonly #stopHiding: () => void;
   #appliedVersion = 0;
   #closed = false;
 
-  constructor(core: SpaceCore, members: SpaceMembers) {
+  constructor(core: EngineCore, members: SpaceMembers) {
     const { device } = core;
     this.arrivals = new Arrivals(() => this.#checkArrivals(), schedulerOf(device));
     this.#core = core;
@@ -70,12 +70,12 @@ export class AppliedEntries {
     const operations = missed
       ? await this.#core.device.models.operations(this.#core.tag, membership)
       : ofMembers.flatMap(storedOperations);
-    this.#core.rules.addMembership(operations);
+    this.#core.rules?.addMembership(operations);
     await this.#members.rules.restore(operations);
     this.#members.publish();
-    if (missed) await this.#core.rules.readSettings();
+    if (missed) await this.#core.rules?.readSettings();
     else
-      this.#core.rules.addSettings(
+      this.#core.rules?.addSettings(
         entries.filter(({ document }) => document === settings).flatMap(storedOperations),
         isReapplied,
       );

@@ -4,9 +4,9 @@
 import { entriesWithin } from "@skein/shared/clock/version-vector.ts";
 import type { Exchange } from "@skein/shared/sync/exchange.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { EngineCore } from "./engine-core.ts";
 import type { LeaderStatus } from "./status.ts";
-import { schedulerOf } from "./device.ts";
+import { schedulerOf } from "./engine-device.ts";
 
 /**
  * Receivers defer an entry whose Lamport time exceeds this number times the count of entries that
@@ -26,12 +26,12 @@ export class CatchUp {
    */
   #countAtLeader: (() => number) | undefined;
   #equalsRelay: (() => boolean) | undefined;
-  readonly #core: SpaceCore;
+  readonly #core: EngineCore;
   #reported = 0;
   #isOnline = true;
   #wasInSync = false;
 
-  constructor(core: SpaceCore) {
+  constructor(core: EngineCore) {
     this.#core = core;
   }
 

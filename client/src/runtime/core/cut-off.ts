@@ -3,7 +3,7 @@
  * (docs/protocol.md, What counts of a log).
  */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { EngineCore } from "./engine-core.ts";
 
 /**
  * Whether one of the user's entries lies beyond the cut (the last log position that the demotion
@@ -11,7 +11,7 @@ import type { SpaceCore } from "./space-core.ts";
  * `membership` and `registersVersion`. A removed member receives nothing more, and cannot know.
  */
 export function isCutOff(
-  core: Pick<SpaceCore, "mayOnlyRead" | "membership" | "ledger">,
+  core: Pick<EngineCore, "mayOnlyRead" | "membership" | "ledger">,
   { replica: log, seq }: { readonly replica: ReplicaId; readonly seq: number },
 ): boolean {
   if (!core.mayOnlyRead) return false;

@@ -6,7 +6,7 @@ import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import type { Member, MemberReplica } from "@skein/shared/space/membership.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { EngineCore } from "./engine-core.ts";
 
 const ownFeatures = [
   "revocation",
@@ -55,7 +55,7 @@ export function advertiseInbox(registers: OwnRegisterStore, hasInbox: boolean): 
 
 /** False for versions up to 0.2.0, and until the device's register has arrived. */
 export function supports(
-  core: SpaceCore,
+  core: EngineCore,
   { replica, device }: Pick<MemberReplica, "replica" | "device">,
   feature: Feature,
 ): boolean {
@@ -64,7 +64,7 @@ export function supports(
   if (member === undefined) return false;
   const name = utf8.encode(feature);
   // A device that has reopened a space has several replicas, and writes with the newest only.
-  const isListedIn = ({ membership, board }: SpaceCore): boolean =>
+  const isListedIn = ({ membership, board }: EngineCore): boolean =>
     (membership.get().members.get(member)?.replicas ?? [])
       .filter((each) => each.device === device)
       .flatMap((each) => board.features.get(each.replica)?.items ?? [])
@@ -75,7 +75,7 @@ export function supports(
 
 /** Devices of current members that do not advertise the feature, each once. */
 export function outdatedDevices(
-  core: SpaceCore,
+  core: EngineCore,
   feature: Feature,
   members: Iterable<Member> = core.membership.get().members.values(),
 ): readonly { readonly member: MemberId; readonly device: DeviceId }[] {

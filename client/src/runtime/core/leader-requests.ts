@@ -1,16 +1,13 @@
 /**
  * Declares the requests that any tab can send to the leader, the one tab of a device that syncs.
- * `LeaderLink.ask` sends them, and the type checker demands a handler for each in compose/app-answers.ts.
+ * `EngineLink.ask` sends them, and the type checker demands a handler for each in compose/app-answers.ts.
  */
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import type { BlobId, DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { TextQuery } from "../../model/search/text-query.ts";
+import type { BlobId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
-import type { FoundMentions } from "../api/notes.ts";
-import type { FoundTexts } from "../api/space.ts";
 import type { HandAnswer } from "../api/sync.ts";
 
-interface Declaration<Fields, Reply> {
+export interface Declaration<Fields, Reply> {
   /** An idempotent request is resent to a new leader, which may already have received it. */
   readonly isIdempotent: boolean;
   /** Only for the type checker. */
@@ -18,11 +15,14 @@ interface Declaration<Fields, Reply> {
 }
 
 /** @typeParam Fields what the request has besides `kind` and `space`. */
-const request = <Fields, Reply>({ isIdempotent = false } = {}): Declaration<Fields, Reply> => ({
+export const request = <Fields, Reply>({ isIdempotent = false } = {}): Declaration<
+  Fields,
+  Reply
+> => ({
   isIdempotent,
 });
 
-export const leaderRequests = {
+export const engineRequests = {
   invite: request<
     {
       codeHash: Uint8Array;
@@ -43,15 +43,6 @@ export const leaderRequests = {
     { asker: ReplicaId; letsIn: boolean },
     { kind: "answered asker"; isTold: boolean }
   >(),
-  /** Full-text search. Only the leader has an index. `found` is undefined if it could not run. */
-  search: request<{ query: TextQuery }, { kind: "found"; found: FoundTexts | undefined }>({
-    isIdempotent: true,
-  }),
-  /** Finds the notes that link to this one or contain its title. */
-  mentions: request<
-    { note: DocumentId; title: string },
-    { kind: "mentioned"; found: FoundMentions | undefined }
-  >({ isIdempotent: true }),
   /** Deletes local copies of files that a relay has. `files` is undefined if no relay answered. */
   "free files": request<
     { objects: readonly ObjectRef[] },
@@ -59,8 +50,11 @@ export const leaderRequests = {
   >({ isIdempotent: true }),
 };
 
-export type RequestKind = keyof typeof leaderRequests;
-type Types<Kind extends RequestKind> = NonNullable<(typeof leaderRequests)[Kind]["types"]>;
+/** An application adds its requests to this interface, and to `EngineLink.requests`. */
+export interface LeaderRequests extends Readonly<typeof engineRequests> {}
+
+export type RequestKind = keyof LeaderRequests;
+type Types<Kind extends RequestKind> = NonNullable<LeaderRequests[Kind]["types"]>;
 
 export type LeaderRequest<Kind extends RequestKind = RequestKind> = {
   [Each in Kind]: { readonly kind: Each; readonly space: SpaceTag } & Types<Each>["fields"];

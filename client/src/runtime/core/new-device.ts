@@ -1,15 +1,15 @@
-/** Completes the `Device` that all services of a tab share, once its database is open. */
+/** Completes the `EngineDevice` that all services of a tab share, once its database is open. */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
-import type { Device } from "./device.ts";
+import type { EngineDevice } from "./engine-device.ts";
 import { ReadPrivacy } from "./read-privacy.ts";
 import { TabChannel } from "./tabs.ts";
 import { TypingScheduler } from "./typing-turns.ts";
 
 type DeviceParts = Required<
-  Omit<Device, "env" | "tabs" | "privacy" | "shown" | "previewed" | "typing">
+  Omit<EngineDevice, "env" | "tabs" | "privacy" | "shown" | "previewed" | "typing">
 >;
 
-export function newDevice(parts: DeviceParts): Device {
+export function newDevice<Parts extends DeviceParts>(parts: Parts): Parts & EngineDevice {
   const { name, platform, troubles, scheduler } = parts;
   const tabs = new TabChannel({
     channel: platform.newChannel(name),

@@ -1,12 +1,12 @@
 import { beginningWith } from "@skein/shared/device/key.ts";
 import { stores } from "@skein/shared/device/stores.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { EngineCore } from "./engine-core.ts";
 
 /**
  * Whether the space has no content except connected documents. Notes and disappearing messages need
  * a catalog, and a device without chat parks its operations.
  */
-export function hasOnlyDocuments({ device, tag, documents }: SpaceCore): Promise<boolean> {
+export function hasOnlyDocuments({ device, tag, documents }: EngineCore): Promise<boolean> {
   const others = [stores.parked, stores.messages];
   return device.kv.read([stores.documents, ...others], async (tx) => {
     const [catalog, ...rows] = await Promise.all([

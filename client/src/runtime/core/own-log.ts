@@ -17,17 +17,17 @@ import {
 } from "@skein/shared/space/membership-operation.ts";
 import { withSight } from "@skein/shared/space/membership-sight.ts";
 import { logLock } from "./log-lock.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { EngineCore } from "./engine-core.ts";
 import type { SentMarks } from "./status.ts";
 import type { Cancel, Scheduler } from "../../platform/scheduler.ts";
-import { schedulerOf } from "./device.ts";
+import { schedulerOf } from "./engine-device.ts";
 
 /** The retry delay after a database failure. Pending writes wait in memory. */
 const retryMs = 3_000;
 const introducePollMs = 20;
 
 export class OwnLog {
-  readonly #core: SpaceCore;
+  readonly #core: EngineCore;
   readonly #writer: Writer;
   #log: ReplicaId;
   /** The logs that this device wrote to before a fork. */
@@ -41,7 +41,7 @@ export class OwnLog {
   #closed = false;
 
   /** @param lamportSeen the highest Lamport time among messages that are shown but not stored yet. */
-  constructor(core: SpaceCore, lamportSeen: () => number) {
+  constructor(core: EngineCore, lamportSeen: () => number) {
     const { device, tag, sealer } = core;
     this.#core = core;
     this.#scheduler = schedulerOf(device);

@@ -4,7 +4,7 @@
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { EngineCore } from "./engine-core.ts";
 
 /**
  * A `send-only` device does not stay to receive, so delivery receipts do not wait for it. A
@@ -16,7 +16,7 @@ const utf8 = new TextEncoder();
 const names = { program: utf8.encode("program"), "send-only": utf8.encode("send-only") };
 
 /** Whether every device of the member has the trait. */
-export function hasTrait(core: SpaceCore, member: MemberId, trait: keyof typeof names): boolean {
+export function hasTrait(core: EngineCore, member: MemberId, trait: keyof typeof names): boolean {
   if (member === core.me) return core.device.platform.traits?.includes(trait) === true;
   const { membership, board } = core.outer?.() ?? core;
   const replicas = membership.get().members.get(member)?.replicas ?? [];

@@ -14,7 +14,7 @@ import {
 } from "@skein/shared/protocol/member-proof.ts";
 import { type RelayOrigin, spacesAddress } from "../../transport/address.ts";
 import { DeviceSettingsRecord } from "./device-settings.ts";
-import { type Device, schedulerOf } from "./device.ts";
+import { type EngineDevice, schedulerOf } from "./engine-device.ts";
 import { lacksOldKeys, shownKeys } from "./key-record.ts";
 import { type SpaceRecord, SpaceRecords } from "./space-records.ts";
 import type { RelayAnswer } from "./leader-requests.ts";
@@ -31,20 +31,20 @@ const answerWithinMs = 10_000;
  * Each key rotation adds an access certificate, and the connection handshake carries only the
  * newest. An empty relay needs a longer chain beforehand.
  */
-export function hasLongChain({ suite }: Device, record: SpaceRecord): boolean {
+export function hasLongChain({ suite }: EngineDevice, record: SpaceRecord): boolean {
   const { length } = shownKeys(record).certificates;
   return (
     length > limits.certificatesMax && length <= admittedChainMax && !lacksOldKeys(suite, record)
   );
 }
 
-export const certificatesToBring = (device: Device, record: SpaceRecord): Uint8Array =>
+export const certificatesToBring = (device: EngineDevice, record: SpaceRecord): Uint8Array =>
   concatBytes(
     ...shownKeys(record).certificates.slice(0, hasLongChain(device, record) ? undefined : 1),
   );
 
 export const rememberedToken = async (
-  { kv }: Device,
+  { kv }: EngineDevice,
   relay: RelayOrigin,
 ): Promise<string | undefined> => (await new DeviceSettingsRecord(kv).read()).spaceTokens?.[relay];
 
@@ -54,7 +54,7 @@ export const rememberedToken = async (
  */
 // Untranslated: an HTTP header.
 export const showToken = (
-  device: Device,
+  device: EngineDevice,
   relay: RelayOrigin,
   token: string,
   founding: Uint8Array,
@@ -65,7 +65,7 @@ export const showToken = (
  * so it is registered as a dependant of its parent even if the token is available.
  */
 export async function bringWithin(
-  device: Device,
+  device: EngineDevice,
   relay: RelayOrigin,
   space: Candidate,
   parent: SpaceTag,
@@ -85,7 +85,7 @@ export async function bringWithin(
  * Registers a space whose keys only this user has: the personal space, or one used to link devices.
  */
 export async function bringOwn(
-  device: Device,
+  device: EngineDevice,
   relay: RelayOrigin,
   space: Candidate,
   maySponsor: (tag: SpaceTag) => boolean = () => true,
@@ -107,7 +107,7 @@ export async function bringOwn(
 }
 
 async function showMembership(
-  device: Device,
+  device: EngineDevice,
   relay: RelayOrigin,
   { tag, certificate }: Candidate,
   sponsor: SpaceTag,
@@ -121,7 +121,7 @@ async function showMembership(
 }
 
 async function post(
-  device: Device,
+  device: EngineDevice,
   relay: RelayOrigin,
   authorization: string,
   certificates: Uint8Array,

@@ -6,24 +6,24 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { OwnIdentity } from "./identity.ts";
-import type { LoadedSpace, OpenSpace } from "./open-space.ts";
+import type { LoadedSpace } from "./loaded-space.ts";
 import type { PersonalSettings } from "./settings.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { EngineCore } from "./engine-core.ts";
 import type { SpaceRecord, SpaceRecords } from "./space-records.ts";
 
 type StoredRecords = Awaited<ReturnType<SpaceRecords["all"]>>;
 type Entrance = Omit<SpaceRecord, "replica">;
 
-export interface SpaceDirectory<Opened extends LoadedSpace = OpenSpace> {
+export interface SpaceDirectory<Opened extends LoadedSpace> {
   /** Includes the personal space, the hidden one that holds the user's settings. */
-  readonly cores: Observable<readonly SpaceCore[]>;
+  readonly cores: Observable<readonly Opened["core"][]>;
   /** Excludes the personal space. */
   readonly all: Observable<readonly Opened[]>;
   readonly personal: Observable<PersonalSettings | undefined>;
   /** Resolves once every conversation is loaded, or listed from its stored summary. */
   readonly whole: Promise<void>;
   space(tag: SpaceTag): Opened | undefined;
-  core(tag: SpaceTag): SpaceCore | undefined;
+  core(tag: SpaceTag): Opened["core"] | undefined;
   records(): Promise<StoredRecords>;
   begin(records: StoredRecords, isFirst: (conversation: SpaceTag) => boolean): Promise<void>;
   follow(records: StoredRecords): Promise<void>;
@@ -32,7 +32,7 @@ export interface SpaceDirectory<Opened extends LoadedSpace = OpenSpace> {
     name: string,
     identity: OwnIdentity,
     more?: Partial<SpaceRecord>,
-  ): Promise<SpaceCore>;
+  ): Promise<Opened["core"]>;
   foundPersonal(identity: OwnIdentity): Promise<void>;
   join(tag: SpaceTag, entrance: Entrance, identity: OwnIdentity): Promise<boolean>;
   enterOwn(tag: SpaceTag, entrance: Entrance): Promise<void>;
@@ -43,7 +43,7 @@ export interface SpaceDirectory<Opened extends LoadedSpace = OpenSpace> {
 export type EngineDirectory = SpaceDirectory<LoadedSpace>;
 
 /** Throws until the user has entered a name. */
-export function personalSpace(held: EngineDirectory): [SpaceCore, PersonalSettings] {
+export function personalSpace(held: EngineDirectory): [EngineCore, PersonalSettings] {
   const core = held.cores.get().find(({ record }) => record.get().kind === "personal");
   const settings = held.personal.get();
   // Untranslated: an error for developers.

@@ -3,14 +3,14 @@
  * created it. A "guest copy" is a space that shares one note through a guest link.
  */
 import type { KindOfSpace } from "../api/space-kind.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { EngineCore } from "./engine-core.ts";
 
 /** The name stored in the genesis of a user's private notes space. */
 // Untranslated: a stored marker.
 export const onlyMeName = "Only me";
 
 /** Can change when the membership is first read: until then, a guest's copy counts as a workspace. */
-export function kindOf(core: SpaceCore): KindOfSpace {
+export function kindOf(core: EngineCore): KindOfSpace {
   const { kind, within } = core.record.get();
   switch (kind) {
     case "personal":
@@ -28,11 +28,11 @@ export function kindOf(core: SpaceCore): KindOfSpace {
 }
 
 /** Whether it is a guest copy that this user created. */
-export const hostsGuests = (core: SpaceCore): boolean =>
+export const hostsGuests = (core: EngineCore): boolean =>
   core.record.get().within !== undefined && kindOf(core) === "guest copy";
 
 /** The name alone proves nothing, because any member can hand over a conversation with that name. */
-function isOnlyMe(core: SpaceCore): boolean {
+function isOnlyMe(core: EngineCore): boolean {
   const { name, admission } = core.record.get();
   if (name !== onlyMeName) return false;
   const { founding, members } = core.membership.get();

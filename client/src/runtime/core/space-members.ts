@@ -7,7 +7,7 @@ import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { Events } from "../../platform/observable.ts";
 import { foundingOf } from "./founding.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { EngineCore } from "./engine-core.ts";
 import { hasTrait } from "./programs.ts";
 import { hostsGuests } from "./space-kind.ts";
 
@@ -20,11 +20,11 @@ export class SpaceMembers {
   readonly gate: Gate;
   /** A log has forked. The event carries its signer. */
   readonly onBranch = new Events<ReplicaId>();
-  readonly #core: SpaceCore;
+  readonly #core: EngineCore;
   /** The replica that signs each branch, which is a log that has split off at a fork. */
   readonly #signers = new Map<ReplicaId, ReplicaId>();
 
-  constructor(core: SpaceCore) {
+  constructor(core: EngineCore) {
     const { device, tag, record } = core;
     this.#core = core;
     this.rules = new MembershipGate({

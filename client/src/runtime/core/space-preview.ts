@@ -6,8 +6,8 @@
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "./space-core.ts";
-import { schedulerOf } from "./device.ts";
+import type { EngineCore } from "./engine-core.ts";
+import { schedulerOf } from "./engine-device.ts";
 import { yieldToUser } from "./yield-to-user.ts";
 
 export interface Outline {
@@ -35,7 +35,7 @@ export class SpacePreview {
   isSufficient = true;
   /** Resolves once `outline` has been looked up. */
   readonly found: Promise<void>;
-  readonly #core: SpaceCore;
+  readonly #core: EngineCore;
   readonly #released = Promise.withResolvers<void>();
   readonly #replaced = Promise.withResolvers<void>();
   /**
@@ -44,7 +44,7 @@ export class SpacePreview {
    */
   readonly replaced: Promise<void> = this.#replaced.promise;
 
-  constructor(core: SpaceCore) {
+  constructor(core: EngineCore) {
     const { device, tag } = core;
     this.#core = core;
     this.found = device.kv

@@ -9,10 +9,10 @@ import type { RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import { SpaceReceipts } from "./space-receipts.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { EngineCore } from "./engine-core.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
 import type { CoalescedTask, RetryingTask } from "../../platform/scheduler.ts";
-import { schedulerOf, storageTask } from "./device.ts";
+import { schedulerOf, storageTask } from "./engine-device.ts";
 import { yieldToUser } from "./yield-to-user.ts";
 
 const redrawDelayMs = 50;
@@ -33,7 +33,7 @@ export const deviceTopics: readonly RegisterTopic[] = [
 ];
 
 export class SpaceRegisters {
-  readonly #core: SpaceCore;
+  readonly #core: EngineCore;
   readonly #members: MembershipGate;
   readonly #topics = new Map<RegisterName, RegisterTopic>();
   readonly receipts: SpaceReceipts;
@@ -47,7 +47,7 @@ export class SpaceRegisters {
   #knowing: Promise<void> = Promise.resolve();
   #isLoadingReceipts = false;
 
-  constructor(core: SpaceCore, members: MembershipGate) {
+  constructor(core: EngineCore, members: MembershipGate) {
     this.#redrawReceipts = schedulerOf(core.device).coalesce(
       redrawDelayMs,
       () => (this.#isLoadingReceipts ? this.#redrawReceipts.request() : this.changed()),

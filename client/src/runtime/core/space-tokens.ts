@@ -8,7 +8,7 @@ import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { RelayState, RelayTransport } from "../../transport/relay-transport.ts";
 import type { DeviceSettingsRecord } from "./device-settings.ts";
-import { type Device, schedulerOf } from "./device.ts";
+import { type EngineDevice, schedulerOf } from "./engine-device.ts";
 import {
   bringOwn,
   bringWithin,
@@ -17,7 +17,7 @@ import {
   refused,
   showToken,
 } from "./relay-admission.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { EngineCore } from "./engine-core.ts";
 import type { SpaceRecord } from "./space-records.ts";
 import type { RelayAnswer } from "./leader-requests.ts";
 import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
@@ -26,8 +26,8 @@ import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
 export { showToken };
 
 export interface SpaceTokensOptions {
-  readonly device: Device;
-  readonly cores: Observable<readonly SpaceCore[]>;
+  readonly device: EngineDevice;
+  readonly cores: Observable<readonly EngineCore[]>;
   readonly settings: Pick<DeviceSettingsRecord, "read" | "change">;
   readonly transport: Pick<RelayTransport, "relayOf" | "connectNow"> &
     Partial<Pick<RelayTransport, "retry">>;

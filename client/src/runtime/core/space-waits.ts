@@ -3,13 +3,13 @@
  * rows that views render from.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "./space-core.ts";
-import { schedulerOf } from "./device.ts";
+import type { EngineCore } from "./engine-core.ts";
+import { schedulerOf } from "./engine-device.ts";
 
 /** The interval at which a waiter requests a snapshot part again. */
 const wantAgainMs = 5_000;
 
-export async function untilApplied(core: SpaceCore, seq: number, msMax?: number): Promise<void> {
+export async function untilApplied(core: EngineCore, seq: number, msMax?: number): Promise<void> {
   const isApplied = () => (core.vector.get().get(core.log) ?? 0) >= seq;
   if (isApplied()) return;
   core.onAwaited.emit();
@@ -28,7 +28,7 @@ export async function untilApplied(core: SpaceCore, seq: number, msMax?: number)
 }
 
 export function untilFilled(
-  core: SpaceCore,
+  core: EngineCore,
   document: DocumentId,
 ): { readonly once: Promise<void>; readonly stop: () => void } {
   let stop = (): void => {};

@@ -11,7 +11,7 @@ import type { LogHead, StoredRegister } from "@skein/shared/log/store.ts";
 import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
 import type { CarrierState, Loss } from "../api/notes.ts";
 import type { Answer, LeaderRequest } from "./leader-requests.ts";
-import type { ErasedEntry } from "./space-core.ts";
+import type { ErasedEntry } from "./engine-core.ts";
 import type { LeaderStatus } from "./status.ts";
 
 /** @public */

@@ -5,8 +5,8 @@
  */
 import { type Snapshot, tailBytesMax } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { schedulerOf } from "./device.ts";
-import type { SpaceCore } from "./space-core.ts";
+import { schedulerOf } from "./engine-device.ts";
+import type { EngineCore } from "./engine-core.ts";
 import { addUpkeep, onUpdateBytes } from "./upkeep.ts";
 
 const firstAfterMs = 10_000;
@@ -14,7 +14,7 @@ const intervalMs = 60_000;
 const soonMs = 500;
 
 export interface TailCompaction {
-  readonly core: SpaceCore;
+  readonly core: EngineCore;
   readonly leaderEpoch: number;
   readonly onFenced: () => void;
   /** Connected documents are also compacted soon after they grow, and before a program closes. */

@@ -9,9 +9,9 @@ import type {
   LinkOptions,
 } from "../api/devices.ts";
 import { assertName } from "../core/assert-name.ts";
-import type { Device } from "../core/device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 import { custodyOf, IdentityRecord, type OwnIdentity } from "../core/identity.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
+import type { EngineLink } from "../core/engine-link.ts";
 import { type EngineDirectory, personalSpace } from "../core/space-directory.ts";
 import type { StorageWatch } from "../core/storage-state.ts";
 
@@ -30,12 +30,17 @@ export class Account {
   readonly me: Observable<Me | undefined>;
   readonly custody: Observable<Custody> = derived([this.identity], custodyOf);
   readonly record: IdentityRecord;
-  readonly #device: Device;
+  readonly #device: EngineDevice;
   readonly #held: EngineDirectory;
-  readonly #link: LeaderLink;
+  readonly #link: EngineLink;
   readonly #storage: StorageWatch;
 
-  constructor(device: Device, held: EngineDirectory, link: LeaderLink, storage: StorageWatch) {
+  constructor(
+    device: EngineDevice,
+    held: EngineDirectory,
+    link: EngineLink,
+    storage: StorageWatch,
+  ) {
     this.#device = device;
     this.#held = held;
     this.#link = link;

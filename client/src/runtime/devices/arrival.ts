@@ -6,7 +6,7 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decodeOwnSpace, tagOfOwnSpace } from "@skein/shared/space/own-space.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import type { Arrival } from "../api/devices.ts";
 
@@ -14,7 +14,7 @@ import type { Arrival } from "../api/devices.ts";
 export type { Arrival } from "../api/devices.ts";
 
 export const arrivalOf = (
-  { tag }: SpaceCore,
+  { tag }: EngineCore,
   personal: PersonalSettings,
   status: Observable<LeaderStatus>,
 ): Observable<Arrival> =>

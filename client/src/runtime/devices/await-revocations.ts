@@ -4,9 +4,9 @@
  */
 import { revokedDevices } from "@skein/shared/space/membership-revocation.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { OwnRevocations } from "./own-revocations.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 const waitMsMax = 20_000;
 
@@ -14,7 +14,7 @@ export const revocationPending = "a device revocation is still being sent; try a
 
 /** Returns false if the leader tab has not published the revocations in time. */
 export async function awaitRevocations(
-  core: SpaceCore,
+  core: EngineCore,
   personal: PersonalSettings | undefined,
 ): Promise<boolean> {
   if (personal === undefined) return true;

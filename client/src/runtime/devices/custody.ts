@@ -7,14 +7,14 @@ import { isSeedOf, memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
 import { parseCarried } from "@skein/shared/space/linking-secret.ts";
 import { CannotOpen, openSealedFile, SealingFile } from "../../model/backup/sealed-file.ts";
 import type { Protection } from "../api/devices.ts";
-import type { Device } from "../core/device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 import { identityRecords, type OwnIdentity, type StoredIdentity } from "../core/identity.ts";
 
 type Seed = Uint8Array<ArrayBuffer>;
 
 /** Undefined unless these are this person's recovery words. */
 export async function seedOfWords(
-  { suite }: Device,
+  { suite }: EngineDevice,
   { memberKeys }: OwnIdentity,
   words: string,
 ): Promise<Seed | undefined> {
@@ -25,7 +25,7 @@ export async function seedOfWords(
 
 /** @param secret the recovery words, or the passphrase that encrypts them. */
 export async function unlockSeed(
-  device: Device,
+  device: EngineDevice,
   me: OwnIdentity,
   secret: string,
 ): Promise<Seed | undefined> {
@@ -44,14 +44,14 @@ export async function unlockSeed(
  * Returns the member's key pairs. Rejects unless the device has the seed or, for an identity
  * without a seed, the member keys.
  */
-export async function memberOf({ suite }: Device, me: OwnIdentity): Promise<Identity> {
+export async function memberOf({ suite }: EngineDevice, me: OwnIdentity): Promise<Identity> {
   const member = me.seed === undefined ? me.member : await memberOfSeed(suite, me.seed);
   if (member === undefined) throw new Error("this needs the recovery words or a managing device");
   return member;
 }
 
 export async function storeSeed(
-  device: Device,
+  device: EngineDevice,
   seed: Seed,
   how: Protection["here"],
 ): Promise<void> {
@@ -63,7 +63,7 @@ export async function storeSeed(
 }
 
 export async function replaceSeed(
-  { kv, tabs }: Device,
+  { kv, tabs }: EngineDevice,
   next: Pick<StoredIdentity, "seed" | "sealedSeed">,
 ): Promise<void> {
   await identityRecords(kv).update("identity", (held) => {

@@ -25,7 +25,7 @@ import { reportedCustody } from "./own-devices.ts";
 import { isPersonalSafe, ownRevoked, rotateWithout, updateAdminKey } from "./personal-keys.ts";
 import { removeOther } from "./removal-lock.ts";
 import { setSigned } from "./signed-settings.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 interface Host {
   unlocked(secret: string | undefined): Promise<OwnIdentity>;

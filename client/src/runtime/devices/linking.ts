@@ -28,7 +28,7 @@ import { newPerson } from "./beginnings.ts";
 import { memberOf } from "./custody.ts";
 import { custodyKey } from "./device-requests.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import { type Device, schedulerOf } from "../core/device.ts";
+import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import {
   identityRecords,
   type OwnIdentity,
@@ -47,7 +47,7 @@ import type { LinkingView, Linking, LinkingRefusal } from "../api/devices.ts";
 export type { LinkingView, Linking, LinkingRefusal } from "../api/devices.ts";
 
 export interface LinkingPlace {
-  readonly device: Device;
+  readonly device: EngineDevice;
   readonly identity: OwnIdentity | undefined;
   /**
    * The keys and local state of the personal space, which holds the user's settings and the keys of
@@ -283,7 +283,7 @@ async function partyOf(
  * would start over.
  */
 async function keep(
-  device: Device,
+  device: EngineDevice,
   stored: StoredIdentity,
   keys: LinkingGrant["personal"],
 ): Promise<void> {

@@ -21,7 +21,7 @@ import {
 } from "@skein/shared/space/own-space.ts";
 import { isDeletedLocally, nextStep } from "@skein/shared/space/parting.ts";
 import { relayOrigin } from "../../transport/address.ts";
-import { type Device, schedulerOf } from "../core/device.ts";
+import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import { copySeeds, fits } from "../invites/invites.ts";
 import { addressesToHand, keysToHand, shownKeys, withKeysOfRelay } from "../core/key-record.ts";
@@ -40,7 +40,7 @@ import { reopenSpace, retainSpace } from "./retained-spaces.ts";
 import { mayListKeys } from "./safe-listing.ts";
 import { isByRevoked, isSigned, setSigned } from "./signed-settings.ts";
 import { signOut } from "./signing-out.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { markIfNew } from "./own-revocations.ts";
@@ -68,19 +68,19 @@ export interface OwnSpacesHost {
 const checkEveryMs = 100;
 
 export class OwnSpaces {
-  readonly #device: Device;
-  readonly #cores: Observable<readonly SpaceCore[]>;
+  readonly #device: EngineDevice;
+  readonly #cores: Observable<readonly EngineCore[]>;
   readonly #host: OwnSpacesHost;
   readonly #records: SpaceRecords;
   readonly #check: CoalescedTask;
-  readonly #followed = new Map<SpaceCore, () => void>();
+  readonly #followed = new Map<EngineCore, () => void>();
   readonly #unsubscribers: (() => void)[] = [];
   /** Spaces whose keys wait to be listed. */
   readonly #withheld = new Set<SpaceTag>();
   #unfollowSettings: () => void = () => {};
   #closed = false;
 
-  constructor(device: Device, cores: Observable<readonly SpaceCore[]>, host: OwnSpacesHost) {
+  constructor(device: EngineDevice, cores: Observable<readonly EngineCore[]>, host: OwnSpacesHost) {
     this.#check = schedulerOf(device).coalesce(
       checkEveryMs,
       () => this.#run(),
@@ -318,7 +318,7 @@ export class OwnSpaces {
 }
 
 export async function opensSpace(
-  device: Device,
+  device: EngineDevice,
   keys: InviteKeys,
   tag: SpaceTag,
 ): Promise<boolean> {
@@ -404,7 +404,7 @@ export function isListed(
 
 /** Builds the record with which this device joins a space from the user's list. */
 export function recordOf(
-  device: Device,
+  device: EngineDevice,
   { kind, name, sinceMs, within, keys }: Extract<OwnSpace, { state: "in" }>,
 ): Omit<SpaceRecord, "replica"> {
   return {
@@ -423,7 +423,7 @@ export function recordOf(
  * Copies the keys for a record, because they are views into the buffer that they were decoded from.
  */
 export function openedBy(
-  { relay }: Device,
+  { relay }: EngineDevice,
   { seeds, certificates, contentKeys, addresses }: InviteKeys,
 ): Pick<SpaceRecord, "seeds" | "certificates" | "contentKeys" | "relays"> {
   const relays = addresses.flatMap((address) => relayOrigin(address) ?? []);

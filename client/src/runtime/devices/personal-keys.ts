@@ -15,14 +15,14 @@ import type { RevokedDevice } from "@skein/shared/space/membership.ts";
 import { nextPersonalKeys, personalKeysAt } from "@skein/shared/space/personal-epoch.ts";
 import { contentKeyOf, type NewKeys, newKeys, sealGrants } from "@skein/shared/space/rotation.ts";
 import { hashOf, knownCertificate, withKeysAhead, withKeysOfRelay } from "../core/key-record.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 
-export const ownRevoked = ({ membership, me }: SpaceCore): readonly RevokedDevice[] =>
+export const ownRevoked = ({ membership, me }: EngineCore): readonly RevokedDevice[] =>
   revokedDevices(membership.get()).filter(({ member }) => member === me);
 
-interface MembershipLog extends Pick<SpaceCore, "device" | "tag"> {
-  readonly documents: Pick<SpaceCore["documents"], "membership">;
+interface MembershipLog extends Pick<EngineCore, "device" | "tag"> {
+  readonly documents: Pick<EngineCore["documents"], "membership">;
 }
 
 export async function loggedEpochs({ device, tag, documents }: MembershipLog): Promise<Epochs> {
@@ -35,7 +35,7 @@ export async function loggedEpochs({ device, tag, documents }: MembershipLog): P
  * Whether the relay has the keys that this device writes with (`ahead` is unset), and no revoked
  * device has them.
  */
-export async function isPersonalSafe(core: SpaceCore): Promise<boolean> {
+export async function isPersonalSafe(core: EngineCore): Promise<boolean> {
   if (ownRevoked(core).length === 0) return true;
   const { suite } = core.device;
   const epochs = await loggedEpochs(core);
@@ -52,7 +52,7 @@ export async function isPersonalSafe(core: SpaceCore): Promise<boolean> {
 
 /** Appends the revocation and new keys as one entry. The leader tab delivers them to the relay. */
 export const rotateWithout = (
-  core: SpaceCore,
+  core: EngineCore,
   seed: Uint8Array | undefined,
   device: DeviceId,
   proof: Uint8Array,
@@ -89,7 +89,7 @@ export const rotateWithout = (
     await core.untilApplied(head.to);
   });
 
-function nextKeys({ device, record }: SpaceCore, seed: Uint8Array | undefined): Promise<NewKeys> {
+function nextKeys({ device, record }: EngineCore, seed: Uint8Array | undefined): Promise<NewKeys> {
   const [certificate, { seeds }] = [newestOf(record.get()), record.get()];
   if (seed !== undefined) return nextPersonalKeys(device.suite, seed, certificate);
   // An identity without a seed has the admin key on its first device.
@@ -100,7 +100,7 @@ function nextKeys({ device, record }: SpaceCore, seed: Uint8Array | undefined): 
 }
 
 /** For a device whose keys the relay has refused. False if it cannot derive newer ones. */
-export async function deriveNextKeys(core: SpaceCore): Promise<boolean> {
+export async function deriveNextKeys(core: EngineCore): Promise<boolean> {
   const [{ seed }, before] = [core.identity(), core.record.get()];
   if (seed === undefined || before.kind !== "personal" || !core.mayWrite) return false;
   const keys = await nextPersonalKeys(core.device.suite, seed, newestOf(before));
@@ -117,7 +117,7 @@ export async function deriveNextKeys(core: SpaceCore): Promise<boolean> {
  * Stores the admin key only while the device has an unencrypted seed, or until a rotation is
  * delivered.
  */
-export async function updateAdminKey(core: SpaceCore): Promise<void> {
+export async function updateAdminKey(core: EngineCore): Promise<void> {
   await core.ready;
   const [{ seed, member }, before] = [core.identity(), core.record.get()];
   const { suite } = core.device;
@@ -140,5 +140,5 @@ type Chain = Pick<SpaceRecord, "certificates">;
 
 const newestOf = ({ certificates }: Chain): Uint8Array => certificates.at(-1) ?? new Uint8Array();
 
-const endsAlike = ({ device: { suite } }: SpaceCore, one: Chain, other: Chain): boolean =>
+const endsAlike = ({ device: { suite } }: EngineCore, one: Chain, other: Chain): boolean =>
   hashOf(suite, newestOf(one)) === hashOf(suite, newestOf(other));

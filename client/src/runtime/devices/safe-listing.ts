@@ -8,15 +8,15 @@ import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
 import { knownDocument } from "@skein/shared/log/known-document.ts";
 import type { Epoch } from "@skein/shared/space/epochs.ts";
 import { hashOf, shownKeys } from "../core/key-record.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { isPersonalSafe, loggedEpochs, ownRevoked } from "./personal-keys.ts";
 import { supports } from "../core/features.ts";
 
 export interface Listing {
-  readonly personal: SpaceCore;
-  readonly cores: readonly SpaceCore[];
+  readonly personal: EngineCore;
+  readonly cores: readonly EngineCore[];
   readonly status: LeaderStatus;
   readonly tag: SpaceTag;
   readonly record: SpaceRecord;

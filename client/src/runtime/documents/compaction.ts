@@ -1,11 +1,11 @@
 /** Compacts the stored updates of Yjs documents on a device that has no code for notes. */
 import { advanceYjs } from "@skein/shared/device/snapshot/yjs-state.ts";
 import type { LeaderFeature } from "../core/leader-feature.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { startCompaction, type TailCompaction } from "../core/tail-compaction.ts";
 
 export function compactDocuments(
-  core: SpaceCore,
+  core: EngineCore,
   leaderEpoch: number,
   onFenced: () => void,
 ): LeaderFeature {

@@ -5,11 +5,11 @@
 import { SnapshotCoordinator } from "@skein/shared/device/snapshot/coordinator.ts";
 import { advanceYjs } from "@skein/shared/device/snapshot/yjs-state.ts";
 import { hasOnlyDocuments } from "../core/only-documents.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { SnapshotContent } from "../spaces/engine-snapshots.ts";
 import { reclaimSnapshots } from "./reclaim-snapshots.ts";
 
-export function documentSnapshots(core: SpaceCore): SnapshotContent {
+export function documentSnapshots(core: EngineCore): SnapshotContent {
   const { catalog } = core.documents;
   return {
     Coordinator: SnapshotCoordinator,

@@ -3,12 +3,12 @@ import { seqOf } from "@skein/shared/clock/version-vector.ts";
 import { referenceDigest } from "@skein/shared/protocol/relay-storage.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { hasOnlyDocuments } from "../core/only-documents.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { relayStorage } from "../relays/relay-storage.ts";
 import { publishedIn, renewalOf, renewSnapshots } from "../relays/renew-snapshots.ts";
 
 /** Does nothing in a space that may have files or note histories, which this device cannot list. */
-export async function reclaimSnapshots(core: SpaceCore, session: Session): Promise<void> {
+export async function reclaimSnapshots(core: EngineCore, session: Session): Promise<void> {
   const { device, tag } = core;
   const { store } = device;
   const startedMs = Math.floor(device.env.clock.now());

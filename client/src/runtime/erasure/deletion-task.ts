@@ -3,9 +3,9 @@
  * behind may have missed that a note was restored, or that the owner who deleted it was demoted.
  */
 import type { Observable } from "../../platform/observable.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 interface TaskOptions {
   /** Defaults to being in sync with any relay or peer. */

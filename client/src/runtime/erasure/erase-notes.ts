@@ -24,7 +24,7 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import { hasBase } from "../backfill/backfill-state.ts";
 import { LogScan } from "../backfill/log-scan.ts";
 import { mayOrderDrops } from "../chat/body-drops.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { LeaderFiles } from "../files/leader-files.ts";
 import { repeatRefused } from "./refused-erasures.ts";
 import { filesOf, keepSharedFiles } from "./shared-files.ts";

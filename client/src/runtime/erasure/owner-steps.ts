@@ -11,7 +11,7 @@ import { roomServer } from "../../transport/address.ts";
 import type { Publishing } from "../api/notes.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { outdatedDevices } from "../core/features.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { relistNotes } from "./relist-notes.ts";
 import { filesOf, keepSharedFiles } from "./shared-files.ts";
 import { readStoredCatalog } from "./stored-catalog.ts";

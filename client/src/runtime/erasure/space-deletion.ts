@@ -4,7 +4,7 @@ import type { Publishing } from "../api/notes.ts";
 import type { Space } from "../api/space.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { outdatedDevices } from "../core/features.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { runDeletionTask } from "./deletion-task.ts";
 
 const steps = () => import("./owner-steps.ts");

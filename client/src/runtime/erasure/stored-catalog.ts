@@ -5,7 +5,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 
 interface StoredCatalog {
   readonly tree: NoteTree;

@@ -12,7 +12,7 @@ import { amendedMessages } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import { shownMs } from "../core/shown-ms.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { ListedFile, FilePage } from "../api/files.ts";
 
 /** @public */

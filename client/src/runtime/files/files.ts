@@ -21,9 +21,10 @@ import type { OrderKey } from "@skein/shared/crdt/order-key.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { fileChunkIdOf } from "@skein/shared/log/blob.ts";
 import { changesFiles, filesIn, filesOf, filesWhere, hasAny, largestFiles } from "./file-lists.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
+import type { LeaderLink } from "../app-core/leader-link.ts";
 import { Cell, derived, Events, type Observable, sameValue } from "../../platform/observable.ts";
-import { partsEveryMs, type SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
+import { partsEveryMs } from "../core/engine-core.ts";
 import type {
   Readable,
   FilePlace,
@@ -34,7 +35,7 @@ import type {
 } from "../api/files.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { Scheduler } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /** @public */
 export type { Readable } from "../api/files.ts";

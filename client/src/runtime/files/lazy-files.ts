@@ -1,8 +1,8 @@
 /** Loads the file service of a space on first use. */
 import type { Observable } from "../../platform/observable.ts";
 import type { SpaceFiles } from "../api/files.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { LeaderLink } from "../app-core/leader-link.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 
 /** After a failed load, the next call tries again. */
 export function lazyFiles(

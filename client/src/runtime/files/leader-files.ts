@@ -25,8 +25,8 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { backoffMs } from "../../platform/scheduler.ts";
 import type { LeaderFeature } from "../core/leader-feature.ts";
-import { storageTask } from "../core/device.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import { storageTask } from "../core/engine-device.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { SpaceStatus } from "../core/status.ts";
 import { setHasRelayBlobs } from "./relay-blobs-flag.ts";
 

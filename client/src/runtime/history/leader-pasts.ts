@@ -9,8 +9,8 @@ import type { MemberOf } from "@skein/shared/device/snapshot/notice.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { HistoryExchange } from "./past-post.ts";
-import type { SpaceCore } from "../core/space-core.ts";
-import { schedulerOf } from "../core/device.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 export interface LeaderHistoriesOptions {
   readonly core: SpaceCore;

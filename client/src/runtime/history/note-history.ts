@@ -23,7 +23,7 @@ import { merge } from "../../model/content/merge.ts";
 import { nodesOf, readNodes } from "../../model/export/space-file.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import { type PastText, type PastVersion, readNoteHistory, unknownStartMs } from "../notes/past.ts";
 import type {
@@ -34,7 +34,7 @@ import type {
   NoteHistory as NoteHistoryApi,
 } from "../api/history.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /** @public */
 export type { Author, NoteVersion, VersionContent, Restored } from "../api/history.ts";

@@ -32,7 +32,7 @@ import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { lackingAt } from "../files/leader-files.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { lacksHistory, historyToShare, mergeSharedHistory } from "./handed-versions.ts";
 
 export interface HistoryExchangeOptions {

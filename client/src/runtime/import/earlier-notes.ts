@@ -14,7 +14,7 @@ import type { VaultFile } from "../../model/import/vault-file.ts";
 import { nameOf } from "../../model/import/vault-map.ts";
 import type { SpaceFiles } from "../api/files.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 
 /** How many of an id's 16 hexadecimal digits are the fingerprint. */
 const fingerprintDigits = 11;

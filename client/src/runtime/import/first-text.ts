@@ -12,7 +12,7 @@ import { LiveContent } from "../../model/content/live-content.ts";
 import { anchorImportedComments, type ImportedComment } from "./saved-comments.ts";
 import { noteEntries } from "../core/note-entries.ts";
 import type { NotePeer, NotePeers } from "../core/note-peers.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { rosterOf } from "../messages/member-roster.ts";
 import { bindAssignees } from "../../model/tasks/bind-assignees.ts";
 

@@ -15,7 +15,7 @@ import { EarlierNotes } from "./earlier-notes.ts";
 import { untilCurrent } from "./until-current.ts";
 import { writeFirstText } from "./first-text.ts";
 import type { NotePeers } from "../core/note-peers.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { adviceFor } from "../../model/import/detect-source.ts";
 import { fileNode, line } from "../../model/import/foreign-text.ts";
 import { type Remark, remarksAsNote, reportPages } from "../../model/import/remarks.ts";
@@ -26,7 +26,7 @@ import { folderOf, type Item, nameOf, withoutNotionId } from "../../model/import
 import type { SpaceFiles } from "../api/files.ts";
 import type { ImportOptions, ImportReport } from "../api/transfer.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /** @public */
 export type { ImportOptions, ImportProgress, ImportReport } from "../api/transfer.ts";

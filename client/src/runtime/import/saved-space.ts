@@ -13,7 +13,7 @@ import { markInitialText } from "@skein/shared/note/initial-text.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import type { SpaceCatalog, NotePlan } from "../catalog/catalog.ts";
 import type { Space } from "../api/space.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { SpaceFiles } from "../api/files.ts";
 import {
   contentOf,

@@ -22,7 +22,7 @@ import { type RelayOrigin, relayOrigin } from "../../transport/address.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
 import type { InviteRefusal } from "../api/invites.ts";
 import { allAsked } from "./asked-rows.ts";
-import { type Device, schedulerOf } from "../core/device.ts";
+import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import { requestLifeMs } from "./front-desk.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import { entranceOf, type Entrance, type FoundInvite, findInvite, refusal } from "./invites.ts";
@@ -32,7 +32,7 @@ import type { CoalescedTask } from "../../platform/scheduler.ts";
 
 /** Stores a join request. The leader tab sends it. */
 export async function ask(
-  device: Device,
+  device: EngineDevice,
   personal: PersonalSettings,
   { link, preview, relay, asking }: FoundInvite,
 ): Promise<"asked" | InviteRefusal> {
@@ -55,7 +55,7 @@ export async function ask(
 }
 
 export interface JoinRequesterOptions {
-  readonly device: Device;
+  readonly device: EngineDevice;
   readonly personal: Observable<PersonalSettings | undefined>;
   readonly me: () => OwnIdentity;
   readonly transport: Pick<RelayTransport, "add" | "remove">;

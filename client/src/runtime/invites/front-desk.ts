@@ -25,11 +25,11 @@ import { type Invite, managesOwners } from "@skein/shared/space/membership.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import { Anteroom } from "../../transport/anteroom.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
-import { type Device, schedulerOf } from "../core/device.ts";
+import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import { addressesToHand, keysToHand } from "../core/key-record.ts";
 import { codeOfGiven } from "./invite-rows.ts";
 import type { Observable } from "../../platform/observable.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { AskerFact, DeskFact } from "../core/status.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 
@@ -40,15 +40,15 @@ export type { AskerFact, DeskFact } from "../core/status.ts";
 export const requestLifeMs = 30 * 86_400_000;
 
 export interface JoinRequestInboxOptions {
-  readonly device: Device;
-  readonly cores: Observable<readonly SpaceCore[]>;
+  readonly device: EngineDevice;
+  readonly cores: Observable<readonly EngineCore[]>;
   readonly transport: Pick<RelayTransport, "add" | "remove" | "session"> &
     Partial<Pick<RelayTransport, "move">>;
   readonly onChanged: () => void;
 }
 
 interface OpenAnteroom {
-  readonly core: SpaceCore;
+  readonly core: EngineCore;
   readonly invite: Invite;
   readonly desk: Desk;
   readonly agreement: AgreementPair;
@@ -66,7 +66,7 @@ const requestsMax = 200;
 export class JoinRequestInbox {
   readonly #options: JoinRequestInboxOptions;
   readonly #desks = new Map<InviteId, OpenAnteroom>();
-  readonly #followed = new Map<SpaceCore, () => void>();
+  readonly #followed = new Map<EngineCore, () => void>();
   readonly #refresh: CoalescedTask;
   readonly #unsubscribe: () => void;
   #closed = false;
@@ -227,7 +227,7 @@ export class JoinRequestInbox {
 }
 
 /** Logs a single-use invite, which no relay stores, and returns its keys. */
-async function keysFor(core: SpaceCore, role: Role) {
+async function keysFor(core: EngineCore, role: Role) {
   const { suite, env } = core.device;
   const inviteSeed = env.random.bytes(seedBytes);
   const { publicKey } = await suite.signingPairFromSeed(inviteSeed);
@@ -247,7 +247,7 @@ async function keysFor(core: SpaceCore, role: Role) {
  * The valid links that this device may answer for, each with the latest request keys (`Desk`) that
  * its creator published.
  */
-async function desksOf(core: SpaceCore): Promise<readonly (readonly [Invite, Desk])[]> {
+async function desksOf(core: EngineCore): Promise<readonly (readonly [Invite, Desk])[]> {
   const { device, tag, documents } = core;
   const { seeds, removed, left } = core.record.get();
   const { invites, memberByReplica } = core.membership.get();

@@ -9,7 +9,7 @@ import type { Invite } from "@skein/shared/space/membership.ts";
 import type { AskerRow, InviteRow } from "../api/invites.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import { shownMs } from "../core/shown-ms.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
 
 /**
@@ -22,7 +22,7 @@ export const isGiven = ({ codeHash }: Pick<Invite, "codeHash">): boolean =>
   equalBytes(codeHash, codeOfGiven);
 
 export function inviteRows(
-  core: SpaceCore,
+  core: EngineCore,
   status: Observable<LeaderStatus>,
 ): Observable<readonly InviteRow[]> {
   return derived(
@@ -57,7 +57,7 @@ export function inviteRows(
 }
 
 export const askerRows = (
-  core: SpaceCore,
+  core: EngineCore,
   status: Observable<LeaderStatus>,
 ): Observable<readonly AskerRow[]> =>
   derived(

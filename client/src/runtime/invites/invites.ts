@@ -51,10 +51,10 @@ import {
 import type { InviteLink, InviteOptions, InvitePreview, InviteRefusal } from "../api/invites.ts";
 import type { Role } from "../api/members.ts";
 import type { HandAnswer } from "../api/sync.ts";
-import { type Device, schedulerOf } from "../core/device.ts";
+import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import { addressesToHand, keysToHand } from "../core/key-record.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineLink } from "../core/engine-link.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import type { EngineDirectory } from "../core/space-directory.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
@@ -83,8 +83,8 @@ type Failed = { readonly kind: "failed"; readonly detail: string };
 // Creating invites
 
 export async function createInvite(
-  core: SpaceCore,
-  link: LeaderLink,
+  core: EngineCore,
+  link: EngineLink,
   options: InviteOptions,
 ): Promise<InviteLink | Failed> {
   const { device, tag } = core;
@@ -155,7 +155,7 @@ export async function createInvite(
  * Publishes the keys that decrypt a link's join requests (`Desk`), so that other owners' devices
  * receive them too.
  */
-export const publishJoinRequestKeys = (core: SpaceCore, invite: InviteId, desk: Desk) =>
+export const publishJoinRequestKeys = (core: EngineCore, invite: InviteId, desk: Desk) =>
   core.append(core.documents.settings, () => [
     encodeSetting({ key: deskKey(invite), value: encodeDesk(desk) }),
   ]);
@@ -165,10 +165,10 @@ export const publishJoinRequestKeys = (core: SpaceCore, invite: InviteId, desk: 
  * relay. `parent` is the space that they ask to join.
  */
 export async function bringAnteroom(
-  device: Device,
+  device: EngineDevice,
   relay: RelayOrigin,
   { secret }: Desk,
-  parent?: SpaceCore,
+  parent?: EngineCore,
 ) {
   const anteroom = await anteroomOf(device.suite, secret);
   return parent === undefined
@@ -185,7 +185,7 @@ const byHandLifeMs = 3_600_000;
 /**
  * Creates a single-use invite to pass on by hand, without a relay. The invitee replies with a code.
  */
-export async function inviteByHand(core: SpaceCore, link: LeaderLink): Promise<HandAnswer> {
+export async function inviteByHand(core: EngineCore, link: EngineLink): Promise<HandAnswer> {
   await core.ready;
   const membership = core.membership.get();
   if (membership.onlyOwnersInvite === true && membership.members.get(core.me)?.role !== "owner")
@@ -224,7 +224,7 @@ export interface SealInviteOptions {
 
 /** Encrypts an invite's preview and the space's keys with the invite's secret. */
 export async function sealInvite(
-  core: SpaceCore,
+  core: EngineCore,
   role: Role,
   expiresMs: number | undefined,
   made: SealInviteOptions = {},
@@ -263,8 +263,8 @@ export async function sealInvite(
 }
 
 export async function revokeInvite(
-  core: SpaceCore,
-  link: LeaderLink,
+  core: EngineCore,
+  link: EngineLink,
   id: string,
 ): Promise<{ readonly kind: "done" } | Failed> {
   await core.ready;
@@ -300,8 +300,8 @@ export interface FoundInvite {
 
 /** Previews an invite without using it up. */
 export async function findInvite(
-  device: Device,
-  cores: readonly SpaceCore[],
+  device: EngineDevice,
+  cores: readonly EngineCore[],
   text: string,
 ): Promise<FoundInvite | InviteRefusal> {
   const carried = parseHandInvite(text);
@@ -330,8 +330,8 @@ export async function findInvite(
 }
 
 async function readManualInvite(
-  device: Device,
-  cores: readonly SpaceCore[],
+  device: EngineDevice,
+  cores: readonly EngineCore[],
   { token, preview, keys, offer }: HandInvite,
 ): Promise<FoundInvite | InviteRefusal> {
   // The preview decrypts even if the text is truncated, so check the connection offer at its end.
@@ -358,7 +358,7 @@ export interface Entrance {
 
 /** Adds the invite's space to the device, unless it is there already. */
 export async function acceptInvite(
-  device: Device,
+  device: EngineDevice,
   held: EngineDirectory,
   identity: OwnIdentity,
   found: FoundInvite,
@@ -379,7 +379,7 @@ export async function acceptInvite(
 
 /** Fetches the keys, which counts as one use. */
 export async function redeemInvite(
-  device: Device,
+  device: EngineDevice,
   { preview, link, relay, keys: carried }: FoundInvite,
 ): Promise<Entrance | InviteRefusal> {
   const { suite } = device;
@@ -396,7 +396,7 @@ export async function redeemInvite(
 
 /** @param relay one that is known to be reachable from this device. */
 export async function entranceOf(
-  device: Device,
+  device: EngineDevice,
   keys: InviteKeys,
   relay: RelayOrigin,
   name: string,
@@ -449,14 +449,14 @@ const previewOf = (
 });
 
 /** Every member knows the hashes of their space's codes. */
-function spaceOfCode(cores: readonly SpaceCore[], codeHash: Uint8Array): SpaceTag | undefined {
+function spaceOfCode(cores: readonly EngineCore[], codeHash: Uint8Array): SpaceTag | undefined {
   return cores.find((core) =>
     core.membership.get().invites.some((invite) => equalBytes(invite.codeHash, codeHash)),
   )?.tag;
 }
 
 async function request(
-  device: Device,
+  device: EngineDevice,
   relay: RelayOrigin,
   codeHash: Uint8Array,
   method: "GET" | "POST",
@@ -506,7 +506,7 @@ const refusalOfBundle = (fault: BundleRefusal): InviteRefusal =>
  * cannot open.
  */
 export const fits = (
-  { suite }: Device,
+  { suite }: EngineDevice,
   { seeds }: InviteKeys,
   newest: AccessStatement,
 ): Promise<boolean> => seedsFit(suite, seeds, newest);

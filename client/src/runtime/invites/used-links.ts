@@ -6,7 +6,7 @@ import { inviteCodeHash, parseInviteLink } from "@skein/shared/space/invite-link
 import { sha256 } from "@skein/shared/crypto/sha256.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { App } from "../api/app.ts";
-import type { LoadedSpace } from "../core/open-space.ts";
+import type { LoadedSpace } from "../core/loaded-space.ts";
 
 const key = "peer";
 

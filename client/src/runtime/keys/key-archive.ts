@@ -24,13 +24,13 @@ import type { Events } from "../../platform/observable.ts";
 import { hashOf, knownCertificate } from "../core/key-record.ts";
 import { keysAside } from "../core/keys-aside.ts";
 import type { LeaderService } from "../core/leader-service.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { readEpochs } from "./key-change.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 interface KeyArchiveOptions {
-  readonly core: SpaceCore;
+  readonly core: EngineCore;
   readonly replica: Replica;
   readonly desk: OwnRegisterStore;
   readonly registers: { readBack(topic: RegisterTopic, replica: Replica): Promise<void> };

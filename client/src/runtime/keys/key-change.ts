@@ -32,7 +32,7 @@ import type { MemberId } from "@skein/shared/id/id.ts";
 import { isKnownToRevoked } from "@skein/shared/space/closing.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { hashOf, withKeysAhead } from "../core/key-record.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { recipientsOf, revocationPlan } from "./revocation-plan.ts";
 
 /** An owner's removal of a member, or change of their role. */
@@ -42,7 +42,7 @@ export type MemberChange = Extract<MembershipOperation, { kind: "remove" | "role
  * Reads all key rotations from the log. Each starts an epoch, with grants: its keys encrypted to
  * each recipient.
  */
-export async function readEpochs({ device, tag, documents }: SpaceCore): Promise<Epochs> {
+export async function readEpochs({ device, tag, documents }: EngineCore): Promise<Epochs> {
   const epochs = new Epochs(device.suite);
   for (const operation of await device.models.operations(tag, documents.membership)) {
     epochs.hear(operation);
@@ -57,7 +57,7 @@ export async function readEpochs({ device, tag, documents }: SpaceCore): Promise
  * @param excludes members whose devices get no keys until they support revocation.
  */
 export const changeMember = (
-  core: SpaceCore,
+  core: EngineCore,
   change?: MemberChange,
   forcesRotation = false,
   excludes: readonly MemberId[] = [],
@@ -120,7 +120,7 @@ export const changeMember = (
  * Writes the user's departure, if it is not written yet. If no other owner remains, another member
  * becomes one, and only the departing device can grant them the owner keys.
  */
-export const leave = (core: SpaceCore): Promise<void> =>
+export const leave = (core: EngineCore): Promise<void> =>
   core.device.platform.locks.request(`${core.device.name}/keys/${core.tag}`, async () => {
     const { suite } = core.device;
     const { certificates, seeds, contentKeys } = core.record.get();
@@ -151,7 +151,7 @@ export const leave = (core: SpaceCore): Promise<void> =>
  * that rotation in the log, and makes its own.
  */
 export async function handBack(
-  { device, tag, record, membership }: SpaceCore,
+  { device, tag, record, membership }: EngineCore,
   request: (request: RelayRequest) => Promise<Answer>,
 ): Promise<void> {
   const { suite, env } = device;
@@ -203,7 +203,7 @@ const exposedMax = 64;
 
 /** Builds the epoch operations that carry the grants, each small enough for one entry. */
 async function epochsFor(
-  { device, tag }: SpaceCore,
+  { device, tag }: EngineCore,
   certificates: readonly Uint8Array[],
   keys: Parameters<typeof sealGrants>[2],
   recipients: readonly Recipient[],
@@ -226,7 +226,7 @@ async function epochsFor(
  * an entry with the first long one.
  */
 async function appendKeyChange(
-  core: SpaceCore,
+  core: EngineCore,
   change: MembershipOperation | undefined,
   epochs: readonly RawOperation[],
 ): Promise<void> {

@@ -9,7 +9,7 @@ import { hashOf, withDelivered } from "../core/key-record.ts";
 import { type LeaderKeysOptions, turnMs, soonMs, never } from "./key-options.ts";
 import { recoveryRecipients } from "./recovery-grants.ts";
 import type { Cancel } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 const deliverAgainMs = 10_000;
 /** The author of new keys delivers them within seconds, or may never reconnect to do so. */

@@ -32,16 +32,16 @@ import {
 import { unsentRulings } from "./pleas.ts";
 import { recoveryKeys } from "./recovery-grants.ts";
 import type { SignedEpochs } from "./signed-epochs.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 
 export class KeyIntake {
-  readonly #core: SpaceCore;
+  readonly #core: EngineCore;
   readonly #signed: SignedEpochs;
   /** The number of grants tried for each epoch, by its hash. */
   readonly #tried = new Map<string, number>();
 
-  constructor(core: SpaceCore, signed: SignedEpochs) {
+  constructor(core: EngineCore, signed: SignedEpochs) {
     this.#core = core;
     this.#signed = signed;
   }

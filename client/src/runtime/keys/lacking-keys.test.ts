@@ -24,7 +24,7 @@ import { newKeys, openGrants, sealGrants } from "@skein/shared/space/rotation.ts
 import { allJoinedKeys } from "@skein/shared/space/writing-key.ts";
 import { HandedKeys } from "../core/handed-keys.ts";
 import { LackingKeys } from "./lacking-keys.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 
 const dice = new Prng(1);
@@ -88,7 +88,7 @@ async function givenOfAside(
     handed,
     record: { get: () => record },
     membership: { get: () => ({ members, owners, memberByReplica: new Map([[ben, bens]]) }) },
-  } as unknown as SpaceCore;
+  } as unknown as EngineCore;
   const said: KeyContent[] = [];
   const whisper = (_to: ReplicaId | undefined, content: KeyContent) => said.push(content);
   const lacking = new LackingKeys({
@@ -137,7 +137,7 @@ it("waits for no more than a minute, though somebody seals each entry under anot
   let nowMs = 0;
   const record = { get: () => ({ certificates: [], contentKeys: [] }) };
   const env = { clock: { now: () => nowMs }, random: dice };
-  const core = { device: { suite, env }, record } as unknown as SpaceCore;
+  const core = { device: { suite, env }, record } as unknown as EngineCore;
   const locked = () => new Map([[dan, epochIdOf(suite, Uint8Array.of(nowMs / 1_000))]]);
   const lacking = new LackingKeys({
     ...{ core, locked, whisper: () => {} },
@@ -156,7 +156,7 @@ it("waits for each log, also where another one has been locked for long", async 
   const core = {
     ...{ record, identity: () => ({ device: {} }), handed: new HandedKeys() },
     device: { suite, env: { clock: { now: () => nowMs }, random: dice } },
-  } as unknown as SpaceCore;
+  } as unknown as EngineCore;
   const locked = new Map([[dan, epochIdOf(suite, Uint8Array.of(1))]]);
   const lacking = new LackingKeys({
     ...{ core, locked: () => locked, whisper: () => {} },
@@ -182,7 +182,7 @@ it("asks for each log in turn, however many there are that nobody opens", async 
   const core = {
     ...{ record, identity: () => ({ device: {} }), handed: new HandedKeys() },
     device: { suite, env: { clock: { now: () => nowMs }, random: dice } },
-  } as unknown as SpaceCore;
+  } as unknown as EngineCore;
   const logs = Array.from({ length: 150 }, (_, at) => String(at).padStart(32, "0") as ReplicaId);
   const locked = new Map(logs.map((log, at) => [log, epochIdOf(suite, Uint8Array.of(at))]));
   const asked = new Set<ReplicaId>();
@@ -207,7 +207,7 @@ it("goes on under the first key when it is given one that opens somebody's entry
   const core = {
     ...{ tag: space.tag, device: { suite }, identity: () => ({ device: { agreement } }) },
     changeRecord: (change: (before: SpaceRecord) => SpaceRecord) => (record = change(record)),
-  } as unknown as SpaceCore;
+  } as unknown as EngineCore;
   const lacking = new LackingKeys({
     ...{ core, locked: () => new Map([[dan, epochIdOf(suite, own)]]), whisper: () => {} },
     ...{ isLevel: () => true, othersHere: () => 1 },
@@ -270,7 +270,7 @@ it("derives a key that a writer combined with its descendant, without asking any
     membership: { get: () => undefined },
     record: { get: () => record },
     changeRecord: (change: (before: SpaceRecord) => SpaceRecord) => (record = change(record)),
-  } as unknown as SpaceCore;
+  } as unknown as EngineCore;
   const lacking = new LackingKeys({
     core,
     locked: () => new Map([[dan, epochIdOf(suite, combined)]]),

@@ -18,13 +18,13 @@ import { contentKeyOf, openGrants } from "@skein/shared/space/rotation.ts";
 import { allJoinedKeys, isVouchedFor, joinedKeys } from "@skein/shared/space/writing-key.ts";
 import { hashOf, withKeysToRead } from "../core/key-record.ts";
 import { keysAside } from "../core/keys-aside.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { releasedKeys } from "./released-keys.ts";
 import { revocationPlan } from "./revocation-plan.ts";
 import { backoffMs } from "../../platform/scheduler.ts";
 
 export interface LackingKeysOptions {
-  readonly core: SpaceCore;
+  readonly core: EngineCore;
   /**
    * Logs whose next entry this device cannot decrypt, each with the id of the missing key (its
    * epoch).

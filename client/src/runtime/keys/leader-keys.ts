@@ -44,7 +44,7 @@ import { RelayReentry } from "./relay-reentry.ts";
 import type { RevocationDelivery } from "./revocation-delivery.ts";
 import { hasVoidRecipient, revocationPlan } from "./revocation-plan.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /** @public */
 export type { LeaderKeysOptions } from "./key-options.ts";

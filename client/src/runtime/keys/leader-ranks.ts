@@ -6,21 +6,21 @@
  */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { addWorkSource, namesWhere } from "../core/pending-work.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { setRole } from "./member-changes.ts";
 import type { Timer } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 const delayMs = 1_000;
 
 export class LeaderRanks {
-  readonly #core: SpaceCore;
+  readonly #core: EngineCore;
   readonly #isInSync: () => boolean;
   readonly #undo: readonly (() => void)[];
   readonly #timer: Timer;
 
   /** @param isInSync a device that is behind could restate a role that has changed since. */
-  constructor(core: SpaceCore, isInSync: () => boolean) {
+  constructor(core: EngineCore, isInSync: () => boolean) {
     this.#core = core;
     this.#isInSync = isInSync;
     this.#timer = schedulerOf(core.device).timer();

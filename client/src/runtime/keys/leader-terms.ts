@@ -8,14 +8,14 @@ import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import { termsToKeep } from "@skein/shared/space/membership-terms.ts";
 import { foundingOf } from "../core/founding.ts";
 import { addWorkSource, namesWhere } from "../core/pending-work.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 const delayMs = 200;
 
 export class LeaderTerms {
-  readonly #core: SpaceCore;
+  readonly #core: EngineCore;
   readonly #isInSync: () => boolean;
   readonly #undo: readonly (() => void)[];
   readonly #timer: Timer;
@@ -25,7 +25,7 @@ export class LeaderTerms {
    * @param isInSync whether this device is in sync with a relay. With only part of the history, a
    * removed owner's charter can look valid.
    */
-  constructor(core: SpaceCore, isInSync: () => boolean) {
+  constructor(core: EngineCore, isInSync: () => boolean) {
     this.#core = core;
     this.#isInSync = isInSync;
     this.#timer = schedulerOf(core.device).timer();

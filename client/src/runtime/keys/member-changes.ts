@@ -4,32 +4,32 @@ import { outranks } from "@skein/shared/space/membership.ts";
 import { t } from "../../language/t.ts";
 import type { Role } from "../api/members.ts";
 import { prepareRuling } from "../core/rulings.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 
 /** A newly appointed owner receives the owner keys shortly. */
 const noKeys = (): Error =>
   new Error(t("This device has not received the owner keys yet. Try again shortly."));
 
-async function prepare(core: SpaceCore, member: MemberId, role?: Role): Promise<void> {
+async function prepare(core: EngineCore, member: MemberId, role?: Role): Promise<void> {
   await prepareRuling(core);
   if (!outranks(core.membership.get(), core.me, member, role)) {
     throw new Error(t("Only the primary owner can appoint or remove owners."));
   }
 }
 
-export async function removeMember(core: SpaceCore, member: MemberId): Promise<void> {
+export async function removeMember(core: EngineCore, member: MemberId): Promise<void> {
   const { changeMember } = await import("./key-change.ts");
   await prepare(core, member);
   if (!(await changeMember(core, { kind: "remove", member, cut: [] }))) throw noKeys();
 }
 
-export async function setRole(core: SpaceCore, member: MemberId, role: Role): Promise<void> {
+export async function setRole(core: EngineCore, member: MemberId, role: Role): Promise<void> {
   const { changeMember } = await import("./key-change.ts");
   await prepare(core, member, role);
   if (!(await changeMember(core, { kind: "role", member, role }))) throw noKeys();
 }
 
-export async function admit(core: SpaceCore, members: readonly MemberId[]): Promise<void> {
+export async function admit(core: EngineCore, members: readonly MemberId[]): Promise<void> {
   await core.ready;
   for (const member of members) {
     // A returning member needs the keys that were made since they left, which `setRole` grants.

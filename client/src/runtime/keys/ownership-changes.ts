@@ -9,17 +9,17 @@ import { policyFor } from "@skein/shared/space/membership-restriction.ts";
 import { currentOwners } from "@skein/shared/space/membership.ts";
 import { t } from "../../language/t.ts";
 import { appendAndApply, prepareRuling, untilOwnApplied } from "../core/rulings.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { memberOf, unlockSeed } from "../devices/custody.ts";
 import { setRole } from "./member-changes.ts";
 
-export async function restrictInvites(core: SpaceCore, ownersOnly: boolean): Promise<void> {
+export async function restrictInvites(core: EngineCore, ownersOnly: boolean): Promise<void> {
   await prepareAsOwner(core);
   await appendAndApply(core, policyFor(core.membership.get(), ownersOnly));
 }
 
 export async function namePrimary(
-  core: SpaceCore,
+  core: EngineCore,
   primary: MemberId,
   secret?: string,
 ): Promise<void> {
@@ -51,7 +51,7 @@ export async function namePrimary(
  * Names a successor for a primary owner who leaves without choosing one. Does nothing on a device
  * without the user's member key, which must sign the change.
  */
-export async function handOverToSenior(core: SpaceCore): Promise<void> {
+export async function handOverToSenior(core: EngineCore): Promise<void> {
   const { seed, member } = core.identity();
   if (core.hasLeft || core.record.get().seeds.role !== "owner" || (seed ?? member) === undefined)
     return;
@@ -65,7 +65,7 @@ export async function handOverToSenior(core: SpaceCore): Promise<void> {
   await namePrimary(core, successor.id);
 }
 
-async function prepareAsOwner(core: SpaceCore): Promise<void> {
+async function prepareAsOwner(core: EngineCore): Promise<void> {
   await core.ready;
   await untilOwnApplied(core);
   await prepareRuling(core);

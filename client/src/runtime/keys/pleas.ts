@@ -38,7 +38,7 @@ import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
 import { isKnownToRevoked } from "@skein/shared/space/closing.ts";
 import { changeMember } from "./key-change.ts";
 import { firstAndNewest, hashOf, knownCertificate } from "../core/key-record.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { revocationPlan } from "./revocation-plan.ts";
 
 /**
@@ -54,7 +54,7 @@ const unsentBytesMax = 8_192;
  */
 const supportsRevocation: RawOperation = { kind: 0x03, payload: new Uint8Array() };
 
-export async function encryptKeyRequest(core: SpaceCore): Promise<Uint8Array> {
+export async function encryptKeyRequest(core: EngineCore): Promise<Uint8Array> {
   const { suite } = core.device;
   const { certificates: known, contentKeys } = core.record.get();
   // List only certificates whose content key this device has, so that it can decrypt the reply.
@@ -77,7 +77,7 @@ export async function encryptKeyRequest(core: SpaceCore): Promise<Uint8Array> {
  * This device's rulings (removals and role changes) that nobody else has yet, newest first. Those
  * that do not fit never matter.
  */
-export async function unsentRulings(core: SpaceCore): Promise<readonly RawOperation[]> {
+export async function unsentRulings(core: EngineCore): Promise<readonly RawOperation[]> {
   const { device, tag, documents, log } = core;
   const { storedTo } = core.sent.get();
   const said = await device.models.operations(tag, documents.membership);
@@ -112,9 +112,9 @@ const rulingKinds: ReadonlySet<number> = new Set([
 ]);
 
 export interface KeyRequestContext {
-  readonly core: SpaceCore;
+  readonly core: EngineCore;
   /** For a conversation, the space that it belongs to. */
-  readonly parent: SpaceCore | undefined;
+  readonly parent: EngineCore | undefined;
   readonly request: (request: RelayRequest) => Promise<Answer>;
 }
 
@@ -184,7 +184,7 @@ export async function answerKeyRequest(
  * writes the role itself.
  */
 async function readmitByRulings(
-  core: SpaceCore,
+  core: EngineCore,
   from: ReplicaId,
   { operations }: Plea,
   member: MemberId,
@@ -220,7 +220,7 @@ function outranksRemovers({ events, owners, members }: Membership, member: Membe
 }
 
 async function claimsOf(
-  { device, tag, record }: SpaceCore,
+  { device, tag, record }: EngineCore,
   replica: ReplicaId,
   { operations }: Plea,
 ): Promise<readonly MembershipClaim[]> {
@@ -245,7 +245,7 @@ async function claimsOf(
  * after leaving.
  */
 function roleOf(
-  core: SpaceCore,
+  core: EngineCore,
   from: ReplicaId,
   member: MemberId,
   claims: readonly MembershipClaim[],

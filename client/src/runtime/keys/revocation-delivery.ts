@@ -20,16 +20,16 @@ import type { RevokedDevice } from "@skein/shared/space/membership.ts";
 import { derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
 import { advertiseFeatures } from "../core/features.ts";
 import { hostsGuests } from "../core/space-kind.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { changeAgainMs, never, soonMs } from "./key-options.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { OwnRevocations } from "../devices/own-revocations.ts";
 import { olderDevices } from "./revocation-plan.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 interface DeliveryOptions {
-  readonly core: SpaceCore;
-  readonly parent: SpaceCore | undefined;
+  readonly core: EngineCore;
+  readonly parent: EngineCore | undefined;
   readonly desk: OwnRegisterStore;
   readonly replica: Replica;
   /** Whether `core` has taken in all that the replica has applied. */

@@ -11,7 +11,7 @@ import type { Membership } from "@skein/shared/space/membership.ts";
 import type { Recipient } from "@skein/shared/space/rotation.ts";
 import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
 import { outdatedDevices } from "../core/features.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 
 interface RevocationPlan {
   readonly needsRotation: boolean;
@@ -35,7 +35,7 @@ const noPlan: RevocationPlan = {
  * @param excludes members whose older devices are excluded from now on.
  */
 export function revocationPlan(
-  core: SpaceCore,
+  core: EngineCore,
   membership: Membership,
   epoch: Epoch | undefined,
   excludes: readonly MemberId[] = [],
@@ -75,7 +75,7 @@ export function revocationPlan(
 
 /** In a conversation this includes devices that have yet to join, because they are handed its keys. */
 export function olderDevices(
-  core: SpaceCore,
+  core: EngineCore,
   membership: Membership,
 ): ReturnType<typeof outdatedDevices> {
   const { members } = membership;

@@ -10,29 +10,29 @@ import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { RevocationState, SpaceRevocation } from "../api/revocation.ts";
 import { hashOf } from "../core/key-record.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { kindOf } from "../core/space-kind.ts";
 import { readEpochs } from "./key-change.ts";
 import { hasVoidRecipient, olderDevices, revocationPlan } from "./revocation-plan.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 const readAfterMs = 20;
-const watches = new WeakMap<SpaceCore, RevocationWatch>();
+const watches = new WeakMap<EngineCore, RevocationWatch>();
 
 export class RevocationWatch {
   readonly changed: Observable<unknown>;
-  readonly #core: SpaceCore;
+  readonly #core: EngineCore;
   /** The key rotations in the log. Read only once the space has a revocation. */
   readonly #epochs = new Cell<Epochs | undefined>(undefined);
 
   /** Returns the space's single watch, which lives as long as `core`. */
-  static of(core: SpaceCore): RevocationWatch {
+  static of(core: EngineCore): RevocationWatch {
     const watch = watches.get(core) ?? new RevocationWatch(core);
     watches.set(core, watch);
     return watch;
   }
 
-  private constructor(core: SpaceCore) {
+  private constructor(core: EngineCore) {
     const { membership, record, sent, registersVersion, device, tag } = core;
     const outer = core.outer?.() ?? core;
     this.#core = core;

@@ -8,8 +8,8 @@ import { derived, each, nested, type Observable, sameValue } from "../../platfor
 import type { SpacePutAway } from "../api/app.ts";
 import type { DeviceAct, RevocationRow, Revocations, SpaceRevocation } from "../api/revocation.ts";
 import type { IdleSpaces } from "../core/idle-spaces.ts";
-import type { SpaceCore } from "../core/space-core.ts";
-import { personalSpace, type SpaceDirectory } from "../core/space-directory.ts";
+import type { EngineCore } from "../core/engine-core.ts";
+import { personalSpace, type EngineDirectory } from "../core/space-directory.ts";
 import { OwnRevocations } from "../devices/own-revocations.ts";
 import { recentActs } from "./device-acts.ts";
 import { changeMember } from "./key-change.ts";
@@ -18,7 +18,7 @@ import { olderDevices } from "./revocation-plan.ts";
 import { spaceTitle } from "../api/space-text.ts";
 import { describeSpace } from "../members/describe-space.ts";
 
-interface Directory extends SpaceDirectory {
+interface Directory extends EngineDirectory {
   readonly idle: IdleSpaces | undefined;
   readonly away: Observable<readonly SpacePutAway[]>;
 }
@@ -27,7 +27,7 @@ export class LiveRevocations implements Revocations {
   readonly #held: Directory;
   readonly #own: OwnRevocations;
   /** Spaces and conversations, including idle conversations, which were not loaded until now. */
-  readonly #cores: Observable<readonly SpaceCore[]>;
+  readonly #cores: Observable<readonly EngineCore[]>;
 
   static async open(held: Directory): Promise<Revocations> {
     await Promise.all([held.whole, held.personal.get()?.ready]);
@@ -61,7 +61,7 @@ export class LiveRevocations implements Revocations {
 
   progress(device: DeviceId): Observable<readonly RevocationRow[]> {
     const own = this.#own;
-    const rowsOf = (core: SpaceCore): readonly RevocationRow[] => {
+    const rowsOf = (core: EngineCore): readonly RevocationRow[] => {
       const watch = RevocationWatch.of(core);
       if (!watch.isActive && !watch.awaitsReadmission(device)) return [];
       if (!own.concerning(core).some((one) => one.device === device)) return [];

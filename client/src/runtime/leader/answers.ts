@@ -1,7 +1,7 @@
 /** Answers the requests that tabs send to the leader, the one tab that owns the network. */
 import type { RelayRequest } from "@skein/shared/device/link.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { type Device, schedulerOf } from "../core/device.ts";
+import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import type {
   Answer,
   LeaderRequest,
@@ -17,7 +17,7 @@ import type { LedSpaces } from "./led-spaces.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 
 interface AnswerSources {
-  readonly device: Device;
+  readonly device: EngineDevice;
   readonly network: LeaderNetwork;
   readonly spaces: LedSpaces;
   readonly tokens: SpaceTokens;

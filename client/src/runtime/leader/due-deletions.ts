@@ -1,6 +1,6 @@
 /** Leaves the spaces that an owner has deleted for everyone, once their waiting period is over. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { Device } from "../core/device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 import type { EngineDirectory } from "../core/space-directory.ts";
 
 interface Spaces extends Pick<EngineDirectory, "all"> {
@@ -13,11 +13,11 @@ interface Leader {
 }
 
 export class DueDeletions {
-  readonly #device: Device;
+  readonly #device: EngineDevice;
   readonly #spaces: Spaces;
   #isEnding = false;
 
-  constructor(device: Device, spaces: Spaces) {
+  constructor(device: EngineDevice, spaces: Spaces) {
     this.#device = device;
     this.#spaces = spaces;
   }

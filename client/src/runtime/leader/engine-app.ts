@@ -4,7 +4,7 @@ import type { DatabaseEnd } from "../../storage/idb-kv.ts";
 import type { TokenAnswer } from "../api/app.ts";
 import type { InvitePreview, InviteRefusal } from "../api/invites.ts";
 import { assertName } from "../core/assert-name.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 import { enterToken } from "../relays/enter-token.ts";
 import { warnUntilSaved } from "../core/database-watch.ts";
 import { type WorkReport, workReportOf } from "../core/pending-work.ts";

@@ -1,7 +1,7 @@
 /** Routes the commands of all tabs, and the page's events, to the services of the leader tab. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Cell, Events } from "../../platform/observable.ts";
-import type { SpaceAwareness } from "../core/leader-link.ts";
+import type { SpaceAwareness } from "../core/engine-link.ts";
 import type { Answer, LeaderRequest } from "../core/leader-requests.ts";
 import type { UserActivity } from "../core/onlookers.ts";
 import type { LeaderStatus } from "../core/status.ts";

@@ -4,8 +4,8 @@
  */
 import type { AttentionReporter } from "../core/attention-desk.ts";
 import type { DeviceSettingsRecord } from "../core/device-settings.ts";
-import { type Device, schedulerOf } from "../core/device.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
+import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
+import type { EngineLink } from "../core/engine-link.ts";
 import { Leadership } from "../core/leadership.ts";
 import type { Cell } from "../../platform/observable.ts";
 import { DueDeletions } from "./due-deletions.ts";
@@ -17,9 +17,9 @@ type Leader = Pick<EngineLeader, keyof EngineLeader>;
 export type NewLeader<Led> = (options: EngineLeaderOptions) => Led;
 
 export interface EngineRoleOptions {
-  readonly device: Device;
+  readonly device: EngineDevice;
   readonly spaces: OpenSpaces<ManagedSpace>;
-  readonly link: LeaderLink;
+  readonly link: EngineLink;
   readonly attention: AttentionReporter;
   readonly settings: DeviceSettingsRecord;
   readonly offline: Cell<boolean>;
@@ -28,7 +28,7 @@ export interface EngineRoleOptions {
 
 export abstract class EngineRole<Led extends Leader = Leader> {
   readonly #options: EngineRoleOptions;
-  readonly #device: Device;
+  readonly #device: EngineDevice;
   readonly #spaces: OpenSpaces<ManagedSpace>;
   readonly #deletions: DueDeletions;
   #leadership: Leadership | undefined;

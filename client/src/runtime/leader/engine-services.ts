@@ -14,7 +14,7 @@ import { MessageForwarder } from "@skein/shared/sync/passing-on.ts";
 import { CarriedSignals } from "../peers/carried-signals.ts";
 import type { LeaderFeature } from "../core/leader-feature.ts";
 import { LeaderServices } from "../core/leader-service.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { KeyArchive } from "../keys/key-archive.ts";
 import { LeaderKeys } from "../keys/leader-keys.ts";
 import { RevocationDelivery } from "../keys/revocation-delivery.ts";
@@ -43,8 +43,8 @@ import type { EngineHost, EngineSpace } from "./engine-space.ts";
 const noLogs: ReadonlyMap<ReplicaId, EpochId> = new Map();
 
 /** What is read from the database before the services start. */
-export interface EngineStart {
-  readonly core: SpaceCore;
+export interface EngineStart<Core = EngineCore> {
+  readonly core: Core;
   readonly leaderEpoch: number;
   readonly base: ReplicaBase;
   readonly registers: OwnRegisters;
@@ -54,7 +54,7 @@ export interface EngineStart {
 export class EngineServices<
   Snapshots extends EngineSnapshots = EngineSnapshots,
 > extends LeaderServices {
-  readonly core: SpaceCore;
+  readonly core: EngineCore;
   readonly replica: Replica;
   readonly effects: Effects;
   readonly registers: OwnRegisters;

@@ -18,8 +18,8 @@ import type { Sleeper } from "../../transport/alarm.ts";
 import type { PeerSpace } from "../../transport/peer-mesh.ts";
 import type { Network } from "../api/sync.ts";
 import type { CarriedSignals } from "../peers/carried-signals.ts";
-import type { AwarenessNews } from "../core/leader-link.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { AwarenessNews } from "../core/engine-link.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { PeerFacts, SpaceStatus } from "../core/status.ts";
 import type { LeaderKeys } from "../keys/leader-keys.ts";
 import type { ConnectionWatch } from "../peers/connection-watch.ts";
@@ -36,7 +36,7 @@ import { OwnRegisters } from "../spaces/own-registers.ts";
 import { peerSpaceOf } from "../spaces/peer-space.ts";
 import { replayParked } from "../spaces/replay-parked.ts";
 import { spaceAccess } from "../spaces/space-access.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 import { BurstPace } from "./burst-pace.ts";
 import { type EngineStart, EngineServices } from "./engine-services.ts";
 import type { CopyCoordinator } from "../core/copy-coordinator.ts";
@@ -61,9 +61,9 @@ export interface EngineHost {
   /** Stores a read mark that only the user's own devices see. Resolves once it is on disk. */
   keepMark(document: DocumentId, vector: VersionVector): Promise<void>;
   /** The space that a conversation belongs to. */
-  parentOf(core: SpaceCore): SpaceCore | undefined;
+  parentOf(core: EngineCore): EngineCore | undefined;
   /** The personal space, which the user's devices share. */
-  personal(): SpaceCore | undefined;
+  personal(): EngineCore | undefined;
   /** The keys that authenticate the space at relays have changed. */
   onAccess(space: EngineSpace): void;
   /** Sends a request to the space's relay. */
@@ -71,11 +71,11 @@ export interface EngineHost {
 }
 
 /** Reads what the engine of a space needs from the database. */
-export async function loadEngineStart(
-  core: SpaceCore,
+export async function loadEngineStart<Core extends EngineCore>(
+  core: Core,
   leaderEpoch: number,
   host: EngineHost,
-): Promise<EngineStart> {
+): Promise<EngineStart<Core>> {
   await core.ready;
   await replayParked(core, leaderEpoch, () => host.onDeposed());
   const base = await readReplicaBase(core.device.store, core.tag, core.replica);
@@ -86,10 +86,13 @@ export async function loadEngineStart(
   return { core, leaderEpoch, base, registers, noticeName };
 }
 
-export class EngineSpace<Snapshots extends EngineSnapshots = EngineSnapshots>
+export class EngineSpace<
+  Snapshots extends EngineSnapshots = EngineSnapshots,
+  Core extends EngineCore = EngineCore,
+>
   implements ReplicaHost, Sleeper
 {
-  readonly core: SpaceCore;
+  readonly core: Core;
   readonly replica: Replica;
   readonly presence: LeaderPresence;
   readonly marks: LeaderMarks;
@@ -104,7 +107,7 @@ export class EngineSpace<Snapshots extends EngineSnapshots = EngineSnapshots>
 
   constructor(
     host: EngineHost,
-    start: EngineStart,
+    start: EngineStart<Core>,
     newSnapshots: (options: EngineSnapshotsOptions) => Snapshots,
   ) {
     this.core = start.core;

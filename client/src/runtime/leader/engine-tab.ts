@@ -2,8 +2,8 @@
 import { relayName } from "../../transport/address.ts";
 import { AttentionReporter } from "../core/attention-desk.ts";
 import { DeviceSettingsRecord } from "../core/device-settings.ts";
-import { type Device, schedulerOf } from "../core/device.ts";
-import { LeaderLink } from "../core/leader-link.ts";
+import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
+import type { EngineLink } from "../core/engine-link.ts";
 import { NetworkSettings } from "../core/network-settings.ts";
 import { StorageWatch } from "../core/storage-state.ts";
 import { Account } from "../devices/account.ts";
@@ -13,19 +13,23 @@ import { addWorkSource } from "../core/pending-work.ts";
 import { tabWork } from "../spaces/sync-work.ts";
 import type { ManagedSpace, OpenSpaces, OpenSpacesOptions } from "../spaces/open-spaces.ts";
 import type { EngineRole, EngineRoleOptions } from "./engine-role.ts";
+import type { Network } from "../api/sync.ts";
 
 /** `tab` is complete only by the time that a space opens. */
-type NewHeld<Held> = (
+type NewHeld<Held, Link> = (
   options: Omit<OpenSpacesOptions<never>, "newSpace">,
-  tab: Pick<EngineTab, "link" | "attention">,
+  tab: { readonly link: Link; readonly attention: AttentionReporter },
 ) => Held;
 
-export abstract class EngineTab<Held extends OpenSpaces<ManagedSpace> = OpenSpaces<ManagedSpace>> {
+export abstract class EngineTab<
+  Held extends OpenSpaces<ManagedSpace> = OpenSpaces<ManagedSpace>,
+  Link extends EngineLink = EngineLink,
+> {
   abstract readonly role: EngineRole;
-  readonly device: Device;
+  readonly device: EngineDevice;
   readonly settingsRecord: DeviceSettingsRecord;
   readonly storage: StorageWatch;
-  readonly link: LeaderLink;
+  readonly link: Link;
   readonly held: Held;
   readonly attention: AttentionReporter;
   readonly account: Account;
@@ -34,11 +38,15 @@ export abstract class EngineTab<Held extends OpenSpaces<ManagedSpace> = OpenSpac
   readonly lifecycle: TabLifecycle;
   readonly #registered: { close(): void }[] = [];
 
-  constructor(device: Device, newHeld: NewHeld<Held>) {
+  constructor(
+    device: EngineDevice,
+    Link: new (device: EngineDevice, network: Network) => Link,
+    newHeld: NewHeld<Held, Link>,
+  ) {
     this.device = device;
     this.settingsRecord = new DeviceSettingsRecord(device.kv);
     this.storage = new StorageWatch(device.platform, device.name);
-    this.link = new LeaderLink(device, { kind: "connecting", relay: relayName(device.relay) });
+    this.link = new Link(device, { kind: "connecting", relay: relayName(device.relay) });
     this.held = newHeld(
       {
         device,

@@ -2,10 +2,10 @@
 import { Events, type Observable } from "../../platform/observable.ts";
 import { Alarm } from "../../transport/alarm.ts";
 import { DeviceSettingsRecord } from "../core/device-settings.ts";
-import type { Device } from "../core/device.ts";
-import type { SpaceAwareness } from "../core/leader-link.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
+import type { SpaceAwareness } from "../core/engine-link.ts";
 import { UserActivity } from "../core/onlookers.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { SpaceTokens } from "../core/space-tokens.ts";
 import type { OwnSpacesHost } from "../devices/own-spaces.ts";
 import { deliverCarriedSignal } from "./carried-signal.ts";
@@ -17,10 +17,10 @@ import { LeaderRelays } from "../relays/leader-relays.ts";
 import type { IdleSpaces } from "../core/idle-spaces.ts";
 import type { EngineHost, EngineSpace } from "./engine-space.ts";
 
-export interface EngineLeaderOptions {
-  readonly device: Device;
+export interface EngineLeaderOptions<Core extends EngineCore = EngineCore> {
+  readonly device: Core["device"];
   readonly epoch: number;
-  readonly cores: Observable<readonly SpaceCore[]>;
+  readonly cores: Observable<readonly Core[]>;
   readonly offline: boolean;
   readonly relayOnly: boolean;
   /** Whether stored data survives closing the browser. */
@@ -37,7 +37,7 @@ type HostOf<Space> = Omit<EngineHost, "outer" | "onAccess"> & {
 };
 
 export class LeaderTab<Space extends EngineSpace = EngineSpace> {
-  readonly device: Device;
+  readonly device: EngineDevice;
   readonly onAwareness = new Events<SpaceAwareness>();
   readonly onlookers: UserActivity;
   readonly alarm: Alarm;
@@ -53,8 +53,8 @@ export class LeaderTab<Space extends EngineSpace = EngineSpace> {
 
   /** @param begin loads a space's stored state and starts its services. */
   constructor(
-    options: EngineLeaderOptions,
-    begin: (core: SpaceCore, leaderEpoch: number, host: HostOf<Space>) => Promise<Space>,
+    options: EngineLeaderOptions<Space["core"]>,
+    begin: (core: Space["core"], leaderEpoch: number, host: HostOf<Space>) => Promise<Space>,
   ) {
     const { device, cores, epoch } = options;
     const onChanged = (): void => this.changed();
@@ -71,7 +71,7 @@ export class LeaderTab<Space extends EngineSpace = EngineSpace> {
     });
     const { transport, peers } = this.network;
     this.publisher = this.register(new StatusPublisher(this));
-    this.spaces = new LedSpaces({
+    this.spaces = new LedSpaces<Space>({
       device,
       cores,
       transport,
@@ -122,7 +122,7 @@ export class LeaderTab<Space extends EngineSpace = EngineSpace> {
     this.alarm.close();
   }
 
-  #hostOf(core: SpaceCore): HostOf<Space> {
+  #hostOf(core: EngineCore): HostOf<Space> {
     const { device, cores, idle, onDeposed } = this.#options;
     const { tag } = core;
     const { within } = core.record.get();

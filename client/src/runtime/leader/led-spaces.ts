@@ -10,9 +10,8 @@ import type { Observable } from "../../platform/observable.ts";
 import type { PeerSpace } from "../../transport/peer-mesh.ts";
 import type { PeerTransport } from "../../transport/peer-transport.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
-import { type Device, schedulerOf } from "../core/device.ts";
+import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import { shownKeys } from "../core/key-record.ts";
-import type { SpaceCore } from "../core/space-core.ts";
 import type { EngineSpace } from "./engine-space.ts";
 
 const pollMs = 50;
@@ -20,12 +19,12 @@ const arrivesWithinMs = 5_000;
 /** The retry delay after a database failure while opening a space. */
 const beginAgainMs = 3_000;
 
-interface LedSpacesOptions<Space> {
-  readonly device: Device;
-  readonly cores: Observable<readonly SpaceCore[]>;
+interface LedSpacesOptions<Space extends EngineSpace> {
+  readonly device: EngineDevice;
+  readonly cores: Observable<readonly Space["core"][]>;
   readonly transport: RelayTransport;
   readonly peers: PeerTransport;
-  begin(core: SpaceCore): Promise<Space>;
+  begin(core: Space["core"]): Promise<Space>;
   /** Called before the space is connected. Returns what to stop when it closes. */
   onStarted(space: Space): () => void;
   onChanged(): void;
@@ -153,7 +152,7 @@ export class LedSpaces<Space extends EngineSpace = EngineSpace> {
     if (!this.#closed) this.#beginAdded();
   }
 
-  async #prepare(core: SpaceCore): Promise<Prepared<Space>> {
+  async #prepare(core: Space["core"]): Promise<Prepared<Space>> {
     const space = await this.#options.begin(core);
     if (this.#closed) space.close();
     try {

@@ -3,7 +3,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
 import { relayName } from "../../transport/address.ts";
 import type { Network } from "../api/sync.ts";
-import { type Device, schedulerOf } from "../core/device.ts";
+import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import type { SpaceTokens } from "../core/space-tokens.ts";
 import type { LeaderStatus, SpaceStatus } from "../core/status.ts";
 import type { JoinRequestInbox } from "../invites/front-desk.ts";
@@ -15,7 +15,7 @@ import type { CoalescedTask } from "../../platform/scheduler.ts";
 const publishEveryMs = 50;
 
 interface StatusSources {
-  readonly device: Device;
+  readonly device: EngineDevice;
   readonly network: LeaderNetwork;
   readonly spaces: LedSpaces;
   readonly tokens: SpaceTokens;

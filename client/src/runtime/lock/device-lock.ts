@@ -17,7 +17,7 @@ import type { Cost } from "../../model/backup/sealed-file.ts";
 import { isPlaceKey } from "../../platform/place-keys.ts";
 import type { KeysUnderPassphrase } from "../../model/backup/passphrase.ts";
 import type { Marks } from "../../platform/ports.ts";
-import type { Platform } from "../core/device.ts";
+import type { Platform } from "../core/engine-device.ts";
 import type { LockedDoor } from "../api/devices.ts";
 import { LockTimer } from "./lock-timer.ts";
 import { Scheduler, type Timer } from "../../platform/scheduler.ts";

@@ -5,14 +5,14 @@
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { DeviceSettingsRecord } from "../core/device-settings.ts";
 import { holdsReplicas } from "../core/database-watch.ts";
-import type { Device } from "../core/device.ts";
-import type { SpaceDirectory } from "../core/space-directory.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
+import type { EngineDirectory } from "../core/space-directory.ts";
 import type { StorageWatch } from "../core/storage-state.ts";
 import type { DeviceLock } from "./device-lock.ts";
 
 interface Services {
-  readonly device: Device;
-  readonly held: SpaceDirectory;
+  readonly device: EngineDevice;
+  readonly held: EngineDirectory;
   readonly storage: StorageWatch;
 }
 

@@ -3,7 +3,7 @@
  * One-to-one conversations are exempt.
  */
 import type { MemberId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 
 /**
@@ -13,14 +13,14 @@ import { hostsGuests } from "../core/space-kind.ts";
 const leavesWithinMs = 10 * 60_000;
 
 export class DepartedMembers {
-  readonly #conversation: SpaceCore;
-  readonly #space: SpaceCore | undefined;
+  readonly #conversation: EngineCore;
+  readonly #space: EngineCore | undefined;
   /** When each member's grace period ends, counted from when this tab learned that they left. */
   #dueMsByLeaver: ReadonlyMap<MemberId, number> = new Map();
   #tickedAtMs = Number.NEGATIVE_INFINITY;
 
   /** @param space the parent space, or undefined if `conversation` is not a conversation. */
-  constructor(conversation: SpaceCore, space: SpaceCore | undefined) {
+  constructor(conversation: EngineCore, space: EngineCore | undefined) {
     this.#conversation = conversation;
     this.#space = space;
   }

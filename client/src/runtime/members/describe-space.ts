@@ -6,14 +6,15 @@ import { derived, each, type Observable, sameValue } from "../../platform/observ
 import type { ConversationRow } from "../api/chat.ts";
 import { disambiguatedName } from "../api/members.ts";
 import type { SpaceDescription } from "../api/space-kind.ts";
-import type { OpenSpace } from "../core/open-space.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { Space } from "../api/space.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { kindOf } from "../core/space-kind.ts";
 import { isVerified, namesakesIn } from "./safety.ts";
 
+type DescribedSpace = Space & { readonly core: EngineCore };
 type Settings = ReadonlyMap<string, string> | undefined;
 
-export function describeSpace(core: SpaceCore, settings?: Settings): SpaceDescription {
+export function describeSpace(core: EngineCore, settings?: Settings): SpaceDescription {
   const [kind, record, membership] = [kindOf(core), core.record.get(), core.membership.get()];
   const common = { space: core.tag, kind, name: membership.spaceName ?? record.name };
   if (kind !== "conversation")
@@ -54,7 +55,7 @@ export function describeSpace(core: SpaceCore, settings?: Settings): SpaceDescri
 }
 
 export const descriptionOf = (
-  core: SpaceCore,
+  core: EngineCore,
   settings: Observable<Settings>,
 ): Observable<SpaceDescription> =>
   derived(
@@ -68,8 +69,8 @@ export const descriptionOf = (
  * may not be loaded.
  */
 export const innerSpacesOf = (
-  { core, conversations }: OpenSpace,
-  open: Observable<readonly OpenSpace[]>,
+  { core, conversations }: DescribedSpace,
+  open: Observable<readonly DescribedSpace[]>,
 ): Observable<readonly SpaceDescription[]> =>
   derived(
     [conversations, each(open, unlisted), core.registersVersion],
@@ -80,7 +81,7 @@ export const innerSpacesOf = (
     sameValue,
   );
 
-const describeRow = (outer: SpaceCore, row: ConversationRow): SpaceDescription => ({
+const describeRow = (outer: EngineCore, row: ConversationRow): SpaceDescription => ({
   space: row.space,
   kind: "conversation",
   name: row.name,
@@ -95,7 +96,7 @@ const unlisted = ({
   core,
   description,
   tree,
-}: OpenSpace): Observable<SpaceDescription | undefined> =>
+}: DescribedSpace): Observable<SpaceDescription | undefined> =>
   derived([description, tree, core.record, core.membership], (its, { notes }) => {
     if (!isParticipant(core)) return undefined;
     switch (its.kind) {
@@ -115,7 +116,7 @@ const unlisted = ({
  * Whether the user takes part. A removed member still counts, because they keep their data. Someone
  * who got the keys but was never added does not.
  */
-export function isParticipant(core: SpaceCore): boolean {
+export function isParticipant(core: EngineCore): boolean {
   const { left, admission } = core.record.get();
   const me = core.membership.get().members.get(core.me);
   if (left !== undefined) return false;
@@ -132,7 +133,7 @@ interface Others {
   readonly left: readonly MemberId[];
 }
 
-export function othersIn(core: SpaceCore): Others {
+export function othersIn(core: EngineCore): Others {
   const { founding, members } = core.membership.get();
   const { admission } = core.record.get();
   if (founding === undefined) {

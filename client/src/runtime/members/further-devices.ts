@@ -10,9 +10,9 @@ import { revokedDevices } from "@skein/shared/space/membership-revocation.ts";
 import { decodePreferences } from "../../model/settings/push-preferences.ts";
 import type { FurtherDevice } from "../api/members.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 
-export const furtherDevices = (core: SpaceCore): Observable<readonly FurtherDevice[]> =>
+export const furtherDevices = (core: EngineCore): Observable<readonly FurtherDevice[]> =>
   derived(
     [core.membership, core.record, core.registersVersion],
     ({ members }, { knownDevices: known }) => {
@@ -37,7 +37,7 @@ export const furtherDevices = (core: SpaceCore): Observable<readonly FurtherDevi
  * @param coming the user's own devices, which will join this space if they have not yet.
  */
 export function acknowledgeDevices(
-  core: SpaceCore,
+  core: EngineCore,
   coming: readonly DeviceId[] = [],
 ): Promise<void> {
   const { members } = core.membership.get();
@@ -66,12 +66,12 @@ export function acknowledgeDevices(
  * because devices join those one by one.
  */
 export class FirstDevices {
-  readonly #core: SpaceCore;
-  readonly #personal: () => SpaceCore | undefined;
+  readonly #core: EngineCore;
+  readonly #personal: () => EngineCore | undefined;
   readonly #hasReadAll: () => boolean;
   #isWriting = false;
 
-  constructor(core: SpaceCore, personal: () => SpaceCore | undefined, hasReadAll: () => boolean) {
+  constructor(core: EngineCore, personal: () => EngineCore | undefined, hasReadAll: () => boolean) {
     this.#core = core;
     this.#personal = personal;
     this.#hasReadAll = hasReadAll;
@@ -81,7 +81,7 @@ export class FirstDevices {
     const core = this.#core;
     const { kind, knownDevices, admission } = core.record.get();
     if (kind !== "shared" || knownDevices?.by === core.replica || this.#isWriting) return;
-    const meIn = (space: SpaceCore | undefined) => space?.membership.get().members.get(core.me);
+    const meIn = (space: EngineCore | undefined) => space?.membership.get().members.get(core.me);
     if (meIn(core)?.replicas.some(({ replica }) => replica === core.replica) !== true) return;
     // A linked or restored device (`named`) introduces itself before it has read anything, so wait
     // for the existing devices.
@@ -102,7 +102,7 @@ const devicesOf = (member: Member | undefined): readonly DeviceId[] => [
 ];
 
 /** In the order of their introductions, including revoked ones. */
-function everyDeviceOf({ membership }: SpaceCore, { id, replicas }: Member): readonly DeviceId[] {
+function everyDeviceOf({ membership }: EngineCore, { id, replicas }: Member): readonly DeviceId[] {
   const revoked = revokedDevices(membership.get()).filter(({ member }) => member === id);
   const all = [...replicas, ...revoked.flatMap((each) => each.replicas)];
   return [...new Set(all.sort((a, b) => compareStamps(a.since, b.since)).map((one) => one.device))];
@@ -111,13 +111,13 @@ function everyDeviceOf({ membership }: SpaceCore, { id, replicas }: Member): rea
 /**
  * Whether the member's other devices report the device as signed out, in their `push` registers.
  */
-const isSignedOut = ({ board }: SpaceCore, { replicas }: Member, device: DeviceId): boolean =>
+const isSignedOut = ({ board }: EngineCore, { replicas }: Member, device: DeviceId): boolean =>
   replicas.some((other) => {
     const register = other.device === device ? undefined : board.pushes.get(other.replica);
     return register && decodePreferences(register.plain)?.signedOut.includes(device);
   });
 
-export const hasRevokedDevices = ({ membership }: SpaceCore): Observable<boolean> =>
+export const hasRevokedDevices = ({ membership }: EngineCore): Observable<boolean> =>
   derived([membership], ({ revoked = [] }) => revoked.length > 0);
 
 /** @public Former names, for programs written against earlier releases. */

@@ -5,19 +5,19 @@
  * waits a random time, during which another may write it.
  */
 import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 const waitMsMin = 500;
 const waitMsForEachDevice = 50;
 
 export class SeenEntriesReporter {
-  readonly #core: SpaceCore;
+  readonly #core: EngineCore;
   readonly #unsubscribers: readonly (() => void)[];
   readonly #waiting: Timer;
 
-  constructor(core: SpaceCore) {
+  constructor(core: EngineCore) {
     this.#core = core;
     this.#waiting = schedulerOf(core.device).timer("confirming a removal");
     const check = () => this.#schedule();

@@ -9,14 +9,14 @@ import { foundingOf } from "../core/founding.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import { isVerified, namesakesIn } from "./safety.ts";
 import { goneKey } from "../devices/signed-out.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { LeaderStatus, PresenceFact } from "../core/status.ts";
 import type { Plain } from "@skein/shared/log/plain.ts";
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 import { hasTrait } from "../core/programs.ts";
 import { usesInboxes } from "../core/inbox-use.ts";
 
-export const removedMembers = (core: SpaceCore): Observable<readonly RemovedMember[]> =>
+export const removedMembers = (core: EngineCore): Observable<readonly RemovedMember[]> =>
   derived(
     [core.membership, core.registersVersion],
     ({ members, events }) => {
@@ -30,7 +30,7 @@ export const removedMembers = (core: SpaceCore): Observable<readonly RemovedMemb
     sameValue,
   );
 
-export const removers = (core: SpaceCore): Observable<readonly string[] | undefined> =>
+export const removers = (core: EngineCore): Observable<readonly string[] | undefined> =>
   derived(
     [core.membership, core.record, core.registersVersion],
     (membership, record) => {
@@ -45,7 +45,7 @@ export const removers = (core: SpaceCore): Observable<readonly string[] | undefi
 const rank = { online: 2, away: 1, offline: 0 } as const;
 
 export function memberRows(
-  core: SpaceCore,
+  core: EngineCore,
   status: Observable<LeaderStatus>,
   isActive: Observable<boolean>,
   settings: Observable<ReadonlyMap<string, string> | undefined>,
@@ -142,7 +142,7 @@ const notBehind: Behind = { count: 0, of: "everybody" };
  * Whether the space has few enough logs for devices to publish their whole clock (version vector)
  * after every change.
  */
-const publishesFullClock = ({ device }: SpaceCore, vector: VersionVector): boolean =>
+const publishesFullClock = ({ device }: EngineCore, vector: VersionVector): boolean =>
   renewEveryMs(device.platform.registers ?? registerPace, vector.size, false) === 0;
 
 /**
@@ -150,7 +150,7 @@ const publishesFullClock = ({ device }: SpaceCore, vector: VersionVector): boole
  * @param whole this device's version vector, if devices publish their whole clocks.
  */
 function behindOf(
-  core: SpaceCore,
+  core: EngineCore,
   replica: ReplicaId,
   head: number,
   whole: VersionVector | undefined,
@@ -190,5 +190,5 @@ const latest = (facts: readonly PresenceFact[]): PresenceFact | undefined =>
  * `hasLeft` alone may rest on an entry that was unsent when they were demoted, and the register
  * alone may be older than a role that they were given.
  */
-export const hasLeftBy = (core: SpaceCore, introduction: Plain | undefined): boolean =>
+export const hasLeftBy = (core: EngineCore, introduction: Plain | undefined): boolean =>
   introduction?.operations.at(-1)?.kind === membershipKinds.remove && core.hasLeft;

@@ -13,15 +13,15 @@ import type {
   NoteMentions as NoteMentionsApi,
   NoteRow,
 } from "../api/notes.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
+import type { LeaderLink } from "../app-core/leader-link.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { updateKind } from "../core/operation-kinds.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { titlePattern } from "../../model/text/words.ts";
 import { linkFirstMention } from "../../model/mentions/link-words.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /** @public */
 export type { Mentions, LinkedMention } from "../api/notes.ts";

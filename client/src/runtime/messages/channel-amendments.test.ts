@@ -4,7 +4,7 @@ import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ChannelAmendments, pinsShownMax } from "./channel-amendments.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 
 const replica = "0".repeat(32) as ReplicaId;
 const unrestricted = {

@@ -29,7 +29,7 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ChannelReads } from "./channel-reads.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 
 /**
  * Resolves the authors of operations. A forked log's branches belong to the log's owner. Someone

@@ -3,7 +3,7 @@ import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { type AmendedMessage, signedId } from "@skein/shared/crdt/op/amendment.ts";
 import { outdatedDevices } from "../core/features.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { authorsIn } from "./channel-amendments.ts";
 
 /** Older devices ignore an owner's erasure, and would reject the snapshots that follow it. */

@@ -10,7 +10,7 @@ import {
   resolveMentions,
 } from "../../model/chat/member-mentions.ts";
 import { supports } from "../core/features.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { rosterOf } from "./member-roster.ts";
 
 export function textToStore(core: SpaceCore, typed: string): string {

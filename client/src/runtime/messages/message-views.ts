@@ -16,7 +16,7 @@ import type { Message, Quote, Reaction } from "../api/chat.ts";
 import { authorsIn, type ChannelAmendments } from "./channel-amendments.ts";
 import { type Observable, sameValue } from "../../platform/observable.ts";
 import { shownMs } from "../core/shown-ms.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { textToShow } from "./mention-text.ts";
 
 /** @public */

@@ -8,10 +8,10 @@ import { readReviews } from "@skein/shared/read-models/erasure-queue.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { derived } from "../../platform/observable.ts";
 import type { LeaderService } from "../core/leader-service.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { allSupportModeration } from "../messages/deletion.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 export class LeaderModeration implements LeaderService {
   readonly #core: SpaceCore;

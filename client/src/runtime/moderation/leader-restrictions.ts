@@ -3,9 +3,9 @@
  * where in each log a restriction applies, and reverts non-owners' changes to the channel.
  */
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { RetryingTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 export class LeaderRestrictions {
   readonly #task: RetryingTask;

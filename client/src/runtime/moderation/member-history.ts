@@ -7,7 +7,7 @@ import type { MemberEvent, MemberHistory, MemberTrace } from "../api/members.ts"
 import { countingTo } from "./device-trace.ts";
 import { isGiven } from "../invites/invite-rows.ts";
 import { shownMs } from "../core/shown-ms.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 
 export async function memberHistory(core: SpaceCore): Promise<MemberHistory> {
   const { device, tag, documents } = core;

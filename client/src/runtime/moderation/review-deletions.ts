@@ -16,11 +16,11 @@ import {
 import { stores } from "@skein/shared/device/stores.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { fetchEntries } from "../backfill/relay-reads.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { authorsIn, ChannelAmendments } from "../messages/channel-amendments.ts";
 import { allSupportModeration } from "../messages/deletion.ts";
 import { appendDeletions } from "./owner-actions.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /** An abandoned device must not prevent erasure for good. */
 const waitForUpdatesMs = 30 * dayMs;

@@ -10,7 +10,7 @@ import { t } from "../../language/t.ts";
 import { blockKey, blockValue } from "../../model/settings/blocking.ts";
 import type { Moderation } from "../api/moderation.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { SpaceRecords } from "../core/space-records.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { allSupportModeration } from "../messages/deletion.ts";

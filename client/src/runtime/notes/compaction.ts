@@ -4,8 +4,10 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { compactTails, startCompaction, type TailCompaction } from "../core/tail-compaction.ts";
 import { hasCarriers } from "./has-carriers.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 
 export interface CompactionOptions extends Omit<TailCompaction, "snapshotOf" | "hasDocuments"> {
+  readonly core: SpaceCore;
   readonly catalog: SpaceCatalog;
   /** How far the user has read in a note. */
   readonly readMark: (note: DocumentId) => VersionVector;

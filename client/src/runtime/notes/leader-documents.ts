@@ -6,7 +6,7 @@
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { compactWhileLeading } from "./compaction.ts";
 
 export class LeaderDocuments {

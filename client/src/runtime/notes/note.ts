@@ -27,9 +27,9 @@ import type { NotePeer, NotePeers } from "../core/note-peers.ts";
 import { isCutOff } from "../core/cut-off.ts";
 import { plainTextOf } from "../../model/content/plain-text.ts";
 import { recordLostWrite, warnIfInterrupted } from "../core/interrupted-write.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /** This device's own entries are applied almost immediately as long as there is a leader tab. */
 const appliedMsMax = 1_500;

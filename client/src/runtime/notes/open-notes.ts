@@ -7,10 +7,10 @@ import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { CarriedNote } from "../bridge/carrier.ts";
 import type { OpenNote } from "../api/notes.ts";
 import { cursorReaders } from "./cursor-readers.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
+import type { LeaderLink } from "../app-core/leader-link.ts";
 import type { LiveNote } from "./note.ts";
 import type { NotePeers } from "../core/note-peers.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { PresenceFact } from "../core/status.ts";
 import { Cell } from "../../platform/observable.ts";
 

@@ -3,8 +3,8 @@ import { UpdateCarrier } from "@skein/shared/crdt/engine/update-carrier.ts";
 import { YjsDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import { NoteAuthors } from "@skein/shared/device/update-authors.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { OpenSpace } from "../core/open-space.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { OpenSpace } from "../app-core/open-space.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 
 export async function isProgramDocument(
   { device, tag }: SpaceCore,

@@ -16,11 +16,11 @@ import type {
   RoomOffer,
 } from "../api/notes.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
+import type { LeaderLink } from "../app-core/leader-link.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
 import type { OpenNotes } from "./open-notes.ts";
-import type { SpaceCore } from "../core/space-core.ts";
-import { schedulerOf } from "../core/device.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /**
  * The delay before retrying after yielding to another carrier, if the catalog still assigns the

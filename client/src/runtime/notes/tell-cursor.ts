@@ -2,8 +2,8 @@
 import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { cursorAddresses, cursorReaders } from "./cursor-readers.ts";
-import type { SpaceCore } from "../core/space-core.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
+import type { LeaderLink } from "../app-core/leader-link.ts";
 import type { PresenceFact } from "../core/status.ts";
 import { sharesLocation } from "../peers/location-privacy.ts";
 

@@ -3,8 +3,8 @@
  * being written. Each such *hold* is a shared Web Lock.
  */
 import { namesBeside } from "../core/beside-database.ts";
-import type { SpaceCore } from "../core/space-core.ts";
-import { schedulerOf } from "../core/device.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /** The name prefix of pending deletions that are recorded in `localStorage`. */
 export const deletionMark = "deleted ";

@@ -14,12 +14,12 @@ import { readUnsentMarker } from "@skein/shared/device/unsent-marker.ts";
 import { type Move, movedStamp } from "@skein/shared/device/snapshot/unsent.ts";
 import { withMessagesMoved } from "@skein/shared/read-models/moved-messages.ts";
 import { noteCopiedPosts } from "../core/rebased.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { announceErased } from "./hollow-entries.ts";
 import { openOwn } from "./own-entries.ts";
 import { stampOfName } from "../api/chat.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 const pollMs = 20;
 const waitMsMax = 5_000;

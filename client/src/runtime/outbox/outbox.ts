@@ -22,9 +22,9 @@ import type { OutboxItem } from "../api/sync.ts";
 import { updateKind } from "../core/operation-kinds.ts";
 import type { Cell } from "../../platform/observable.ts";
 import { openOwn } from "./own-entries.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 import { translateMarkers } from "../../model/chat/markers.ts";
 
 /**

@@ -1,7 +1,7 @@
 /** The reasons why this device's entries in a space cannot be delivered without intervention. */
 import type { SendingFault } from "../api/chat.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
 
 export interface SendingFaults {

@@ -2,10 +2,10 @@
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { OutboxItem, TakenBack } from "../api/sync.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { LeaderLink } from "../app-core/leader-link.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { Waiting } from "./outbox.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 export class SpaceOutbox {
   readonly waiting = new Cell<Waiting>({ items: [], silent: 0 });

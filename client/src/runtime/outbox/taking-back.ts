@@ -14,7 +14,7 @@ import { whileNotSending } from "./handing.ts";
 import { announceErased } from "./hollow-entries.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import { openOwn } from "./own-entries.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { stampOfName } from "../api/chat.ts";
 import { textToEdit } from "../messages/mention-text.ts";
 

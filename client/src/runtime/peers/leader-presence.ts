@@ -37,23 +37,23 @@ import { openWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { forgottenAfterMs } from "../core/attention-desk.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { IgnoredBecause, PresenceFact } from "../core/status.ts";
 import type { Attention } from "../core/tabs.ts";
-import type { AwarenessNews } from "../core/leader-link.ts";
+import type { AwarenessNews } from "../core/engine-link.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
 import { sharesLocation } from "./location-privacy.ts";
 import { kindOf } from "../core/space-kind.ts";
 
 /** @public */
-export type { AwarenessNews } from "../core/leader-link.ts";
+export type { AwarenessNews } from "../core/engine-link.ts";
 
 const unknownSendersMax = 64;
 /** A direct connection counts as silent after this long without a reply. */
 const silentAfterMs = 1_000;
 
 export interface LeaderPresenceOptions {
-  readonly core: SpaceCore;
+  readonly core: EngineCore;
   readonly replica: () => Replica;
   readonly passingOn: MessageForwarder;
   readonly onChanged: () => void;

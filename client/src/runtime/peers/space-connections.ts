@@ -4,19 +4,19 @@
  */
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { Comparison, DeviceConnections } from "../api/sync.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineLink } from "../core/engine-link.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { driveComparison } from "./comparison-drive.ts";
 import { watchEveryMs } from "./watch-interval.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 export class SpaceConnections {
   readonly connections: Observable<readonly DeviceConnections[]>;
   readonly comparison: Observable<Comparison | undefined>;
-  readonly #core: SpaceCore;
-  readonly #link: LeaderLink;
+  readonly #core: EngineCore;
+  readonly #link: EngineLink;
 
-  constructor(core: SpaceCore, link: LeaderLink) {
+  constructor(core: EngineCore, link: EngineLink) {
     this.#core = core;
     this.#link = link;
     const { tag } = core;

@@ -4,7 +4,7 @@
  */
 import { stunAddress } from "../../transport/address.ts";
 import type { Network } from "../api/sync.ts";
-import type { Device } from "../core/device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 
 /** Every server is queried for every connection. */
 const serversMax = 4;
@@ -12,13 +12,13 @@ const serversMax = 4;
 const askAgainMs = 60_000;
 
 export class StunServers {
-  readonly #device: Pick<Device, "platform" | "env" | "relay">;
+  readonly #device: Pick<EngineDevice, "platform" | "env" | "relay">;
   #servers: readonly string[] = [];
   #state: "unknown" | "asked" | "known" = "unknown";
   #askAtMs = Number.NEGATIVE_INFINITY;
   #wasConnected = false;
 
-  constructor(device: Pick<Device, "platform" | "env" | "relay">) {
+  constructor(device: Pick<EngineDevice, "platform" | "env" | "relay">) {
     this.#device = device;
   }
 

@@ -1,12 +1,12 @@
 /** Derives a space's sync indicator state from the leader's status and this device's log. */
 import type { Network, SyncState } from "../api/sync.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { isCutOff } from "../core/cut-off.ts";
 
 export function syncStateOf(
-  core: SpaceCore,
+  core: EngineCore,
   status: Observable<LeaderStatus>,
   outbox: Observable<{ readonly silent: number }>,
 ): Observable<SyncState> {

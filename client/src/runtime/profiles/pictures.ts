@@ -7,15 +7,16 @@ import {
 } from "../../model/files/profile-picture.ts";
 import { derived, each, nested, type Observable, sameValue } from "../../platform/observable.ts";
 import type { Profiles } from "../api/profiles.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { SpaceDirectory } from "../core/space-directory.ts";
+import type { OpenSpace } from "../app-core/open-space.ts";
 
 type Candidate = readonly [of: MemberId | SpaceTag, picture: ProfilePicture | undefined];
 
 /** Every receipt recomputes the list, so each register is decoded only once. */
 const decoded = new WeakMap<Uint8Array, ProfilePicture | undefined>();
 
-export function picturesOf({ all, personal }: SpaceDirectory): Profiles["pictures"] {
+export function picturesOf({ all, personal }: SpaceDirectory<OpenSpace>): Profiles["pictures"] {
   const outer = derived([all], (spaces) => spaces.filter(({ within }) => within === undefined));
   const own = derived([nested(personal, (settings) => settings?.get(pictureKey))], decodePicture);
   return derived(

@@ -14,8 +14,9 @@ import {
 import { derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
 import type { PushDevice, PushKeys, PushPort } from "../../platform/push-port.ts";
 import type { App } from "../api/app.ts";
-import { type Device, schedulerOf } from "../core/device.ts";
-import type { OpenSpace } from "../core/open-space.ts";
+import type { Device } from "../app-core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
+import type { OpenSpace } from "../app-core/open-space.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { blockedIds, ownPreferences, revokedWithPush, signOutsOnly } from "./own-preferences.ts";

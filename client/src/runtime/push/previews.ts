@@ -9,7 +9,7 @@ import { isOthersTask } from "../../model/chat/assignment.ts";
 import { alerted } from "../../model/chat/member-mentions.ts";
 import { pushText } from "../../model/chat/notification-words.ts";
 import { isQuietIn } from "../../model/settings/push-preferences.ts";
-import type { OpenSpace } from "../core/open-space.ts";
+import type { OpenSpace } from "../app-core/open-space.ts";
 import { textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";

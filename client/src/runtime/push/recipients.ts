@@ -9,7 +9,7 @@ import {
   type PushPreferences,
   type PushTarget,
 } from "../../model/settings/push-preferences.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 
 export interface Recipient extends Pick<
   PushPreferences,

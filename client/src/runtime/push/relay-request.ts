@@ -1,8 +1,8 @@
 /** Sends push subscriptions and notifications to a space's relay over HTTP. */
 import { Passes } from "../../transport/blobs-over-http.ts";
 import { shownKeys } from "../core/key-record.ts";
-import type { SpaceCore } from "../core/space-core.ts";
-import { schedulerOf } from "../core/device.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 const timeoutMs = 15_000;
 /** Browsers fail `keepalive` requests beyond this much in flight. */

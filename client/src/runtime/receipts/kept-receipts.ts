@@ -3,20 +3,20 @@
  * tab learns of it, so that receipts survive a reload.
  */
 import { putReceiptRow } from "../core/receipt-rows.ts";
-import type { SpaceCore } from "../core/space-core.ts";
-import { schedulerOf } from "../core/device.ts";
+import type { EngineCore } from "../core/engine-core.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /** The minimum interval between writes. */
 const writeIntervalMs = 250;
 
 export class ReceiptRowWriter {
-  readonly #core: SpaceCore;
+  readonly #core: EngineCore;
   readonly #leaderEpoch: number;
   readonly #cleanups: readonly (() => void)[];
   #storedVersion: string | undefined;
   #closed = false;
 
-  constructor(core: SpaceCore, leaderEpoch: number) {
+  constructor(core: EngineCore, leaderEpoch: number) {
     this.#core = core;
     this.#leaderEpoch = leaderEpoch;
     const { typing, platform } = core.device;

@@ -14,10 +14,10 @@ import type { RegisterTopic } from "@skein/shared/device/register-board.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import type { Sharing } from "@skein/shared/device/register-values.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 
 export interface LeaderMarksOptions {
-  readonly core: SpaceCore;
+  readonly core: EngineCore;
   readonly desk: OwnRegisterStore;
   /**
    * Loads this device's stored register (the signed value in which a mark is published), so that
@@ -137,10 +137,10 @@ export class LeaderMarks {
   async #documents(): Promise<DocumentId[]> {
     const { device, tag } = this.#options.core;
     const [channels, notes] = await Promise.all([
-      device.models.channels(tag),
+      device.models.channels?.(tag),
       device.models.tails(tag),
     ]);
-    return [...channels.keys(), ...notes.map(({ document }) => document)];
+    return [...(channels?.keys() ?? []), ...notes.map(({ document }) => document)];
   }
 }
 

@@ -14,14 +14,14 @@ import { advertiseInbox, lacksInbox, supports } from "../core/features.ts";
 import { mayUseInboxes, usesInboxes } from "../core/inbox-use.ts";
 import type { LeaderService } from "../core/leader-service.ts";
 import { confirmsAdmission, readmittedMembers } from "../core/readmitted.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { LeaderPresence } from "../peers/leader-presence.ts";
 
 /** A relay reconnects, and a new device's features follow its first entry, within this time. */
 const graceMs = 2_000;
 
 interface LedSpace {
-  readonly core: SpaceCore;
+  readonly core: EngineCore;
   readonly desk: OwnRegisterStore;
   readonly replica: Replica;
   readonly presence: Pick<LeaderPresence, "here">;

@@ -4,10 +4,10 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { TokenAnswer } from "../api/app.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
+import type { EngineLink } from "../core/engine-link.ts";
 
 export async function enterToken(
-  link: LeaderLink,
+  link: EngineLink,
   space: SpaceTag,
   token: string,
 ): Promise<TokenAnswer> {

@@ -16,15 +16,15 @@ import { type Observable, sameValue } from "../../platform/observable.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import { fetchConnectionReport, isUsableRelay } from "../../transport/relay-reports.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { isOwner, type MoveNotice, readMoveNotice, writeMoveNotice } from "./move-notice.ts";
 import { movedRecord } from "./moved-record.ts";
 import { restoreInvites } from "./restore-invites.ts";
 import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 export interface LeaderRelaysOptions {
-  readonly cores: Observable<readonly SpaceCore[]>;
+  readonly cores: Observable<readonly EngineCore[]>;
   readonly transport: Pick<RelayTransport, "move" | "session" | "stateOf" | "relayOf" | "request">;
   /** Whether this device has applied everything that the relay has. */
   readonly isInSync: (relay: Session) => boolean;
@@ -75,7 +75,7 @@ export class LeaderRelays {
 type Job = "read notice" | "follow notice" | "follow others" | "check reach" | "invites";
 
 class RelayFollower {
-  readonly core: SpaceCore;
+  readonly core: EngineCore;
   unreachable: RelayOrigin | undefined;
   readonly #options: LeaderRelaysOptions;
   readonly #undo: (() => void)[];
@@ -89,7 +89,7 @@ class RelayFollower {
   #outOfReach: readonly RelayOrigin[] | undefined;
   #closed = false;
 
-  constructor(core: SpaceCore, options: LeaderRelaysOptions) {
+  constructor(core: EngineCore, options: LeaderRelaysOptions) {
     this.core = core;
     this.#options = options;
     const reread = (): void => {

@@ -1,8 +1,8 @@
 /** Fills the search cache of a space's long channels while the user is idle. It keeps no text in memory. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 export interface IdleIndexerOptions {
   /** Awaited before each step. */

@@ -5,7 +5,7 @@
 import { type StoredNoteIndex, SearchIndexStore } from "@skein/shared/read-models/word-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteWords } from "./note-words.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 
 /** The cache's schema version. Raise it when the output of `noteWords` changes. */
 const form = 2;

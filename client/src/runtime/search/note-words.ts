@@ -6,7 +6,7 @@ import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
 import { linklessBlocks, linklessMarks } from "../../model/mentions/linkless.ts";
 import { propertiesLanguage, targetsOf } from "../../model/note/source-syntax.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { isMentionAddress } from "../../model/note/mention-address.ts";
 
 export interface NoteWords {

@@ -23,10 +23,10 @@ import { nameOfStamp } from "../messages/message-views.ts";
 import type { NoteWords } from "./note-words.ts";
 import { updateKind } from "../core/operation-kinds.ts";
 import { shownMs } from "../core/shown-ms.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { textToShow } from "../messages/mention-text.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 import { translateMarkers } from "../../model/chat/markers.ts";
 
 /** The number of notes indexed per step. */

@@ -4,8 +4,8 @@ import type { Observable } from "../../platform/observable.ts";
 import type { InviteLink, InviteOptions } from "../api/invites.ts";
 import type { MemberRow, Ownership, Role } from "../api/members.ts";
 import type { SpaceEnding } from "../api/space.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineLink } from "../core/engine-link.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { removeMember, setRole } from "../keys/member-changes.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { memberRows } from "../members/members.ts";
@@ -15,10 +15,10 @@ import { Ending } from "./ending.ts";
 import { spaceNameOf, storeName } from "./space-summary.ts";
 import { SpaceConnections } from "../peers/space-connections.ts";
 
-export class BaseSpace {
+export class BaseSpace<Core extends EngineCore = EngineCore> {
   protected readonly network: SpaceConnections;
   readonly tag: SpaceTag;
-  readonly core: SpaceCore;
+  readonly core: Core;
   readonly within: SpaceTag | undefined;
   readonly name: Observable<string>;
   readonly members: Observable<readonly MemberRow[]>;
@@ -27,12 +27,12 @@ export class BaseSpace {
   readonly waitingForFirst: Observable<boolean>;
   readonly ending: Observable<SpaceEnding | undefined>;
   readonly #personal: Observable<PersonalSettings | undefined> | undefined;
-  readonly #link: LeaderLink;
+  readonly #link: EngineLink;
   readonly #cleanups: readonly (() => void)[];
 
   constructor(
-    core: SpaceCore,
-    link: LeaderLink,
+    core: Core,
+    link: EngineLink,
     settingsByKey: Observable<ReadonlyMap<string, string> | undefined>,
     personal?: Observable<PersonalSettings | undefined>,
   ) {

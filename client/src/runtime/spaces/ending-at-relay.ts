@@ -8,14 +8,14 @@ import {
   truncationLabel,
   truncationStatement,
 } from "@skein/shared/log/truncation.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 
 /**
  * Revokes the invites and truncates all logs. The relay deletes the data when its retention period
  * ends.
  */
 export async function deleteSpaceAtRelay(
-  core: SpaceCore,
+  core: EngineCore,
   request: (request: RelayRequest) => Promise<Answer>,
 ): Promise<boolean> {
   const { device, tag } = core;

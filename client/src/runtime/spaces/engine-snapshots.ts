@@ -30,10 +30,10 @@ import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { lacksOldKeys } from "../core/key-record.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { SnapshotFacts } from "../core/status.ts";
 import { applyRebase } from "../core/rebased.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 import { hasOnlyDocuments } from "../core/only-documents.ts";
 import { kindOf } from "../core/space-kind.ts";
 import { addUpkeep, onUpdateBytes, upkeepMsMax } from "../core/upkeep.ts";
@@ -42,7 +42,7 @@ const finishPollMs = 10;
 const appliedWithinMs = 1_000;
 
 export interface EngineSnapshotsOptions {
-  readonly core: SpaceCore;
+  readonly core: EngineCore;
   readonly leaderEpoch: number;
   readonly desk: OwnRegisterStore;
   readonly shelf: SnapshotStore;
@@ -278,5 +278,5 @@ export class EngineSnapshots {
 }
 
 /** The opaque name of the `snapshot` register in this space. */
-export const noticeNameOf = (core: SpaceCore): Promise<RegisterName> =>
+export const noticeNameOf = (core: EngineCore): Promise<RegisterName> =>
   core.keyring.registerName(topicName({ kind: "snapshot" }));

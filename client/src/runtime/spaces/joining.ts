@@ -4,8 +4,8 @@
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { InvitePreview, InviteRefusal } from "../api/invites.ts";
-import type { Device } from "../core/device.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { type EngineDirectory, personalSpace } from "../core/space-directory.ts";
 import type { Account } from "../devices/account.ts";
 
@@ -13,11 +13,11 @@ const loadInvites = () => import("../invites/invites.ts");
 const loadAsked = () => import("../invites/asked.ts");
 
 export class Joining {
-  readonly #device: Device;
+  readonly #device: EngineDevice;
   readonly #held: EngineDirectory;
   readonly #account: Account;
 
-  constructor(device: Device, held: EngineDirectory, account: Account) {
+  constructor(device: EngineDevice, held: EngineDirectory, account: Account) {
     this.#device = device;
     this.#held = held;
     this.#account = account;
@@ -56,7 +56,7 @@ export class Joining {
     return true;
   }
 
-  get #sharedCores(): SpaceCore[] {
+  get #sharedCores(): EngineCore[] {
     return this.#held.all.get().map(({ core }) => core);
   }
 }

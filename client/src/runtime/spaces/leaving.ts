@@ -10,12 +10,12 @@ import { isListed } from "../devices/own-spaces.ts";
 import { leave } from "../keys/key-change.ts";
 import { derived, nested, type Observable, until } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { recordAfter } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { untilWritten } from "../core/until-written.ts";
 import { hasLeftBy } from "../members/members.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /** @public */
 export { hasLeftBy } from "../members/members.ts";
@@ -36,7 +36,7 @@ export interface LeavingContext {
  * is offline. Resolves with true once the record's keys are deleted (the `"over"` transition), or
  * false if the tab closed or the record changed first.
  */
-export async function finishLeaving(core: SpaceCore, context: LeavingContext): Promise<boolean> {
+export async function finishLeaving(core: EngineCore, context: LeavingContext): Promise<boolean> {
   const { left, replica } = core.record.get();
   await core.ready;
   const mayGo = () => left !== "putting away" || canComeBack(core, context);
@@ -61,13 +61,13 @@ export async function finishLeaving(core: SpaceCore, context: LeavingContext): P
  * A space that is put away is restored from the list of spaces and keys in the user's personal
  * settings, so the leader tab must have written its keys there.
  */
-const canComeBack = ({ tag, record }: SpaceCore, { personal }: LeavingContext): boolean =>
+const canComeBack = ({ tag, record }: EngineCore, { personal }: LeavingContext): boolean =>
   record.get().left !== "putting away" || isListed(personal.get(), tag, record.get());
 
-const listChanges = ({ record }: SpaceCore, { personal }: LeavingContext): Observable<unknown> =>
+const listChanges = ({ record }: EngineCore, { personal }: LeavingContext): Observable<unknown> =>
   derived([record, nested(personal, (settings) => settings?.changed)], (...both) => both);
 
-async function sendRemaining(core: SpaceCore, context: LeavingContext): Promise<void> {
+async function sendRemaining(core: EngineCore, context: LeavingContext): Promise<void> {
   const { status } = context;
   const isLeaving = core.record.get().left === "leaving";
   const { untilFilesAreSent } = await import("./forget-space.ts");
@@ -118,19 +118,19 @@ async function sendRemaining(core: SpaceCore, context: LeavingContext): Promise<
 }
 
 /** Whether the relay rejects the space's keys, so that nothing more can be sent there. */
-function isShutOut({ tag }: SpaceCore, status: Observable<LeaderStatus>): boolean {
+function isShutOut({ tag }: EngineCore, status: Observable<LeaderStatus>): boolean {
   const network = status.get().spaces.get(tag)?.network;
   return network?.kind === "refused" && network.code === codes.unproven;
 }
 
-const untilShutOut = (core: SpaceCore, status: Observable<LeaderStatus>): Promise<void> =>
+const untilShutOut = (core: EngineCore, status: Observable<LeaderStatus>): Promise<void> =>
   until(status, () => isShutOut(core, status));
 
 /**
  * Waits until a read-only member's departure is in their register and has had time to be sent over
  * a live connection.
  */
-async function untilLeftAsReader(core: SpaceCore, { status }: LeavingContext): Promise<void> {
+async function untilLeftAsReader(core: EngineCore, { status }: LeavingContext): Promise<void> {
   const isAnnounced = (): boolean => {
     const space = status.get().spaces.get(core.tag);
     const isConnected =

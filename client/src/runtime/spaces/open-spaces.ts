@@ -4,11 +4,10 @@ import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { isDeletedLocally, type Parting } from "@skein/shared/space/parting.ts";
 import { Cell, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpacePutAway, SpaceSummary } from "../api/app.ts";
-import type { Device } from "../core/device.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
-import type { LoadedSpace } from "../core/open-space.ts";
+import type { LoadedSpace } from "../core/loaded-space.ts";
 import { PersonalSettings } from "../core/settings.ts";
-import { SpaceCore } from "../core/space-core.ts";
 import { type SpaceRecord, SpaceRecords, spaceRecords } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { type Admit, type Entrance, SpaceEntry } from "./space-entry.ts";
@@ -17,6 +16,7 @@ import type { IdleSpaces } from "../core/idle-spaces.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 
 export type StoredRecords = Awaited<ReturnType<SpaceRecords["all"]>>;
+type OpenCore<Core> = (tag: SpaceTag, record: SpaceRecord) => Promise<Core>;
 type Leading = { readonly epoch: number; readonly onFenced: () => void } | undefined;
 
 export interface ManagedSpace extends LoadedSpace {
@@ -28,38 +28,39 @@ export interface ManagedSpace extends LoadedSpace {
   close(): void;
 }
 
-export interface OpenSpacesOptions<Space> {
-  readonly device: Device;
+export interface OpenSpacesOptions<Space extends LoadedSpace> {
+  readonly device: EngineDevice;
   /** Throws until the user has created an identity. */
   readonly me: () => OwnIdentity;
   readonly status: Observable<LeaderStatus>;
-  readonly newSpace: (core: SpaceCore) => Space;
+  newSpace(core: Space["core"]): Space;
   /** Called when a space has been added to `all`. */
   readonly onOpened: () => void;
 }
 
 export class OpenSpaces<Space extends ManagedSpace> {
   /** Includes the personal space, the hidden space that holds the user's settings. */
-  readonly cores = new Cell<readonly SpaceCore[]>([]);
+  readonly cores = new Cell<readonly Space["core"][]>([]);
   /** Spaces and conversations, in the order in which they were joined. */
   readonly all = new Cell<readonly Space[]>([]);
   readonly summaries = new Cell<readonly SpaceSummary[]>([]);
   readonly away = new Cell<readonly SpacePutAway[]>([]);
   /** Undefined until the user has created an identity. */
-  readonly personal = new Cell<PersonalSettings | undefined>(undefined);
+  readonly personal = new Cell<PersonalSettings<Space["core"]> | undefined>(undefined);
   readonly isWhole = new Cell(false);
   /**
    * The *idle* conversations: those listed from a cached summary and not loaded, so not in `all`
    * and `cores` yet.
    */
   idle: IdleSpaces | undefined;
-  protected readonly entry: SpaceEntry;
+  protected readonly entry: SpaceEntry<Space["core"]>;
   protected readonly exit: SpaceExit;
   readonly #waking = new Map<SpaceTag, Space>();
   readonly #options: OpenSpacesOptions<Space>;
-  readonly #device: Device;
+  readonly #openCore: OpenCore<Space["core"]>;
+  readonly #device: EngineDevice;
   readonly #records: SpaceRecords;
-  readonly #opening = new Map<SpaceTag, Promise<SpaceCore>>();
+  readonly #opening = new Map<SpaceTag, Promise<Space["core"]>>();
   readonly #unsubscribers: (() => void)[] = [];
   #whole = Promise.resolve();
   #findingIdle: Promise<void> | undefined;
@@ -67,7 +68,8 @@ export class OpenSpaces<Space extends ManagedSpace> {
   #leading: Leading;
   #closed = false;
 
-  constructor(options: OpenSpacesOptions<Space>) {
+  constructor(options: OpenSpacesOptions<Space>, openCore: OpenCore<Space["core"]>) {
+    this.#openCore = openCore;
     this.#options = options;
     this.#device = options.device;
     this.#records = new SpaceRecords(options.device.kv);
@@ -102,7 +104,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
     return this.#waking.get(tag) ?? this.all.get().find((space) => space.tag === tag);
   }
 
-  core(tag: SpaceTag): SpaceCore | undefined {
+  core(tag: SpaceTag): Space["core"] | undefined {
     return this.cores.get().find((core) => core.tag === tag);
   }
 
@@ -177,7 +179,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
     identity: OwnIdentity,
     more?: Partial<SpaceRecord>,
     admit?: Admit,
-  ): Promise<SpaceCore> {
+  ): Promise<Space["core"]> {
     return this.entry.found(kind, name, identity, more, admit);
   }
 
@@ -257,7 +259,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
   /**
    * A conversation that cannot be opened is reported, and does not prevent the others from opening.
    */
-  async #openStored(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore | undefined> {
+  async #openStored(tag: SpaceTag, record: SpaceRecord): Promise<Space["core"] | undefined> {
     const { troubles } = this.#device;
     try {
       const core = await this.#openSpace(tag, record);
@@ -274,11 +276,11 @@ export class OpenSpaces<Space extends ManagedSpace> {
     return Promise.all(this.all.get().map((space) => space.catalog?.painted ?? Promise.resolve()));
   }
 
-  #isOtherCopy(core: SpaceCore, { replica }: SpaceRecord): boolean {
+  #isOtherCopy(core: Space["core"], { replica }: SpaceRecord): boolean {
     return core.replica !== replicaIdOf(this.#device.suite, replica.publicKey);
   }
 
-  async #closeAndDelete(core: SpaceCore): Promise<void> {
+  async #closeAndDelete(core: Space["core"]): Promise<void> {
     const space = this.space(core.tag);
     if (space?.core !== core) return;
     this.all.set(this.all.get().filter((other) => other !== space));
@@ -292,26 +294,24 @@ export class OpenSpaces<Space extends ManagedSpace> {
     await forgetSpace(this.#device, core.tag);
   }
 
-  #parentOf(core: SpaceCore): Space | undefined {
+  #parentOf(core: Space["core"]): Space | undefined {
     const { within } = core.record.get();
     return within && this.space(within);
   }
 
-  #openSpace(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore> {
+  #openSpace(tag: SpaceTag, record: SpaceRecord): Promise<Space["core"]> {
     this.idle?.wake(tag);
     let opening = this.#opening.get(tag);
     if (opening === undefined) {
       if (record.within !== undefined) this.#device.privacy.belongs(tag, record.within);
-      opening = SpaceCore.open(this.#device, tag, record, this.#options.me).then((core) =>
-        this.#opened(core),
-      );
+      opening = this.#openCore(tag, record).then((core) => this.#opened(core));
       this.#opening.set(tag, opening);
       opening.catch(() => this.#opening.delete(tag));
     }
     return opening;
   }
 
-  #opened(core: SpaceCore): SpaceCore {
+  #opened(core: Space["core"]): Space["core"] {
     this.cores.set([...this.cores.get(), core]);
     if (core.record.get().kind === "personal") {
       if (this.#device.platform.staleCopy) core.catchUp.follow(this.#options.status);

@@ -8,17 +8,18 @@ import type { RegisterName } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { Replica, ReplicaBase } from "@skein/shared/replica.ts";
 import { advertiseFeatures } from "../core/features.ts";
-import { deviceTopics, type SpaceCore } from "../core/space-core.ts";
+import { deviceTopics } from "../core/space-registers.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 
 export class OwnRegisters {
   readonly desk: OwnRegisterStore;
-  readonly #core: SpaceCore;
+  readonly #core: EngineCore;
   /** The topics of the registers that were written or read back, by their opaque names. */
   readonly #topics = new Map<RegisterName, RegisterTopic>();
 
-  constructor(core: SpaceCore) {
+  constructor(core: EngineCore) {
     const { device, sealer } = core;
     this.#core = core;
     this.desk = new OwnRegisterStore(device.env, sealer, device.platform.registers);

@@ -7,13 +7,13 @@ import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { Effects } from "@skein/shared/sync/effects.ts";
 import type { PeerSpace } from "../../transport/peer-mesh.ts";
 import type { CarriedSignals } from "../peers/carried-signals.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { LeaderPresence } from "../peers/leader-presence.ts";
 import type { PresentDevices } from "./present-devices.ts";
 import type { SyncProgress } from "./sync-progress.ts";
 
 interface PeerSources {
-  readonly core: SpaceCore;
+  readonly core: EngineCore;
   readonly devices: PresentDevices;
   readonly carried: CarriedSignals;
   readonly presence: LeaderPresence;

@@ -2,10 +2,10 @@
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpaceSummary } from "../api/app.ts";
 import type { Space } from "../api/space.ts";
-import { storageTask } from "../core/device.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import { storageTask } from "../core/engine-device.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 
-export function spaceNameOf(core: SpaceCore): Observable<string> {
+export function spaceNameOf(core: EngineCore): Observable<string> {
   return derived([core.membership, core.record], ({ spaceName }, { name }) => spaceName ?? name);
 }
 
@@ -13,7 +13,7 @@ export function spaceNameOf(core: SpaceCore): Observable<string> {
  * Copies the name to the space's record, which the next start reads first. Returns the unsubscribe
  * function.
  */
-export function storeName(core: SpaceCore, current: Observable<string>): () => void {
+export function storeName(core: EngineCore, current: Observable<string>): () => void {
   const task = storageTask(core.device, `name ${core.tag}`, async () => {
     const name = current.get();
     if (name === core.record.get().name) return;

@@ -3,7 +3,7 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { t } from "../../language/t.ts";
 import type { Network } from "../api/sync.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { HoleFact, SpaceStatus } from "../core/status.ts";
 
 /**
@@ -11,7 +11,7 @@ import type { HoleFact, SpaceStatus } from "../core/status.ts";
  * user.
  */
 export function reportSpaceProblems(
-  core: SpaceCore,
+  core: EngineCore,
   status: SpaceStatus,
   isSeen: boolean,
   isRevoked = false,
@@ -46,7 +46,7 @@ export function reportSpaceProblems(
 }
 
 function reportRefusal(
-  core: SpaceCore,
+  core: EngineCore,
   network: Network,
   isSeen: boolean,
   isRevoked: boolean,
@@ -84,7 +84,7 @@ function reportRefusal(
   if (kind === "token needed" && isOwn) troubles.raise({ kind, atMs, space, relay });
 }
 
-function reportDamage(core: SpaceCore, holes: readonly HoleFact[]): void {
+function reportDamage(core: EngineCore, holes: readonly HoleFact[]): void {
   const { troubles, env } = core.device;
   const { tag: space } = core;
   troubles.over(
@@ -111,7 +111,7 @@ function reportDamage(core: SpaceCore, holes: readonly HoleFact[]): void {
 }
 
 /** The name of a replica's member, or undefined for this device. */
-function othersName(core: SpaceCore, replica: ReplicaId): string | undefined {
+function othersName(core: EngineCore, replica: ReplicaId): string | undefined {
   if (replica === core.replica) return undefined;
   const member = core.membership.get().memberByReplica.get(replica);
   return member === undefined ? t("somebody unknown") : core.nameOf(member);

@@ -2,14 +2,14 @@
 import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import type { Effects } from "@skein/shared/sync/effects.ts";
-import type { Device } from "../core/device.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
+import type { EngineDevice } from "../core/engine-device.ts";
+import type { EngineLink } from "../core/engine-link.ts";
 import { namesWhere, type ReplicaReport, type WorkReport } from "../core/pending-work.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 import type { EngineDirectory } from "../core/space-directory.ts";
 
 interface LedSpace {
-  readonly core: SpaceCore;
+  readonly core: EngineCore;
   readonly replica: Replica;
   readonly desk: OwnRegisterStore;
   readonly effects: Effects;
@@ -17,9 +17,9 @@ interface LedSpace {
 
 /** The work that any tab can report, whether or not it is the leader. */
 export function tabWork(
-  device: Device,
+  device: EngineDevice,
   held: EngineDirectory,
-  link: LeaderLink,
+  link: EngineLink,
 ): Partial<WorkReport> {
   const ofSpaces = held.cores.get().flatMap((core) => {
     const status = link.status.get().spaces.get(core.tag);
@@ -52,7 +52,7 @@ export function leaderWork({ core, replica, desk, effects }: LedSpace): WorkRepo
 }
 
 function versionsOf(
-  core: SpaceCore,
+  core: EngineCore,
   { exchange: { holdings }, inbox: { filter } }: Replica,
   sendableTo: number,
 ): ReplicaReport {

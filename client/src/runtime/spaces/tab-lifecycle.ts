@@ -2,9 +2,9 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { DatabaseEnd } from "../../storage/idb-kv.ts";
 import type { DeviceSettingsRecord } from "../core/device-settings.ts";
-import { type Device, schedulerOf } from "../core/device.ts";
+import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
-import type { LeaderLink } from "../core/leader-link.ts";
+import type { EngineLink } from "../core/engine-link.ts";
 import type { NetworkSettings } from "../core/network-settings.ts";
 import type { EngineDirectory } from "../core/space-directory.ts";
 import type { StorageWatch } from "../core/storage-state.ts";
@@ -15,9 +15,9 @@ import { followTabs, applyStatus } from "./tab-updates.ts";
 const checkStorageEveryMs = 60_000;
 
 interface TabServices {
-  readonly device: Device;
+  readonly device: EngineDevice;
   readonly held: EngineDirectory;
-  readonly link: LeaderLink;
+  readonly link: EngineLink;
   readonly account: Account;
   readonly settingsRecord: DeviceSettingsRecord;
   readonly network: NetworkSettings;

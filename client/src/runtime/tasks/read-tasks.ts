@@ -4,7 +4,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
 import { finishedTasksIn, openTasksIn } from "../../model/tasks/task-elements.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { IndexedNote } from "./stored-tasks.ts";
 
 const decoder = new TextDecoder();

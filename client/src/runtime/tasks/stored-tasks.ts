@@ -5,7 +5,7 @@ import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentRow } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Task } from "../../model/tasks/task.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 
 /** Raise it when tasks are read differently. The row is then rebuilt. */
 const format = 3;

@@ -8,11 +8,11 @@ import type { Task } from "../../model/tasks/task.ts";
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpaceTasks, TaskChange, TaskList, TaskResult } from "../api/tasks.ts";
 import { updateKind } from "../core/operation-kinds.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { type IndexedNote, lastUpdates, loadTasks, saveTasks } from "./stored-tasks.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /** The batch size. `prepare` leaves fewer changed notes than this until the list is opened. */
 const batchNotes = 25;

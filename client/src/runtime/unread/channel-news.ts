@@ -10,7 +10,7 @@ import { excerptAt } from "../../model/text/words.ts";
 import type { ChannelNews } from "../api/chat.ts";
 import { newsIn } from "./new-messages.ts";
 import { shownMs } from "../core/shown-ms.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import type { UnreadQuery } from "./unread-messages.ts";
 
 export interface UnreadSummary {

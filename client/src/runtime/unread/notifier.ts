@@ -23,7 +23,8 @@ import { t } from "../../language/t.ts";
 import { notificationText } from "../../model/chat/notification-words.ts";
 import { pathOf } from "../../model/places/place.ts";
 import type { SpaceSummary } from "../api/app.ts";
-import { type Device, schedulerOf } from "../core/device.ts";
+import type { Device } from "../app-core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 import { stampOfName } from "../messages/message-views.ts";
 import { newsIn } from "./new-messages.ts";
 import {
@@ -34,7 +35,7 @@ import {
 } from "../../model/settings/notify-settings.ts";
 import { type Observable, sameValue } from "../../platform/observable.ts";
 import type { UserActivity } from "../core/onlookers.ts";
-import type { OpenSpace } from "../core/open-space.ts";
+import type { OpenSpace } from "../app-core/open-space.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { putNotifiedState, readNotifiedState, type NotifiedState } from "./told-rows.ts";
 import type { NotificationPort, SystemNotification } from "../../platform/ports.ts";

@@ -11,10 +11,10 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelNews } from "../api/chat.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
 import { type Settings, UnreadFlags } from "./unread-flags.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../core/device.ts";
+import { schedulerOf } from "../core/engine-device.ts";
 
 /** The highest unread count. Views show "more than" beyond it. */
 const unreadCountMax = 999;

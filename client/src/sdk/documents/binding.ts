@@ -1,11 +1,11 @@
 /** What a provider needs from a space, and from a CRDT library. */
-import type { LeaderLink } from "../../runtime/core/leader-link.ts";
+import type { EngineLink } from "../../runtime/core/engine-link.ts";
 import type { NotePeers } from "../../runtime/core/note-peers.ts";
-import type { SpaceCore } from "../../runtime/core/space-core.ts";
+import type { EngineCore } from "../../runtime/core/engine-core.ts";
 
 export interface DocumentHost {
-  readonly core: SpaceCore;
-  readonly link: LeaderLink;
+  readonly core: EngineCore;
+  readonly link: EngineLink;
   readonly peers: NotePeers;
   /** Runs a write when no other copy of this device is writing. */
   readonly inTurn?: (write: () => Promise<void>) => Promise<void>;

@@ -1,7 +1,7 @@
 /** Derives how far this device's changes to a document have got. */
 import { isCutOff } from "../../runtime/core/cut-off.ts";
 import { lastRebase } from "../../runtime/core/rebased.ts";
-import type { SpaceCore } from "../../runtime/core/space-core.ts";
+import type { EngineCore } from "../../runtime/core/engine-core.ts";
 import { ProviderError } from "../errors.ts";
 import type { Delivery } from "../provider-types.ts";
 import { departureOf } from "./space-state.ts";
@@ -9,14 +9,14 @@ import { departureOf } from "./space-state.ts";
 /** An error is the reason why the latest edits were refused. */
 export type SaveState = "loading" | "unsaved" | "saved" | ProviderError;
 
-export const readOnlyError = (core: SpaceCore): ProviderError =>
+export const readOnlyError = (core: EngineCore): ProviderError =>
   new ProviderError(
     "read-only",
     `${departureOf(core) ?? "Readers cannot edit."} Other members will not get these changes.`,
   );
 
 /** @param ownSeq the position of this device's last entry for the document, or 0. */
-export function deliveryOf(core: SpaceCore, state: SaveState, ownSeq: number): Delivery {
+export function deliveryOf(core: EngineCore, state: SaveState, ownSeq: number): Delivery {
   if (state instanceof ProviderError) return "refused";
   if (state !== "saved") return state;
   if (ownSeq === 0) return "none";

@@ -2,7 +2,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Cell } from "../../platform/observable.ts";
 import type { Timer } from "../../platform/scheduler.ts";
-import { schedulerOf } from "../../runtime/core/device.ts";
+import { schedulerOf } from "../../runtime/core/engine-device.ts";
 import { StoredDocument } from "../../runtime/documents/stored-document.ts";
 import { ProviderError } from "../errors.ts";
 import type { Bind, DocumentHost } from "./binding.ts";

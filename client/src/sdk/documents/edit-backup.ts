@@ -5,7 +5,7 @@
 import { fromBase64Url, toBase64Url } from "@skein/shared/bytes/base64url.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Marks } from "../../platform/ports.ts";
-import type { SpaceCore } from "../../runtime/core/space-core.ts";
+import type { EngineCore } from "../../runtime/core/engine-core.ts";
 
 /** Has the browser ask before it closes the page. Returns a function that stops it. */
 export function confirmLeavingUnless(isSafe: () => boolean): () => void {
@@ -23,7 +23,7 @@ export class EditBackup {
   readonly #ownKey: string;
   #isWritten = false;
 
-  constructor({ device, replica }: SpaceCore, document: DocumentId, format: number) {
+  constructor({ device, replica }: EngineCore, document: DocumentId, format: number) {
     this.#storage = device.platform.marks;
     this.#prefix = `${device.name}/unsaved/${replica}/${document}/${format}/`;
     this.#ownKey = this.#prefix + toBase64Url(device.env.random.bytes(8));

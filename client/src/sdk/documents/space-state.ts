@@ -1,18 +1,18 @@
 /** Reads a space's connection state from the leader tab's status, in a provider's terms. */
-import type { SpaceCore } from "../../runtime/core/space-core.ts";
+import type { EngineCore } from "../../runtime/core/engine-core.ts";
 import { hasOutdatedKeys } from "../../runtime/keys/outdated-keys.ts";
 import { waitingForFirst } from "../../runtime/members/own-standing.ts";
 import type { ProviderStatus } from "../provider-types.ts";
 import type { DocumentHost } from "./binding.ts";
 
 /** Why this device is no longer in the space, if it is not. */
-export function departureOf(core: SpaceCore): string | undefined {
+export function departureOf(core: EngineCore): string | undefined {
   const { left, removed } = core.record.get();
   if (left !== undefined || core.isClosed) return "This device has left the space.";
   return removed === undefined ? undefined : "This member was removed from the space.";
 }
 
-export const canSave = (core: SpaceCore): boolean =>
+export const canSave = (core: EngineCore): boolean =>
   core.mayWrite && departureOf(core) === undefined;
 
 export function connectionStatus({ core, link }: DocumentHost): ProviderStatus {

@@ -16,25 +16,25 @@ import { OwnerTerms } from "@skein/shared/space/owner-terms.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
 import { NoteDeletions } from "./note-deletions.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { EngineCore, SpaceRules } from "../core/engine-core.ts";
 
 type Operations = readonly (Stamp & RawOperation)[];
 
 const appliedMsMax = 10_000;
 
-export class ChannelRules {
+export class ChannelRules implements SpaceRules {
   /** Changes when an answer may change for a reason other than the membership. */
   readonly version = new Cell(0);
   /** The last value that an owner gave each of the space's settings, as text. */
   readonly ownerSettings = new Cell<ReadonlyMap<string, string>>(new Map());
   readonly deletions: NoteDeletions;
   readonly close: () => void;
-  readonly #core: SpaceCore;
+  readonly #core: EngineCore;
   readonly #terms: OwnerTerms;
   readonly #settings = new Map<string, Operations[number]>();
   #restrictions: ReadonlyMap<string, readonly Restriction[]> = new Map();
 
-  constructor(core: SpaceCore) {
+  constructor(core: EngineCore) {
     this.#core = core;
     this.deletions = new NoteDeletions(core);
     this.#terms = new OwnerTerms((log) => core.signerOf(log));

@@ -12,7 +12,7 @@ import {
   type NoteDeletion,
 } from "@skein/shared/catalog/note-deletion.ts";
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { EngineCore } from "../core/engine-core.ts";
 
 export class NoteDeletions {
   /** The operation in effect for each note. */
@@ -24,9 +24,9 @@ export class NoteDeletions {
   /** The leader tab's deletion tasks that have work left. */
   readonly unfinished = new Set<object>();
   readonly #valid = new Cell<readonly NoteDeletion[]>([]);
-  readonly #core: SpaceCore;
+  readonly #core: EngineCore;
 
-  constructor(core: SpaceCore) {
+  constructor(core: EngineCore) {
     this.#core = core;
     this.byNote = derived([this.#valid], deletionsByNote);
     this.erased = derived([this.#valid], (all) => {

@@ -2,9 +2,9 @@
  * The resources that all services of a tab share: the database, the cipher suite, the tab channel
  * and the page.
  */
-import type { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
+import type { ProjectingStore } from "@skein/shared/device/projecting-store.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
-import type { ReadModels } from "@skein/shared/read-models/read-models.ts";
+import type { DocumentReads } from "@skein/shared/device/document-reads.ts";
 import type { Env } from "@skein/shared/env.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import type { ReadPrivacy } from "./read-privacy.ts";
@@ -19,22 +19,25 @@ import type { NewPeerSocket } from "../../transport/peer-socket.ts";
 import type { Marks, Page, StoragePort, NotificationPort, Timers } from "../../platform/ports.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import type { CopyCoordinator } from "./copy-coordinator.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { EngineCore } from "./engine-core.ts";
 import type { PersonalSettings } from "./settings.ts";
 import type { SpaceRecord } from "./space-records.ts";
 import type { Trait } from "./programs.ts";
-import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { type RetryingTask, Scheduler } from "../../platform/scheduler.ts";
 
-export interface Device {
+export interface EngineDevice {
   /** The database name, from which lock and channel names are derived. */
   readonly name: string;
   readonly platform: Platform;
   readonly env: Env;
   readonly suite: WebSuite;
   readonly kv: Kv;
-  readonly store: KvDeviceStore;
-  readonly models: ReadModels;
+  readonly store: ProjectingStore;
+  readonly models: DocumentReads & {
+    /** The documents of the application's projection, which can also have read marks. */
+    channels?(space: SpaceTag): Promise<ReadonlyMap<DocumentId, unknown>>;
+  };
   readonly tabs: TabChannel;
   readonly troubles: Troubles;
   readonly privacy: ReadPrivacy;
@@ -51,10 +54,10 @@ export interface Device {
   readonly onBug: (error: unknown) => void;
 }
 
-const ownSchedulers = new WeakMap<Device, Scheduler>();
+const ownSchedulers = new WeakMap<EngineDevice, Scheduler>();
 
-/** A `Device` that a program built without a scheduler gets one on the system's timers. */
-export function schedulerOf(device: Device): Scheduler {
+/** A device that a program built without a scheduler gets one on the system's timers. */
+export function schedulerOf(device: EngineDevice): Scheduler {
   if (device.scheduler !== undefined) return device.scheduler;
   const scheduler = ownSchedulers.get(device) ?? new Scheduler();
   ownSchedulers.set(device, scheduler);
@@ -62,13 +65,13 @@ export function schedulerOf(device: Device): Scheduler {
 }
 
 export interface Platform {
-  readonly newCopyCoordinator?: (core: SpaceCore, replica: Replica) => CopyCoordinator;
+  newCopyCoordinator?(core: EngineCore, replica: Replica): CopyCoordinator;
   /** Set for a program that starts from the same old copy of a device's data on every run. */
   readonly staleCopy?: {
     /** Gives the space time to catch up, so that a write does not fork its log. */
-    untilCurrent(core: SpaceCore): Promise<void>;
+    untilCurrent(core: EngineCore): Promise<void>;
     /** False while the first entry of the log has to wait. */
-    mayIntroduce?(core: SpaceCore): boolean;
+    mayIntroduce?(core: EngineCore): boolean;
     /** Lets all copies continue one log in a conversation. Returns the record to store. */
     shareReplica(
       personal: PersonalSettings,
@@ -118,7 +121,7 @@ export interface Platform {
 
 /** A task that retries after a storage failure, and shows a warning until it succeeds. */
 export const storageTask = (
-  device: Device,
+  device: EngineDevice,
   source: string,
   work: () => Promise<unknown>,
 ): RetryingTask => schedulerOf(device).retrying(() => device.troubles.attempt(source, work()));

@@ -5,17 +5,15 @@
  */
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { BlobId, DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { FoundMentions } from "../api/notes.ts";
-import type { FoundTexts } from "../api/space.ts";
 import type { HandAnswer, Network } from "../api/sync.ts";
-import type { TextQuery } from "../../model/search/text-query.ts";
-import { type Device, schedulerOf } from "./device.ts";
+import { type EngineDevice, schedulerOf } from "./engine-device.ts";
 import { type Observable, Cell, Events } from "../../platform/observable.ts";
 import type { LeaderStatus } from "./status.ts";
 import {
   type Answer,
   type LeaderRequest,
-  leaderRequests,
+  type LeaderRequests,
+  engineRequests,
   type Refusal,
 } from "./leader-requests.ts";
 import type { LeaderCommand } from "./tabs.ts";
@@ -40,7 +38,7 @@ interface Leader {
   ask(question: LeaderRequest): Promise<Answer>;
 }
 
-export class LeaderLink {
+export class EngineLink {
   readonly status: Cell<LeaderStatus>;
   /** Cursors of other tabs and devices. */
   readonly onAwareness = new Events<SpaceAwareness>();
@@ -51,7 +49,8 @@ export class LeaderLink {
    * commit and its announcement.
    */
   readonly onSuccession = new Events<void>();
-  readonly #device: Device;
+  protected readonly requests: Partial<LeaderRequests> = engineRequests;
+  readonly #device: EngineDevice;
   #leader: Leader | undefined;
   #leaderTab: string | undefined;
   #wasLed = false;
@@ -62,7 +61,7 @@ export class LeaderLink {
   readonly #pendingRequests = new Set<(leader: Leader) => void>();
 
   /** @param network the state to report until a leader sends its status. */
-  constructor(device: Device, network: Network) {
+  constructor(device: EngineDevice, network: Network) {
     this.#device = device;
     this.status = new Cell({ network, spaces: new Map(), desks: new Map() });
     device.tabs.on("awareness", (news) => this.onAwareness.emit(news));
@@ -150,20 +149,6 @@ export class LeaderLink {
     return answer.kind === "hand" ? answer.answer : { kind: "refused", reason: "failed" };
   }
 
-  async search(space: SpaceTag, query: TextQuery): Promise<FoundTexts | undefined> {
-    const answer = await this.ask({ kind: "search", space, query });
-    return answer.kind === "found" ? answer.found : undefined;
-  }
-
-  async mentions(
-    space: SpaceTag,
-    note: DocumentId,
-    title: string,
-  ): Promise<FoundMentions | undefined> {
-    const answer = await this.ask({ kind: "mentions", space, note, title });
-    return answer.kind === "mentioned" ? answer.found : undefined;
-  }
-
   async answerAsker(space: SpaceTag, asker: ReplicaId, letsIn: boolean): Promise<boolean> {
     const answer = await this.ask({ kind: "answer asker", space, asker, letsIn });
     return answer.kind === "answered asker" && answer.isTold;
@@ -194,7 +179,7 @@ export class LeaderLink {
         tabs.on("answer", (message) => {
           if (message.id === id) finish(message.answer);
         }),
-        ...(leaderRequests[question.kind].isIdempotent ? [this.onLeader.on(ask)] : []),
+        ...(this.requests[question.kind]?.isIdempotent ? [this.onLeader.on(ask)] : []),
       ];
       ask();
     });

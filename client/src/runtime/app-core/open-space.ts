@@ -6,12 +6,6 @@ import type { SpaceSummary } from "../api/app.ts";
 import type { ConversationRow } from "../api/chat.ts";
 import type { Cell, Observable } from "../../platform/observable.ts";
 
-/** What the engine needs of a space that is loaded in this tab. */
-export interface LoadedSpace
-  extends Pick<Space, "tag" | "within" | "ending">, Partial<Pick<Space, "conversation">> {
-  readonly core: SpaceCore;
-}
-
 /**
  * A space that is loaded in this tab: the public `Space` interface, plus the internals that
  * services working across spaces need.

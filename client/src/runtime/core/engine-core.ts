@@ -9,7 +9,7 @@
  */
 import type { OrderKey } from "@skein/shared/crdt/order-key.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import type { OpId, RawOperation } from "@skein/shared/crdt/crdt.ts";
+import type { OpId, RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { Keyring } from "@skein/shared/crypto/keyring.ts";
 import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
@@ -40,8 +40,7 @@ import { Cell, Events, until } from "../../platform/observable.ts";
 import { admissionOperations } from "./admission.ts";
 import { AppliedEntries } from "./applied-entries.ts";
 import { CatchUp } from "./catch-up.ts";
-import { ChannelRules } from "./channel-rules.ts";
-import type { Device } from "./device.ts";
+import type { EngineDevice } from "./engine-device.ts";
 import { HandedKeys } from "./handed-keys.ts";
 import type { OwnIdentity } from "./identity.ts";
 import { loadSpace } from "./load-space.ts";
@@ -56,7 +55,14 @@ import type { SentMarks } from "./status.ts";
 import { UnsentFiles } from "./unsent-files.ts";
 import { ReceiptScope, type ScopeFacts } from "@skein/shared/receipt/scope.ts";
 
-export { deviceTopics } from "./space-registers.ts";
+/** What an application derives, in every tab, from the applied membership and settings. */
+export interface SpaceRules {
+  addMembership(operations: readonly (Stamp & RawOperation)[]): void;
+  addSettings(operations: readonly (Stamp & RawOperation)[], isAnew: boolean): void;
+  /** Called at the start, and when this tab has missed entries. */
+  readSettings(): Promise<void>;
+  close(): void;
+}
 
 export interface KnownDocuments {
   readonly membership: DocumentId;
@@ -78,7 +84,10 @@ export interface ErasedEntry {
 /** The least time between full reloads while a snapshot's parts arrive by the hundred. */
 export const partsEveryMs = 1_000;
 
-export class SpaceCore {
+export class EngineCore<
+  Device extends EngineDevice = EngineDevice,
+  Rules extends SpaceRules | undefined = SpaceRules | undefined,
+> {
   readonly device: Device;
   readonly tag: SpaceTag;
   readonly identity: () => OwnIdentity;
@@ -91,7 +100,7 @@ export class SpaceCore {
   readonly gate: Gate;
   readonly board: RegisterValues;
   readonly scope = new ReceiptScope();
-  readonly rules: ChannelRules;
+  readonly rules: Rules;
   /** Shows messages before members load. Set only in the space of the page's first channel. */
   readonly preview: SpacePreview | undefined;
   readonly catchUp: CatchUp = new CatchUp(this);
@@ -148,7 +157,7 @@ export class SpaceCore {
   readonly ready: Promise<void>;
 
   /** For a conversation, returns the enclosing space if it is open, which has the names. */
-  outer: (() => SpaceCore | undefined) | undefined;
+  outer: (() => this | undefined) | undefined;
 
   readonly #records: SpaceRecords;
   readonly #members: SpaceMembers;
@@ -158,33 +167,14 @@ export class SpaceCore {
   readonly #files = new UnsentFiles(this);
   #whispers = 0;
 
-  static async open(
+  /** @param secret the signing key in `record`, restored. */
+  constructor(
     device: Device,
     tag: SpaceTag,
     record: SpaceRecord,
     identity: () => OwnIdentity,
-  ): Promise<SpaceCore> {
-    return (await SpaceCore.prepare(device, tag, record, identity))();
-  }
-
-  /** Restores the key, so that the space can be opened later without waiting. */
-  static async prepare(
-    device: Device,
-    tag: SpaceTag,
-    record: SpaceRecord,
-    identity: () => OwnIdentity,
-  ): Promise<() => SpaceCore> {
-    const secret = await device.suite.restoreSigningKey(record.replica.secret);
-    const { publicKey } = record.replica;
-    return () => new SpaceCore(device, tag, record, identity, { publicKey, secret });
-  }
-
-  private constructor(
-    device: Device,
-    tag: SpaceTag,
-    record: SpaceRecord,
-    identity: () => OwnIdentity,
-    pair: SigningPair,
+    secret: SigningPair["secret"],
+    newRules: (core: EngineCore) => Rules,
   ) {
     const { suite } = device;
     this.device = device;
@@ -202,9 +192,9 @@ export class SpaceCore {
     this.sealer = {
       keyring: this.keyring,
       space: tag,
-      replica: replicaIdOf(suite, pair.publicKey),
-      publicKey: pair.publicKey,
-      secret: pair.secret,
+      replica: replicaIdOf(suite, record.replica.publicKey),
+      publicKey: record.replica.publicKey,
+      secret,
     };
     this.preview = device.previewed === tag ? new SpacePreview(this) : undefined;
     this.#members = new SpaceMembers(this);
@@ -217,7 +207,7 @@ export class SpaceCore {
     this.membership.subscribe(() => {
       if (this.#registers.receipts.noteOwn()) this.#registers.changed();
     });
-    this.rules = new ChannelRules(this);
+    this.rules = newRules(this);
     this.#entries = new AppliedEntries(this, this.#members);
     this.#ownLog = new OwnLog(this, () => this.#entries.arrivals.lamport);
     this.record.subscribe(() => updateKeyring(this));
@@ -230,7 +220,7 @@ export class SpaceCore {
     this.isClosed = true;
     // A load that is abandoned also resolves `ready`.
     if (this.preview) this.preview.outline = undefined;
-    this.rules.close();
+    this.rules?.close();
     this.#entries.close();
     this.#ownLog.close();
   }
@@ -483,6 +473,3 @@ export class SpaceCore {
     this.#files.fileMoved(file, way);
   }
 }
-
-/** @public Former names, for programs written against earlier releases. */
-export type { ErasedEntry as HollowEntry };

@@ -1,0 +1,39 @@
+/** The app's state of one space in this tab: the engine's, with the rules of channels and notes. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { EngineCore } from "../core/engine-core.ts";
+import type { OwnIdentity } from "../core/identity.ts";
+import type { SpaceRecord } from "../core/space-records.ts";
+import { ChannelRules } from "./channel-rules.ts";
+import type { Device } from "./device.ts";
+
+/** @public */
+export { deviceTopics } from "../core/space-registers.ts";
+/** @public */
+export {
+  type ErasedEntry as HollowEntry,
+  type KnownDocuments,
+  partsEveryMs,
+} from "../core/engine-core.ts";
+
+export class SpaceCore extends EngineCore<Device, ChannelRules> {
+  static async open(
+    device: Device,
+    tag: SpaceTag,
+    record: SpaceRecord,
+    identity: () => OwnIdentity,
+  ): Promise<SpaceCore> {
+    return (await SpaceCore.prepare(device, tag, record, identity))();
+  }
+
+  /** Restores the key, so that the space can be opened later without waiting. */
+  static async prepare(
+    device: Device,
+    tag: SpaceTag,
+    record: SpaceRecord,
+    identity: () => OwnIdentity,
+  ): Promise<() => SpaceCore> {
+    const secret = await device.suite.restoreSigningKey(record.replica.secret);
+    return () =>
+      new SpaceCore(device, tag, record, identity, secret, (core) => new ChannelRules(core));
+  }
+}
