@@ -11,7 +11,7 @@
  * Invariants:
  * 1. An entry is applied once, and only if it is durably stored, its replica is admitted and its
  *    dependencies are applied (device/store.ts 2 to 4).
- * 2. The published delivery clock never exceeds what is applied.
+ * 2. The published delivery clock never exceeds what has been applied.
  * 3. A deposed leader changes nothing and sends nothing.
  * 4. The entries decrypted ahead of delivery are bounded (device/log-opener.ts 1).
  * 5. The delivery clock does not advance while snapshot parts are pending.
@@ -225,7 +225,7 @@ export class Replica implements ExchangeHost {
   #newOpener(before: LogOpener | undefined): LogOpener {
     const { self, gate, store, tag, keyring, host, onBug } = this.#options;
     const delivery = new Delivery(this.#applied, (entry) =>
-      entry.replica === self ? "through" : gate.passes(entry),
+      entry.replica === self || entry.replica === this.#ownLog ? "through" : gate.passes(entry),
     );
     return new LogOpener(
       {

@@ -30,7 +30,7 @@ export interface Gate {
     /** All entries on the device, applied or not. */
     stored?: number,
   ): void;
-  /** The result may change for an entry that was held back, but never for a delivered one. */
+  /** The result changes with the membership. See snapshot/rewind.ts for delivered entries. */
   passes(
     entry: Pick<OpenedEntry, "replica" | "seq"> & Partial<Pick<OpenedEntry, "plain">>,
   ): Passage;

@@ -245,34 +245,17 @@ export class ProjectingStore extends DeviceLog implements DeviceStore {
     before: AppliedState,
     installation: Installation,
   ): Promise<InstallOutcome> {
-    const { prepare, beginLogs, install, Forked, installedStores } = await loadInstall();
+    const { prepare, restart } = await loadInstall();
     const prepared = prepare(this.#suite, installation);
     if (isMalformed(prepared)) return "refused";
     const { manifest } = installation;
     if (manifest.space !== space)
       throw new Error(`the manifest is for space ${manifest.space}, not ${space}`);
-    const scope = [
-      stores.applied,
-      stores.heads,
-      stores.segments,
-      stores.spares,
-      stores.writers,
-      ...installedStores(this.#ofSnapshots),
-    ];
-    const body = async (tx: Writing): Promise<Application> => {
-      const applied = await appliedOf(tx, space);
-      if (applied.version !== before.version) return "moved";
-      await beginLogs(tx, this.#suite, space, prepared);
-      const installed = await install(this.#ofSnapshots, tx, space, prepared, applied.version + 1);
+    return this.#replacing<"applied">(space, leaderEpoch, before, async (tx, applied) => {
+      const installed = await restart(this.#ofSnapshots, tx, this.#suite, space, applied, prepared);
       tx.put(stores.applied, space, stateForRedelivery(applied, installed));
       return "applied";
-    };
-    try {
-      return await this.#asLeader(leaderEpoch, "strict", scope, body);
-    } catch (error) {
-      if (error instanceof Forked) return "forked";
-      throw error;
-    }
+    });
   }
 
   async takeApart(
@@ -283,25 +266,56 @@ export class ProjectingStore extends DeviceLog implements DeviceStore {
     isOwn: boolean,
     foundation?: Installation,
   ): Promise<SplitOutcome> {
-    const { takeApart, prepare, Forked, installedStores } = await loadInstall();
+    const { takeApart, prepare } = await loadInstall();
     const prepared = foundation && prepare(this.#suite, foundation);
     if (prepared !== undefined && isMalformed(prepared)) return { kind: "stuck" };
+    const outcome = await this.#replacing(space, leaderEpoch, before, (tx, applied) =>
+      takeApart(this.#ofSnapshots, tx, this.#suite, space, applied, split, isOwn, prepared),
+    );
+    if (typeof outcome === "object") return outcome;
+    return { kind: outcome === "forked" ? "stuck" : outcome };
+  }
+
+  async rewind(
+    space: SpaceTag,
+    leaderEpoch: number,
+    before: AppliedState,
+    foundation?: Installation,
+  ): Promise<Application | "stuck"> {
+    const { holdsAll, prepare, restart } = await loadInstall();
+    const prepared = foundation && prepare(this.#suite, foundation);
+    if (prepared !== undefined && isMalformed(prepared)) return "stuck";
+    const outcome = await this.#replacing(space, leaderEpoch, before, async (tx, applied) => {
+      if (prepared === undefined && !(await holdsAll(tx, space))) return "stuck";
+      const restarted = await restart(this.#ofSnapshots, tx, this.#suite, space, applied, prepared);
+      tx.put(stores.applied, space, restarted);
+      return "applied";
+    });
+    return outcome === "forked" ? "stuck" : outcome;
+  }
+
+  /** Runs a transaction that may change the logs, and replace all that `before` had applied. */
+  async #replacing<Outcome>(
+    space: SpaceTag,
+    leaderEpoch: number,
+    before: AppliedState,
+    body: (tx: Writing, applied: AppliedState) => Promise<Outcome>,
+  ): Promise<Outcome | "fenced" | "moved" | "forked"> {
+    const { Forked, installedStores } = await loadInstall();
     const scope = [
       stores.applied,
+      stores.spares,
       stores.writers,
       ...appendingStores,
       ...installedStores(this.#ofSnapshots),
     ];
-    const body = async (tx: Writing): Promise<SplitOutcome> => {
-      const applied = await appliedOf(tx, space);
-      if (applied.version !== before.version) return { kind: "moved" };
-      return takeApart(this.#ofSnapshots, tx, this.#suite, space, applied, split, isOwn, prepared);
-    };
     try {
-      const outcome = await this.#asLeader(leaderEpoch, "strict", scope, body);
-      return outcome === "fenced" ? { kind: "fenced" } : outcome;
+      return await this.#asLeader(leaderEpoch, "strict", scope, async (tx) => {
+        const applied = await appliedOf(tx, space);
+        return applied.version === before.version ? body(tx, applied) : "moved";
+      });
     } catch (error) {
-      if (error instanceof Forked) return { kind: "stuck" };
+      if (error instanceof Forked) return "forked";
       throw error;
     }
   }

@@ -9,8 +9,7 @@
  *    in one transaction that checks the leader's epoch and the state's version.
  * 3. A leader whose epoch is not the newest changes nothing.
  * 4. Entries are applied in causal order. `applied.vector` never goes back, except to a snapshot's
- *    (`install`), or to the start when a log is split (`takeApart`). Later entries are then applied
- *    again.
+ *    (`install`), or to the start (`takeApart`, `rewind`). Later entries are then applied again.
  * 5. Snapshot parts that have not arrived are reported as pending. `fill` stores them with the same
  *    result as if they had been there from the start.
  */
@@ -212,6 +211,17 @@ export interface DeviceStore extends LogStore, RepairableStore {
     isOwn: boolean,
     foundation?: Installation,
   ): Promise<SplitOutcome>;
+
+  /**
+   * Clears all read models with strict durability, so that the logs are applied again, and forgets
+   * what was applied. If logs are pruned, it returns `stuck` unless `foundation` fits them.
+   */
+  rewind?(
+    space: SpaceTag,
+    leaderEpoch: number,
+    before: AppliedState,
+    foundation?: Installation,
+  ): Promise<Application | "stuck">;
 
   /** Stores a snapshot part, or returns `moved` if it is not pending. CRDT states are trusted. */
   fill(

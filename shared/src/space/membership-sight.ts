@@ -68,7 +68,7 @@ const byReplica = (a: SeenLog, b: SeenLog): number => (a.replica < b.replica ? -
 
 /**
  * The log positions that this device applied before it learned that their author was removed or
- * invalidly admitted. Entries are never undone, so it publishes these and everyone applies them.
+ * invalidly admitted. A writer publishes these, and everyone applies them.
  */
 export function unsaidSight(
   { reach, strangers }: Pick<Membership, "reach" | "strangers">,

@@ -117,6 +117,42 @@ const pinned: Record<string, AppOptions> = {
     seed: 412550,
     cryptoMsMax: 5,
   },
+  "undoes on one new reader's device what another wrote too late": {
+    ...withSteps(
+      ["stopRelay", 387, 0],
+      ["createLink", 4372, 0],
+      ["postFile", 9601, 0],
+      ["setRole", 4029, 0],
+      ["setRole", 6056, 0],
+    ),
+    seed: 303130,
+    people: 3,
+    cryptoMsMax: 1,
+  },
+  "undoes a removed member's late message on a reader's device": {
+    ...withSteps(
+      ["setRole", 4633, 3000],
+      ["goOffline", 1484, 3],
+      ["setRole", 3436, 700],
+      ["removeMember", 850, "sync"],
+      ["linkDevice", 7163, 3000],
+      ["post", 6434, 3],
+      ["setAnnouncementOnly", 726, 100],
+    ),
+    seed: 414533,
+    people: 3,
+    cryptoMsMax: 1,
+  },
+  "undoes a new reader's late channel on their other device": {
+    ...withSteps(
+      ["setRole", 5959, 100],
+      ["linkDevice", 1315, 0],
+      ["setRole", 4642, 0],
+      ["createChannel", 6699, 3],
+    ),
+    seed: 414707,
+    diskMsMax: 40,
+  },
   "keeps an owner's topic while another owner opens the channel": {
     ...withSteps(
       ["attachToNote", 3586, 3],

@@ -31,7 +31,7 @@ import { useMayWrite } from "../common/may-write.ts";
 import { useMembers } from "../common/members.ts";
 import { usePhone } from "../../ui/media.ts";
 import { formatNames } from "../../model/text/list-words.ts";
-import { useLate, useObservable } from "../../ui/observable.ts";
+import { useLate, useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import { Menu } from "../../ui/menu.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { Shape } from "../../ui/shape.tsx";
@@ -92,8 +92,9 @@ function ExistingNote({ id }: { readonly id: DocumentId }) {
   const me = useObservable(app.me);
   const row = useObservable(space.notes).find((note) => note.id === id);
   const mayWrite = useMayWrite();
-  // oxlint-disable-next-line react/exhaustive-deps -- who may write from now on edits another document
-  const open = useCallback(() => space.openNote(id), [space, id, mayWrite]);
+  const rewinds = useMaybeObservable(space.rewinds);
+  // oxlint-disable-next-line react/exhaustive-deps -- a new role or a rewind needs a new document
+  const open = useCallback(() => space.openNote(id), [space, id, mayWrite, rewinds]);
   const opening = useOpen(open, close);
   const note = opening.kind === "open" ? opening.value : undefined;
   const isLooking = useObservable(attention);

@@ -204,6 +204,11 @@ export interface Space {
   /** Adds members to a conversation. They can read its full history. */
   admit(members: readonly MemberId[]): Promise<void>;
   openNote(note: DocumentId): Promise<OpenNote>;
+  /**
+   * Grows when a reader's device undoes changes that others ignore. A note that is open keeps them
+   * until it is opened again.
+   */
+  readonly rewinds?: Observable<number>;
   openHistory(note: DocumentId): Promise<NoteHistory>;
   /** Tracks the authorship of the note's current text until it is closed. */
   openAuthors(note: OpenNote): Promise<LiveAuthors>;

@@ -296,6 +296,10 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
     return this.#services.notes.open(note);
   }
 
+  get rewinds(): Observable<number> {
+    return this.#services.notes.rewinds;
+  }
+
   async openHistory(note: DocumentId): Promise<NoteHistory> {
     const { NoteHistory: History } = await import("../history/note-history.ts");
     return History.open({

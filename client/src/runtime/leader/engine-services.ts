@@ -22,6 +22,7 @@ import { DeviceIntroduction } from "../members/coming-in.ts";
 import { FirstDevices } from "../members/further-devices.ts";
 import { LeaderRanks } from "../keys/leader-ranks.ts";
 import { LeaderTerms } from "../keys/leader-terms.ts";
+import { LateEntries } from "../members/late-entries.ts";
 import { SeenEntriesReporter } from "../members/leader-sight.ts";
 import { ConnectionWatch } from "../peers/connection-watch.ts";
 import { LeaderPresence } from "../peers/leader-presence.ts";
@@ -312,6 +313,7 @@ export class EngineServices<
       this.damage,
       this.marks,
       new SeenEntriesReporter(core),
+      new LateEntries(core, this.replica, keeper),
       new LeaderTerms(
         core,
         () =>

@@ -27,11 +27,14 @@ export interface OpenNotesOptions {
 
 interface SharedSession {
   readonly opening: Promise<LiveNote>;
+  readonly rewinds: number;
   live?: LiveNote;
   users: number;
 }
 
 export class OpenNotes {
+  /** See `Space.rewinds`. */
+  readonly rewinds = new Cell(0);
   readonly #renamedAt = new Cell<Readonly<Record<DocumentId, number>>>({});
   readonly #options: OpenNotesOptions;
   readonly #open = new Map<DocumentId, SharedSession>();
@@ -56,6 +59,9 @@ export class OpenNotes {
         if (shared !== undefined) whenOpen(shared, (live) => live.hearCursor(update, from, nonce));
       }),
       link.status.subscribe(() => this.#resendCursors()),
+      core.onAnew.on(() => {
+        if (core.mayOnlyRead) this.rewinds.set(this.rewinds.get() + 1);
+      }),
     ];
   }
 
@@ -102,9 +108,9 @@ export class OpenNotes {
     note: DocumentId,
   ): Promise<{ readonly live: LiveNote; readonly leave: () => Promise<void> }> {
     let shared = this.#open.get(note);
-    if (shared?.live?.isEnded === true) shared = undefined;
-    if (shared === undefined) {
-      shared = { opening: this.#begin(note), users: 0 };
+    const rewinds = this.rewinds.get();
+    if (shared?.rewinds !== rewinds || shared.live?.isEnded === true) {
+      shared = { opening: this.#begin(note), rewinds, users: 0 };
       this.#open.set(note, shared);
     }
     shared.users++;

@@ -60,6 +60,8 @@ export class DocumentSync {
       core.onApplied.on((entries) => {
         if (entries.some((entry) => this.#session.stored.isChangedBy(entry))) void this.read();
       }),
+      // The program's document keeps undone changes, and edits after a promotion may build on them.
+      core.onAnew.on(() => core.mayOnlyRead && void this.#restart()),
       core.onMissed.on(() => void this.read()),
       core.onFilled.on((filled) => filled === id && void this.read()),
       core.record.subscribe(() => {
@@ -143,6 +145,14 @@ export class DocumentSync {
     });
   }
 
+  /** A new session finds what is not stored by comparing the document with its stored copy. */
+  #restart(): Promise<boolean> {
+    this.#session.binding.close();
+    this.#session = this.#newSession();
+    this.#uncommitted.length = 0;
+    return this.read();
+  }
+
   async #read(): Promise<boolean> {
     const { core, link, id, ownSeq } = this.#options;
     const session = this.#session;
@@ -204,7 +214,7 @@ export class DocumentSync {
 
   async #commit(): Promise<void> {
     const { core, ownSeq, inTurn = (write) => write() } = this.#options;
-    const { stored, binding } = this.#session;
+    const { stored } = this.#session;
     if (!stored.hasUncommitted) return;
     try {
       await inTurn(async () => {
@@ -213,11 +223,7 @@ export class DocumentSync {
         this.#uncommitted.splice(0, count);
       });
     } catch (error) {
-      // A new session finds the lost edits by comparing the document with its stored copy.
-      binding.close();
-      this.#session = this.#newSession();
-      this.#uncommitted.length = 0;
-      await this.read();
+      await this.#restart();
       throw canSave(core) ? error : readOnlyError(core);
     }
     ownSeq.set(stored.ownSeq);

@@ -35,6 +35,7 @@ import type { Manifest } from "./manifest.ts";
 import type { MemberOf, Offer } from "./notice.ts";
 import { type SnapshotPolicy, snapshotPolicy } from "./policy.ts";
 import type { RebaseRules } from "./rebase.ts";
+import { rewind } from "./rewind.ts";
 import type { SnapshotStore } from "./shelf.ts";
 import { SnapshotSource } from "./source.ts";
 import type { Rebased } from "./unsent.ts";
@@ -405,12 +406,23 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
     return this.#installer.rebase(offer, manifest, best);
   }
 
-  // After a fork
+  // Applying the logs again
 
   /** Called after a log was split, which may have installed a snapshot (`foundation`). */
   onSplit(): void {
     this.#maintenance.onSplit();
-    if (!this.#foundations.onSplit()) return;
+    if (this.#foundations.onSplit()) this.#onFoundationInstalled();
+  }
+
+  /** Undoes late entries (rewind.ts). False if that is not possible now, or no longer wanted. */
+  async rewind(isWanted: () => boolean): Promise<boolean> {
+    const isFree = (): boolean => this.phase === "settled" && !this.#maintenance.busy;
+    const from = await rewind(this.#options, this.#foundations, () => isFree() && isWanted());
+    if (from === "snapshot") this.#onFoundationInstalled();
+    return from !== undefined;
+  }
+
+  #onFoundationInstalled(): void {
     // The installed snapshot has replaced the published one in the snapshot store.
     this.#maintenance.withdraw();
     this.#pendingParts.begin();

@@ -73,7 +73,7 @@ export class Foundations {
     }
     if (this.#preparing) return undefined;
     this.#preparing = true;
-    this.#prepare(split)
+    this.find((manifest) => this.#excludesBranch(split, manifest), split.replica)
       .then((found) => {
         this.#preparing = false;
         this.#needsFoundation = found === undefined;
@@ -88,27 +88,36 @@ export class Foundations {
     return undefined;
   }
 
-  async #prepare(split: Split): Promise<Installation | undefined> {
+  /**
+   * Loads a suitable snapshot that the stored logs continue, preferably this device's checkpoint.
+   * @param splitting a log that may be shorter here than in the snapshot.
+   */
+  async find(
+    isSuitable: (manifest: Manifest) => boolean | Promise<boolean>,
+    splitting?: ReplicaId,
+  ): Promise<Installation | undefined> {
     const { shelf, keyring, board, gate } = this.#options;
+    const fits = async (manifest: Manifest): Promise<boolean> =>
+      isFoundation(manifest, splitting, [...this.#keeper.heads]) && isSuitable(manifest);
     const row = await shelf.checkpoint();
     const own = row && decodeManifest(keyring.suite, keyring.space, row);
     const taken = await shelf.unconfirmed();
-    if (own !== undefined && !isMalformed(own) && (await this.#hasAllChunks(own))) {
-      const found = await this.#installationFrom(
-        own,
-        split,
-        (await shelf.held())?.root ?? [],
-        taken,
-      );
+    if (
+      own !== undefined &&
+      !isMalformed(own) &&
+      (await this.#hasAllChunks(own)) &&
+      (await fits(own))
+    ) {
+      const found = await this.#installationFrom(own, (await shelf.held())?.root ?? [], taken);
       if (found !== undefined) return found;
     }
     for (const offer of offersOf(board.notices, this.#keeper.memberOf)) {
       if (offer.refusedBy.length > 0) continue;
       const manifest = await this.#source.manifest(offer);
-      if (manifest === undefined || manifest === "void") continue;
+      if (manifest === undefined || manifest === "void" || !(await fits(manifest))) continue;
       const { author, digest, root, witnesses } = offer;
       const unconfirmed = witnesses.length === 0 ? { digest, author } : undefined;
-      const found = await this.#installationFrom(manifest, split, root.chunks, unconfirmed);
+      const found = await this.#installationFrom(manifest, root.chunks, unconfirmed);
       if (found === undefined) continue;
       for (const { replica, branch } of manifest.logs) {
         if (branch !== undefined) gate.know(replica, branch.signer);
@@ -120,12 +129,9 @@ export class Foundations {
 
   async #installationFrom(
     manifest: Manifest,
-    split: Split,
     root: readonly BlobId[],
     unconfirmed: InstalledSnapshot | undefined,
   ): Promise<Installation | undefined> {
-    if (!isFoundation(manifest, split, [...this.#keeper.heads])) return undefined;
-    if (!(await this.#excludesBranch(split, manifest))) return undefined;
     const given = await this.#parts.gather(manifest);
     return given && { manifest, given, appliedAtMs: 0, root, unconfirmed };
   }
@@ -149,11 +155,15 @@ export class Foundations {
 }
 
 /** Whether there is no gap between the manifest and the stored logs. */
-function isFoundation(manifest: Manifest, { replica }: Split, heads: readonly LogHead[]): boolean {
+function isFoundation(
+  manifest: Manifest,
+  splitting: ReplicaId | undefined,
+  heads: readonly LogHead[],
+): boolean {
   const vector = vectorOf(manifest);
   return heads.every((head) => {
     const begins = head.from <= ownFirst(head.branch) ? 0 : head.from - 1;
     const covered = seqOf(vector, head.replica);
-    return covered >= begins && (covered <= head.to || head.replica === replica);
+    return covered >= begins && (covered <= head.to || head.replica === splitting);
   });
 }

@@ -375,24 +375,38 @@ async function splitWithoutProof(
   await forgetNamed(tx, space, replica);
   if (isOwn) await continueInBranch(tx, space, replica, off.branch);
   if (!isApplied) return off;
-  const version = applied.version + 1;
-  if (isWhole) {
-    await begin(projection, tx, space);
-    const nothing: AppliedState = { version, vector: new Map(), frontier: [], lamport: 0 };
-    tx.put(stores.applied, space, stateForRedelivery(applied, nothing, split));
-    return off;
-  }
-  if (foundation === undefined) throw new Error("no snapshot was given to restart from");
-  await beginLogs(tx, suite, space, foundation);
-  const installed = await install(projection, tx, space, foundation, version);
-  tx.put(stores.applied, space, stateForRedelivery(applied, installed, split));
+  const start = isWhole ? undefined : foundation;
+  const restarted = await restart(projection, tx, suite, space, applied, start);
+  tx.put(stores.applied, space, stateForRedelivery(applied, restarted, split));
+  if (isWhole) return off;
   // The installation may have pruned the logs, so read the heads again.
   const [rest, held] = [await readHead(tx, space, replica), await readHead(tx, space, into)];
   return { kind: "split", rest, branch: held ?? off.branch };
 }
 
+/**
+ * Replaces the derived data with that of `foundation`, or with nothing. Returns the state from which
+ * delivery continues. Throws `Forked`.
+ */
+export async function restart(
+  projection: Projection,
+  tx: Writing,
+  suite: VerifyingSuite,
+  space: SpaceTag,
+  applied: AppliedState,
+  foundation: Prepared | undefined,
+): Promise<AppliedState> {
+  const version = applied.version + 1;
+  if (foundation === undefined) {
+    await begin(projection, tx, space);
+    return { version, vector: new Map(), frontier: [], lamport: 0 };
+  }
+  await beginLogs(tx, suite, space, foundation);
+  return install(projection, tx, space, foundation, version);
+}
+
 /** Whether no log is pruned. A branch starts at its own first entry. */
-async function holdsAll(tx: Writing, space: SpaceTag): Promise<boolean> {
+export async function holdsAll(tx: Writing, space: SpaceTag): Promise<boolean> {
   const rows = await tx.range(stores.heads, beginningWith(space));
   return rows.every(({ value }) => {
     const { from, branch } = value as HeadRow;

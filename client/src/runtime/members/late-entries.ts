@@ -1,0 +1,70 @@
+/**
+ * Decides when a reader's device undoes the late entries of removed and demoted members and revoked
+ * devices. It waits first, because a writer who has applied them too is about to make them count
+ * (leader-sight.ts). The device's own entries stay, since they may exist nowhere else.
+ */
+import type { SnapshotCoordinator } from "@skein/shared/device/snapshot/coordinator.ts";
+import { lateEntriesIn } from "@skein/shared/device/snapshot/rewind.ts";
+import type { Dependency } from "@skein/shared/device/store.ts";
+import type { Replica } from "@skein/shared/replica.ts";
+import { sameValue } from "../../platform/observable.ts";
+import { backoffMs, type Timer } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/engine-device.ts";
+import type { EngineCore } from "../core/engine-core.ts";
+
+const waitMs = { first: 10_000, max: 600_000 };
+
+export class LateEntries {
+  readonly #core: EngineCore;
+  readonly #replica: Replica;
+  readonly #snapshots: SnapshotCoordinator;
+  readonly #waiting: Timer;
+  readonly #unsubscribers: readonly (() => void)[];
+  /** If these return, a writer's blocked entry depends on them, and another attempt is futile. */
+  #undone: readonly Dependency[] = [];
+  #failures = 0;
+  #isClosed = false;
+
+  constructor(core: EngineCore, replica: Replica, snapshots: SnapshotCoordinator) {
+    this.#core = core;
+    this.#replica = replica;
+    this.#snapshots = snapshots;
+    this.#waiting = schedulerOf(core.device).timer();
+    this.#unsubscribers = [core.membership, core.vector, core.record].map((source) =>
+      source.subscribe(() => this.#schedule()),
+    );
+    this.#schedule();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#waiting.cancel();
+    for (const unsubscribe of this.#unsubscribers) unsubscribe();
+  }
+
+  #schedule(): void {
+    if (this.#waiting.isSet || this.#toUndo().length === 0) return;
+    this.#waiting.start(backoffMs(waitMs, this.#failures), () => void this.#undo());
+  }
+
+  async #undo(): Promise<void> {
+    const late = this.#toUndo();
+    const isUndone = await this.#snapshots
+      .rewind(() => this.#toUndo().length > 0)
+      .catch((error: unknown) => this.#snapshots.onFailed(error));
+    if (isUndone === true) this.#undone = late;
+    this.#failures = this.#toUndo().length === 0 ? 0 : this.#failures + 1;
+    this.#schedule();
+  }
+
+  #toUndo(): readonly Dependency[] {
+    const core = this.#core;
+    const me = core.membership.get().members.get(core.me);
+    if (this.#isClosed || !core.mayOnlyRead || me?.role !== "reader" || me.hasLeft) return [];
+    return lateEntriesIn(this.#replica.applied, core.gate).filter(
+      (entry) =>
+        ![core.replica, core.log].includes(entry.replica) &&
+        !this.#undone.some((each) => sameValue(each, entry)),
+    );
+  }
+}
