@@ -1,0 +1,39 @@
+import { expect } from "@playwright/test";
+import { untilIdle } from "../support/idle.ts";
+import { arrive, pairUp } from "./harness/people.ts";
+import { test } from "./harness/test.ts";
+
+test("a reader's open note loses the text that was typed after its author's removal", async ({
+  browser,
+  relay,
+}) => {
+  const { ana, ben } = await pairUp(browser, relay);
+  await ben.tab.newNote("Beans");
+  await ben.tab.type("Sow in April");
+  const cleo = await arrive(browser, relay, "Cleo");
+  await cleo.tab.join(await ana.tab.invite({ role: "reader" }));
+  await cleo.tab.openNote("Beans");
+  await untilIdle(ana.tab, ben.tab, cleo.tab);
+
+  const { page } = ana.tab;
+  const switchOffline = async () => {
+    await ana.tab.openOutbox();
+    await page.getByRole("switch", { name: "Work offline" }).press("Space");
+  };
+  await switchOffline();
+  await page.getByRole("button", { name: "Members (3)" }).click();
+  await page.getByRole("button", { name: "Options for Ben" }).click();
+  await page.getByRole("menuitem", { name: "Remove from the space" }).click();
+  await page.getByRole("button", { name: "Remove", exact: true }).click();
+  await expect(page.getByRole("button", { name: "Restore access for Ben" })).toBeVisible();
+  await ben.tab.type(", or never");
+  await expect.poll(() => cleo.tab.lines()).toEqual(["Sow in April, or never"]);
+
+  await switchOffline();
+  await expect(ben.tab.page.getByText(/removed you from “Garden”/)).toBeVisible();
+  await expect.poll(() => cleo.tab.lines()).toEqual(["Sow in April"]);
+  await ana.tab.openNote("Beans");
+  await ana.tab.caretAtEndOf(0);
+  await ana.tab.type(" or May");
+  await expect.poll(() => cleo.tab.lines()).toEqual(["Sow in April or May"]);
+});
