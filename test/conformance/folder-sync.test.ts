@@ -2,6 +2,7 @@ import * as fs from "node:fs";
 import { join } from "node:path";
 import { Disk } from "@skein/client/headless/sync/disk.ts";
 import { draftEdit } from "@skein/client/headless/sync/note-store.ts";
+import { finishUpkeep } from "@skein/client/runtime/core/upkeep.ts";
 import { openSkein } from "@skein/client/sdk/index.ts";
 import { runtimeOf, spaceFacade } from "@skein/client/sdk/space.ts";
 import { expect, it, onTestFinished, vi } from "vitest";
@@ -286,6 +287,46 @@ it("keeps a reader's own edits in the folder", async () => {
   await space.updateNote("A", "theirs");
   expect(await sync()).toEqual(['A.md: This device cannot write in "Workshop".']);
   expect(read("A.md")).toBe("mine");
+});
+
+it("follows a reader's undoing of late notes, and keeps the files that the reader edited", async () => {
+  const { space, joined, live, home, sync, write, read, files } = await syncedFolder("reader");
+  const [{ app }, { core }] = [runtimeOf(space), runtimeOf(joined).space];
+  const poll = <Value>(get: () => Value) => expect.poll(get, { timeout: 30_000 });
+  const laptop = await openSkein({ data: join(home, "laptop"), relayOnly: true });
+  onTestFinished(() => laptop.close());
+  const editor = await laptop.join(await space.invite());
+  await editor.createNote("Early", "early");
+  await deliver(editor, space);
+  await deliver(space, joined);
+  await app.setOffline(true);
+  await poll(() => live.sync.get().network.kind).not.toBe("connected");
+  for (const title of ["Late", "Edited"]) await editor.createNote(title, "late");
+  await deliver(editor, joined);
+  await sync();
+  write("Edited.md", "mine\n");
+  await live.setRole(runtimeOf(editor).space.core.me, "reader");
+  await app.setOffline(false);
+  await deliver(space, joined);
+
+  // The command prints a repeated problem once.
+  const printed = async () => [...new Set(await sync())];
+  // These start while the device has applied nothing.
+  const during = new Promise((done) => {
+    core.onAnew.on(() => done(Promise.all([joined.readNote("Early"), printed()])));
+  });
+  await finishUpkeep(core);
+  expect(await during).toEqual([
+    "early\n",
+    ['Edited.md: This device cannot write in "Workshop".', "trash file: Late.md"],
+  ]);
+  expect(files()).toEqual({ "Early.md": "early\n", "Edited.md": "mine\n" });
+  expect(read(".trash/Late.md")).toBe("late\n");
+
+  await space.setRole(core.me, "editor");
+  await poll(() => core.mayWrite).toBe(true);
+  await sync();
+  expect(await space.readNote("Edited")).toBe("mine\n");
 });
 
 it("carries attachments both ways, but no file that only another member names", async () => {

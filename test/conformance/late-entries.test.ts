@@ -7,6 +7,8 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import * as Y from "yjs";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import { steadyRead } from "@skein/client/runtime/core/steady-reads.ts";
+import { finishUpkeep } from "@skein/client/runtime/core/upkeep.ts";
 import { documentsFacade } from "@skein/client/sdk/documents.ts";
 import { Lifetime } from "@skein/client/sdk/lifetime.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
@@ -179,7 +181,8 @@ it("keeps a new reader's own late changes while it undoes another's", async () =
   expect(textsIn(dev.channel)).toEqual(["Early", "Ben's", "Dev's"]);
 });
 
-it("undoes late changes after a restart, once the disk has room", async () => {
+/** Cleo has just learned that Ben's last message came after his removal. */
+async function withLateMessage() {
   const { ana, ben, cleo } = await garden();
   ana.browser.online.set(false);
   await ana.space.removeMember(ben.space.core.me);
@@ -187,6 +190,27 @@ it("undoes late changes after a restart, once the disk has room", async () => {
   await untilIdle(ben.browser, cleo.browser);
   ana.browser.online.set(true);
   await untilIdle(ana.browser, cleo.browser);
+  return { ana, cleo };
+}
+
+it("undoes late changes before a program closes, but not during a read", async () => {
+  const { space, channel } = (await withLateMessage()).cleo;
+  const { core } = space;
+  const shown = async (afterMs: number) => {
+    await sleep(afterMs);
+    return textsIn(channel);
+  };
+  const before = steadyRead(core, () => shown(2_000));
+  const during = new Promise((done) => {
+    core.onAnew.on(() => done(steadyRead(core, async () => textsIn(channel))));
+  });
+  await finishUpkeep(core);
+  expect(space.rewinds.get()).toBe(1);
+  expect([await before, await during]).toEqual([["Early", "Late"], ["Early"]]);
+});
+
+it("undoes late changes after a restart, once the disk has room", async () => {
+  const { ana, cleo } = await withLateMessage();
   cleo.tab.close();
   const { channel } = await another(cleo);
   await untilIdle(cleo.browser);

@@ -48,18 +48,18 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
   };
   return {
     channels: () =>
-      life.run(async () =>
+      life.read(space, async () =>
         (await channelsOf(app, space)).map(({ id, name, kind }) => ({ id, name, kind })),
       ),
     messages: (channel, { limit = 50, before } = {}) =>
-      life.run(async () =>
+      life.read(space, async () =>
         before === undefined
           ? withChannel(await findChannel(app, space, channel), (open) =>
               newestMessages(open, limit),
             )
           : olderMessages(await findChannel(app, space, channel), before, limit),
       ),
-    thread: (message) => life.run(() => readThread(app, space, message)),
+    thread: (message) => life.read(space, () => readThread(app, space, message)),
     send: (channel, text, { replyTo, files = [], key } = {}) =>
       life.write((signal) =>
         inChannel(channel, async (open, home) => {

@@ -1,6 +1,8 @@
 /** Ties calls and waits to an open device, so that closing settles all of them. */
 import { KvFailure } from "@skein/shared/device/kv.ts";
 import { Cell, type Observable } from "../platform/observable.ts";
+import type { EngineCore } from "../runtime/core/engine-core.ts";
+import { steadyRead } from "../runtime/core/steady-reads.ts";
 import { SkeinError } from "./errors.ts";
 
 /** Closing gives up when no write has finished for this long: the disk has failed. */
@@ -63,6 +65,15 @@ export class Lifetime {
       if (!(error instanceof KvFailure)) throw error;
       throw new SkeinError("storage", error.message, { cause: error });
     }
+  }
+
+  /** Like `run`, for a task that needs the space's whole content. */
+  read<Result>(
+    { core }: { readonly core: EngineCore },
+    task: (signal: AbortSignal) => Promise<Result>,
+    signal?: AbortSignal,
+  ): Promise<Result> {
+    return this.run((ended) => steadyRead(core, () => task(ended)), signal);
   }
 
   /** Like `run`, but in call order, and finished before the device closes. */

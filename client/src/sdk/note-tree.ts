@@ -60,7 +60,7 @@ export function noteTreeFacade(space: LiveSpace, life: Lifetime): Tree {
 
   return {
     trashedNotes: () =>
-      life.run(async () =>
+      life.read(space, async () =>
         (await noteRows(space, true)).map(({ id }) => noteOf(space.tree.get(), id)),
       ),
     renameNote: (note, title) => edit(note, (id) => space.renameNote(id, title)),

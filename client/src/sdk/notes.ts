@@ -52,9 +52,12 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
   const write = <Result>(task: () => Promise<Result>): Promise<Result> =>
     life.write(() => inTurn(space, life, task));
   return {
-    notes: () => life.run(async () => (await rows()).map(({ id }) => noteOf(space.tree.get(), id))),
+    notes: () =>
+      life.read(space, async () => (await rows()).map(({ id }) => noteOf(space.tree.get(), id))),
     readNote: (note) =>
-      life.run(async () => withNote(await find(note), ({ content }) => markdownOf(content))),
+      life.read(space, async () =>
+        withNote(await find(note), ({ content }) => markdownOf(content)),
+      ),
     createNote: (title, markdown = "") =>
       write(async () => {
         checkWritable(space);

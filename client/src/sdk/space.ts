@@ -62,7 +62,7 @@ export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Mem
     subscribe: (options = {}) => subscribe(app, space, life, options),
     changes: (options = {}) => changes(app, space, life, options),
     search: (query, { signal } = {}) =>
-      life.run((ended) => search(app, space, query, ended), signal),
+      life.read(space, (ended) => search(app, space, query, ended), signal),
     requests: () => life.run(async () => [...new Set(space.requests.senders.get())]),
     acceptRequests: (member) =>
       life.run(async () => {

@@ -5,6 +5,7 @@
 import { mkdirSync } from "node:fs";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { steadyRead } from "../../runtime/core/steady-reads.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { commit, type Context, type SyncOptions } from "./context.ts";
 import { keepUnrecorded, recoverWrite } from "./displaced.ts";
@@ -87,13 +88,13 @@ export class FolderSync {
 
   /** Compares everything. @param changed notes to read even if they look unchanged. */
   async syncAll(restores = false, changed: ReadonlySet<DocumentId> = new Set()): Promise<void> {
-    const { disk, git, signal, isDryRun, onChange, onProblem } = this.#context;
+    const { space, disk, git, signal, isDryRun, onChange, onProblem } = this.#context;
     do {
       const reason = await git.check(disk.state.git, this.#adoptsBranch);
       if (reason === undefined && this.#isPaused) onChange("resume", ".");
       this.#isPaused = reason !== undefined;
       if (reason !== undefined) return onProblem(".", `Paused: ${reason}`);
-      await this.#pass(restores, changed);
+      await steadyRead(space.core, () => this.#pass(restores, changed));
     } while (git.hasMoved() && !signal.aborted);
     if (isDryRun || signal.aborted) return;
     await disk.writeState({ root: disk.root, git: git.checkout });
@@ -142,7 +143,7 @@ export class FolderSync {
 
   /** Costs the same in a folder of any size, unless files have appeared, moved or gone. */
   async syncSome(paths: Iterable<string>, notes: Iterable<DocumentId>): Promise<void> {
-    const { records, disk, listing, git } = this.#context;
+    const { space, records, disk, listing, git } = this.#context;
     const isSynced = (path: string | undefined): boolean =>
       path !== undefined && !listing.isIgnored(path);
     const due = new Set([...notes].filter((id) => isSynced(records.get(id)?.path)));
@@ -163,7 +164,12 @@ export class FolderSync {
     // Two replaced files may have swapped names.
     if (!isSimple || replaced > 1 || [...due].some((id) => records.get(id)?.gone))
       return this.syncAll(false, due);
-    await this.#syncTexts([...new Set([...due, ...(await this.#text.rescue())])]);
+    await steadyRead(space.core, async () => {
+      await space.catalog.catchUp();
+      // A note whose creation was undone reads as empty. The next full pass deals with its file.
+      const listed = [...due].filter((id) => space.tree.get().get(id));
+      await this.#syncTexts([...new Set([...listed, ...(await this.#text.rescue())])]);
+    });
     if (git.hasMoved()) await this.syncAll(false, due);
   }
 

@@ -1,5 +1,6 @@
 /** Reads the files on disk and the space's notes, from which `skein sync` plans its steps. */
 import { setTimeout as pause } from "node:timers/promises";
+import { seqOf } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { SkeinError } from "../../sdk/errors.ts";
@@ -33,6 +34,7 @@ export async function observe(context: Context, restores: boolean): Promise<Obse
   const records = context.records.all();
   const located = await listAtRest(context, restores);
   const { listing } = context;
+  const undone = await undoneNotes(context);
   const tree = space.tree.get();
   const notes = new Map<DocumentId, ListedNote>();
   for (const { id, kind, title } of tree.notes.toSorted((a, b) => a.createdMs - b.createdMs)) {
@@ -44,7 +46,7 @@ export async function observe(context: Context, restores: boolean): Promise<Obse
   }
 
   const settled = new Set(
-    [...located].flatMap(([id, path]) => (tree.is("trashed", id) ? [] : [path])),
+    [...located].flatMap(([id, path]) => (tree.is("trashed", id) || undone.has(id) ? [] : [path])),
   );
   const texts = new Map<string, string>();
   const syncedTexts = new Map(records.map(({ path, base }) => [path, base?.text]));
@@ -78,9 +80,26 @@ export async function observe(context: Context, restores: boolean): Promise<Obse
     movedAway,
     trashedUnseen,
     erased,
+    undone,
     isByGit: context.git.hasRewritten,
     restores: restores || !space.core.mayWrite,
   };
+}
+
+/** The synced notes that the space lacks although every entry that counts is applied. */
+async function undoneNotes({ space, records }: Context): Promise<Set<DocumentId>> {
+  const { device, gate, tag } = space.core;
+  const unlisted = (): DocumentId[] =>
+    records.all().flatMap(({ id }) => (space.tree.get().get(id) ? [] : [id]));
+  if (unlisted().length === 0 || (await device.store.isPartial(tag))) return new Set();
+  const vector = space.core.vector.get();
+  const unapplied = (await device.store.heads(tag)).flatMap(({ replica, to }) => {
+    const seq = seqOf(vector, replica) + 1;
+    return seq > to ? [] : [gate.passes({ replica, seq })];
+  });
+  await space.catalog.untilCurrent();
+  const areLate = unapplied.length > 0 && unapplied.every((passage) => passage === "built on");
+  return new Set(areLate && vector === space.core.vector.get() ? unlisted() : []);
 }
 
 /** Lists the files, waiting until missing ones have stayed away and no more are disappearing. */

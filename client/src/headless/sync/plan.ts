@@ -38,6 +38,8 @@ export interface Observed {
   /** Notes in the trash because they moved to another space. They are never restored. */
   readonly movedAway: ReadonlySet<DocumentId>;
   readonly erased: ReadonlySet<DocumentId>;
+  /** Notes that were created after their author's removal or demotion, and have gone again. */
+  readonly undone?: ReadonlySet<DocumentId>;
   /** Git may be what removed the missing files. */
   readonly isByGit: boolean;
   /** Write missing files again instead of trashing their notes. */
@@ -132,11 +134,14 @@ export function plan(observed: Observed): Step[] {
 function decide(
   record: NoteRecord,
   file: string | undefined,
-  { notes, texts, edited, erased, movedAway, trashedUnseen, restores, isByGit }: Observed,
+  { notes, texts, edited, erased, undone, movedAway, trashedUnseen, restores, isByGit }: Observed,
 ): Exclude<Step["kind"], "create note"> | undefined {
   const { id, path, place, base, gone, unsent } = record;
   const note = notes.get(id);
   if (erased.has(id)) return file === undefined ? "forget" : "trash file";
+  // An edited file stays, and then counts as a new one.
+  if (undone?.has(id))
+    return file && base && !gone && texts.get(file) === base.text ? "trash file" : "forget";
   // The note's creation was interrupted, or the list of notes is still arriving.
   if (note === undefined) return base === undefined ? "forget" : undefined;
   if (note.isTrashed) {

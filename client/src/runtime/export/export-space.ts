@@ -54,6 +54,7 @@ export {
   ExportRefused,
 } from "../api/transfer.ts";
 import { withPlainMentions } from "../../model/export/plain-mentions.ts";
+import { steadyRead } from "../core/steady-reads.ts";
 import { rosterOf } from "../messages/member-roster.ts";
 
 /** With a full disk or a read-only folder, this device's newest entries may never be applied. */
@@ -63,6 +64,14 @@ export async function exportSpace(
   space: OpenSpace,
   target: ExportTarget,
   options: ExportOptions = {},
+): Promise<Exported> {
+  return steadyRead(space.core, () => exportNow(space, target, options));
+}
+
+async function exportNow(
+  space: OpenSpace,
+  target: ExportTarget,
+  options: ExportOptions,
 ): Promise<Exported> {
   const { core, catalog } = space;
   await core.ready;

@@ -11,8 +11,13 @@ import { sameValue } from "../../platform/observable.ts";
 import { backoffMs, type Timer } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 import type { EngineCore } from "../core/engine-core.ts";
+import { betweenReads } from "../core/steady-reads.ts";
+import { addUpkeep } from "../core/upkeep.ts";
 
 const waitMs = { first: 10_000, max: 600_000 };
+const replayPollMs = 20;
+/** A replay that a full disk has stopped must not block reads for ever. */
+const replayMsMax = 120_000;
 
 export class LateEntries {
   readonly #core: EngineCore;
@@ -30,9 +35,13 @@ export class LateEntries {
     this.#replica = replica;
     this.#snapshots = snapshots;
     this.#waiting = schedulerOf(core.device).timer();
-    this.#unsubscribers = [core.membership, core.vector, core.record].map((source) =>
-      source.subscribe(() => this.#schedule()),
-    );
+    this.#unsubscribers = [
+      ...[core.membership, core.vector, core.record].map((source) =>
+        source.subscribe(() => this.#schedule()),
+      ),
+      // A short-lived program would never reach the end of the wait.
+      addUpkeep(core, () => this.#undo()),
+    ];
     this.#schedule();
   }
 
@@ -48,11 +57,19 @@ export class LateEntries {
   }
 
   async #undo(): Promise<void> {
+    if (this.#toUndo().length > 0) await betweenReads(this.#core, () => this.#rewind());
+  }
+
+  async #rewind(): Promise<void> {
     const late = this.#toUndo();
     const isUndone = await this.#snapshots
       .rewind(() => this.#toUndo().length > 0)
       .catch((error: unknown) => this.#snapshots.onFailed(error));
-    if (isUndone === true) this.#undone = late;
+    if (isUndone === true) {
+      this.#undone = late;
+      const isOver = (): boolean => this.#isClosed || this.#replica.isAtRest;
+      await schedulerOf(this.#core.device).poll(replayPollMs, isOver, replayMsMax);
+    }
     this.#failures = this.#toUndo().length === 0 ? 0 : this.#failures + 1;
     this.#schedule();
   }
