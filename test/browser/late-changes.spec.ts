@@ -1,5 +1,6 @@
 import { expect } from "@playwright/test";
 import { untilIdle } from "../support/idle.ts";
+import { openTab } from "./harness/device.ts";
 import { arrive, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
@@ -28,6 +29,10 @@ test("a reader's open note loses the text that was typed after its author's remo
   await expect(page.getByRole("button", { name: "Restore access for Ben" })).toBeVisible();
   await ben.tab.type(", or never");
   await expect.poll(() => cleo.tab.lines()).toEqual(["Sow in April, or never"]);
+  await ben.tab.newNote("Weeds");
+  const lateNote = await openTab(cleo.context, ben.tab.page.url());
+  await ben.tab.newChannel("weeds");
+  await expect(lateNote.page.getByRole("link", { name: "weeds", exact: true })).toBeVisible();
 
   await switchOffline();
   await expect(ben.tab.page.getByText(/removed you from “Garden”/)).toBeVisible();
@@ -36,4 +41,14 @@ test("a reader's open note loses the text that was typed after its author's remo
   await ana.tab.caretAtEndOf(0);
   await ana.tab.type(" or May");
   await expect.poll(() => cleo.tab.lines()).toEqual(["Sow in April or May"]);
+
+  // Not even an owner can write where nobody would find it.
+  const noNote = "This note is no longer available";
+  await expect(lateNote.page.getByText(noNote)).toBeVisible();
+  await page.goto(lateNote.page.url());
+  await expect(page.getByText(noNote)).toBeVisible();
+  await expect(ana.tab.editor).toHaveAttribute("contenteditable", "false");
+  await page.goto(ben.tab.page.url());
+  await expect(page.getByText("This channel is no longer available")).toBeVisible();
+  await expect(ana.tab.composer).toHaveCount(0);
 });

@@ -36,6 +36,7 @@ import {
   type WritingKind,
 } from "../common/writing.ts";
 import { useBlocked, useMayPost } from "../common/moderating.tsx";
+import { useIsUnlisted } from "../common/unlisted.ts";
 import { useParts } from "../common/use-parts.ts";
 import { derived } from "../../platform/observable.ts";
 import { type ChannelPart, openTimeline } from "../../runtime/api/conversations.ts";
@@ -55,6 +56,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
   const members = useShown(space.members, ({ length }) => length);
   const row = channels.find((channel) => channel.id === id);
   const name = row?.name;
+  const isUnlisted = useIsUnlisted(space.channels, id);
   const conversation = useObservable(space.conversation);
   const parts = useParts(id);
   const open = useCallback(() => openTimeline(parts).then(restorePosition), [parts]);
@@ -187,7 +189,12 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
           <RefusedChanges key={id} channel={row} />
         </Meanwhile>
       )}
-      {openChannel && (
+      {isUnlisted && (
+        <p className="channel-readers">
+          {t("This channel is no longer available, or has not arrived yet.")}
+        </p>
+      )}
+      {!isUnlisted && openChannel && (
         <Conversation
           parts={last.parts}
           channel={openChannel}

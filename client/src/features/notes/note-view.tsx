@@ -43,6 +43,7 @@ import { publishingStatus, trashedMessage } from "./publish-words.ts";
 import { authorsShownIn, inReadingView, setReadingView } from "./reading.ts";
 import { Title, unsavedTitle } from "./note-title.tsx";
 import { useHasLinkEnded, useIsGuestSpace } from "../common/is-guest-space.ts";
+import { useIsUnlisted } from "../common/unlisted.ts";
 import { setTrashed, trashWithUndo } from "./trash-note.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import "./note-view.css";
@@ -409,7 +410,9 @@ function Opened({ note, row, me }: OpenedProps) {
   const isJustRead = useObservable(inReadingView).has(note.id);
   // A member who shared the note by guest link edits the original, which overwrites this copy.
   const isHost = isGuest && space.within !== undefined;
-  const readOnly = isHost || newer || hasUnknownContent || trashed || !mayWrite || isJustRead;
+  const isUnlisted = useIsUnlisted(space.notes, note.id);
+  const readOnly =
+    isUnlisted || isHost || newer || hasUnknownContent || trashed || !mayWrite || isJustRead;
   const onStranger = useCallback(() => setHasUnknownContent(true), []);
   const onReady = useCallback((focus: () => void) => {
     focusText.current = focus;
@@ -430,6 +433,11 @@ function Opened({ note, row, me }: OpenedProps) {
             </Button>
           )}
         </div>
+      )}
+      {isUnlisted && (
+        <p className="note-news">
+          {t("This note is no longer available, or has not arrived yet.")}
+        </p>
       )}
       {(newer || hasUnknownContent) && (
         <p className="note-news">
