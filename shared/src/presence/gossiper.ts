@@ -111,6 +111,11 @@ export class Gossiper {
     if (own !== undefined) this.#sendOwnRumour(own);
   }
 
+  /** Checks now whether a present replica still responds. */
+  probe(replica: ReplicaId, now: number): void {
+    if (this.presence.isHere(replica)) this.#do(this.#prober.ask(replica, now), now);
+  }
+
   /** Called when no peer is reachable. */
   cutOff(now: number): void {
     this.presence.cutOff(now);
@@ -258,8 +263,7 @@ export class Gossiper {
 
   #exchangeHeartbeats(now: number): void {
     const late = this.#heartbeats.incoming.takeDue(now);
-    if (late !== undefined && this.presence.isHere(late))
-      this.#do(this.#prober.ask(late, now), now);
+    if (late !== undefined) this.probe(late, now);
     const to = this.#heartbeats.outgoing.takeDue(now);
     if (to !== undefined) this.#send(to, { kind: "gossip", gossip: this.#emptyGossip() });
   }

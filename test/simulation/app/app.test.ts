@@ -153,6 +153,26 @@ const pinned: Record<string, AppOptions> = {
     seed: 414707,
     diskMsMax: 40,
   },
+  "closes a revoked guest link without waiting for its host's lost device": {
+    ...withSteps(
+      ["revokeDevice", 2616, 0],
+      ["goOffline", 9702, 0],
+      ["postFile", 8841, 20],
+      ["openTab", 96, "sync"],
+      ["setAnnouncementOnly", 4092, "sync"],
+      ["setRole", 5317, 0],
+      ["revokeLink", 6567, 100],
+      ["visit", 5536, "sync"],
+      ["pinMessage", 3128, 20],
+      ["pasteFile", 7281, 3000],
+      ["createLink", 4783, 20],
+      ["setAnnouncementOnly", 3256, "sync"],
+      ["recoverFromWords", 8786, "sync"],
+    ),
+    seed: 700161,
+    diskMsMax: 40,
+    cryptoMsMax: 5,
+  },
   "keeps an owner's topic while another owner opens the channel": {
     ...withSteps(
       ["attachToNote", 3586, 3],

@@ -2,6 +2,7 @@
  * Runs a task that copies between two notes in different spaces, whenever either changes. Only one
  * of the user's devices runs it, and only while in sync.
  */
+import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
 import { SharingRefused } from "../api/note-sharing.ts";
 import { supports } from "../core/features.ts";
@@ -13,6 +14,8 @@ import { schedulerOf } from "../core/engine-device.ts";
 /** Batches typing, and lets the presence of the user's other devices arrive. */
 const runAfterMs = 400;
 const retryMs = { first: 2_000, max: 300_000 };
+/** Presence can take minutes to notice that an idle device has vanished, unless it is probed. */
+const probeAfterMs = 5_000;
 
 interface JobOptions {
   readonly status: Observable<LeaderStatus>;
@@ -20,7 +23,7 @@ interface JobOptions {
   readonly target: NoteSpace;
   /** Subscribes to the task's inputs. Returns the unsubscribe functions. */
   readonly watch: (onChange: () => void) => readonly (() => void)[];
-  /** Whether this device runs the task even if `isElected` picks another. */
+  /** Whether this device runs the task even if others precede it. */
   readonly isClaimed?: () => boolean;
   /**
    * Resolves with true when done, false to retry with backoff, or "poll" to run again after the
@@ -41,14 +44,17 @@ export function startCopyJob({
   const { device } = target.core;
   const subject = `copying notes ${target.tag}`;
   const scheduler = schedulerOf(device);
-  const retry = scheduler.timer();
+  const [retry, probe] = [scheduler.timer(), scheduler.timer()];
   let [isDue, isStopped, failures] = [true, false, 0];
   const mayRun = (): boolean =>
     isDue &&
     !isStopped &&
     (neverCatchesUp(source) || isCurrent(status.get(), source)) &&
     isCurrent(status.get(), target) &&
-    (isClaimed?.() === true || isElected(status.get(), target));
+    (isClaimed?.() === true || preceding(status.get(), target).length === 0);
+  const probeOthers = (): void => {
+    for (const other of preceding(status.get(), target)) target.core.onReliedOn.emit(other);
+  };
   const runIfDue = async (): Promise<void> => {
     if (!mayRun()) return;
     isDue = false;
@@ -68,11 +74,13 @@ export function startCopyJob({
   function onChange(): void {
     isDue = true;
     task.request();
+    if (!probe.isSet) probe.start(probeAfterMs, probeOthers);
   }
   const stops = [...watch(onChange), status.subscribe(() => mayRun() && task.request())];
-  task.request();
+  onChange();
   return () => {
     isStopped = true;
+    probe.cancel();
     retry.cancel();
     for (const stop of stops) stop();
   };
@@ -87,14 +95,16 @@ const isCurrent = ({ spaces }: LeaderStatus, { tag }: NoteSpace): boolean =>
 
 /**
  * If two devices merged the same edit, it would be inserted twice. So only the user's online device
- * with the lowest replica id merges.
+ * with the lowest replica id merges. Returns those with a lower id than this one.
  */
-function isElected({ spaces }: LeaderStatus, { core, tag }: NoteSpace): boolean {
+function preceding({ spaces }: LeaderStatus, { core, tag }: NoteSpace): ReplicaId[] {
   const present = spaces.get(tag)?.presence.filter(({ presence }) => presence !== "offline") ?? [];
-  return !(core.membership.get().members.get(core.me)?.replicas ?? []).some(
-    (own) =>
-      own.replica < core.replica &&
-      present.some(({ replica }) => replica === own.replica) &&
-      supports(core, own, "audiences"),
-  );
+  return (core.membership.get().members.get(core.me)?.replicas ?? [])
+    .filter(
+      (own) =>
+        own.replica < core.replica &&
+        present.some(({ replica }) => replica === own.replica) &&
+        supports(core, own, "audiences"),
+    )
+    .map(({ replica }) => replica);
 }

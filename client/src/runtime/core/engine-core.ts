@@ -133,7 +133,9 @@ export class EngineCore<
   readonly onApplied = new Events<readonly ReadyEntry[]>();
   /** Fires when this tab starts to wait for entries to be applied. */
   readonly onAwaited = new Events<void>();
-  /** Fires when entries are reapplied from an earlier state, because a forked log was split. */
+  /** Fires in the leader tab when it leaves work to a device that seems to be present. */
+  readonly onReliedOn = new Events<ReplicaId>();
+  /** Fires when entries are reapplied from an earlier state, after a fork or to undo late ones. */
   readonly onAnew = new Events<void>();
   /** Fires when this tab missed news of applied entries. Listeners must reload their rows. */
   readonly onMissed = new Events<void>();

@@ -134,6 +134,10 @@ export class LeaderPresence {
     this.#cleanups = [
       membership.subscribe(() => this.#retryUnknownSenders()),
       this.#sharesLocation.subscribe(() => this.#update()),
+      options.core.onReliedOn.on((other) => {
+        this.#gossiper.probe(other, this.#now());
+        this.#update();
+      }),
     ];
   }
 
