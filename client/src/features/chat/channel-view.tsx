@@ -190,9 +190,9 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
         </Meanwhile>
       )}
       {isUnlisted && (
-        <p className="channel-readers">
+        <div className="channel-archived">
           {t("This channel is no longer available, or has not arrived yet.")}
-        </p>
+        </div>
       )}
       {!isUnlisted && openChannel && (
         <Conversation
