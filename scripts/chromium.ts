@@ -8,7 +8,7 @@ import { delimiter, join } from "node:path";
 import type { BrowserType } from "playwright";
 
 /** No sandbox, because tests run as root in containers, and no background network traffic. */
-export const chromiumArgs: readonly string[] = [
+const chromiumArgs: readonly string[] = [
   "--no-sandbox",
   "--disable-gpu",
   "--disable-quic",

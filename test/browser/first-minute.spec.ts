@@ -3,18 +3,15 @@ import { createServer } from "node:http";
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { expect, type Page } from "@playwright/test";
-import { chromiumArgs, headlessLaunchOptions } from "../../scripts/chromium.ts";
 import { DeviceTab, openTab } from "./harness/device.ts";
+import { headlessShell } from "./harness/launch.ts";
 import { arrive } from "./harness/people.ts";
 import { freePort } from "../support/free-port.ts";
 import { test } from "./harness/test.ts";
 
 const insecureHost = "skein.test";
 test.use({
-  launchOptions: {
-    ...headlessLaunchOptions(),
-    args: [...chromiumArgs, `--host-resolver-rules=MAP ${insecureHost} 127.0.0.1`],
-  },
+  launchOptions: headlessShell(`--host-resolver-rules=MAP ${insecureHost} 127.0.0.1`),
 });
 
 test("links that are damaged, foreign, revoked, expired or used up explain themselves and stay", async ({

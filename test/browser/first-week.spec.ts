@@ -1,15 +1,15 @@
 /** A new member's first week on a phone. With SKEIN_SCREENSHOTS=1 it also saves each checked screen. */
 import { expect, type Page } from "@playwright/test";
-import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
 import { faultsOf } from "./harness/accessibility.ts";
 import { keepToRelays, openTab } from "./harness/device.ts";
 import { chooseFor } from "./harness/group-chat.ts";
+import { fullBrowser } from "./harness/launch.ts";
 import { arrive, keepsApp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 // The headless shell always denies notifications.
-test.use({ launchOptions: chromiumLaunchOptions(), actionTimeout: 40_000 });
+test.use({ launchOptions: fullBrowser(), actionTimeout: 40_000 });
 
 async function check(page: Page, screen: string) {
   const isUnderDialog = await page.getByRole("dialog").first().isVisible();

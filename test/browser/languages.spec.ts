@@ -1,8 +1,8 @@
 /** Interface languages, input methods and right-to-left text. */
 import { type Browser, expect } from "@playwright/test";
-import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
 import { keepToRelays, openTab } from "./harness/device.ts";
 import { labelsOf } from "./harness/labels.ts";
+import { fullBrowser } from "./harness/launch.ts";
 import { attentionOf, notificationsOf } from "./harness/notifications.ts";
 import { arrive, keepsApp, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
@@ -72,7 +72,7 @@ async function openDevice(
 
 // The headless shell has no notifications.
 const testInFullBrowser = test.extend({
-  launchOptions: [chromiumLaunchOptions(), { scope: "worker" }],
+  launchOptions: [fullBrowser(), { scope: "worker" }],
 });
 
 testInFullBrowser(

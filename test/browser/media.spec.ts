@@ -1,13 +1,12 @@
 import { readFileSync } from "node:fs";
 import { expect } from "@playwright/test";
-import { headlessLaunchOptions } from "../../scripts/chromium.ts";
 import { openTab } from "./harness/device.ts";
+import { headlessShell } from "./harness/launch.ts";
 import { arrive, keepsApp, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
-const launch = headlessLaunchOptions();
 const fakeDevices = ["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream"];
-test.use({ launchOptions: { ...launch, args: [...launch.args, ...fakeDevices] } });
+test.use({ launchOptions: headlessShell(...fakeDevices) });
 
 test("a voice message recorded offline on a phone plays and seeks on another device", async ({
   browser,

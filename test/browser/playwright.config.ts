@@ -4,9 +4,11 @@
  */
 import { join } from "node:path";
 import { defineConfig } from "@playwright/test";
-import { headlessLaunchOptions } from "../../scripts/chromium.ts";
+import { scheduleAsBatch } from "../../scripts/batch-scheduling.ts";
+import { headlessShell } from "./harness/launch.ts";
 
-const launch = headlessLaunchOptions();
+scheduleAsBatch();
+
 const build = join(import.meta.dirname, "../../build");
 
 /** What takes longest begins first, so that all workers end together. */
@@ -45,8 +47,7 @@ export default defineConfig({
     // It keeps the whole app for starts without a network, which costs a third of most tests. Those that
     // need it say so.
     serviceWorkers: "block",
-    // Each test is a browser of its own, and seldom lives long enough for WebAssembly to be compiled twice.
-    launchOptions: { ...launch, args: [...launch.args, "--js-flags=--liftoff-only"] },
+    launchOptions: headlessShell(),
     // Recording doubles what a test costs the processor; SKEIN_TRACE=on tells more of a failure.
     trace: process.env["SKEIN_TRACE"] === "on" ? "retain-on-failure" : "off",
     screenshot: "only-on-failure",

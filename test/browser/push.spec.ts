@@ -3,9 +3,9 @@
  * browser's `PushManager` is replaced, so that it never subscribes with its vendor.
  */
 import { type Browser, type BrowserContextOptions, expect } from "@playwright/test";
-import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
 import { PushService } from "../support/push-service.ts";
 import { openTab } from "./harness/device.ts";
+import { fullBrowser } from "./harness/launch.ts";
 import { keepsApp, pairUp } from "./harness/people.ts";
 import { pushWorker, subscribeToPush, subscribingTo, untilPublished } from "./harness/push.ts";
 import { RelayProcess } from "./harness/relay-process.ts";
@@ -14,7 +14,7 @@ import { atSecondRelay, hasFleetPrograms, startTwoRelays } from "./harness/two-r
 import { chooseInMemberMenu } from "./harness/menus.ts";
 
 // The headless shell has no notifications.
-test.use({ launchOptions: chromiumLaunchOptions() });
+test.use({ launchOptions: fullBrowser() });
 test.skip(({ browserName }) => browserName !== "chromium", "pushes are delivered through CDP");
 
 async function setUp(

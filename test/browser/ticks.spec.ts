@@ -1,14 +1,14 @@
 /** How far each word has come, and who has read it: shown at its true moment. */
 import { expect } from "@playwright/test";
-import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
 import type { DeviceTab } from "./harness/device.ts";
+import { fullBrowser } from "./harness/launch.ts";
 import { attentionOf, clickNotification, notificationsOf } from "./harness/notifications.ts";
 import { alsoOn, arrive, keepsApp, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 import { atSecondRelay, hasFleetPrograms, startTwoRelays } from "./harness/two-relays.ts";
 
 // Without a window around them no page ever lies behind another, nor may it notify.
-test.use({ launchOptions: chromiumLaunchOptions() });
+test.use({ launchOptions: fullBrowser() });
 
 /** Half as long again as it takes until something in view counts as read. */
 const unreadForMs = 1_500;

@@ -9,7 +9,6 @@ import { DatabaseSync } from "node:sqlite";
 import { mock } from "node:test";
 import { type Browser, expect } from "@playwright/test";
 import manifest from "../../package.json" with { type: "json" };
-import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
 import { UserCommand } from "../support/command.ts";
 import { untilIdle } from "../support/idle.ts";
 import { findProgram } from "../support/local-server.ts";
@@ -33,6 +32,7 @@ import {
 import { query, type Store } from "../upgrade/query.ts";
 import { frequentSweeps, prune } from "../upgrade/snapshots.ts";
 import { type DeviceTab, keepToRelays, openTab } from "./harness/device.ts";
+import { fullBrowser } from "./harness/launch.ts";
 import { press, protectWords, readWords, recoverWith, revokeOther } from "./harness/own-devices.ts";
 import { pushWorker, subscribingTo } from "./harness/push.ts";
 import { test } from "./harness/test.ts";
@@ -257,7 +257,7 @@ for (const release of releases) {
       using service = await PushService.start();
       await serveStore("sqlite", { SKEIN_PUSH_SERVICES: service.origin });
       // The headless shell has no notifications.
-      await using browser = await playwright.chromium.launch(chromiumLaunchOptions());
+      await using browser = await playwright.chromium.launch(fullBrowser());
       const ben = await browser.newContext({
         serviceWorkers: "allow",
         permissions: ["notifications"],

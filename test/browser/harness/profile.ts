@@ -3,8 +3,8 @@ import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type BrowserContext, chromium } from "@playwright/test";
-import { headlessLaunchOptions } from "../../../scripts/chromium.ts";
 import { DeviceTab, keepToRelays } from "./device.ts";
+import { headlessShell } from "./launch.ts";
 
 /** A browser with a folder of its own on disk, which can be killed and started again. */
 export class Profile {
@@ -21,7 +21,7 @@ export class Profile {
 
   async open(address: string): Promise<DeviceTab> {
     this.context = await chromium.launchPersistentContext(join(this.folder, "profile"), {
-      ...headlessLaunchOptions(),
+      ...headlessShell(),
       headless: true,
       serviceWorkers: "allow",
       // A browser that is killed leaves its temporary files: here they go with the profile.

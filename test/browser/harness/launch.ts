@@ -1,0 +1,53 @@
+/** Launch options that make Chromium cheaper for short tests. Benchmarks must not use them. */
+import {
+  chromiumLaunchOptions,
+  headlessLaunchOptions,
+  type LaunchOptions,
+} from "../../../scripts/chromium.ts";
+
+/** Every device compiles the app anew, and seldom lives long enough for optimisation to pay off. */
+const v8Flags = [
+  "--liftoff-only",
+  "--wasm-lazy-validation",
+  "--invocation-count-for-maglev=5000",
+  "--invocation-count-for-turbofan=30000",
+];
+
+/** Each window would load two hidden pages for its address bar, which takes seconds. */
+const addressBarFeatures = ["WebUIOmniboxPopup", "WebUIOmniboxAimPopup"];
+
+/** Chromium reads only the last `--disable-features`, so ours has to repeat Playwright's. */
+const disabledByPlaywright = [
+  "AimEnabled",
+  "AutoDeElevate",
+  "AvoidCorsURLLoaderRestartOnRedirect",
+  "AvoidUnnecessaryBeforeUnloadCheckSync",
+  "BlockOriginHeaderModificationOnRedirect",
+  "DestroyProfileOnBrowserClose",
+  "DialMediaRouteProvider",
+  "GlobalMediaControls",
+  "HttpsUpgrades",
+  "LensOverlay",
+  "MediaRouter",
+  "msEdgeUpdateLaunchServicesPreferredVersion",
+  "msForceBrowserSignIn",
+  "NetworkTimeServiceQuerying",
+  "OptimizationHints",
+  "PaintHolding",
+  "ThirdPartyStoragePartitioning",
+  "Translate",
+];
+
+export function headlessShell(...args: string[]): LaunchOptions {
+  return withArgs(headlessLaunchOptions(), args);
+}
+
+/** For notifications and push, which the headless shell lacks. */
+export function fullBrowser(): LaunchOptions {
+  const disabled = [...disabledByPlaywright, ...addressBarFeatures];
+  return withArgs(chromiumLaunchOptions(), [`--disable-features=${disabled.join(",")}`]);
+}
+
+function withArgs(options: LaunchOptions, args: readonly string[]): LaunchOptions {
+  return { ...options, args: [...options.args, `--js-flags=${v8Flags.join(" ")}`, ...args] };
+}
