@@ -7,8 +7,8 @@ import { createRequire } from "node:module";
 import { delimiter, join } from "node:path";
 import type { BrowserType } from "playwright";
 
-/** No sandbox, because tests run as root in containers, and no background network traffic. */
-const chromiumArgs: readonly string[] = [
+/** @public No sandbox, because tests run as root in containers, and no background network traffic. */
+export const chromiumArgs: readonly string[] = [
   "--no-sandbox",
   "--disable-gpu",
   "--disable-quic",
