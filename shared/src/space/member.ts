@@ -4,6 +4,12 @@ import type { MemberId, ReplicaId } from "../id/id.ts";
 import type { MembershipEvent } from "./membership-events.ts";
 import type { Member, Membership } from "./membership.ts";
 
+/**
+ * Stands for a conversation's member whom this device does not know from the enclosing space. It is
+ * not translated, because names reach exports. It never replaces the name that a mention has.
+ */
+export const unknownName = "Somebody";
+
 /** The name that one device has published. `number` is its version. */
 export interface Profile {
   readonly number: number;

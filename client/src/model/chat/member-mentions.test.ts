@@ -22,6 +22,11 @@ const show = (stored: string, all: RosterMember[]) =>
 const alerts = (stored: string, all: RosterMember[]) =>
   all.map(alerted(show(stored, all), new Roster(all).names));
 
+it("keeps the written name where the member's name is unknown", () => {
+  const stored = bind("Hello @Ana", people("Ana"));
+  expect(show(stored, people("Somebody")).text).toBe("Hello @Ana");
+});
+
 it("follows a rename, except in code and links, and does not pass to the name's next holder", () => {
   const stored = bind("**@ben**, `@Ben` [@Ben](https://example.org) @Ben", people("Ben"));
   const later = people("`B*", "Ben");

@@ -10,6 +10,7 @@ import {
 } from "@skein/shared/chat/mention-trailer.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
+import { unknownName } from "@skein/shared/space/member.ts";
 import { isForwarded } from "./forwarded.ts";
 import { isMentionOf, everybody, namesAfterAt, slotName } from "./inlines.ts";
 import { mentionsIn } from "./markdown.ts";
@@ -62,7 +63,7 @@ export function inProse<R extends Range>(text: string, ranges: readonly R[]): re
 
 /** Keeps the author's capitals unless the name has changed. */
 const currentName = (written: string, members: readonly Named[]): string =>
-  members.some(({ name }) => name.toLowerCase() === written.toLowerCase())
+  members.some(({ name }) => name === unknownName || name.toLowerCase() === written.toLowerCase())
     ? written
     : members[0]?.name || written;
 

@@ -2,6 +2,7 @@
  * In a note, a mention is the text `@Name` under a link to `member:<id>:<Name>`. Older versions and other editors
  * keep the mark, and export the text alone.
  */
+import { unknownName } from "@skein/shared/space/member.ts";
 
 export interface NoteMention {
   readonly member: string;
@@ -24,5 +25,6 @@ export function mentionOf(href: unknown, text: string): NoteMention | undefined 
 
 /** The text to show in place of a mention, or undefined if its own text is current. */
 export function renamedMention(text: string, name: string | undefined): string | undefined {
+  if (name === unknownName) return undefined;
   return name && `@${name}`.toLowerCase() !== text.toLowerCase() ? `@${name}` : undefined;
 }

@@ -2,7 +2,7 @@
 import type { Gate } from "@skein/shared/device/gate.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Roster } from "@skein/shared/receipt/receipt.ts";
-import { displayName } from "@skein/shared/space/member.ts";
+import { displayName, unknownName } from "@skein/shared/space/member.ts";
 import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { Events } from "../../platform/observable.ts";
@@ -139,9 +139,8 @@ export class SpaceMembers {
     if (member === this.#core.me) return this.#core.identity().name;
     // Use the name from the enclosing space. Otherwise a member could impersonate someone who is
     // not in the conversation.
-    // Untranslated: names reach exports and the matching of mentions.
     if (this.#core.outer !== undefined && !hostsGuests(this.#core))
-      return this.#core.outer()?.nameOf(member) || "Somebody";
+      return this.#core.outer()?.nameOf(member) || unknownName;
     const outlined = this.#core.preview?.outline?.names.get(member);
     if (outlined !== undefined) return outlined;
     const known = this.#core.membership.get().members.get(member);
