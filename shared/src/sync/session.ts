@@ -335,10 +335,15 @@ export class Session implements RunSource, Suspect {
     return !this.#received.isEmpty;
   }
 
-  /** Whether both sides are known to have the same entries. */
+  /**
+   * Whether both sides are known to have the same entries. A reader may hold more of other devices'
+   * logs than its relay, because it can never send them.
+   */
   get equal(): boolean {
     if (this.#state !== "following") return false;
+    const cannotForward = this.withRelay && this.mode === "read";
     for (const [replica, head] of this.#owner.holdings.logs) {
+      if (cannotForward && !this.#owner.isOwn(replica)) continue;
       if (this.#theirTo(replica) !== head.to) return false;
     }
     for (const [replica, cursor] of this.#cursors.entries) {
