@@ -208,6 +208,24 @@ const pinned: Record<string, AppOptions> = {
     seed: 801003,
     diskMsMax: 5,
   },
+  "does not type in a new note that opens after its author became a reader": {
+    ...withSteps(
+      ["closePoll", 2301, 20],
+      ["setRole", 1076, 0],
+      ["type", 8244, 0],
+      ["vote", 4097, 0],
+      ["type", 5012, 20],
+      ["closeTab", 7146, "sync"],
+      ["createNote", 6154, 100],
+      ["pinMessage", 7853, 700],
+      ["startDirect", 7318, 20],
+      ["startDirect", 7203, 3000],
+      ["restoreNote", 8365, 100],
+      ["vote", 3695, 3],
+    ),
+    seed: 803780,
+    diskMsMax: 40,
+  },
   "keeps an owner's topic while another owner opens the channel": {
     ...withSteps(
       ["attachToNote", 3586, 3],

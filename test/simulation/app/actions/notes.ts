@@ -5,7 +5,7 @@ import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { type Audience, type Line, type Link, Note } from "../model/model.ts";
 import { counts } from "../model/rules.ts";
 import { changeContent, isSent } from "../screen.ts";
-import type { Feature, Turn } from "../turn.ts";
+import { type Feature, Skipped, type Turn } from "../turn.ts";
 import type { Attachment } from "./chat.ts";
 
 export const pickAudience = (turn: Turn): Audience =>
@@ -54,6 +54,11 @@ export async function type(turn: Turn, note: Note, typing: Typing = {}): Promise
   const open = await turn
     .space(audience)
     .openNote(link ? guestNoteId(audience.tag) : note.place.note);
+  // After a demotion the editor is read-only, and its document is a copy that is never saved.
+  if (link === undefined && turn.space(audience).myRole.get() === "reader") {
+    await open.close();
+    throw new Skipped("The note is read-only.");
+  }
   const token = turn.sim.token("line");
   const blocks = [new Element("paragraph", {}, [new Text([{ text: token, marks: {} }])])];
   if (attachment !== undefined) {
