@@ -11,7 +11,7 @@ import type {
   RequestKind,
 } from "../core/leader-requests.ts";
 import type { SpaceTokens } from "../core/space-tokens.ts";
-import { hasOutdatedKeys, newKeysWait } from "../keys/outdated-keys.ts";
+import { isChangingKeys, newKeysWait } from "../keys/outdated-keys.ts";
 import type { LeaderNetwork } from "./leader-network.ts";
 import type { LedSpaces } from "./led-spaces.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
@@ -66,7 +66,7 @@ async function askRelay(
   // A change of keys replaces the session. Storing or revoking an invite twice is harmless.
   while (answer.kind === "refused" && answer.code === codes.unavailable) {
     const state = network.transport.stateOf(space);
-    const isReturning = state.kind.startsWith("connect") || hasOutdatedKeys(state);
+    const isReturning = state.kind.startsWith("connect") || isChangingKeys(state);
     if (!isReturning || device.env.clock.now() >= untilMs) break;
     if (!(await schedulerOf(device).sleep(newKeysWait.pollMs))) break;
     answer = await network.transport.request(space, request);
