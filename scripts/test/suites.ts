@@ -1,7 +1,9 @@
 /** The test suites, in the order in which they run. */
+import { globSync } from "node:fs";
+import { root } from "../workspace.ts";
 import { check, playwright, type Runner, types, vitest } from "./runners.ts";
 import type { ToolName } from "./tools.ts";
-import { quickVirtualTests } from "./virtual-tests.ts";
+import { quickVirtualTests, virtualTests } from "./virtual-tests.ts";
 
 export interface Suite {
   readonly name: string;
@@ -19,6 +21,26 @@ export interface Suite {
   readonly run: Runner;
 }
 
+/** The command, the frames, and files that take about a second. */
+const quickRealTimeTests: readonly string[] = globSync(
+  [
+    "blobs-aside",
+    "command",
+    "frames",
+    "keys-at-relays",
+    "limits-table",
+    "link",
+    "real-work-guard",
+    "relay-{abuse,admission,app-origins,new-spaces,restored,sweeping,whispers}",
+    "replica",
+    "toy-suite",
+    "two-leaders",
+    "vectors-*",
+    "yjs-patches",
+  ].map((name) => `test/conformance/${name}.test.ts`),
+  { cwd: root },
+).filter((path) => !virtualTests.includes(path));
+
 export const suites: readonly Suite[] = [
   { name: "types", quick: "all", limitMinutes: 12, run: types },
   { name: "lint", quick: "all", limitMinutes: 12, run: check("oxlint") },
@@ -34,14 +56,7 @@ export const suites: readonly Suite[] = [
   { name: "house", quick: "all", limitMinutes: 18, beside: "conformance", run: vitest(["house"]) },
   {
     name: "conformance",
-    quick: [
-      "command",
-      "frames",
-      "replica",
-      "vectors-crypto",
-      "vectors-pinned",
-      "vectors-protocol",
-    ].map((name) => `test/conformance/${name}.test.ts`),
+    quick: quickRealTimeTests,
     limitMinutes: 36,
     run: vitest(["conformance"], 5),
   },
