@@ -11,6 +11,11 @@ const unneeded: Readonly<Record<string, RegExp>> = {
   // Its WebAssembly comes in eleven copies.
   [automerge]: /^dist\/(cjs|iife|automerge\.wasm)$|_output\/(bundler|workerd|web\/.*\.wasm)$/,
   "@aws-sdk": /^dist-(es|types)$/,
+  // Algorithms that Skein does not use.
+  "@noble/ciphers": /^(src$|ff1|salsa|webcrypto)/,
+  "@noble/curves":
+    /^(src$|bls|bn254|ed448|misc|nist|secp|webcrypto|abstract\/(bls|der|poseidon|tower|weierstrass))/,
+  "@noble/hashes": /^(src$|blake[13]|eskdf|scrypt|sha3)/,
   // Only CommonJS modules load it.
   "@opentelemetry/api": /\.mjs$/,
   "@photostructure/sqlite": /^(src|scripts|binding\.gyp)$/,
