@@ -46,7 +46,11 @@ const openSpaceOf = ({ page }: DeviceTab): string => new URL(page.url()).hash.sp
 async function toggleOffline({ page, syncPill }: DeviceTab): Promise<void> {
   await syncPill.click();
   await page.getByRole("switch", { name: "Work offline" }).press("Space");
-  await syncPill.click();
+  // The pill cannot close the panel, because it disappears when a guest learns that the link ended.
+  await page
+    .getByRole("complementary")
+    .getByRole("button", { name: /^Close/ })
+    .click();
 }
 
 const paste = (tab: DeviceTab, text: string): Promise<void> =>
