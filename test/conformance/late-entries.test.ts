@@ -190,7 +190,7 @@ async function withLateMessage() {
   await untilIdle(ben.browser, cleo.browser);
   ana.browser.online.set(true);
   await untilIdle(ana.browser, cleo.browser);
-  return { ana, cleo };
+  return { ana, ben, cleo };
 }
 
 it("undoes late changes before a program closes, but not during a read", async () => {
@@ -207,6 +207,14 @@ it("undoes late changes before a program closes, but not during a read", async (
   await finishUpkeep(core);
   expect(space.rewinds.get()).toBe(1);
   expect([await before, await during]).toEqual([["Early", "Late"], ["Early"]]);
+});
+
+it("undoes a blocked member's late message, and keeps the block", async () => {
+  const { ana, ben, cleo } = await withLateMessage();
+  await (await cleo.space.moderation()).setBlocked(ben.space.core.me, true);
+  await settle(ana, cleo);
+  expect(cleo.space.core.vector.get()).toEqual(ana.space.core.vector.get());
+  expect([...cleo.space.blocked.get().keys()]).toEqual([ben.space.core.me]);
 });
 
 it("undoes late changes after a restart, once the disk has room", async () => {

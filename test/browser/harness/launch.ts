@@ -5,7 +5,7 @@ import {
   type LaunchOptions,
 } from "../../../scripts/chromium.ts";
 
-/** Every device compiles the app anew, and seldom lives long enough for optimisation to pay off. */
+/** Every device compiles the app again, and rarely runs long enough to gain from optimisation. */
 const v8Flags = [
   "--liftoff-only",
   "--wasm-lazy-validation",
