@@ -25,6 +25,7 @@ export class Session {
   /** How far the relay holds each log. Complete once `#hasCompared` is set. */
   readonly #remote = new Map<string, number>();
   #hasCompared = false;
+  #hasSentHeads = false;
   #sentSeq = 0;
 
   constructor(replica: Replica, number: number, send: Send) {
@@ -79,16 +80,21 @@ export class Session {
 
   #onDigest(input: Reader): void {
     input.varint(); // Space
-    const logs = this.#nonEmptyLogs();
+    this.#hasSentHeads = false;
     if (input.take(16).equals(this.#digest())) {
-      for (const log of logs) this.#remote.set(hex(log.id), log.items.length);
+      for (const log of this.#nonEmptyLogs()) this.#remote.set(hex(log.id), log.items.length);
       this.#hasCompared = true;
     } else {
-      const rows = logs.map((log) =>
-        concat(log.id, varint(1), varint(log.items.length), log.lastHash),
-      );
-      this.#send(Frame.heads, this.#number, zeros(16), list(rows));
+      this.#sendHeads();
     }
+  }
+
+  #sendHeads(): void {
+    const rows = this.#nonEmptyLogs().map((log) =>
+      concat(log.id, varint(1), varint(log.items.length), log.lastHash),
+    );
+    this.#send(Frame.heads, this.#number, zeros(16), list(rows));
+    this.#hasSentHeads = true;
   }
 
   #onHeads(input: Reader): void {
@@ -102,6 +108,7 @@ export class Session {
       this.#remote.set(id, to);
     });
     this.#hasCompared = rows.length < MAX_ROWS;
+    if (!this.#hasSentHeads) this.#sendHeads();
   }
 
   #onAlias(input: Reader): void {
