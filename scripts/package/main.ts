@@ -3,15 +3,14 @@
  * the places that layout.ts gives. Node cannot run the TypeScript itself, because it does not strip
  * types inside node_modules.
  */
-import { execFileSync } from "node:child_process";
-import { cpSync, existsSync, globSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, existsSync, globSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import manifest from "../../package.json" with { type: "json" };
-import { hashFiles, isCurrent, root, toolPath, writeStamp } from "../workspace.ts";
+import { hashFiles, isCurrent, root, writeStamp } from "../workspace.ts";
 import { bundleBrowser } from "./browser.ts";
-import { compile, dist, packagesUsedBy, rewritePaths, write, writeAliases } from "./compile.ts";
+import { compile, dist, packagesUsedBy, write, writeAliases } from "./compile.ts";
+import { writeDeclarations } from "./declarations.ts";
 import { copyDependencies } from "./dependencies.ts";
-import { compiledPath } from "./layout.ts";
 
 const sources = ["{client,server,shared}/src/**/*.{ts,tsx,css,json}", "scripts/{cli,node20}/*.ts"];
 /** Code that runs in Node. What only the views import is already in the built app. */
@@ -69,29 +68,4 @@ async function build(): Promise<void> {
 /** The relay restores the largest assets from their compressed copies. */
 function isShipped(path: string): boolean {
   return !/assets[\\/].*\.(json|wasm|html)$/.test(path) || !existsSync(`${path}.gz`);
-}
-
-function writeDeclarations(entries: readonly string[]): void {
-  const compilerOptions = {
-    noEmit: false,
-    noCheck: true,
-    declaration: true,
-    emitDeclarationOnly: true,
-    rootDir: "..",
-    outDir: ".",
-  };
-  const files = entries.filter((file) => !file.startsWith("scripts/")).map((file) => `../${file}`);
-  write(
-    "tsconfig.json",
-    JSON.stringify({ extends: "../tsconfig.json", compilerOptions, files, include: [] }),
-  );
-  execFileSync(process.execPath, [toolPath("tsc"), "-p", dist], { stdio: ["ignore", 2, 2] });
-  rmSync(join(dist, "tsconfig.json"));
-  for (const file of globSync("**/*.d.ts", { cwd: dist })) {
-    const stem = file.replaceAll("\\", "/").replace(/\.d\.ts$/, "");
-    const source = existsSync(join(root, `${stem}.ts`)) ? `${stem}.ts` : `${stem}.tsx`;
-    const text = rewritePaths(source, readFileSync(join(dist, file), "utf8"));
-    rmSync(join(dist, file));
-    write(compiledPath(source).replace(/\.js$/, ".d.ts"), text);
-  }
 }

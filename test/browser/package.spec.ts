@@ -268,6 +268,34 @@ for (const version of ["0.2.0", "0.3.0"]) {
   });
 }
 
+test("released paths keep the types that they had in 0.3.0", async () => {
+  const program = `
+    import type { TabRoleOptions } from "skein/client/src/runtime/compose/tab-role.ts";
+    import type { Device, Platform } from "skein/client/src/runtime/core/device.ts";
+    import type { LeaderLink } from "skein/client/src/runtime/core/leader-link.ts";
+    import type { PersonalSettings } from "skein/client/src/runtime/core/settings.ts";
+    import type { SpaceCore } from "skein/client/src/runtime/core/space-core.ts";
+    import type { SpaceTokensOptions } from "skein/client/src/runtime/core/space-tokens.ts";
+    import type { IdleSummary } from "skein/client/src/runtime/conversations/idle-rows.ts";
+    import type { RedisChannels } from "skein/server/src/bus/redis-channels.ts";
+    import type { KeeperOptions } from "skein/shared/src/device/snapshot/keeper.ts";
+    type Shard = NonNullable<ConstructorParameters<typeof RedisChannels>[0]["shard"]>;
+    export const uses = [
+      ({ core }: PersonalSettings): SpaceCore => core,
+      ({ device }: SpaceTokensOptions): Device => device,
+      ({ link }: TabRoleOptions): LeaderLink => link,
+      ({ models }: KeeperOptions): Device["models"] => models,
+      (...[core]: Parameters<Required<Platform>["newCopyCoordinator"]>): SpaceCore => core,
+      (summary: Omit<IdleSummary, "lastAtMs">): IdleSummary => summary,
+      (shard: Omit<Shard, "configuredHosts">): Shard => shard,
+      // @ts-expect-error
+      ({ core }: PersonalSettings) => core.unknown,
+    ];`;
+  writeFileSync(join(folder, "paths.ts"), program);
+  const options = ["--noEmit", "--strict", "--skipLibCheck", "--module", "nodenext"];
+  expect(await run(24, "node", toolPath("tsc"), ...options, "paths.ts").output()).toBe("");
+});
+
 for (const node of [20, 24] as const) {
   test(`Node ${node}: two browsers, a peer and the bot in docs/sdk.md share a space`, async ({
     browser,

@@ -27,7 +27,7 @@ const form = 6;
 export interface IdleSummary
   extends ListedConversation, Pick<SpaceWatch, "replica" | "digests" | "inbox"> {
   /** The time of its last message, or 0. The chat list sorts by it. */
-  readonly lastAtMs: number;
+  readonly lastAtMs?: number;
   /** Including those who have left. */
   readonly members: readonly MemberId[];
   /** The outside state that the summary depends on, serialized by `IdleContext`. */

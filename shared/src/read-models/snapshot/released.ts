@@ -3,12 +3,14 @@
  * Their released paths are aliases of this file (scripts/package/aliases.txt).
  */
 import * as builder from "../../device/snapshot/checkpoint-builder.ts";
+import type * as coordinator from "../../device/snapshot/coordinator.ts";
 import * as installation from "../../device/snapshot/installation.ts";
 import {
   SnapshotMaintenance,
   type SnapshotMaintenanceOptions,
 } from "../../device/snapshot/maintenance.ts";
 import { appProjection } from "../projection.ts";
+import type { ReadModels } from "../read-models.ts";
 import { checkpointRules } from "./checkpoint-rules.ts";
 
 export * from "../../device/snapshot/checkpoint-builder.ts";
@@ -17,7 +19,6 @@ export * from "../../device/snapshot/installation.ts";
 /** @public */
 export {
   type KeeperHost,
-  type KeeperOptions,
   type KeptReplica,
   readOnlySnapshotBlobs as lendingShelf,
 } from "../../device/snapshot/coordinator.ts";
@@ -31,6 +32,11 @@ export type {
 export { withoutErased } from "./checkpoint-rules.ts";
 /** @public */
 export { SnapshotKeeper } from "./keeper.ts";
+
+/** @public */
+export interface KeeperOptions extends coordinator.KeeperOptions {
+  readonly models: ReadModels;
+}
 
 export const advance: typeof builder.advance = (ports, base, target, entriesMax) =>
   builder.advance(ports, base, target, entriesMax, checkpointRules);
