@@ -16,6 +16,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import {
   another,
   arrive,
+  compared,
   eventually,
   inviteFrom,
   joined,
@@ -180,6 +181,22 @@ it("keeps a new reader's own late changes while it undoes another's", async () =
   // Dev's own message depends on Ben's.
   expect(textsIn(dev.channel)).toEqual(["Early", "Ben's", "Dev's"]);
 });
+
+it("deletes a message for everyone if a late deletion has erased it at the relay", async () => {
+  const { ana, ben, cleo, message } = await garden();
+  ana.browser.online.set(false);
+  await ana.space.removeMember(ben.space.core.me);
+  await ben.channel.post("Late");
+  ben.channel.remove(message);
+  await settle(ben, cleo);
+  ana.browser.online.set(true);
+  await settle(ana, cleo);
+  const dev = await join(ana, "Dev", "editor");
+  await settle(ana, cleo, dev);
+  expect([ana, cleo, dev].map(({ channel }) => textsIn(channel))).toEqual([[""], [""], [""]]);
+  const { devices } = await compared(ana.space);
+  expect(devices.map(({ verdict }) => verdict)).toEqual(["same", "same"]);
+}, 600_000);
 
 /** Cleo has just learned that Ben's last message came after his removal. */
 async function withLateMessage() {

@@ -364,6 +364,77 @@ it("returns notes to the trash when a demotion interrupts their deletion", async
   await expectListed([ana, ben], []);
 });
 
+/** Ana is offline and has just ended the write access of Ben, an owner. */
+async function cutOff(ana: Talker, ben: Talker, how: string) {
+  await ana.space.setRole(ben.space.core.me, "owner");
+  await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
+  await idle(ana, ben);
+  await goOffline(ana);
+  if (how === "removed") await ana.space.removeMember(ben.space.core.me);
+  else await ana.space.setRole(ben.space.core.me, "reader");
+}
+
+it.each(["removed", "made a reader"])(
+  "replaces a note that an owner erased while being %s",
+  async (how) => {
+    const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+    await ana.space.setRole(cleo.space.core.me, "reader");
+    const folder = await ben.space.createFolder("Committee");
+    const note = await noteOf(ben, "Contacts", secret, folder);
+    const file = await attach(ben, note);
+    const trashed = await noteOf(ana, "Old", "discarded");
+    await ana.space.trashNote(trashed, true);
+    await cutOff(ana, ben, how);
+    await write(ana, note, "written offline");
+    await ana.space.createNote("Phones", note);
+    await ben.space.createNote("Late");
+    for (const each of [folder, trashed]) await destroy(ben, each);
+    await expectReadable([ben, cleo], [secret, "discarded"], []);
+
+    await ana.tab.app.setOffline(false);
+    await expect.poll(() => ana.space.deletedNotes.get().size, eventually).toBe(2);
+    const dan = await newcomer(world, "Dan", ana);
+    await expectListed([ana, cleo, dan], ["Committee", "Contacts", "Phones"]);
+    for (const person of [ana, cleo, dan]) {
+      expect(await exported(person)).toMatch(/Treasurer 555 0142.*written offline/s);
+      const tree = person.space.tree.get();
+      const { id } = tree.childrenOf(folder)[0]!;
+      expect(tree.childrenOf(id)).toMatchObject([{ title: "Phones" }]);
+      const found = await new NoteFiles(person.space.core, id).find(nameOfObject(file));
+      expect(found).toMatchObject({ object: file });
+    }
+    await expectReadable([ana, cleo, dan], ["discarded"], []);
+    await idle(ana, cleo, dan);
+    const { devices } = await compared(ana.space);
+    const others = devices.filter(({ replica }) => replica !== ben.space.core.replica);
+    expect(others.map(({ verdict }) => verdict)).toEqual(["same", "same"]);
+
+    await ana.space.setRole(ben.space.core.me, "editor");
+    await expectListed([ana, dan], ["Committee", "Contacts", "Late", "Phones"]);
+    await idle(ana, dan);
+    await expectReadable([ana, dan], [secret], [secret]);
+  },
+);
+
+it("ignores a removed owner's late erasures that the relay did not carry out", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const note = await noteOf(ana, "Contacts", secret);
+  const trashed = await noteOf(ana, "Old", "discarded");
+  await ana.space.trashNote(trashed, true);
+  await ana.channel.post("Hello");
+  await cutOff(ana, ben, "removed");
+  const dropBodies = vi.spyOn(relay.store, "dropBodies").mockResolvedValue();
+  for (const each of [note, trashed]) await destroy(ben, each);
+  ben.channel.remove(ben.channel.messages.get()[0]!.key);
+  await new Promise((done) => setTimeout(done, 30_000));
+  expect(dropBodies).toHaveBeenCalled();
+  await ana.tab.app.setOffline(false);
+  await new Promise((done) => setTimeout(done, 30_000));
+  expect(ana.space.deletedNotes.get().size).toBe(0);
+  expect(ana.channel.messages.get()).toMatchObject([{ text: "Hello" }]);
+  await expectListed([ana], ["Contacts", "Old"]);
+});
+
 it("spares a note that entered the folder after the owner was asked", async () => {
   const [ana] = await talking(world, "Ana");
   const folder = await ana.space.createFolder("Committee");

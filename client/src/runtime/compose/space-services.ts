@@ -106,7 +106,7 @@ export class SpaceServices {
     );
     this.documents = this.#register(new LeaderDocuments(core, catalog, readMark));
     this.restrictions = this.#register(new LeaderRestrictions(core, catalog));
-    this.deletion = this.#register(new SpaceDeletion(core, catalog, this.publishing));
+    this.deletion = this.#register(new SpaceDeletion(core, catalog, this.publishing, this.notes));
     this.preferences = new NotePreferences(tag, settings, settingsByKey);
     this.copies = new NoteCopies(catalog, this.notes);
     this.commented = new CommentedNotes(device.suite, catalog.notes);

@@ -3,6 +3,7 @@
  */
 import { entriesWithin } from "@skein/shared/clock/version-vector.ts";
 import type { Exchange } from "@skein/shared/sync/exchange.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
 import type { EngineCore } from "./engine-core.ts";
 import type { LeaderStatus } from "./status.ts";
@@ -20,6 +21,9 @@ const listingMsMax = 5_000;
 export class CatchUp {
   readonly isInSync = new Cell(false);
   readonly isInSyncWithRelay = new Cell(false);
+  /** The connections to relays and peers. Empty in a tab that does not lead. */
+  readonly sessions = (): Iterable<Session> => this.#sessions ?? [];
+  #sessions: Iterable<Session> | undefined;
   /**
    * Counts the entries that exist here or at a connected peer. The leader knows this before its
    * status reports it.
@@ -56,13 +60,14 @@ export class CatchUp {
 
   /** Returns a function to call when this tab no longer leads. */
   lead({ sessions, holdings }: Exchange, equalsRelay?: () => boolean): () => void {
+    this.#sessions = sessions;
     this.#equalsRelay = equalsRelay;
     this.#countAtLeader = () =>
       [...holdings.logs.values()].reduce(
         (sum, { to }) => sum + to,
         Math.max(0, ...Array.from(sessions, ({ missing }) => missing)),
       );
-    return () => (this.#countAtLeader = this.#equalsRelay = undefined);
+    return () => (this.#countAtLeader = this.#equalsRelay = this.#sessions = undefined);
   }
 
   /** `isInSyncWithRelay` without the delay of the status. False in a tab that does not lead. */

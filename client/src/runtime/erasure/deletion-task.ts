@@ -10,6 +10,8 @@ import { schedulerOf } from "../core/engine-device.ts";
 interface TaskOptions {
   /** Defaults to being in sync with any relay or peer. */
   readonly isInSync?: Observable<boolean>;
+  /** Whether there can be work. Defaults to whether any note was deleted. */
+  readonly isDue?: () => boolean;
   /** Other changes that trigger a run. */
   readonly triggers?: readonly Observable<unknown>[];
 }
@@ -22,7 +24,7 @@ export function runDeletionTask(
   core: SpaceCore,
   name: string,
   work: (isClosed: () => boolean) => Promise<boolean>,
-  { isInSync = core.catchUp.isInSync, triggers = [] }: TaskOptions = {},
+  { isInSync = core.catchUp.isInSync, isDue, triggers = [] }: TaskOptions = {},
 ): () => void {
   const { byNote, erased, refused, unfinished } = core.rules.deletions;
   let isBlocked = false;
@@ -38,7 +40,7 @@ export function runDeletionTask(
     return isDone;
   }, name);
   const request = (): void => {
-    if (byNote.get().size + refused.get().length > 0) task.request();
+    if (isDue?.() ?? byNote.get().size + refused.get().length > 0) task.request();
   };
   const resume = (): void => {
     if (isBlocked) task.request();

@@ -45,7 +45,7 @@ export async function repeatRefused(
   return isDone;
 }
 
-async function isGoneAtRelay(
+export async function isGoneAtRelay(
   core: SpaceCore,
   note: DocumentId,
   by: MemberId,

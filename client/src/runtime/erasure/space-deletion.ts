@@ -5,6 +5,7 @@ import type { Space } from "../api/space.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { outdatedDevices } from "../core/features.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
+import type { OpenNotes } from "../notes/open-notes.ts";
 import { runDeletionTask } from "./deletion-task.ts";
 
 const steps = () => import("./owner-steps.ts");
@@ -13,10 +14,15 @@ export class SpaceDeletion {
   readonly isAllowed: Observable<boolean>;
   readonly isDelayed: Observable<boolean>;
   readonly request: Space["deleteNotes"];
-  readonly #start: () => () => void;
-  #stop: (() => void) | undefined;
+  readonly #start: () => (() => void)[];
+  #stops: (() => void)[] = [];
 
-  constructor(core: SpaceCore, catalog: SpaceCatalog, publishing: Publishing) {
+  constructor(
+    core: SpaceCore,
+    catalog: SpaceCatalog,
+    publishing: Publishing,
+    openNotes: OpenNotes,
+  ) {
     this.isAllowed = derived([core.membership, core.record], () => core.rules.deletions.mayDelete);
     this.isDelayed = derived(
       [core.membership, core.registersVersion],
@@ -32,19 +38,32 @@ export class SpaceDeletion {
         refused.flatMap(({ notes }) => notes).filter((note) => !catalog.tree.get().get(note))
           .length,
     );
-    this.#start = () =>
+    this.#start = () => [
       runDeletionTask(
         core,
         "deleting notes",
         async () => (await steps()).completeDeletions(core, catalog, publishing),
         // Only the relay counts: a peer may have missed the same restore as this device.
         { isInSync: core.catchUp.isInSyncWithRelay, triggers: [unlisted] },
-      );
+      ),
+      runDeletionTask(
+        core,
+        "completing late erasures",
+        async () =>
+          (await import("./late-erasures.ts")).completeLateErasures({ core, catalog, openNotes }),
+        {
+          isInSync: core.catchUp.isInSyncWithRelay,
+          isDue: () => core.rules.deletions.mayDelete && core.membership.get().reach.size > 0,
+          // The record changes when the relay accepts new keys. Until then more can be erased.
+          triggers: [core.record],
+        },
+      ),
+    ];
   }
 
   lead(leads: boolean): void {
-    this.#stop?.();
-    this.#stop = leads ? this.#start() : undefined;
+    for (const stop of this.#stops) stop();
+    this.#stops = leads ? this.#start() : [];
   }
 
   close(): void {
