@@ -21,23 +21,27 @@ export interface Suite {
   readonly run: Runner;
 }
 
-/** The command, the frames, and files that take about a second. */
+/** The command, the frames, and files that take about a second or have many fast tests. */
 const quickRealTimeTests: readonly string[] = globSync(
   [
     "blobs-aside",
     "command",
     "frames",
+    "hostile-exchanges",
+    "import-{chat-readers,round-trip,whatsapp-dates}",
     "keys-at-relays",
     "limits-table",
     "link",
     "real-work-guard",
-    "relay-{abuse,admission,app-origins,new-spaces,restored,sweeping,whispers}",
+    "relay-{abuse,admission,app-origins,limits,metrics,new-spaces,restored,sweeping,whispers}",
     "replica",
     "toy-suite",
     "two-leaders",
     "vectors-*",
-    "yjs-patches",
-  ].map((name) => `test/conformance/${name}.test.ts`),
+    "yjs-{limits,patches}",
+  ]
+    .map((name) => `test/conformance/${name}.test.ts`)
+    .concat("test/fuzz/editors/merges.test.ts"),
   { cwd: root },
 ).filter((path) => !virtualTests.includes(path));
 
