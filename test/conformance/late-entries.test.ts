@@ -210,6 +210,21 @@ async function withLateMessage() {
   return { ana, ben, cleo };
 }
 
+it("marks only a removed member's late message as not sent, until access is restored", async () => {
+  const { ana, ben, cleo } = await withLateMessage();
+  const levels = () =>
+    ben.channel.messages.get().map(({ key }) => ben.channel.receipt(key).get().level);
+  await settle(ana, ben, cleo);
+  expect(levels()).toEqual(["delivered", "failed"]);
+  const { reason } = ben.channel.receipt(ben.channel.messages.get()[1]!.key).get();
+  expect(reason).toEqual({ kind: "does not count", isRemoved: true });
+  await ana.space.setRole(ben.space.core.me, "editor");
+  await settle(ana, cleo);
+  ben.tab.close();
+  Object.assign(ben, await another(ben));
+  await expect.poll(levels, eventually).toEqual(["delivered", "delivered"]);
+}, 600_000);
+
 it("undoes late changes before a program closes, but not during a read", async () => {
   const { space, channel } = (await withLateMessage()).cleo;
   const { core } = space;

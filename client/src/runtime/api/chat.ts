@@ -310,8 +310,8 @@ export type SendingFault =
   | { readonly kind: "refused"; readonly code: number; readonly relay: string }
   /** The user became a reader before it was sent. */
   | { readonly kind: "read only" }
-  /** It was sent, but an owner who had not seen it made the user a reader, so others ignore it. */
-  | { readonly kind: "does not count" }
+  /** It was sent, but an owner who had not seen it removed or demoted the user, so others ignore it. */
+  | { readonly kind: "does not count"; readonly isRemoved?: boolean }
   /** Everyone else left the direct conversation without receiving it. */
   | { readonly kind: "no recipient" }
   /** The channel became announcement-only before it arrived. */

@@ -321,7 +321,9 @@ export function faultWords(fault: SendingFault): string {
     );
   }
   if (fault.kind === "does not count") {
-    return t("An owner made you a reader, so others may not see this until you can write again.");
+    return fault.isRemoved
+      ? t("Others may not see changes that you made just before you were removed.")
+      : t("An owner made you a reader, so others may not see this until you can write again.");
   }
   if (fault.code === codes.unknownSpace) {
     return t("{relay} requires a token for new spaces. Enter it to send this.", {

@@ -19,7 +19,7 @@ import { derived, type Observable, sameValue } from "../../platform/observable.t
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { awaitingPush } from "../receipts/awaiting-push.ts";
-import { isCutOff } from "../core/cut-off.ts";
+import { isBeyondCut } from "../core/cut-off.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { isDeserted } from "../receipts/deserted.ts";
 
@@ -50,7 +50,7 @@ export class ChannelReceipts {
     this.#options = options;
     const { core, changed, faults } = options;
     const sharing = core.device.privacy.sharing(core.tag);
-    const known = [core.membership, core.registersVersion, core.sent, core.outgoing];
+    const known = [core.record, core.membership, core.registersVersion, core.sent, core.outgoing];
     this.#sources = [changed, ...known, faults, sharing, awaitingPush(core)];
     this.#progress = derived(this.#sources, () => new Map<ReplicaId, ProgressCache>());
   }
@@ -111,7 +111,7 @@ export class ChannelReceipts {
   #isChanged(message: StoredMessage): boolean {
     const { core, changes } = this.#options;
     return changes(message).some(({ replica: author, seq }) => {
-      if (isCutOff(core, { replica: author, seq })) return true;
+      if (!core.mayWrite && isBeyondCut(core, { replica: author, seq })) return true;
       // Bypass the cache of `core.ledger`, the record of deliveries: this uses the message's
       // recipients, and earlier entries may have more.
       const inquiry = { ...this.#inquiry(message), author, seq };
@@ -156,8 +156,12 @@ export class ChannelReceipts {
       const reason = stored.id.seq >= damagedFrom ? ({ kind: "damaged" } as const) : refused;
       if (reason !== undefined) return { level: "failed", ...counts, reason };
     }
-    if (isCutOff(core, stored.id)) {
-      return { level: "failed", ...counts, reason: { kind: "does not count" } };
+    if (!core.mayWrite && isBeyondCut(core, stored.id)) {
+      const reason = {
+        kind: "does not count",
+        ...(!core.mayOnlyRead && { isRemoved: true }),
+      } as const;
+      return { level: "failed", ...counts, reason };
     }
     if (delivered === 0 && isDeserted(core)) {
       return { level: "failed", ...counts, reason: { kind: "no recipient" } };

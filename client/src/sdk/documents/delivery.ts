@@ -1,5 +1,5 @@
 /** Derives how far this device's changes to a document have got. */
-import { isCutOff } from "../../runtime/core/cut-off.ts";
+import { isBeyondCut } from "../../runtime/core/cut-off.ts";
 import { lastRebase } from "../../runtime/core/rebased.ts";
 import type { EngineCore } from "../../runtime/core/engine-core.ts";
 import { ProviderError } from "../errors.ts";
@@ -23,7 +23,7 @@ export function deliveryOf(core: EngineCore, state: SaveState, ownSeq: number): 
   const { log, ledger } = core;
   // A rebase moves unsent entries to later positions.
   const seq = Math.max(ownSeq, lastRebase(core)?.to ?? 0);
-  if (isCutOff(core, { replica: log, seq })) return "refused";
+  if (!core.mayWrite && isBeyondCut(core, { replica: log, seq })) return "refused";
   for (const replica of core.membership.get().memberByReplica.keys()) {
     const isOther = core.signerOf(replica) !== core.replica;
     if (isOther && ledger.deliveredTo(replica, log) >= seq) return "delivered";
