@@ -1,6 +1,6 @@
 /** The argument rules of the Node SDK's methods. */
 import { isEmoji } from "@skein/shared/chat/amendment.ts";
-import type { MemberSpace, SkeinDevice } from "./types.ts";
+import type { FullSkein, FullSpace } from "./full-types.ts";
 import {
   amount,
   baseDeviceSignatures,
@@ -36,12 +36,12 @@ const message: Rule = (value, name) => {
   return { id: text(id, `${name}.id`), channel: text(channel, `${name}.channel`) };
 };
 
-export const deviceSignatures: Signatures<SkeinDevice> = {
+export const deviceSignatures: Signatures<FullSkein> = {
   ...baseDeviceSignatures,
   credential: { options: wait },
 };
 
-export const spaceSignatures: Signatures<MemberSpace> = {
+export const spaceSignatures: Signatures<FullSpace> = {
   ...baseSpaceSignatures,
   channels: {},
   createChannel: { name: label, options: options({ members: listOf(text) }) },

@@ -9,13 +9,14 @@ import { schedulerOf } from "../runtime/core/engine-device.ts";
 import { hasOutdatedKeys, newKeysWait } from "../runtime/keys/outdated-keys.ts";
 import { linkToPage } from "./page-link.ts";
 import type { BrowserSpace } from "./browser/types.ts";
+import type { FullBrowserSpace } from "./full-types.ts";
 import { unlessOriginRefused } from "./origin-check.ts";
 import type { SdkApp, SdkSpace } from "./runtime-types.ts";
 import { finishUpkeep } from "../runtime/core/upkeep.ts";
 
 const inviteLifeMs = 7 * 86_400_000;
 
-type BaseFacade = Omit<BrowserSpace, "connect">;
+type BaseFacade = Pick<FullBrowserSpace, Exclude<keyof BrowserSpace, "connect">>;
 
 interface SpaceHooks extends MemberHooks {
   /** Replaces the wait of `sync` for the logs with one that includes it. */

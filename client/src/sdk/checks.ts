@@ -2,7 +2,7 @@
 import { nameFault } from "@skein/shared/space/name.ts";
 import { SkeinError } from "./errors.ts";
 import { checkPage } from "./page-link.ts";
-import type { BrowserSkein, BrowserSpace } from "./browser/types.ts";
+import type { FullBrowserSkein, FullBrowserSpace } from "./full-types.ts";
 
 /** Returns the value to use, or throws. */
 export type Rule = (value: unknown, name: string) => unknown;
@@ -75,7 +75,7 @@ export function checkOptions<Options>(given: Options, dataIs = "a folder's path"
   })(given, "options") as Options;
 }
 
-export const baseDeviceSignatures: Signatures<BrowserSkein> = {
+export const baseDeviceSignatures: Signatures<FullBrowserSkein> = {
   spaces: {},
   space: { space: optional(text) },
   createSpace: { name: label, options: options({ token: text, ranked: flag, signal }) },
@@ -83,7 +83,7 @@ export const baseDeviceSignatures: Signatures<BrowserSkein> = {
   close: {},
 };
 
-export const baseSpaceSignatures: Signatures<BrowserSpace> = {
+export const baseSpaceSignatures: Signatures<FullBrowserSpace> = {
   invite: {
     options: options({
       role,

@@ -12,7 +12,7 @@ import type { SdkApp, SdkSpace } from "./runtime-types.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { SpaceRecords } from "../runtime/core/space-records.ts";
 import { joinedBy, UsedLinks } from "../runtime/invites/used-links.ts";
-import type { BrowserSkein, BrowserSpace } from "./browser/types.ts";
+import type { FullBrowserSkein, FullBrowserSpace } from "./full-types.ts";
 import { pick } from "./pick.ts";
 import { finishUpkeep } from "../runtime/core/upkeep.ts";
 
@@ -37,8 +37,8 @@ interface DeviceHost<Space, App, Facade> {
 export async function deviceFacade<
   Space extends SdkSpace,
   App extends SdkApp<Space>,
-  Facade extends BrowserSpace,
->(host: DeviceHost<Space, App, Facade>): Promise<BrowserSkein<Facade>> {
+  Facade extends FullBrowserSpace,
+>(host: DeviceHost<Space, App, Facade>): Promise<FullBrowserSkein<Facade>> {
   const { kv, options, life } = host;
   const { name } = options;
   const links = new UsedLinks(kv);

@@ -1,6 +1,7 @@
 /** The public entry point of the `skein` package (docs/sdk.md). */
 import { openDevice } from "./open.ts";
-import type { SkeinDevice, SkeinOptions } from "./types.ts";
+import type { FullSkein } from "./full-types.ts";
+import type { SkeinOptions } from "./types.ts";
 
 /** @public */
 export {
@@ -9,10 +10,11 @@ export {
   SkeinError,
   type SkeinErrorCode,
 } from "./errors.ts";
+export type * from "./full-types.ts";
 export type * from "./provider-types.ts";
 export type * from "./types.ts";
 
 /** Opens a device folder and starts syncing. One process can hold a folder at a time. */
-export function openSkein(options: SkeinOptions): Promise<SkeinDevice> {
+export function openSkein(options: SkeinOptions): Promise<FullSkein> {
   return openDevice(options);
 }

@@ -6,7 +6,8 @@ import { SkeinError } from "./errors.ts";
 import { Lifetime } from "./lifetime.ts";
 import { machineName } from "./names.ts";
 import { runtimeOf, spaceFacade } from "./space.ts";
-import type { MemberSpace, SkeinDevice, SkeinOptions } from "./types.ts";
+import type { FullSkein, FullSpace } from "./full-types.ts";
+import type { SkeinOptions } from "./types.ts";
 import { deviceSignatures } from "./arguments.ts";
 import { checkOptions, withChecks } from "./checks.ts";
 import { deviceFacade, givenRelay } from "./device-facade.ts";
@@ -17,14 +18,14 @@ import { exportCredential, importCredential } from "./credential.ts";
  * @param isBrief true for a command that exits at once. It only sends, unless the folder was last
  * opened by a program that listens.
  */
-export async function openDevice(unchecked: SkeinOptions, isBrief = false): Promise<SkeinDevice> {
+export async function openDevice(unchecked: SkeinOptions, isBrief = false): Promise<FullSkein> {
   const options = checkOptions(unchecked);
   const relay = givenRelay(options.relay);
   const folder = holdFolder(options.data);
   const device = new NodeDevice(folder, options, isBrief);
   const life = new Lifetime();
   life.catchUpMs = options.catchUpMs ?? life.catchUpMs;
-  const base = await deviceFacade<LiveSpace, LiveApp, MemberSpace>({
+  const base = await deviceFacade<LiveSpace, LiveApp, FullSpace>({
     kv: folder.kv,
     options,
     relay,
@@ -37,7 +38,7 @@ export async function openDevice(unchecked: SkeinOptions, isBrief = false): Prom
     facadeOf: (app, space) => spaceFacade(app, space, life),
     close: () => device.close(),
   });
-  const facade: SkeinDevice = {
+  const facade: FullSkein = {
     ...base,
     credential: ({ signal } = {}) =>
       life.run(async () => {

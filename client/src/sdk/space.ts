@@ -6,7 +6,8 @@ import { SkeinError } from "./errors.ts";
 import type { Lifetime } from "./lifetime.ts";
 import { notesFacade } from "./notes.ts";
 import { subscribe } from "./subscribe.ts";
-import type { MemberSpace, SkeinSpace } from "./types.ts";
+import type { FullSpace } from "./full-types.ts";
+import type { SkeinSpace } from "./types.ts";
 import { unlessUnsendable } from "./unsendable.ts";
 import { amendFacade } from "./amend.ts";
 import { spaceSignatures } from "./arguments.ts";
@@ -34,7 +35,7 @@ export function runtimeOf(facade: SkeinSpace): SpaceRuntime {
   return runtime;
 }
 
-export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): MemberSpace {
+export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): FullSpace {
   const { core } = space;
   const base = baseSpaceFacade(app, space, life, {
     inTurn: (write) => inTurn(space, life, write),
@@ -44,7 +45,7 @@ export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Mem
       await space.catalog.untilCurrent();
     },
   });
-  const content: Omit<MemberSpace, keyof typeof base> = {
+  const content: Omit<FullSpace, keyof typeof base> = {
     ...chatFacade(app, space, life),
     ...notesFacade(space, life),
     ...amendFacade(app, space, life),
@@ -74,5 +75,5 @@ export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Mem
   };
   const facade = Object.assign(base, content);
   runtimes.set(facade, { app, space, life });
-  return withChecks<MemberSpace>(facade, spaceSignatures, (method) => checkJoined(space, method));
+  return withChecks<FullSpace>(facade, spaceSignatures, (method) => checkJoined(space, method));
 }

@@ -7,15 +7,16 @@ import { SkeinError } from "../errors.ts";
 import { Lifetime } from "../lifetime.ts";
 import { openBrowserDevice } from "./device.ts";
 import type { DocumentsApp, DocumentsSpace } from "../../runtime/compose/documents-app.ts";
-import type { BrowserOptions, BrowserSkein, BrowserSpace } from "./types.ts";
+import type { FullBrowserSkein, FullBrowserSpace } from "../full-types.ts";
+import type { BrowserOptions } from "./types.ts";
 
-export async function openInBrowser(unchecked: BrowserOptions): Promise<BrowserSkein> {
+export async function openInBrowser(unchecked: BrowserOptions): Promise<FullBrowserSkein> {
   const options = checkOptions(unchecked, "a name for the database");
   const relay = givenRelay(options.relay);
   checkEnvironment();
   const device = await openBrowserDevice(options);
   const life = new Lifetime();
-  const facade = await deviceFacade<DocumentsSpace, DocumentsApp, BrowserSpace>({
+  const facade = await deviceFacade<DocumentsSpace, DocumentsApp, FullBrowserSpace>({
     ...device,
     options,
     relay,
@@ -27,7 +28,7 @@ export async function openInBrowser(unchecked: BrowserOptions): Promise<BrowserS
   return withChecks(facade, baseDeviceSignatures);
 }
 
-function spaceFacade(app: DocumentsApp, space: DocumentsSpace, life: Lifetime): BrowserSpace {
+function spaceFacade(app: DocumentsApp, space: DocumentsSpace, life: Lifetime): FullBrowserSpace {
   const facade = Object.assign(baseSpaceFacade(app, space, life), documentsFacade(space, life));
   return withChecks(facade, baseSpaceSignatures, (method) => checkJoined(space, method));
 }

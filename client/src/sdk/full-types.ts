@@ -1,0 +1,15 @@
+/** The public types that extend those of 0.4.0, which stay as released for programs that implement them. */
+import type { BrowserSkein, BrowserSpace } from "./browser/types.ts";
+import type { MemberSpace, SkeinDevice } from "./types.ts";
+
+/** What `openSkein` returns in a browser. */
+export interface FullBrowserSkein<Space = FullBrowserSpace> extends BrowserSkein<Space> {}
+
+/** What `openSkein` returns in Node. */
+export interface FullSkein extends FullBrowserSkein<FullSpace>, Pick<SkeinDevice, "credential"> {}
+
+/** A space in Node, which also has chat and notes. */
+export interface FullSpace extends FullBrowserSpace, Omit<MemberSpace, keyof BrowserSpace> {}
+
+/** A space in a browser. */
+export interface FullBrowserSpace extends BrowserSpace {}
