@@ -119,6 +119,11 @@ it("replaces a revoked device's key in time while former owners stay connected",
   expect(await runMembership(2042000050, fault)).toBeUndefined();
 }, 180_000);
 
+it("replaces a revoked device's key when the relay's keys come from a removed owner", async () => {
+  const fault = { ranks: true, steals: true, forges: true };
+  expect(await runMembership(912345069, fault)).toBeUndefined();
+}, 180_000);
+
 it.each([101107, 101221, 101903, 101941, 107791, 109151, 109275, 109471, 109725])(
   "passes seed %i, which has forged times, with and without ranks",
   async (seed) => {

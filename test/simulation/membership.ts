@@ -44,6 +44,10 @@ import { Broken, Device, type Link, nameOf, type Past, type Person } from "./mem
 import { Trust } from "./membership-trust.ts";
 
 const rounds = 8;
+/** A world has settled once nothing has happened for this long. */
+const quietMs = 15_000;
+/** How long owners wait before they replace keys that the log does not announce (docs/protocol/keys.md). */
+const unloggedKeysMs = 30_000;
 /** Its dice are its own, so that what it learns leaves other worlds as they are. */
 export const forgerSeed = 0x5eed;
 
@@ -282,8 +286,18 @@ export class World {
     if (this.fault.steals === true) this.stage.turns = "app";
     await this.settle();
     await this.trust.checkOwners();
+    if (this.fault.steals === true) await this.#awaitUnloggedKeys();
     await this.trust.checkKeys();
     await this.#comeAgain();
+  }
+
+  /** Owners wait for the entry that announces a relay's keys, because it may remove someone. */
+  async #awaitUnloggedKeys(): Promise<void> {
+    const isWaiting = ({ keys, isHere }: Device): boolean =>
+      isHere && keys.isInside && keys.held.seeds.role === "owner" && keys.hasUnloggedKeys;
+    if (!this.honest.some(isWaiting)) return;
+    await this.#pass(unloggedKeysMs - quietMs);
+    await this.settle();
   }
 
   /** Somebody who was removed kept the key of a link, and comes by it as somebody else, who says it was long ago. */
@@ -337,7 +351,7 @@ export class World {
   async settle(): Promise<void> {
     // At a relay one owner's device hears of another's keys before its own turn comes.
     const stepMs = this.fault.onlyAtRelay === true ? 2_000 : 5_000;
-    const quietMin = this.stage.hasKeys ? 15_000 / stepMs : 1;
+    const quietMin = this.stage.hasKeys ? quietMs / stepMs : 1;
     for (let turn = 0, quiet = 0; quiet < quietMin; turn++) {
       // People open the app again who were told that they are not let in.
       for (const { keys } of this.devices)

@@ -139,7 +139,7 @@ export type DeviceKeys = Pick<
   SimKeys,
   | ("allWithin" | "change" | "current" | "hasOthers" | "held" | "isInside")
   | ("examine" | "know" | "leave" | "opens" | "order" | "restart" | "tick" | "visit")
-  | ("keepToRead" | "keepUp" | "wakeAtMs")
+  | ("hasUnloggedKeys" | "keepToRead" | "keepUp" | "wakeAtMs")
 >;
 
 export class SimKeys {
@@ -183,16 +183,27 @@ export class SimKeys {
     stage.hasKeys = true;
   }
 
+  get #epochs(): Epochs {
+    const epochs = new Epochs(this.#stage.suite);
+    for (const said of this.#said) {
+      if (said.kind === membershipKinds.epoch) epochs.take(said, said.payload);
+    }
+    return epochs;
+  }
+
+  /** Whether its newest keys came from the relay, and no entry that it has applied announces them. */
+  get hasUnloggedKeys(): boolean {
+    const newest = this.held.certificates.slice(-1);
+    return untoldEpochs(this.#stage.suite, newest, this.#epochs.all).length > 0;
+  }
+
   /**
    * Whether it was given the newest keys that the log tells of, and nobody holds those who has gone. Of newer ones
    * that came by the relay it cannot know who has them.
    */
   get hasOthers(): boolean {
     const { suite } = this.#stage;
-    const epochs = new Epochs(suite);
-    for (const said of this.#said) {
-      if (said.kind === membershipKinds.epoch) epochs.take(said, said.payload);
-    }
+    const epochs = this.#epochs;
     const { certificates, contentKeys } = this.record.get();
     if (untoldEpochs(suite, certificates, epochs.all).length > 0) return false;
     const { cheats } = this.#stage;
@@ -647,6 +658,7 @@ export class KeyRelay {
 export class NoKeys implements DeviceKeys {
   readonly isInside = true;
   readonly hasOthers = false;
+  readonly hasUnloggedKeys = false;
   readonly current = "";
   readonly wakeAtMs = Number.POSITIVE_INFINITY;
   readonly held: HeldKeys;
