@@ -62,6 +62,7 @@ const pinned: readonly (readonly [number, string, Mix])[] = [
   [948_035_081, "a device between two relays loaded a snapshot it could not pass on", usualMix],
   [208, "a clock lowered for one branch was counted for another", { ...usualMix, copies: 1 }],
   [333, "a second fork of the own log healed a minute later", { ...usualMix, copies: 1 }],
+  [912_346_443, "a former leader received entries that were stored and corrupted", usualMix],
 ];
 
 async function expectGreen(seed: number, mix: Mix = usualMix): Promise<void> {

@@ -60,7 +60,7 @@ type RegisterRow = Omit<StoredRegister, "replica" | "name">;
 /** The stores that an append transaction needs. */
 export const appendingStores = [stores.heads, stores.segments, stores.sessions] as const;
 
-/** Reading or pruning up to corrupted entries rejects with `DamagedEntries`. No log changes. */
+/** Reading, repeating or pruning up to corrupted entries rejects with `DamagedEntries`. No log changes. */
 export class DeviceLog implements LogStore, RepairableStore {
   readonly #kv: Kv;
   readonly #suite: VerifyingSuite;

@@ -133,6 +133,25 @@ describe("damaged entries", () => {
     expect([...a.endings, ...b.endings, ...relay.endings]).toEqual([]);
   });
 
+  it("are repaired when a received run overlaps them after another tab stored more", async () => {
+    const env = newEnv();
+    const [ana, ben] = [await Author.make(), await Author.make()];
+    const [relay, device] = [new TestParty("relay", env), new Device(env)];
+    const [first, second] = [await ana.write(5), await ana.write(5)];
+    await device.store.append(tag, [first, second]);
+    await device.spoil(ana.replica, 1);
+    await ownAppend(relay, first);
+    await ownAppend(relay, await ben.write(3));
+    device.connect(relay);
+    await settle();
+    expect(device.failures).toEqual([]);
+    expect(device.exchange.holdings.to(ana.replica)).toBe(10);
+    // The rest of the rejected batch comes with the next comparison that the relay allows.
+    await wait(env, 5_000, [device, relay]);
+    expect(await device.readAll(ben.replica)).toBe(3);
+    expect(await device.exchange.hashes(ana.replica, 1, 5)).toEqual(first.hashes);
+  });
+
   it("of the own log come back too, and what was written behind them is not lost", async () => {
     const { ana, relay, a } = await ahead();
     await a.spoil(ana.replica, 1);

@@ -633,9 +633,14 @@ export class Exchange implements SessionOwner, IntakeHost {
   onStoreFailed(error: unknown): void {
     this.#publicKeys.clear();
     this.#branches.onStoreFailed();
+    const isDamage = error instanceof DamagedEntries;
     // Notify the host first, while it can still see which sessions lost entries.
-    this.#options.host.onStoreFailed(error);
+    if (!isDamage) this.#options.host.onStoreFailed(error);
     for (const session of this.sessions) session.forgetReceived();
+    if (!isDamage) return;
+    // An append reads old entries only if another tab has stored more than `holdings` says.
+    this.#reloader.reload(signerOf(this.holdings.head(error.replica) ?? error));
+    this.compare();
   }
 
   onIdle(): void {
@@ -643,7 +648,7 @@ export class Exchange implements SessionOwner, IntakeHost {
   }
 
   persist(runs: readonly VerifiedRun[]): Promise<readonly Appended[]> {
-    return this.#options.store.append(runs);
+    return this.#repair.watch(this.#options.store.append(runs));
   }
 
   #forward(
