@@ -41,10 +41,11 @@ const isHandle = (doc: AutomergeHandle): boolean =>
 
 async function loadBinding({ core }: DocumentHost, doc: SharedDocument): Promise<Bind> {
   if (doc instanceof Y.Doc) return (context) => new YjsBinding(doc, context);
-  const [{ AutomergeBinding }] = await Promise.all([
+  const [{ AutomergeBinding, loadLibrary }] = await Promise.all([
     import("./documents/automerge-binding.ts"),
     core.device.platform.loadAutomerge(),
     doc.whenReady(),
   ]);
+  await loadLibrary();
   return (context) => new AutomergeBinding(doc, context);
 }

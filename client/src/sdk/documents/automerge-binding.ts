@@ -1,5 +1,5 @@
 /** Exchanges changes with a program's automerge-repo `DocHandle`. Import it lazily. */
-import * as library from "@automerge/automerge/slim";
+import type * as library from "@automerge/automerge/slim";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { updateFormats } from "@skein/shared/crdt/engine/update-carrier.ts";
 import type { AutomergeHandle } from "../provider-types.ts";
@@ -7,8 +7,17 @@ import type { Binding, BindingContext } from "./binding.ts";
 
 type Doc = library.Doc<unknown>;
 
-// Without this copy, a bundler warns about each function in a project that has no Automerge.
-const Automerge: typeof library = { ...library };
+let Automerge: typeof library;
+
+/** Call this before creating a binding. */
+export async function loadLibrary(): Promise<void> {
+  // Bundlers accept a package that is not installed only if it is imported inside `try`.
+  try {
+    Automerge = await import("@automerge/automerge/slim");
+  } catch (cause) {
+    throw new Error("@automerge/automerge could not be loaded.", { cause });
+  }
+}
 
 export class AutomergeBinding implements Binding {
   readonly format = updateFormats.automerge;
