@@ -3,6 +3,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { checkOrigin, unlessOriginRefused } from "@skein/client/sdk/origin-check.ts";
 import type { RelayOrigin } from "@skein/client/transport/address.ts";
 import { openLog } from "@skein/server/base/log.ts";
+import { parseAppOrigins } from "@skein/server/base/setting-values.ts";
 import { RelayClient, TestSpace } from "../support/relay-client.ts";
 import { type RelayStage, startRelay } from "../support/relay.ts";
 
@@ -50,6 +51,17 @@ it.each([
   expect(await read(app)).toEqual([listed, app, "Origin"]);
   for (const other of [`${app}:8443`, `${app}.test`, app.replace("https", "http"), "null"])
     expect(await read(other)).toEqual([unlisted, null, "Origin"]);
+});
+
+it("admits packaged apps by their exact scheme and host", async () => {
+  const appOrigins = parseAppOrigins("capacitor://localhost, tauri://localhost/") as string[];
+  const { port, ask } = await relay({ appOrigins });
+  for (const origin of ["capacitor://localhost", "tauri://localhost"]) {
+    expect((await ask(origin, "OPTIONS", blob)).headers.get(allowOrigin)).toBe(origin);
+    await (await RelayClient.connect(port, { origin })).close();
+  }
+  for (const origin of ["null", "ionic://localhost", "tauri://other"])
+    await expect(RelayClient.connect(port, { origin })).rejects.toMatchObject({ status: 403 });
 });
 
 it("shows a listed app nothing meant for operators", async () => {

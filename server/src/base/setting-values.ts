@@ -133,31 +133,43 @@ export function parseRedisUrl(text: string): string | InvalidSetting {
 }
 
 export function parseOrigins(text: string): readonly string[] | InvalidSetting {
+  return parseOriginList(text, ({ protocol }) => /^https?:$/.test(protocol));
+}
+
+function parseOriginList(
+  text: string,
+  isAllowed: (url: URL) => boolean,
+): readonly string[] | InvalidSetting {
   const origins: string[] = [];
   for (const part of text.split(",")) {
     const address = part.trim();
     if (address === "") continue;
     const url = URL.parse(address);
-    if (url === null || (url.protocol !== "http:" && url.protocol !== "https:")) {
+    if (url === null || !isAllowed(url)) {
       return new InvalidSetting(
         `contains ${address}, which does not begin with http:// or https://`,
       );
     }
-    if (url.pathname !== "/" || url.search !== "" || url.hash !== "" || url.username !== "") {
+    if (url.pathname.length > 1 || url.search !== "" || url.hash !== "" || url.username !== "") {
       return new InvalidSetting(
         `contains ${address}, but only a scheme, host and port are allowed`,
       );
     }
-    origins.push(url.origin);
+    // For an app's own scheme, `url.origin` is "null", which every sandboxed page sends.
+    origins.push(`${url.protocol}//${url.host}`);
   }
   return origins.length === 0 ? new InvalidSetting("contains no address") : [...new Set(origins)];
 }
+
+/** Packaged apps have their own schemes, as in `capacitor://localhost`. */
+const canServePages = ({ protocol, host }: URL): boolean =>
+  host !== "" && !/^(file|ftp|wss?):$/.test(protocol);
 
 /** Also accepts spaces between origins. `URL` would accept a wildcard, which matches no page. */
 export function parseAppOrigins(text: string): readonly string[] | InvalidSetting {
   return text.includes("*")
     ? new InvalidSetting("contains a wildcard, but each origin must be listed in full")
-    : parseOrigins(text.replaceAll(/[\s;"']+/g, ","));
+    : parseOriginList(text.replaceAll(/[\s;"']+/g, ","), canServePages);
 }
 
 /** Returns the servers in WebRTC's format, `stun:host:port`. */
