@@ -1,10 +1,12 @@
 /** A relay in an `AppWorld`, with its store in memory and without HTTP. */
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
+import { spaceTag } from "@skein/shared/id/id.ts";
 import { parseMemberProof } from "@skein/shared/protocol/member-proof.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Connection, Wire } from "@skein/shared/sync/connection.ts";
 import { MemoryBusHub } from "@skein/server/bus/memory.ts";
 import { Relay } from "@skein/server/sync/relay.ts";
+import { takeChainPage } from "@skein/server/http/chain-pages.ts";
 import { inviteReports } from "@skein/server/http/reports.ts";
 import { admitSpace, type Applicant } from "@skein/server/http/space-admission.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
@@ -110,6 +112,16 @@ export class RelayHost {
   async fetch(address: string, init: RequestInit): Promise<Response> {
     if (this.#relay === undefined) throw new TypeError("Failed to fetch");
     if (address.endsWith("/spaces")) return this.#takeSpace(init);
+    const known = /\/spaces\/(\w+)\/certificates$/.exec(address)?.[1];
+    if (known !== undefined) {
+      const options = { suite: relaySuite(), store: this.store };
+      const refusal = await takeChainPage(
+        options,
+        spaceTag(fromHex(known)),
+        init.body as Uint8Array,
+      );
+      return new Response(null, { status: refusal?.status ?? 204 });
+    }
     if (address.endsWith("/connection"))
       return Response.json({ problem: null, relays: this.otherRelays });
     const asked = new URL(address).searchParams.get("codes")?.split(",");

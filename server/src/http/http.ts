@@ -5,6 +5,7 @@
  */
 import type { IncomingMessage, Server, ServerOptions, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
+import { spaceTag } from "@skein/shared/id/id.ts";
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
 import {
   answerJson,
@@ -173,6 +174,8 @@ class Routes {
     }
     const path = url.split("?", 1)[0] ?? "";
     if (path === "/spaces") return this.#options.newSpaces.answer(request, response);
+    const known = /^\/spaces\/([0-9a-f]{32})\/certificates$/.exec(path)?.[1];
+    if (known) return this.#options.newSpaces.answer(request, response, spaceTag(fromHex(known)));
     if (path.startsWith("/blobs/")) return this.#options.blobs.answer(request, response);
     if (path === "/push" || path.startsWith("/push/")) {
       const { push } = this.#options;

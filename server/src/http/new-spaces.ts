@@ -1,9 +1,11 @@
 /**
  * `POST /spaces`: a private relay accepts a new space from a client that shows the operator's
  * token, or proves membership of a space created with it. Anyone with its keys can then sync it.
+ * `POST /spaces/<tag>/certificates` completes the chain of a known space, under the same limits.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { buffer } from "node:stream/consumers";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { accessCertificateBytes } from "@skein/shared/protocol/access.ts";
 import { admittedChainMax, parseMemberProof } from "@skein/shared/protocol/member-proof.ts";
 import { answerText, refuseBody, refuseMethod, setRetryAfter } from "../net/answers.ts";
@@ -16,7 +18,13 @@ import type { NewRate } from "../limits/rate.ts";
 import { isBlockedError } from "../store/registry.ts";
 import { isSameToken } from "../base/token.ts";
 import type { VisitorOf } from "../net/visitor.ts";
-import { type AdmissionOptions, admitSpace, type Applicant } from "./space-admission.ts";
+import { takeChainPage } from "./chain-pages.ts";
+import {
+  type AdmissionOptions,
+  type AdmissionRefusal,
+  admitSpace,
+  type Applicant,
+} from "./space-admission.ts";
 
 export interface NewSpacesOptions extends AdmissionOptions {
   /** Undefined on a public relay, where joining an unknown space creates it. */
@@ -45,7 +53,12 @@ export class NewSpaces {
     );
   }
 
-  async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  /** @param known the space whose certificates the request adds to, if it registers none. */
+  async answer(
+    request: IncomingMessage,
+    response: ServerResponse,
+    known?: SpaceTag,
+  ): Promise<void> {
     const { token, visitorOf, origins, now } = this.#options;
     response.setHeader("Cache-Control", "no-store");
     const crossOrigin = { origins, nowMs: now(), methods: "POST" };
@@ -54,7 +67,7 @@ export class NewSpaces {
     const count = Number(request.headers["content-length"]) / accessCertificateBytes;
     const isChain = Number.isInteger(count) && count >= 1 && count <= admittedChainMax;
     // A public relay still accepts a certificate chain, which may be too long for a hello frame.
-    if (token === undefined && (!isChain || count === 1)) {
+    if (token === undefined && known === undefined && (!isChain || count === 1)) {
       return answerText(response, 404, "This relay does not require a token for new spaces.");
     }
 
@@ -66,7 +79,7 @@ export class NewSpaces {
       setRetryAfter(response, retryAfterMs);
       return answerText(response, 429, "Too many requests. Try again in a minute.");
     }
-    const applicant = this.#applicant(request);
+    const applicant = known === undefined ? this.#applicant(request) : "anyone";
     // A long chain is costly to verify, so it is charged even to an authorized client.
     const isCharged = applicant === undefined || count !== 1;
     if (isCharged) this.#tries.charge(address, tries);
@@ -78,7 +91,12 @@ export class NewSpaces {
       const words = `Send 1 to ${admittedChainMax} access certificates of ${accessCertificateBytes} bytes.`;
       return refuseBody(request, response, 413, words);
     }
-    await this.#take(applicant, new Uint8Array(await buffer(request)), response);
+    const body = new Uint8Array(await buffer(request));
+    const outcome =
+      known === undefined
+        ? admitSpace(this.#options, applicant, body)
+        : takeChainPage(this.#options, known, body);
+    await this.#respond(outcome, response);
     const isRefused = response.statusCode >= 400 && response.statusCode < 500;
     if (isRefused && !isCharged) this.#tries.charge(address);
     return undefined;
@@ -94,9 +112,12 @@ export class NewSpaces {
     return isSameToken(/^Bearer +(\S+)$/i.exec(header)?.[1] ?? "", token) ? "operator" : undefined;
   }
 
-  async #take(applicant: Applicant, body: Uint8Array, response: ServerResponse): Promise<void> {
+  async #respond(
+    outcome: Promise<AdmissionRefusal | undefined>,
+    response: ServerResponse,
+  ): Promise<void> {
     try {
-      const refusal = await admitSpace(this.#options, applicant, body);
+      const refusal = await outcome;
       if (refusal !== undefined) return answerText(response, refusal.status, refusal.words);
     } catch (error) {
       if (isBlockedError(error))

@@ -39,6 +39,11 @@ const notAMember: AdmissionRefusal = {
   words: "Only current members of an admitted space can do that.",
 };
 
+export const certificatesIn = (body: Uint8Array): Uint8Array[] =>
+  Array.from({ length: body.length / accessCertificateBytes }, (_, at) =>
+    body.subarray(at * accessCertificateBytes, (at + 1) * accessCertificateBytes),
+  );
+
 /**
  * Returns undefined once the space is stored. Rejects if the store fails.
  * @param body the space's consecutive access certificates, starting at number 0.
@@ -49,9 +54,7 @@ export async function admitSpace(
   body: Uint8Array,
 ): Promise<AdmissionRefusal | undefined> {
   const { suite, store, memberSpacesMax = 2_000 } = options;
-  const certificates = Array.from({ length: body.length / accessCertificateBytes }, (_, at) =>
-    body.subarray(at * accessCertificateBytes, (at + 1) * accessCertificateBytes),
-  );
+  const certificates = certificatesIn(body);
   const chain = await verifyCertificateChain(suite, certificates);
   if (chain.kind === "refused") return { status: 400, words: `${chain.words}.` };
   const { space, newest } = chain;

@@ -64,6 +64,7 @@ interface Space {
   readonly registers: Map<string, Pick<StoredRegister, "number" | "bodyHash" | "bytes">>;
   readonly blobs: Map<BlobId, KeptBlob>;
   rotations: readonly StoredRotation[];
+  readonly markers: Set<string>;
   order: StoredOrder | undefined;
   isOrderDone: boolean;
 }
@@ -91,7 +92,10 @@ export class MemoryRelayStore implements RelayStore {
   #writing: Promise<unknown> = Promise.resolve();
   readonly #bounds: SpaceBounds;
 
-  constructor(bounds: SpaceBounds = noBounds) {
+  readonly #rotationBytesMax: number;
+
+  constructor(bounds: SpaceBounds = noBounds, rotationBytesMax = rotationBytesPerSpaceMax) {
+    this.#rotationBytesMax = rotationBytesMax;
     this.#bounds = bounds;
   }
 
@@ -371,16 +375,22 @@ export class MemoryRelayStore implements RelayStore {
     );
     const own = { previous: previous.slice(), next: next.slice(), bytes: bytes.slice() };
     const all = [...others, own];
-    const sizeFrom = (at: number) =>
-      all.slice(at).reduce((sum, { bytes: { length } }) => sum + length, 0);
-    kept.rotations = all.filter((_, at) => sizeFrom(at) <= rotationBytesPerSpaceMax);
+    let total = all.reduce((sum, each) => sum + each.bytes.length, 0);
+    while (total > this.#rotationBytesMax) total -= all.shift()?.bytes.length ?? total;
+    kept.rotations = all;
     return true;
   }
 
   async rotations(space: SpaceTag, previous: Uint8Array): Promise<readonly Uint8Array[]> {
     this.#assertOpen();
-    const { rotations = [] } = this.#spaces.get(space) ?? {};
+    const { rotations = [], markers } = this.#spaces.get(space) ?? {};
+    if (markers?.has(toHex(previous)) === true) return [new Uint8Array()];
     return rotations.flatMap((each) => (equalBytes(each.previous, previous) ? [each.bytes] : []));
+  }
+
+  async putMarkers(space: SpaceTag, keys: readonly Uint8Array[]): Promise<void> {
+    this.#assertOpen();
+    for (const key of keys) this.#space(space).markers.add(toHex(key));
   }
 
   async putOrder(space: SpaceTag, { number, bytes, dueMs }: StoredOrder): Promise<StoredOrder> {
@@ -535,6 +545,7 @@ export class MemoryRelayStore implements RelayStore {
       registers: new Map(),
       blobs: new Map(),
       rotations: [],
+      markers: new Set(),
       order: undefined,
       isOrderDone: false,
     };

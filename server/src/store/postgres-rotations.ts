@@ -1,6 +1,7 @@
 /** Stores key rotations in PostgreSQL, indexed by the certificate that each one follows. */
 import { bytesOfId, type SpaceTag } from "@skein/shared/id/id.ts";
 import { type Database, type Session, statement } from "./postgres-database.ts";
+import { byteas } from "./postgres-values.ts";
 import { type KeyChange, rotationBytesPerSpaceMax } from "./store.ts";
 
 /** A compare-and-swap: of two concurrent rotations, the second waits and then matches no row. */
@@ -20,8 +21,13 @@ const trim = statement(`
   DELETE FROM rotations WHERE id IN (
     SELECT id FROM (
       SELECT id, sum(length(bytes)) OVER (ORDER BY id DESC) AS total
-      FROM rotations WHERE space = $1::uuid
+      FROM rotations WHERE space = $1::uuid AND length(bytes) > 0
     ) AS newest_first WHERE total > $2::bigint)`);
+
+const insertMarkers = statement(`
+  INSERT INTO rotations (space, previous, next, bytes)
+  SELECT $1::uuid, key, ''::bytea, ''::bytea FROM unnest($2::bytea[]) AS key
+  WHERE NOT EXISTS (SELECT FROM rotations WHERE space = $1::uuid AND previous = key)`);
 
 const select = statement<readonly [bytes: Uint8Array]>(`
   SELECT bytes FROM rotations WHERE space = $1::uuid AND previous = $2::bytea ORDER BY id`);
@@ -38,6 +44,14 @@ export async function putRotation(
   for (const each of [clear, insert]) session.send(each, space, previous, next, bytes);
   session.send(trim, space, rotationBytesPerSpaceMax);
   return true;
+}
+
+export async function putMarkers(
+  database: Database,
+  space: SpaceTag,
+  keys: readonly Uint8Array[],
+): Promise<void> {
+  await database.query(insertMarkers, bytesOfId(space), byteas(keys));
 }
 
 export async function rotationsAfter(

@@ -39,7 +39,7 @@ import { Database, type DatabaseOptions, isOutage } from "./postgres-database.ts
 import { peekInvite, putInvite, revokeInvite, useInvite } from "./postgres-invites.ts";
 import { hashes, heads, read } from "./postgres-logs.ts";
 import { dueOrders, orderDone, putOrder, readOrder } from "./postgres-orders.ts";
-import { putRotation, rotationsAfter } from "./postgres-rotations.ts";
+import { putMarkers, putRotation, rotationsAfter } from "./postgres-rotations.ts";
 import { registers } from "./postgres-registers.ts";
 import { postgresRegistry } from "./postgres-registry.ts";
 import type { Registry } from "./registry.ts";
@@ -272,6 +272,10 @@ export class PostgresStore implements RelayStore {
 
   rotations(space: SpaceTag, previous: Uint8Array): Promise<readonly Uint8Array[]> {
     return this.#admit(0, () => rotationsAfter(this.#database, space, previous));
+  }
+
+  putMarkers(space: SpaceTag, keys: readonly Uint8Array[]): Promise<void> {
+    return this.#inOrder(space, 0, () => putMarkers(this.#database, space, keys));
   }
 
   usage(space: SpaceTag): Promise<Usage> {

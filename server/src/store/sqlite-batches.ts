@@ -56,6 +56,7 @@ const isRead: Record<Call["verb"], boolean> = {
   putRotation: false,
   sponsorSpace: false,
   clearSponsor: false,
+  putMarkers: false,
   orderDone: false,
   appendToRooms: false,
   compactRoom: false,
@@ -172,6 +173,8 @@ export class Batches {
         return tables.putOrder(...call.args);
       case "putRotation":
         return tables.putRotation(...call.args);
+      case "putMarkers":
+        return tables.putMarkers(...call.args);
       case "rotations":
         return tables.rotations(...call.args);
       case "order":

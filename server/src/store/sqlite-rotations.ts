@@ -26,11 +26,24 @@ export function putRotation(
   rows.run(
     `DELETE FROM rotations WHERE id IN (
        SELECT id FROM (
-         SELECT id, sum(length(bytes)) OVER (ORDER BY id DESC) AS total FROM rotations WHERE space = ?
+         SELECT id, sum(length(bytes)) OVER (ORDER BY id DESC) AS total
+         FROM rotations WHERE space = ? AND length(bytes) > 0
        ) WHERE total > ?)`,
     space,
     rotationBytesPerSpaceMax,
   );
+}
+
+export function putMarkers(rows: Rows, tag: Uint8Array, keys: readonly Uint8Array[]): void {
+  const space = makeSpace(rows, tag);
+  for (const key of keys) {
+    if (rows.get(`SELECT 1 FROM rotations WHERE space = ? AND previous = ?`, space, key)) continue;
+    rows.run(
+      `INSERT INTO rotations (space, previous, next, bytes) VALUES (?, ?, x'', x'')`,
+      space,
+      key,
+    );
+  }
 }
 
 export const rotationsAfter = (rows: Rows, tag: Uint8Array, previous: Uint8Array): Uint8Array[] =>

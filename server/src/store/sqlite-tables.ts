@@ -55,7 +55,7 @@ import {
 } from "./sqlite-push-tables.ts";
 import { type RegisterRow, readRegisters, putRegisters } from "./sqlite-registers.ts";
 import { blockedSpaces, initState, readState, recordActivity } from "./sqlite-registry.ts";
-import { rotationsAfter } from "./sqlite-rotations.ts";
+import { putMarkers, rotationsAfter } from "./sqlite-rotations.ts";
 import { integer, Rows } from "./sqlite-rows.ts";
 import { usageOf, type OverQuota } from "./sqlite-spaces.ts";
 import { clearSponsor, sponsorSpace } from "./sqlite-sponsors.ts";
@@ -218,6 +218,10 @@ export class Tables {
 
   rotations(space: Uint8Array, previous: Uint8Array): Uint8Array[] {
     return rotationsAfter(this.#rows, space, previous);
+  }
+
+  putMarkers(space: Uint8Array, keys: readonly Uint8Array[]): void {
+    putMarkers(this.#rows, space, keys);
   }
 
   // Orders (signed commands to prune logs)

@@ -275,6 +275,10 @@ export class SqliteStore implements RelayStore {
     return this.#thread.call("rotations", [bytesOfId(space), previous.slice()]);
   }
 
+  async putMarkers(space: SpaceTag, keys: readonly Uint8Array[]): Promise<void> {
+    return this.#thread.call("putMarkers", [bytesOfId(space), keys.map((key) => key.slice())]);
+  }
+
   async putOrder(space: SpaceTag, { number, bytes, dueMs }: StoredOrder): Promise<StoredOrder> {
     const own = { number, bytes: bytes.slice(), dueMs };
     return this.#thread.call("putOrder", [bytesOfId(space), own], bytes.length);

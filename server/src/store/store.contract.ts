@@ -185,6 +185,19 @@ export function relayStoreContract(
         expect(await after(store, 1, spaceB)).toEqual([[1, 1, 1]]);
       });
 
+      test("do not displace markers, which are stored once per space", async () => {
+        const { store, reopen } = await fresh();
+        await store.putMarkers?.(spaceA, [filled(32, 8)]);
+        await store.putMarkers?.(spaceA, [filled(32, 8), filled(32, 9)]);
+        for (const n of [1, 2, 3]) {
+          await put(store, spaceA, rotation(n, n + 1, filled(rotationBytesPerSpaceMax / 2, n)));
+        }
+        const again = (await reopen?.("crash")) ?? store;
+        const marker = store.putMarkers === undefined ? [] : [[]];
+        expect([await after(again, 8), await after(again, 9)]).toEqual([marker, marker]);
+        expect(await after(again, 8, spaceB)).toEqual([]);
+      });
+
       test("count with their certificate, and of two at once the first alone", async () => {
         const store = await freshStore();
         const zero = await store.putCertificate(spaceA, certificate(0, 9));

@@ -167,6 +167,13 @@ export interface RelayStore extends LogStore {
   rotations(space: SpaceTag, previous: Uint8Array): Promise<readonly Uint8Array[]>;
 
   /**
+   * Stores one empty rotation under each 32-byte key that has no rotation yet. These markers are
+   * never deleted to make room. With a store that lacks this method, the relay does not recognize
+   * a member whose next rotation it has deleted.
+   */
+  putMarkers?(space: SpaceTag, keys: readonly Uint8Array[]): Promise<void>;
+
+  /**
    * Atomically records that a member of `sponsor` created the space, unless `sponsor` already has
    * `countMax` such spaces. With a store that lacks these two methods, every new space on a private
    * relay needs the token.

@@ -32,6 +32,7 @@ import { encodePublication } from "../bus/publication.ts";
 import { TaskSemaphore } from "../limits/turns.ts";
 import { relayLimits } from "../limits/limits.ts";
 import { Room, type RoomOptions } from "./room.ts";
+import { rememberCertificates } from "./certificate-history.ts";
 import { type Earlier, readEarlier } from "./rotations.ts";
 import type { RelayStore } from "../store/store.ts";
 import { type Rate, TokenBucket } from "../limits/token-bucket.ts";
@@ -297,6 +298,8 @@ export class Relay implements ConnectionHost {
             () => {},
           );
           this.#options.bus.publish(hello.tag, encodePublication({ kind: "rekeyed" }));
+          // A hello shows several certificates, so a returning device survives a few missing ones.
+          rememberCertificates(this.#options, hello.tag, hello.certificates).catch(() => undefined);
           this.#enter(connection, hello, checked);
         } else {
           // A competing certificate was stored in the meantime.

@@ -175,6 +175,8 @@ export class Room implements ExchangeHost {
     if (this.#newest !== undefined && isOlder(certificate, this.#newest)) {
       return connection.refuse(hello, codes.unproven, 0, keysHaveChanged);
     }
+    // A chain that arrives over HTTP changes the keys without telling the room.
+    if (certificate.n > (this.#newest?.n ?? Infinity)) this.#refreshCertificate();
     const present = this.#somePresent();
     const session = new Session({
       connection,

@@ -17,6 +17,7 @@ import {
   parseAccessCertificate,
 } from "@skein/shared/protocol/access.ts";
 import { parseRotation, verifyRotation } from "@skein/shared/protocol/rotation.ts";
+import { isRemembered, rememberCertificates } from "./certificate-history.ts";
 import type { OrderContext } from "./truncation.ts";
 
 /** Verifies and stores a rotation. `news` is true if it changed the space's keys. */
@@ -32,15 +33,20 @@ export async function takeRotation(
   const known = await store.certificate(space);
   if (isMalformed(first) || known === undefined)
     return refused("foreign", "the relay does not know this space");
-  const judged = await checkCertificates(suite, space, certificates, known);
+  // A reply to a key request ends at the stored certificate, and may skip some on the way.
+  const isReply = newestOf(suite, bytes) === toHex(known.hash);
+  const chain = isReply ? certificates.slice(-1) : certificates;
+  const judged = await checkCertificates(suite, space, chain, known);
   if (judged.kind === "refused") return refused("foreign", judged.words);
   const { certificate, news } = judged;
   const next = certificateHash(suite, first);
   const change = { previous: first.previous, next, bytes, before: known.hash, certificate };
   // Another owner may have rotated the keys during verification.
-  return (await store.putRotation(space, change))
-    ? { news }
-    : refused("foreign", "the keys have just changed");
+  if (!(await store.putRotation(space, change)))
+    return refused("foreign", "the keys have just changed");
+  // The keys have changed, so sessions must end even if this fails.
+  if (news) await rememberCertificates({ store, suite }, space, chain).catch(() => undefined);
+  return { news };
 }
 
 export interface Earlier extends EarlierHello {
@@ -54,7 +60,9 @@ export async function readEarlier(
   context: HelloContext,
 ): Promise<Earlier | undefined> {
   const { tag } = context.hello;
-  const isKnown = async (hash: Uint8Array) => (await store.rotations(tag, hash)).length > 0;
+  const isKnown = async (hash: Uint8Array): Promise<boolean> =>
+    (await isRemembered({ store, suite }, tag, hash)) ||
+    (await store.rotations(tag, hash)).length > 0;
   const earlier = await checkEarlierHello(suite, context, isKnown);
   if (earlier === undefined) return undefined;
   // A device can learn of a certificate from the log without getting its keys, so check what

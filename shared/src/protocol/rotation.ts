@@ -22,12 +22,12 @@ export const rotationVersion = 4;
 export const rotationLabel = "skein/rotation/1";
 const rotationBytesMax = truncationBytesMax;
 /** A record usually has one certificate. A device that was offline for long may need many. */
-const rotationCertificatesMax = 127;
+export const rotationCertificatesMax = 127;
 
 export interface RotationStatement {
   readonly suite: SuiteId;
   readonly space: SpaceTag;
-  /** One or more consecutive certificates, oldest first. */
+  /** One or more certificates, oldest first. Only a reply to a key request may skip some. */
   readonly certificates: readonly Uint8Array[];
   readonly sealed: Uint8Array;
 }

@@ -4,7 +4,7 @@
  * the access keys and whose salt is a hash of the content key. So no member can be given different
  * keys from the others.
  */
-import { concatBytes, equalBytes } from "../bytes/bytes.ts";
+import { concatBytes, equalBytes, toHex } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
@@ -273,7 +273,21 @@ export function contentKeyOf(
   contentKeys: readonly Uint8Array[],
 ): Uint8Array | undefined {
   const { n, salt } = readCertificate(certificate);
-  return n === 0 ? contentKeys[0] : contentKeys.find((key) => equalBytes(saltOf(suite, key), salt));
+  return n === 0
+    ? contentKeys[0]
+    : contentKeys.findLast((key) => equalBytes(saltOf(suite, key), salt));
+}
+
+/** Like `contentKeyOf`, for many certificates. It hashes each key once. */
+export function contentKeyFinder(
+  suite: VerifyingSuite,
+  contentKeys: readonly Uint8Array[],
+): (certificate: Uint8Array) => Uint8Array | undefined {
+  const bySalt = new Map(contentKeys.map((key) => [toHex(saltOf(suite, key)), key]));
+  return (certificate) => {
+    const { n, salt } = readCertificate(certificate);
+    return n === 0 ? contentKeys[0] : bySalt.get(toHex(salt));
+  };
 }
 
 const boxContext = (suite: VerifyingSuite, certificates: readonly Uint8Array[]): Uint8Array =>

@@ -141,6 +141,8 @@ function isPresenceOutdated(shown: PillState, state: PillState): boolean {
 
 function problemText(troubles: readonly Trouble[], network: Network): string | undefined {
   for (const trouble of troubles.toReversed()) {
+    if (trouble.kind === "access ended" && trouble.why === "new keys")
+      return t("waiting for an owner");
     const text = blocksOwn(trouble) ? t("changes cannot be sent") : textByProblem[trouble.kind];
     if (text !== undefined) return text;
   }

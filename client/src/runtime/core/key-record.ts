@@ -66,6 +66,10 @@ export const addressesToHand = (relays: readonly RelayOrigin[]): readonly RelayO
 export const lacksOldKeys = (suite: VerifyingSuite, { certificates }: SpaceRecord): boolean =>
   certificates.length > 1 && knownCertificate(suite, certificates[1]).n > 1;
 
+/** Whether the chain up to the presented certificate is too long for a hello. */
+export const exceedsHello = (suite: VerifyingSuite, record: SpaceRecord): boolean =>
+  knownCertificate(suite, shownKeys(record).certificates.at(-1)).n >= limits.certificatesMax;
+
 /** This many keys fit into an invite beside the certificates and the longest addresses. */
 const contentKeysMax = 90;
 

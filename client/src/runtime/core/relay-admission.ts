@@ -127,15 +127,12 @@ async function post(
   certificates: Uint8Array,
 ): Promise<RelayAnswer> {
   try {
-    const { status } = await device.platform.fetch(spacesAddress(relay), {
-      method: "POST",
-      headers: { authorization, "content-type": "application/octet-stream" },
-      body: certificates.slice(),
-      credentials: "omit",
-      referrerPolicy: "no-referrer",
-      cache: "no-store",
-      signal: schedulerOf(device).timeoutSignal(answerWithinMs),
-    });
+    const status = await postCertificates(
+      device,
+      spacesAddress(relay),
+      certificates,
+      authorization,
+    );
     // 404: the relay is open to everyone.
     if (status === 204 || status === 404) return { kind: "done", relay };
     if (status === 507) return refused(codes.quota, quotaDetail);
@@ -143,6 +140,28 @@ async function post(
   } catch (error) {
     return refused(codes.unavailable, error instanceof Error ? error.message : String(error));
   }
+}
+
+/** Returns the HTTP status. Rejects if the relay cannot be reached. */
+export async function postCertificates(
+  device: EngineDevice,
+  address: string,
+  certificates: Uint8Array,
+  authorization?: string,
+): Promise<number> {
+  const { status } = await device.platform.fetch(address, {
+    method: "POST",
+    headers: {
+      ...(authorization && { authorization }),
+      "content-type": "application/octet-stream",
+    },
+    body: certificates.slice(),
+    credentials: "omit",
+    referrerPolicy: "no-referrer",
+    cache: "no-store",
+    signal: schedulerOf(device).timeoutSignal(answerWithinMs),
+  });
+  return status;
 }
 
 const quotaDetail = "this space has reached the relay’s limit, SKEIN_MEMBER_SPACES";

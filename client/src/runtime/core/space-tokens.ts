@@ -12,12 +12,14 @@ import { type EngineDevice, schedulerOf } from "./engine-device.ts";
 import {
   bringOwn,
   bringWithin,
+  type Candidate,
   certificatesToBring,
-  hasLongChain,
   refused,
   showToken,
 } from "./relay-admission.ts";
 import type { EngineCore } from "./engine-core.ts";
+import { exceedsHello } from "./key-record.ts";
+import type { RelayOrigin } from "../../transport/address.ts";
 import type { SpaceRecord } from "./space-records.ts";
 import type { RelayAnswer } from "./leader-requests.ts";
 import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
@@ -126,7 +128,7 @@ export class SpaceTokens {
     if (code !== codes.unproven) return code === codes.unknownSpace;
     const record = this.#record(tag);
     if (record === undefined || record.removed !== undefined) return false;
-    return reason === unrootedChain && hasLongChain(this.#options.device, record);
+    return reason === unrootedChain && exceedsHello(this.#options.device.suite, record);
   }
 
   /**
@@ -174,11 +176,24 @@ export class SpaceTokens {
 
   /** Tries to register the space. Undefined if this device has no credentials to present. */
   async #register(tag: SpaceTag): Promise<RelayAnswer | undefined> {
-    const { device, settings, transport } = this.#options;
+    const { device, cores, transport } = this.#options;
+    const [relay, core] = [transport.relayOf(tag), cores.get().find((each) => each.tag === tag)];
+    if (relay === undefined || core === undefined) return undefined;
+    const record = core.record.get();
+    const register = (certificate: Uint8Array): Promise<RelayAnswer | undefined> =>
+      this.#present(relay, { tag, certificate }, record);
+    if (!exceedsHello(device.suite, record)) return register(certificatesToBring(device, record));
+    const { advanceRelay } = await import("./chain-upload.ts");
+    return advanceRelay(core, relay, register);
+  }
+
+  async #present(
+    relay: RelayOrigin,
+    space: Candidate,
+    record: SpaceRecord,
+  ): Promise<RelayAnswer | undefined> {
+    const { device, settings } = this.#options;
     const { spaceTokens } = await settings.read();
-    const [relay, record] = [transport.relayOf(tag), this.#record(tag)];
-    if (relay === undefined || record === undefined) return undefined;
-    const space = { tag, certificate: certificatesToBring(device, record) };
     const { kind, within } = record;
     if (kind === "personal") {
       return bringOwn(device, relay, space, (sponsor) => this.#connected.has(sponsor));
@@ -188,7 +203,7 @@ export class SpaceTokens {
       return parent && bringWithin(device, relay, space, within, parent);
     }
     // An open relay takes a long chain without a token.
-    const token = spaceTokens?.[relay] ?? (hasLongChain(device, record) ? "" : undefined);
+    const token = spaceTokens?.[relay] ?? (exceedsHello(device.suite, record) ? "" : undefined);
     return token === undefined ? undefined : showToken(device, relay, token, space.certificate);
   }
 

@@ -9,9 +9,16 @@ import { numberOfRole } from "@skein/shared/crypto/access-keys.ts";
 import type { EpochGrant } from "@skein/shared/crypto/epoch-grant.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
 import { checkCertificates, parseAccessCertificate } from "@skein/shared/protocol/access.ts";
+import {
+  ancestryOfLast,
+  chainLengthMax,
+  type ChainLink,
+  linksOf,
+} from "@skein/shared/protocol/certificate-chain.ts";
 import { verifyRotation } from "@skein/shared/protocol/rotation.ts";
 import { type Epoch, type Epochs, untoldEpochs } from "@skein/shared/space/epochs.ts";
 import {
+  contentKeyFinder,
   contentKeyOf,
   openGrants,
   openOlder,
@@ -40,6 +47,8 @@ export class KeyIntake {
   readonly #signed: SignedEpochs;
   /** The number of grants tried for each epoch, by its hash. */
   readonly #tried = new Map<string, number>();
+  /** The certificates of commands that each carry only part of a chain. */
+  #pages: readonly ChainLink[] = [];
 
   constructor(core: EngineCore, signed: SignedEpochs) {
     this.#core = core;
@@ -56,15 +65,15 @@ export class KeyIntake {
   async learn(epochs: Epochs): Promise<void> {
     const core = this.#core;
     const { suite } = core.device;
+    const keyOf = contentKeyFinder(suite, core.record.get().contentKeys);
     for (const epoch of epochs.all) {
-      const { contentKeys, certificates, seeds } = core.record.get();
-      const isNewest = epoch.hash === hashOf(suite, certificates.at(-1));
       const given = epoch.held.get(this.#own.device);
-      const isMore =
-        isNewest && given !== undefined && numberOfRole[given] > numberOfRole[seeds.role];
-      const isKnown = contentKeyOf(suite, epoch.certificate, contentKeys) !== undefined;
-      const isTried = this.#tried.get(epoch.hash) === epoch.grants.length;
-      if (given === undefined || isTried || (isKnown && !isMore && !this.#follows(epoch))) continue;
+      if (given === undefined || this.#tried.get(epoch.hash) === epoch.grants.length) continue;
+      const { certificates, seeds } = core.record.get();
+      const isNewest = epoch.hash === hashOf(suite, certificates.at(-1));
+      const isMore = isNewest && numberOfRole[given] > numberOfRole[seeds.role];
+      const isKnown = keyOf(epoch.certificate) !== undefined;
+      if (isKnown && !isMore && !this.#follows(epoch)) continue;
       this.#tried.set(epoch.hash, epoch.grants.length);
       // Ignore forged epochs. Otherwise some devices would write with keys that others cannot read.
       if ((await this.#signed.isSigned(epochs, epoch)) === false) continue;
@@ -163,13 +172,23 @@ export class KeyIntake {
     );
   }
 
+  /** A long chain arrives in several commands. This is empty until the last has arrived. */
+  #completed(certificates: readonly Uint8Array[]): readonly Uint8Array[] {
+    const links = linksOf(this.#core.device.suite, certificates);
+    if (ancestryOfLast(links).length === certificates.length) return certificates;
+    this.#pages = [...this.#pages, ...links].slice(-chainLengthMax);
+    const chain = ancestryOfLast(this.#pages);
+    const start = chain.findIndex(({ n }) => n === links[0]?.n);
+    return start < 0 ? [] : chain.slice(start).map(({ bytes }) => bytes);
+  }
+
   async take(bytes: Uint8Array): Promise<void> {
     const core = this.#core;
     const { suite } = core.device;
     const rotation = await verifyRotation(suite, core.tag, bytes);
     const record = core.record.get();
     if (isRefusal(rotation)) return;
-    const { certificates } = rotation;
+    const certificates = this.#completed(rotation.certificates);
     const first = parseAccessCertificate(certificates[0] ?? new Uint8Array());
     if (isMalformed(first)) return;
     const known = record.certificates.map((each) => knownCertificate(suite, each));
@@ -180,9 +199,10 @@ export class KeyIntake {
     // If the log already supplied these keys, they only need to be presented to the relay.
     const isHere = known.some(({ bytes: each }) => hashOf(suite, each) === newest);
     if (from === undefined || before === undefined || isHere) return;
-    const judged = await checkCertificates(suite, core.tag, certificates, from);
     const handed = await openRotation(suite, before, rotation);
-    if (judged.kind === "refused" || handed === undefined) return;
+    if (handed === undefined || handed.grants.length + handed.gone.length === 0) return;
+    const judged = await checkCertificates(suite, core.tag, certificates, from);
+    if (judged.kind === "refused") return;
     const own = this.#own;
     const last = certificates.at(-1) ?? new Uint8Array();
     let grant = await openGrants(suite, core.tag, own, last, handed.grants);
@@ -208,6 +228,7 @@ export class KeyIntake {
       seeds: grant.seeds,
       contentKeys: [...older, grant.contentKey],
     };
+    this.#pages = [];
     await core.changeRecord((each) => withKeysOfRelay(each, at, coming));
   }
 }

@@ -16,8 +16,9 @@ import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { Role } from "@skein/shared/crypto/access-keys.ts";
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
-import { type KnownCertificate, parseAccessCertificate } from "@skein/shared/protocol/access.ts";
+import { parseAccessCertificate } from "@skein/shared/protocol/access.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
+import { rotationCertificatesMax } from "@skein/shared/protocol/rotation.ts";
 import type { Epochs } from "@skein/shared/space/epochs.ts";
 import {
   type MembershipClaim,
@@ -26,7 +27,7 @@ import {
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 import { type Invite, mayGiveRole, type Membership } from "@skein/shared/space/membership.ts";
 import {
-  contentKeyOf,
+  contentKeyFinder,
   type Recipient,
   sealGrants,
   sealOlder,
@@ -39,6 +40,7 @@ import { isKnownToRevoked } from "@skein/shared/space/closing.ts";
 import { changeMember } from "./key-change.ts";
 import { firstAndNewest, hashOf, knownCertificate } from "../core/key-record.ts";
 import type { EngineCore } from "../core/engine-core.ts";
+import { wholeChain } from "../core/whole-chain.ts";
 import { revocationPlan } from "./revocation-plan.ts";
 
 /**
@@ -46,6 +48,8 @@ import { revocationPlan } from "./revocation-plan.ts";
  * clock.
  */
 const inviteGraceMs = 24 * 60 * 60_000;
+/** This many keys fit in one grant. The key archive supplies earlier ones. */
+const olderKeysMax = 2_000;
 /** Room for about fifty operations, which is half of an ephemeral message. */
 const unsentBytesMax = 8_192;
 /**
@@ -58,7 +62,7 @@ export async function encryptKeyRequest(core: EngineCore): Promise<Uint8Array> {
   const { suite } = core.device;
   const { certificates: known, contentKeys } = core.record.get();
   // List only certificates whose content key this device has, so that it can decrypt the reply.
-  const held = known.filter((each) => contentKeyOf(suite, each, contentKeys) !== undefined);
+  const held = known.filter(contentKeyFinder(suite, contentKeys));
   const certificates = firstAndNewest(held, limits.certificatesMax)
     .toReversed()
     .map((each) => knownCertificate(suite, each).hash);
@@ -131,14 +135,14 @@ export async function answerKeyRequest(
   const { suite, env } = core.device;
   const { certificates, contentKeys, seeds, ahead } = core.record.get();
   if (seeds.role !== "owner" || ahead !== undefined) return false;
-  const known = certificates.map((each) => knownCertificate(suite, each));
-  const keyOf = ({ bytes }: KnownCertificate) => contentKeyOf(suite, bytes, contentKeys);
+  const known = await wholeChain(core);
+  const keyOf = contentKeyFinder(suite, contentKeys);
   // Find the last shared certificate whose content key this device has. It may lack some.
   const at = known.findLastIndex(
-    (each) => plea.certificates.some((one) => equalBytes(one, each.hash)) && keyOf(each),
+    ({ hash, bytes }) => plea.certificates.some((one) => equalBytes(one, hash)) && keyOf(bytes),
   );
   const [common, newest] = [known[at], known.at(-1)];
-  const [before, contentKey] = [common && keyOf(common), newest && keyOf(newest)];
+  const [before, contentKey] = [common && keyOf(common.bytes), newest && keyOf(newest.bytes)];
   if (before === undefined || contentKey === undefined || common === newest) return false;
 
   const claims = await claimsOf(core, from, plea);
@@ -164,18 +168,36 @@ export async function answerKeyRequest(
   const isGone = !role && core.membership.get().members.get(memberId)?.hasLeft === true;
   if (!role && !isGone) return false;
   // Share only keys whose rotation is recorded in the log. Others may be meant to exclude someone.
-  const older = epochs.all.flatMap(({ n, certificate }) =>
-    n === 0 ? [] : (contentKeyOf(suite, certificate, contentKeys) ?? []),
-  );
+  const older = epochs.all
+    .flatMap(({ n, certificate }) => (n === 0 ? [] : (keyOf(certificate) ?? [])))
+    .slice(-olderKeysMax);
   const handed = {
     grants: await sealGrants(suite, core.tag, { seeds, contentKey }, recipients),
     gone: isGone ? [memberId] : [],
     older: recipients[0] ? await sealOlder(suite, core.tag, recipients[0], older) : [],
   };
-  const by = { certificates: certificates.slice(at + 1), admin: seeds.admin };
-  const records = await sealRotation(suite, env.random, core.tag, before, by, handed);
-  for (const order of records) await request({ type: "truncate", order });
+  const pages = replyPages(known.slice(at + 1).map(({ bytes }) => bytes));
+  for (const page of pages) {
+    const by = { certificates: page, admin: seeds.admin };
+    const content = page === pages.at(-1) ? handed : { grants: [], gone: [], older: [] };
+    const records = await sealRotation(suite, env.random, core.tag, before, by, content);
+    for (const order of records) await request({ type: "truncate", order });
+  }
   return true;
+}
+
+/**
+ * Splits a chain over rotation commands. Each repeats the first certificate, by which the relay
+ * finds it, and the last, whose admin key signs it.
+ */
+function replyPages(chain: readonly Uint8Array[]): readonly (readonly Uint8Array[])[] {
+  if (chain.length <= rotationCertificatesMax) return [chain];
+  const [between, step] = [chain.slice(1, -1), rotationCertificatesMax - 2];
+  return Array.from({ length: Math.ceil(between.length / step) }, (_, page) => [
+    ...chain.slice(0, 1),
+    ...between.slice(page * step, (page + 1) * step),
+    ...chain.slice(-1),
+  ]);
 }
 
 /**

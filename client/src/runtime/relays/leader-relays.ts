@@ -17,6 +17,7 @@ import type { RelayOrigin } from "../../transport/address.ts";
 import { fetchConnectionReport, isUsableRelay } from "../../transport/relay-reports.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
 import type { EngineCore } from "../core/engine-core.ts";
+import { exceedsHello } from "../core/key-record.ts";
 import { isOwner, type MoveNotice, readMoveNotice, writeMoveNotice } from "./move-notice.ts";
 import { movedRecord } from "./moved-record.ts";
 import { restoreInvites } from "./restore-invites.ts";
@@ -33,6 +34,8 @@ export interface LeaderRelaysOptions {
 }
 
 const retryMs = { first: 1_000, max: 60_000 };
+/** A relay can be upgraded or restored while an owner stays online. */
+const chainCheckMs = 3_600_000;
 
 export class LeaderRelays {
   readonly #options: LeaderRelaysOptions;
@@ -72,7 +75,7 @@ export class LeaderRelays {
   }
 }
 
-type Job = "read notice" | "follow notice" | "follow others" | "check reach" | "invites";
+type Job = "read notice" | "follow notice" | "follow others" | "check reach" | "invites" | "chain";
 
 class RelayFollower {
   readonly core: EngineCore;
@@ -83,6 +86,8 @@ class RelayFollower {
   readonly #busy = new Map<Job, Cancel | undefined>();
   readonly #failures = new Map<Job, number>();
   readonly #invitesChecked = new WeakSet<Session>();
+  /** Where and when this device last made sure that the certificate chain is preserved. */
+  #chainChecked: { readonly relay: RelayOrigin; readonly atMs: number } | undefined;
   #notice: MoveNotice | undefined;
   #isNoticeStale = true;
   #isReachChecked = false;
@@ -128,6 +133,7 @@ class RelayFollower {
       this.#takeGuestsAlong();
       this.#checkInvites();
     } else this.#followOthers();
+    if (kind !== "personal") this.#checkChain();
   }
 
   get #isOutOfReach(): boolean {
@@ -254,6 +260,23 @@ class RelayFollower {
     this.#start("invites", async () => {
       const isDone = await restoreInvites(core, relay, (each) => transport.request(core.tag, each));
       if (isDone) this.#invitesChecked.add(session);
+      return isDone;
+    });
+  }
+
+  #checkChain(): void {
+    const { core } = this;
+    const { transport, isInSync } = this.#options;
+    const [session, relay] = [transport.session(core.tag), transport.relayOf(core.tag)];
+    const [record, atMs] = [core.record.get(), core.device.env.clock.now()];
+    if (session === undefined || relay === undefined || record.seeds.role !== "owner") return;
+    if (this.#chainChecked?.relay === relay && atMs < this.#chainChecked.atMs + chainCheckMs)
+      return;
+    if (!exceedsHello(core.device.suite, record) || !isInSync(session)) return;
+    this.#start("chain", async () => {
+      const { preserveChain } = await import("../core/chain-upload.ts");
+      const isDone = await preserveChain(core, relay);
+      if (isDone) this.#chainChecked = { relay, atMs };
       return isDone;
     });
   }

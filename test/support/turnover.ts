@@ -1,0 +1,16 @@
+/** Ages a space of app-world.ts by rotating its keys. */
+import { expect } from "vitest";
+import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
+import { eventually } from "./app-people.ts";
+
+/** Rotates `count` times, and lets the relay catch up after every `batch`. */
+export async function rotate({ core, sync }: LiveSpace, count: number, batch = 1): Promise<void> {
+  const isDelivered = (): boolean =>
+    core.record.get().ahead === undefined && sync.get().network.kind === "connected";
+  for (let done = 1; done <= count; done++) {
+    expect(await changeMember(core, undefined, true)).toBe(true);
+    await core.untilApplied(core.head.get());
+    if (done % batch === 0 || done === count) await expect.poll(isDelivered, eventually).toBe(true);
+  }
+}
