@@ -75,6 +75,37 @@ it("a chain of certificates is taken only whole, and only for an unknown space",
   expect(await store.certificate(tag)).toMatchObject({ n: 1 });
 });
 
+it("advances a known space only by a long, signed chain, and confirms only its own", async () => {
+  const { origin, post, store } = await relay();
+  const { certificate, seeds, tag } = (await TestSpace.found()).founded;
+  const newChain = async () => {
+    const chain = [certificate];
+    for (let admin = seeds.admin; chain.length < 20;) {
+      const before = { certificate: chain.at(-1) ?? certificate, admin };
+      const keys = await newKeys(testSuite, testRandom, before, false);
+      chain.push(...keys.certificates);
+      admin = keys.seeds.admin;
+    }
+    return chain;
+  };
+  const offer = async (certificates: readonly Uint8Array[]) => {
+    const request = { method: "POST", body: Buffer.concat(certificates) };
+    return (await fetch(`${origin}/spaces/${tag}/certificates`, request)).status;
+  };
+  const [chain, rival] = [await newChain(), await newChain()];
+  expect(await offer(chain)).toBe(409);
+  await post("", ...chain.slice(0, 2));
+  expect(await offer([])).toBe(413);
+  expect(await offer(chain.toSpliced(5, 1))).toBe(400);
+  expect(await offer(chain.slice(0, 10))).toBe(409);
+  expect(await offer(chain.map((each) => each.slice().fill(1, 150)))).toBe(409);
+  expect(await offer(rival)).toBe(409);
+  expect(await store.certificate(tag)).toMatchObject({ n: 1 });
+  expect(await offer(chain)).toBe(204);
+  expect(await store.certificate(tag)).toMatchObject({ n: 19 });
+  expect([await offer(chain.slice(15, 16)), await offer(rival.slice(15, 16))]).toEqual([204, 409]);
+});
+
 it("names the reason why a WebSocket would be refused", async () => {
   const relays = ["https://other.example"];
   const { origin, problem } = await relay({ config: { otherRelays: relays } });

@@ -36,6 +36,8 @@ export class Browser {
   readonly muted = new Set<number>();
   /** Where a load balancer leads it, if not to the relay of the address. */
   ledTo: RelayHost | undefined;
+  /** Called with each frame from a relay. */
+  onFrame: ((frame: Uint8Array) => void) | undefined;
   /** Every write fails while this is set. */
   full = false;
   /** Every write takes so much longer. */
@@ -98,7 +100,11 @@ export class Browser {
         }
         const there = this.ledTo ?? this.#world.relayAt(address);
         const relay = this.online.get() ? there : undefined;
-        return new ObjectSocket(relay) as never;
+        const socket = new ObjectSocket(relay);
+        socket.addEventListener("message", (event) => {
+          this.onFrame?.(new Uint8Array((event as MessageEvent<ArrayBuffer>).data));
+        });
+        return socket as never;
       },
       newPeerSocket: this.#world.peers?.newSocket,
       fetch: async (address, init) => {
