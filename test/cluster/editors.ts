@@ -18,12 +18,14 @@ export class Editors {
       return editor;
     });
     let turn = 0;
-    this.#writing = setInterval(() => {
+    const writeWord = (): void => {
       const index = turn++ % names.length;
       const word = `${names[index]}-${turn} `;
       this.#editors[index]?.write(word, 0);
       this.#written.push(word);
-    }, everyMs);
+    };
+    while (turn < names.length) writeWord();
+    this.#writing = setInterval(writeWord, everyMs);
   }
 
   /** Stops writing; resolves with what all of them have when that is the same, and everybody sees everybody. */

@@ -59,6 +59,8 @@ test(
   { timeout },
   async () => {
     const { text, written } = await editors.agree();
+    expect(text).toMatch(/Ana-1 /);
+    expect(text).toMatch(/Fay-6 /);
     expect(text.split(" ").toSorted()).toEqual(written.join("").split(" ").toSorted());
     expect(await editors.inherit(stage.fleet.port, text.length)).toBe(text);
   },
