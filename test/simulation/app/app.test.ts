@@ -23,6 +23,9 @@ const findings: Record<string, readonly [seed: number, promise: RegExp]> = {
   "a closed guest link is offered": [14, /a link that is offered does not admit/],
   "editors control an announcement channel": [39, /is not what the allowed actions made it/],
   "an old revocation closes a new guest link": [14, /a link has ended for no reason/],
+  "the relay drops a note's content": [2, /from the relay alone, text of a note is missing/],
+  "an allowed action is always refused": [3, /an allowed action is refused: setTopic/],
+  "a deleted message stays on disk": [18, /deleted text stays on a device/],
 };
 
 it.each(Object.keys(plantedBugs))("finds that %s", async (name) => {

@@ -4,6 +4,7 @@ import type { AppOptions } from "./options.ts";
 import { plantedBugs } from "./planted.ts";
 import type { AppOutcome } from "./run.ts";
 import { promiseOf, shrinkApp } from "./shrink.ts";
+import { neverEffective, sumOf, type Tally } from "./tally.ts";
 import { AppThread } from "./thread.ts";
 
 const repeatEvery = 50;
@@ -35,13 +36,13 @@ async function withThread<T>(plants: boolean, task: (thread: AppThread) => Promi
 async function sweep(command: Command): Promise<boolean> {
   const { first, count, threads, minutes } = command;
   const failed: AppOutcome[] = [];
-  const happened: Record<string, number> = {};
+  const tallies: Tally[] = [];
   let [seeds, events] = [0, 0];
   const work = async (thread: AppThread): Promise<void> => {
     while (seeds < count && command.elapsedS() < minutes * 60) {
       const outcome = await runChecked(thread, first + seeds++);
       events += outcome.events;
-      for (const name of outcome.happened) happened[name] = (happened[name] ?? 0) + 1;
+      tallies.push(outcome.tally);
       if (outcome.violations.length > 0) {
         failed.push(outcome);
         command.report(outcome);
@@ -53,6 +54,7 @@ async function sweep(command: Command): Promise<boolean> {
   await Promise.all(
     Array.from({ length: Math.min(threads, count) }, () => withThread(false, work)),
   );
+  const tally = sumOf(tallies);
   const seconds = command.elapsedS();
   const { user, system } = process.cpuUsage();
   command.summarize({
@@ -65,7 +67,8 @@ async function sweep(command: Command): Promise<boolean> {
     processorSeconds: Number(((user + system) / 1e6).toFixed(1)),
     seconds: Number(seconds.toFixed(1)),
     seedsPerMinute: Math.round((seeds / seconds) * 60),
-    happened,
+    ...tally,
+    neverTookEffect: neverEffective(tally),
   });
   for (const outcome of command.shrinks ? failed.slice(0, shrunkMax) : []) {
     command.reportShrunk(

@@ -1,5 +1,5 @@
 /**
- * Bugs that the app once had, each planted by reverting its fix. A module hook rewrites the fixed
+ * Bugs that the checks must find, most of which the app once had. A module hook rewrites the correct
  * expressions as they load, so the product needs no switch for them.
  */
 import { type ModuleSource, registerHooks } from "node:module";
@@ -56,6 +56,33 @@ export const plantedBugs: Readonly<Record<string, readonly Reversal[]>> = {
       file: "/await-revocations.ts",
       fixed: "new OwnRevocations(personal).concerning(core)",
       reverted: "[]",
+    },
+  ],
+  "the relay drops a note's content": [
+    {
+      file: "/notes/note.ts",
+      fixed: "core.append(document, build)",
+      // The order is due once the other devices have their copies.
+      reverted: `core.append(document, build).then(async (written) => {
+        const { putRelayErasure } = await import("@skein/shared/read-models/expiry-rows.ts");
+        const order = { ...written.head, seq: written.head.to, dueMs: Date.now() + 30000 };
+        await core.device.kv.write(["expiries"], "relaxed", async (tx) => putRelayErasure(tx, core.tag, order));
+        return written;
+      })`,
+    },
+  ],
+  "an allowed action is always refused": [
+    {
+      file: "/compose/space.ts",
+      fixed: "this.#services.channelSettings.describeChannel(channel, description)",
+      reverted: `Promise.reject(new Error("Only owners can change this channel."))`,
+    },
+  ],
+  "a deleted message stays on disk": [
+    {
+      file: "/read-models/erasing.ts",
+      fixed: "eraseEntryBody(tx, suite, space, replica, seq, hash)",
+      reverted: "undefined",
     },
   ],
 };

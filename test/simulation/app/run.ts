@@ -5,10 +5,13 @@ import { onVirtualTime } from "../../support/virtual/time.ts";
 import { invite, join } from "./actions/members.ts";
 import { checkConvergence, checkQuiet } from "./checks/convergence.ts";
 import { checkDelivery } from "./checks/delivery.ts";
+import { checkErasure } from "./checks/erasure.ts";
 import { checkExport } from "./checks/export.ts";
 import { checkLinks } from "./checks/links.ts";
 import { checkProfiles } from "./checks/profiles.ts";
+import { countRaces } from "./checks/races.ts";
 import { checkReaders, writeProbes } from "./checks/readers.ts";
+import { checkRelayCopy } from "./checks/relay-copy.ts";
 import { checkRoles } from "./checks/roles.ts";
 import { checkWarnings } from "./checks/warnings.ts";
 import { actions } from "./features.ts";
@@ -16,14 +19,14 @@ import { Audience, Channel } from "./model/model.ts";
 import type { AppOptions, Step } from "./options.ts";
 import { Simulation, Violation } from "./simulation.ts";
 import { takeSurvey } from "./survey.ts";
-import { members, Skipped, Turn } from "./turn.ts";
+import { increment, type Tally } from "./tally.ts";
+import { members, Refused, Skipped, Turn } from "./turn.ts";
 
 export interface AppOutcome {
   readonly options: AppOptions;
   readonly violations: readonly string[];
   readonly lines: readonly string[];
-  /** The actions that were not skipped. */
-  readonly happened: readonly string[];
+  readonly tally: Tally;
   readonly events: number;
   readonly traceHash: string;
 }
@@ -36,14 +39,12 @@ export function runApp(options: AppOptions): Promise<AppOutcome> {
   const { seed, cryptoMsMax, diskMsMax } = options;
   return onVirtualTime({ seed, cryptoMsMax }, async (kernel) => {
     const sim = new Simulation(kernel, diskMsMax);
-    const happened: string[] = [];
+    for (const name of Object.keys(actions)) sim.tally.tookEffect[name] = 0;
     const onRejection = (error: unknown): number => sim.world.bugs.push(error);
     process.on("unhandledRejection", onRejection);
     try {
       await inTime("the set-up", setUp(sim, options.people));
-      for (const step of options.steps) {
-        if (await inTime(step[0], takeStep(sim, step))) happened.push(step[0]);
-      }
+      for (const step of options.steps) await inTime(step[0], takeStep(sim, step));
       await inTime("the final checks", finish(sim, new Prng(seed)));
     } catch (error) {
       if (error instanceof Violation) sim.violations.push(error.message);
@@ -55,14 +56,14 @@ export function runApp(options: AppOptions): Promise<AppOutcome> {
         bug instanceof Error ? String(bug.stack) : "",
       );
     }
-    const { violations, lines } = sim;
+    const { violations, lines, tally } = sim;
     const events = kernel.eventCount;
     const traceHash = hash("sha256", JSON.stringify([lines, events, kernel.random.u32()]));
     await sim.world
       .end()
       .catch((error: unknown) => sim.fail("closing the apps failed", String(error)));
     process.off("unhandledRejection", onRejection);
-    return { options, violations, lines, happened, events, traceHash };
+    return { options, violations, lines, tally, events, traceHash };
   });
 }
 
@@ -90,26 +91,34 @@ async function setUp(sim: Simulation, people: number): Promise<void> {
   await sim.sync();
 }
 
-/** False if the step was skipped. */
-async function takeStep(sim: Simulation, [name, diceSeed, pause]: Step): Promise<boolean> {
+async function takeStep(sim: Simulation, [name, diceSeed, pause]: Step): Promise<void> {
   const action = actions[name];
   if (action === undefined) throw new RangeError(`There is no action named ${name}.`);
   const dice = new Prng(diceSeed);
   const { by = members } = action;
   const devices = sim.inUse.filter((device) => device.isRunning && by(device, sim.model, dice));
-  if (devices.length === 0) return false;
+  if (devices.length === 0) return;
   const turn = new Turn(sim, dice.pick(devices), dice);
   turn.tab.active.set(true);
   try {
     await action.run(turn);
   } catch (error) {
     if (!(error instanceof Skipped)) throw error;
-    if (error.message !== "") turn.log(`is refused ${name}: ${error.message}`);
-    return false;
+    if (error instanceof Refused) judgeRefusal(turn, name, error);
+    return;
   }
+  if (turn.hasEffect) increment(sim.tally.tookEffect, name);
   if (pause === "sync") await sim.sync();
   else if (pause > 0) await sim.kernel.sleep(pause);
-  return true;
+}
+
+function judgeRefusal(turn: Turn, action: string, { message, isAllowed }: Refused): void {
+  const { sim, device } = turn;
+  turn.log(`is refused ${action}: ${message}`);
+  increment(sim.tally.refused, action);
+  if (isAllowed === "maybe") sim.excuse("a refusal depends on what the device has received");
+  if (isAllowed === "yes")
+    throw new Violation(`an allowed action is refused: ${action}\n    ${device.name}: ${message}`);
 }
 
 async function finish(sim: Simulation, dice: Prng): Promise<void> {
@@ -134,5 +143,8 @@ async function finish(sim: Simulation, dice: Prng): Promise<void> {
   }
   await checkProfiles(sim, survey);
   await checkQuiet(sim);
+  await checkErasure(sim, survey);
   await checkLinks(sim);
+  countRaces(sim);
+  if (sim.violations.length === 0) await checkRelayCopy(sim, survey, dice);
 }

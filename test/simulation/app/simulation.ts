@@ -6,6 +6,7 @@ import type { Kernel } from "../../support/virtual/kernel.ts";
 import { Device, type Profile } from "./device.ts";
 import { Model, type Person } from "./model/model.ts";
 import { Network } from "./network.ts";
+import { emptyTally, increment, type Tally } from "./tally.ts";
 
 const pollMs = 250;
 /** Longer than the undo period of a deletion, and than an owner's turn to change the keys. */
@@ -23,6 +24,9 @@ export class Simulation {
   readonly devices: Device[] = [];
   readonly violations: string[] = [];
   readonly lines: string[] = [];
+  readonly tally: Tally = emptyTally();
+  /** Precedes the promise of each failure. */
+  context = "";
   #profiles = 0;
   #tokens = 0;
 
@@ -39,7 +43,12 @@ export class Simulation {
 
   /** The shrinker tells failures apart by `promise`, so names belong in `detail`. */
   fail(promise: string, detail: string): void {
-    this.violations.push(`${promise}\n    ${detail}`);
+    this.violations.push(`${this.context}${promise}\n    ${detail}`);
+  }
+
+  /** Call it wherever a check lets something pass that it would otherwise report. */
+  excuse(reason: string): void {
+    increment(this.tally.excused, reason);
   }
 
   /** A word that occurs nowhere else, not even inside another token. */
@@ -86,6 +95,13 @@ export class Simulation {
     tab[how]();
     device.tabs = device.tabs.filter((other) => other !== tab);
     this.model.history.tabEnded(device);
+  }
+
+  /** Switches a device off for good. */
+  lose(device: Device): void {
+    for (const tab of device.tabs) this.endTab(device, tab, "die");
+    device.isLost = true;
+    this.model.history.deviceLost(device);
   }
 
   /** Waits until running devices are idle. Faults stay in effect. */

@@ -1,12 +1,14 @@
 /** What an action works with: one tab of one device, the step's own dice, and the model. */
 import type { App } from "@skein/client/runtime/api/app.ts";
+import type { Role } from "@skein/client/runtime/api/members.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import type { Prng } from "@skein/shared/simulated/prng.ts";
 import type { Tab } from "../../support/app-world.ts";
 import type { Device } from "./device.ts";
 import type { Act } from "./model/history.ts";
 import type { Audience, Model, Person } from "./model/model.ts";
-import { hasRole } from "./model/rules.ts";
+import { appearsAs, hasRole } from "./model/rules.ts";
+import { surelyIf, type Verdict } from "./model/verdict.ts";
 import type { Simulation } from "./simulation.ts";
 
 export interface Action {
@@ -22,6 +24,16 @@ export type Feature = Readonly<Record<string, Action>>;
 
 /** The step has nothing to act on, or the app has refused it. The run goes on. */
 export class Skipped extends Error {}
+
+/** The run fails if the model says that the command was allowed. */
+export class Refused extends Skipped {
+  readonly isAllowed: Verdict;
+
+  constructor(reason: string, isAllowed: Verdict) {
+    super(reason);
+    this.isAllowed = isAllowed;
+  }
+}
 
 export function skipUnless(condition: boolean): asserts condition {
   if (!condition) throw new Skipped();
@@ -42,6 +54,8 @@ export class Turn {
   readonly person: Person;
   readonly tab: Tab;
   readonly app: App;
+  /** False if the step ends without having done what its name says. */
+  hasEffect = true;
 
   constructor(sim: Simulation, device: Device, dice: Prng) {
     this.sim = sim;
@@ -73,14 +87,33 @@ export class Turn {
     return Object.assign(this.did(text), { isSaved: false });
   }
 
-  /** Skips the step if the app refuses the command. Programming errors fail the run. */
-  async attempt<T>(command: Promise<T> | undefined): Promise<T> {
+  /** Whether this device must take its user to have at least that role now. */
+  is(least: Role, audience: Audience = this.model.workspace): Verdict {
+    return appearsAs(this.model, this.device, audience, least);
+  }
+
+  /** For commands that need the relay. A device may still be reconnecting until it has synced. */
+  get reachesRelay(): Verdict {
+    return this.sim.isConnected(this.device)
+      ? surelyIf(this.app.network.get().kind === "connected")
+      : "no";
+  }
+
+  /**
+   * Ends the step if the app refuses the command. Programming errors fail the run.
+   * @param isAllowed whether the app must accept it. By default, it must for the workspace's editors.
+   */
+  async attempt<T>(
+    command: Promise<T> | undefined,
+    isAllowed: Verdict = this.is("editor"),
+  ): Promise<T> {
+    if (isAllowed === "no") this.hasEffect = false;
     if (command === undefined) throw new TypeError("The app lacks an optional command.");
     try {
       return await command;
     } catch (error) {
       if (error instanceof TypeError || !(error instanceof Error)) throw error;
-      throw new Skipped(error.message);
+      throw new Refused(error.message, isAllowed);
     }
   }
 

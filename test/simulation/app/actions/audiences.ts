@@ -2,11 +2,11 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { Audience, Channel, Note, type Person } from "../model/model.ts";
 import { counts, hasRole } from "../model/rules.ts";
-import { any, type Verdict } from "../model/verdict.ts";
+import { all, any, surelyIf, type Verdict } from "../model/verdict.ts";
 import { type Feature, skipUnless, type Turn } from "../turn.ts";
 import { post } from "./chat.ts";
 import { leave } from "./members.ts";
-import { pickAudience, pickNote } from "./notes.ts";
+import { mayChange, pickAudience, pickNote } from "./notes.ts";
 
 function addAudience(
   turn: Turn,
@@ -39,7 +39,10 @@ async function converse(turn: Turn, kind: "direct" | "private"): Promise<void> {
     name: turn.sim.token("channel"),
     others: others.map(({ id }) => id),
   };
-  const tag = await turn.attempt(turn.app.converse(model.workspace.tag, conversation));
+  const tag = await turn.attempt(
+    turn.app.converse(model.workspace.tag, conversation),
+    turn.is("reader"),
+  );
   if (model.audiences.some((audience) => audience.tag === tag)) return;
   const audience = addAudience(turn, kind, tag, others);
   const channel = new Channel(audience, turn.pick(turn.space(audience).channels.get()).id);
@@ -67,7 +70,10 @@ export const audiences: Feature = {
     weight: 2,
     async run(turn) {
       skipUnless(turn.space(turn.model.workspace).members.get().length > 0);
-      const tag = await turn.attempt(turn.app.onlyMe?.(turn.model.workspace.tag));
+      const tag = await turn.attempt(
+        turn.app.onlyMe?.(turn.model.workspace.tag),
+        turn.is("reader"),
+      );
       if (turn.model.audiences.every((audience) => audience.tag !== tag)) {
         addAudience(turn, "only me", tag, []);
       }
@@ -79,7 +85,7 @@ export const audiences: Feature = {
       await turn.prepareRuling();
       const [audience, person, { model }] = [pickPrivateChannel(turn), turn.otherMember(), turn];
       skipUnless(hasRole(audience, person, "reader") === "no");
-      await turn.attempt(turn.space(audience).admit([person.id]));
+      await turn.attempt(turn.space(audience).admit([person.id]), turn.is("owner", audience));
       const act = turn.did(`adds ${person.name} to ${audience.name}`);
       model.rule(act, audience, person, "owner", () => counts(model, act, audience, "owner"));
     },
@@ -96,8 +102,16 @@ export const audiences: Feature = {
     async run(turn) {
       const [note, to, { model }] = [await pickNote(turn), pickAudience(turn), turn];
       skipUnless(to !== note.audience);
-      const sharing = await turn.attempt(turn.app.openSharing?.(note.place.space, note.place.note));
-      const id = await turn.attempt(sharing.move(to.tag).finally(() => sharing.close()));
+      const sharing = await turn.attempt(
+        turn.app.openSharing?.(note.place.space, note.place.note),
+        "yes",
+      );
+      // Its guest links have to be revoked first.
+      const isUnshared = surelyIf(model.links.every((link) => link.note !== note));
+      const id = await turn.attempt(
+        sharing.move(to.tag).finally(() => sharing.close()),
+        all(mayChange(turn, note), turn.is("editor", to), isUnshared),
+      );
       const act = turn.did(`moves ${note.title} from ${note.audience.name} to ${to.name}`);
       model.notes.push(new Note(note.title, to, id, act, note));
       note.isTrashed.write(act, true, () => counts(model, act, note.audience, "editor"));

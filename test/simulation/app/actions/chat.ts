@@ -4,8 +4,9 @@ import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { Channel, type Message } from "../model/model.ts";
 import { Register } from "../model/register.ts";
 import { publishes } from "../model/rules.ts";
+import { all, any, holds, not, type Verdict } from "../model/verdict.ts";
 import { isSent } from "../screen.ts";
-import { type Feature, skipUnless, type Turn } from "../turn.ts";
+import { type Feature, Refused, skipUnless, type Turn } from "../turn.ts";
 
 export interface Attachment {
   readonly token: string;
@@ -23,6 +24,13 @@ const isListed = (turn: Turn, { audience, id }: Channel): boolean =>
 export const pickChannel = (turn: Turn): Channel =>
   turn.pick(turn.model.channels.filter((channel) => isListed(turn, channel)));
 
+/** Whether the app must accept a post, an edit, a pin or a change of the channel. */
+export function mayWriteIn(turn: Turn, { audience, isAnnouncementOnly }: Channel): Verdict {
+  const known = turn.model.history.knownTo(turn.device);
+  const isOpen = not(holds(isAnnouncementOnly.since(known), Boolean));
+  return all(turn.is("editor", audience), any(isOpen, turn.is("owner", audience)));
+}
+
 export async function post(
   turn: Turn,
   channel: Channel,
@@ -31,7 +39,7 @@ export async function post(
   const open = await turn.space(channel.audience).openChannel(channel.id);
   const token = turn.sim.token("message");
   const result = await open.post(token, undefined, attachment && [attachment.file]);
-  skipUnless(result.kind === "posted");
+  if (result.kind !== "posted") throw new Refused(result.kind, mayWriteIn(turn, channel));
   const message: Message = {
     token,
     channel,
@@ -86,7 +94,7 @@ export const publishing: Feature = {
         ({ act }) => act.device.person === turn.person,
         async ({ token, edit, channel }, open, key) => {
           const added = turn.sim.token("edit");
-          await turn.attempt(open.edit(key, `${token} ${added}`));
+          await turn.attempt(open.edit(key, `${token} ${added}`), mayWriteIn(turn, channel));
           const act = turn.did(`adds ${added} to ${token}`);
           edit.write(act, added, () => publishes(turn.model, act, channel));
         },
@@ -100,7 +108,7 @@ export const publishing: Feature = {
         () => true,
         async ({ token, isPinned, channel }, open, key) => {
           const pins = turn.dice.chance(0.7);
-          await turn.attempt(open.pin(key, pins));
+          await turn.attempt(open.pin(key, pins), mayWriteIn(turn, channel));
           const act = turn.did(`${pins ? "pins" : "unpins"} ${token}`);
           isPinned.write(act, pins, () => publishes(turn.model, act, channel));
         },
@@ -110,7 +118,10 @@ export const publishing: Feature = {
     weight: 2,
     async run(turn) {
       const [channel, topic] = [pickChannel(turn), turn.sim.token("topic")];
-      await turn.attempt(turn.space(channel.audience).describeChannel(channel.id, { topic }));
+      await turn.attempt(
+        turn.space(channel.audience).describeChannel(channel.id, { topic }),
+        mayWriteIn(turn, channel),
+      );
       const act = turn.did(`sets ${topic} in ${channel.audience.name}`);
       channel.topic.write(act, topic, () => publishes(turn.model, act, channel));
     },

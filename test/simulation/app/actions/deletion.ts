@@ -31,7 +31,10 @@ export const deletion: Feature = {
     async run(turn) {
       if (listedNotes(turn, true).length === 0) await setTrashed(turn, await pickNote(turn), true);
       const note = turn.pick(listedNotes(turn, true));
-      const plan = await turn.attempt(turn.app.planDeletion(note.place.space, [note.place.note]));
+      const plan = await turn.attempt(
+        turn.app.planDeletion(note.place.space, [note.place.note]),
+        "yes",
+      );
       const isAllowed = turn.space(note.audience).mayDeleteNotes.get();
       // The originals are deleted first, so a refusal can come after some are gone.
       const act = turn.did(`deletes ${note.title} in ${note.audience.name}`);
@@ -44,7 +47,7 @@ export const deletion: Feature = {
           all(counts(turn.model, act, each.audience, "owner"), staysInTrash(), isOffered),
         );
       }
-      await turn.attempt(plan.run());
+      await turn.attempt(plan.run(), turn.is("owner", note.audience));
     },
   },
 };

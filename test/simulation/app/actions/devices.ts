@@ -2,7 +2,7 @@
 import type { Linking, LinkingRefusal } from "@skein/client/runtime/api/devices.ts";
 import type { Device, Profile } from "../device.ts";
 import { Violation } from "../simulation.ts";
-import { type Feature, members, skipUnless, type Turn } from "../turn.ts";
+import { type Feature, members, Refused, skipUnless, type Turn } from "../turn.ts";
 import { createLink } from "./guests.ts";
 
 const devicesMax = 7;
@@ -40,9 +40,7 @@ async function replaceDevice(
   const { sim, model, device } = turn;
   const unsent = model.history.unpublishedBy(device);
   skipUnless(sim.devices.length < devicesMax && !model.rulings.some((act) => unsent.includes(act)));
-  for (const tab of device.tabs) sim.endTab(device, tab, "die");
-  device.isLost = true;
-  model.history.deviceLost(device);
+  sim.lose(device);
   const profile = await sim.newProfile();
   await restore(profile);
   const next = Object.assign(sim.addDevice(turn.person, profile), { isManaging: true });
@@ -64,7 +62,8 @@ export const revocation: Feature = {
       if (turn.dice.chance(0.25)) await createLink(turn);
       await turn.prepareRuling();
       const manager = await turn.app.deviceManager();
-      skipUnless((await turn.attempt(manager.revoke(target.id))) === "revoked");
+      const result = await turn.attempt(manager.revoke(target.id), "yes");
+      if (result !== "revoked") throw new Refused(result, "yes");
       const act = turn.did(`revokes ${target.name}`);
       model.rulings.push(act);
       model.revocations.set(target, act);
@@ -84,7 +83,7 @@ export const recovery: Feature = {
     weight: 0.5,
     by: managers,
     async run(turn) {
-      const { file } = await turn.attempt(turn.app.backUp(backup));
+      const { file } = await turn.attempt(turn.app.backUp(backup), "yes");
       turn.log("makes a backup");
       await replaceDevice(turn, ({ tab }) => tab.app.restore(file, backup));
     },

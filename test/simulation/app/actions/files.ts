@@ -1,9 +1,10 @@
 /** Attaching files to messages and notes, and pasting them into notes of other audiences. */
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { Audience } from "../model/model.ts";
-import { type Feature, skipUnless, type Turn } from "../turn.ts";
+import { all } from "../model/verdict.ts";
+import { type Feature, Refused, skipUnless, type Turn } from "../turn.ts";
 import { type Attachment, pickChannel, post } from "./chat.ts";
-import { pickNote, type } from "./notes.ts";
+import { mayChange, pickNote, type } from "./notes.ts";
 
 async function upload(turn: Turn, audience: Audience): Promise<Attachment> {
   const [files, token] = [await turn.space(audience).files(), turn.sim.token("file")];
@@ -36,8 +37,13 @@ export const files: Feature = {
       await type(turn, from, { attachment });
       const names = [nameOfObject(attachment.file.object)];
       await turn.sim.sync();
-      const problems = await turn.attempt(turn.app.copyFiles?.(from.place, to.place, names));
-      skipUnless(problems.size === 0 && turn.offersWriting(to.audience));
+      const isAllowed = all(mayChange(turn, from), mayChange(turn, to));
+      const problems = await turn.attempt(
+        turn.app.copyFiles?.(from.place, to.place, names),
+        isAllowed,
+      );
+      if (problems.size > 0) throw new Refused(JSON.stringify([...problems]), isAllowed);
+      skipUnless(turn.offersWriting(to.audience));
       await type(turn, to, { attachment, isPasted: true });
     },
   },

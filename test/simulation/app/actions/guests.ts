@@ -2,9 +2,10 @@
 import type { GuestLink, NoteSharing } from "@skein/client/runtime/api/note-sharing.ts";
 import { Audience, type Link, type Note } from "../model/model.ts";
 import { Register } from "../model/register.ts";
-import { counts } from "../model/rules.ts";
-import { type Feature, skipUnless, Turn } from "../turn.ts";
-import { listedNotes, pickNote, type } from "./notes.ts";
+import { counts, isLinkOpen, isUnrevoked } from "../model/rules.ts";
+import { all } from "../model/verdict.ts";
+import { type Feature, Refused, skipUnless, Turn } from "../turn.ts";
+import { listedNotes, mayChange, pickNote, type } from "./notes.ts";
 
 const guestNames = ["Gus", "Hal"];
 
@@ -13,7 +14,7 @@ async function withSharing(
   { place }: Note,
   task: (sharing: NoteSharing) => Promise<void>,
 ): Promise<void> {
-  const sharing = await turn.attempt(turn.app.openSharing?.(place.space, place.note));
+  const sharing = await turn.attempt(turn.app.openSharing?.(place.space, place.note), "yes");
   await task(sharing).finally(() => sharing.close());
 }
 
@@ -32,7 +33,10 @@ export async function createLink(turn: Turn): Promise<void> {
   const [note, role] = [await pickNote(turn), turn.pick(["reader", "editor"] as const)];
   const { model } = turn;
   await withSharing(turn, note, async (sharing) => {
-    const url = await turn.attempt(sharing.createLink(role));
+    const url = await turn.attempt(
+      sharing.createLink(role),
+      all(mayChange(turn, note), turn.reachesRelay),
+    );
     const isNew = ({ space }: GuestLink): boolean =>
       model.audiences.every(({ tag }) => tag !== space);
     const { space } = turn.pick(sharing.links.get().filter(isNew));
@@ -50,10 +54,15 @@ async function visit({ sim, model, dice }: Turn, link: Link): Promise<void> {
   const name = dice.pick(guestNames);
   const device =
     sim.devices.find(({ person }) => person.name === name) ?? (await sim.addPerson(name, true));
-  if (!device.isRunning) return;
+  skipUnless(device.isRunning);
   const turn = new Turn(sim, device, dice);
   skipUnless(turn.app.space(link.guests.tag) === undefined);
-  skipUnless(typeof (await turn.app.join(turn.pick(link.invites).url)) === "string");
+  const invite = turn.pick(link.invites);
+  const result = await turn.app.join(invite.url);
+  if (typeof result !== "string") {
+    const isOpen = all(isLinkOpen(model, link), isUnrevoked(model, invite));
+    throw new Refused(result.reason, sim.isConnected(device) ? isOpen : "no");
+  }
   const act = turn.did(`opens ${link.guests.name}`);
   // A revocation that crosses the join may leave the guest outside.
   const crosses = (): boolean =>
@@ -84,7 +93,7 @@ export const guests: Feature = {
     weight: 1.5,
     run: (turn) =>
       withLink(turn, async ({ note, guests: copy, isRevoked }, shown, sharing) => {
-        await turn.attempt(sharing.revokeLink(shown.space));
+        await turn.attempt(sharing.revokeLink(shown.space), mayChange(turn, note));
         const act = turn.did(`revokes ${copy.name}`);
         isRevoked.write(act, true, () => counts(turn.model, act, note.audience, "editor"));
       }),
@@ -92,14 +101,18 @@ export const guests: Feature = {
   replaceLink: {
     weight: 0.5,
     run: (turn) =>
-      withLink(turn, async ({ guests: copy, invites, isRevoked }, shown, sharing) => {
+      withLink(turn, async (link, shown, sharing) => {
+        const { guests: copy, invites, isRevoked } = link;
         skipUnless(
           turn
             .space(copy)
             .invites.get()
             .every(({ revoked }) => revoked),
         );
-        const url = await turn.attempt(sharing.renewLink(shown));
+        const url = await turn.attempt(
+          sharing.renewLink(shown),
+          all(isLinkOpen(turn.model, link), turn.reachesRelay),
+        );
         const name = `${copy.name} (${invites.length + 1})`;
         invites.push({ name, url, isRevoked, created: turn.did(`replaces ${copy.name}`) });
       }),

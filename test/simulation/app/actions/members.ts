@@ -4,8 +4,9 @@ import { copyKeys } from "../keys.ts";
 import type { Audience, Invite, Person } from "../model/model.ts";
 import { Register } from "../model/register.ts";
 import { counts, hasRole } from "../model/rules.ts";
+import { all } from "../model/verdict.ts";
 import { Violation } from "../simulation.ts";
-import { type Feature, mostlyOwners, skipUnless, Turn } from "../turn.ts";
+import { type Feature, mostlyOwners, Refused, skipUnless, Turn } from "../turn.ts";
 
 /** The least time that a user needs to open a dialog and confirm it. */
 const dialogMs = 500;
@@ -15,8 +16,9 @@ const names = ["Ana", "Ben", "Cleo", "Dan", "Eva"];
 export async function invite(turn: Turn, role: Role): Promise<Invite> {
   const { model } = turn;
   const options = { role, expiresMs: undefined, uses: undefined };
-  const link = await turn.attempt(turn.space(model.workspace).createInvite(options));
-  skipUnless(link.kind === "link");
+  const isAllowed = all(turn.is("editor"), turn.reachesRelay);
+  const link = await turn.attempt(turn.space(model.workspace).createInvite(options), isAllowed);
+  if (link.kind !== "link") throw new Refused(link.detail, isAllowed);
   const name = turn.sim.token("invite");
   const created = turn.did(`creates ${name} for ${role}s`);
   const made = { name, id: link.id, url: link.url, created, isRevoked: new Register(false) };
@@ -25,12 +27,17 @@ export async function invite(turn: Turn, role: Role): Promise<Invite> {
 }
 
 /** A new person joins with an invite that has just been created. */
-export async function join(inviter: Turn, { name, url }: Invite, role: Role): Promise<void> {
+export async function join(
+  inviter: Turn,
+  { name, url }: Invite,
+  role: Role,
+  joiner?: string,
+): Promise<void> {
   const { sim, model, dice } = inviter;
   const number = model.people.filter(({ isGuest }) => !isGuest).length;
   const turn = new Turn(
     sim,
-    await sim.addPerson(inviter.pick(names.slice(number, number + 1))),
+    await sim.addPerson(joiner ?? inviter.pick(names.slice(number, number + 1))),
     dice,
   );
   const tag = await turn.app.join(url);
@@ -49,7 +56,7 @@ export async function leave(turn: Turn, audience: Audience): Promise<void> {
   );
   skipUnless(left.every(({ awaited }) => awaited.length === 0));
   device.savedKeys = (await copyKeys(turn.sim, device)).spaces;
-  await turn.attempt(turn.app.leave(audience.tag));
+  await turn.attempt(turn.app.leave(audience.tag), turn.is("reader", audience));
   model.rule(turn.did(`leaves ${audience.name}`), audience, turn.person, undefined);
 }
 
@@ -64,7 +71,10 @@ async function changeRole(turn: Turn, role: Role | undefined): Promise<void> {
   const { model } = turn;
   const [target, space] = [turn.otherMember(), turn.space(model.workspace)];
   const verdict = mayRule(turn, target, role) ? "yes" : "no";
-  await turn.attempt(role ? space.setRole(target.id, role) : space.removeMember(target.id));
+  await turn.attempt(
+    role ? space.setRole(target.id, role) : space.removeMember(target.id),
+    verdict,
+  );
   const act = turn.did(role ? `makes ${target.name} ${role}` : `removes ${target.name}`);
   model.rule(act, model.workspace, target, role, () => verdict);
 }
@@ -106,8 +116,9 @@ export const invites: Feature = {
       const { model } = turn;
       const own = model.invites.filter(({ created }) => created.device.person === turn.person);
       const { id, name, isRevoked } = turn.pick(own);
-      const result = await turn.attempt(turn.space(model.workspace).revokeInvite(id));
-      skipUnless(result.kind === "done");
+      const isAllowed = all(turn.is("editor"), turn.reachesRelay);
+      const result = await turn.attempt(turn.space(model.workspace).revokeInvite(id), isAllowed);
+      if (result.kind !== "done") throw new Refused(result.detail, isAllowed);
       const act = turn.did(`revokes ${name}`);
       isRevoked.write(act, true, () => counts(model, act, model.workspace, "editor"));
     },

@@ -17,7 +17,10 @@ export const moderation: Feature = {
     async run(turn) {
       const [channel, isOn, { model }] = [pickChannel(turn), turn.dice.chance(0.75), turn];
       skipUnless(channel.audience === model.workspace);
-      await turn.attempt((await moderationOf(turn)).setAnnouncementOnly(channel.id, isOn));
+      await turn.attempt(
+        (await moderationOf(turn)).setAnnouncementOnly(channel.id, isOn),
+        turn.is("owner"),
+      );
       const act = turn.did(
         isOn ? "makes a channel announcement-only" : "opens a channel to editors",
       );
@@ -31,7 +34,7 @@ export const moderation: Feature = {
     by: mostlyOwners,
     async run(turn) {
       const [author, { model }] = [turn.otherMember(), turn];
-      await turn.attempt((await moderationOf(turn)).deleteMessagesOf(author.id));
+      await turn.attempt((await moderationOf(turn)).deleteMessagesOf(author.id), turn.is("owner"));
       const act = turn.did(`deletes the messages of ${author.name}`);
       for (const { channel, isDeleted, act: posted } of model.messages) {
         if (channel.audience !== model.workspace || posted.device.person !== author) continue;
@@ -50,7 +53,7 @@ export const blocking: Feature = {
     async run(turn) {
       if (turn.dice.chance(0.5)) await startDirect(turn);
       const [other, isBlocked] = [turn.otherMember(), turn.dice.chance(0.8)];
-      await turn.attempt((await moderationOf(turn)).setBlocked(other.id, isBlocked));
+      await turn.attempt((await moderationOf(turn)).setBlocked(other.id, isBlocked), "yes");
       turn.did(`${isBlocked ? "blocks" : "unblocks"} ${other.name}`);
     },
   },

@@ -4,8 +4,9 @@ import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { type Audience, type Line, type Link, Note } from "../model/model.ts";
 import { counts } from "../model/rules.ts";
+import { all, surelyIf, type Verdict } from "../model/verdict.ts";
 import { changeContent, isSent } from "../screen.ts";
-import { type Feature, Skipped, type Turn } from "../turn.ts";
+import { type Feature, Refused, type Turn } from "../turn.ts";
 import type { Attachment } from "./chat.ts";
 
 export const pickAudience = (turn: Turn): Audience =>
@@ -24,9 +25,19 @@ export const listedNotes = (turn: Turn, isTrashed = false): Note[] =>
         .some(({ id, trashed }) => id === place.note && trashed === isTrashed),
   );
 
+/** Whether the app must accept a command on a listed note, which others may be moving or deleting. */
+export function mayChange(turn: Turn, { audience, isTrashed, isDeleted }: Note): Verdict {
+  const known = turn.model.history.knownTo(turn.device);
+  const mayBeGone = [...isTrashed.since(known), ...isDeleted.since(known)].includes(true);
+  return all(turn.is("editor", audience), surelyIf(!mayBeGone));
+}
+
 async function createNote(turn: Turn): Promise<Note> {
   const [audience, title] = [pickAudience(turn), turn.sim.token("note")];
-  const id = await turn.attempt(turn.space(audience).createNote(title));
+  const id = await turn.attempt(
+    turn.space(audience).createNote(title),
+    turn.is("editor", audience),
+  );
   const note = new Note(title, audience, id, turn.did(`creates ${title} in ${audience.name}`));
   turn.model.notes.push(note);
   await type(turn, note);
@@ -57,13 +68,13 @@ export async function type(turn: Turn, note: Note, typing: Typing = {}): Promise
   // After a demotion the editor is read-only, and its document is a copy that is never saved.
   if (link === undefined && turn.space(audience).myRole.get() === "reader") {
     await open.close();
-    throw new Skipped("The note is read-only.");
+    throw new Refused("The note is read-only.", turn.is("editor", audience));
   }
   const token = turn.sim.token("line");
   const blocks = [new Element("paragraph", {}, [new Text([{ text: token, marks: {} }])])];
   if (attachment !== undefined) {
     const { file } = attachment;
-    if (!isPasted) await turn.attempt(open.files.attach([file]));
+    if (!isPasted) await turn.attempt(open.files.attach([file]), turn.is("editor", audience));
     blocks.push(new Element("file", { file: nameOfObject(file.object), name: file.name }, []));
   }
   changeContent(open, (content) => [...content, ...blocks]);
@@ -83,7 +94,10 @@ export async function type(turn: Turn, note: Note, typing: Typing = {}): Promise
 }
 
 export async function setTrashed(turn: Turn, note: Note, isTrashed: boolean): Promise<void> {
-  await turn.attempt(turn.space(note.audience).trashNote(note.place.note, isTrashed));
+  await turn.attempt(
+    turn.space(note.audience).trashNote(note.place.note, isTrashed),
+    turn.is("editor", note.audience),
+  );
   const act = turn.did(
     `${isTrashed ? "trashes" : "restores"} ${note.title} in ${note.audience.name}`,
   );

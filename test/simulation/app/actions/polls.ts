@@ -2,19 +2,22 @@
 import { pollResults } from "@skein/client/model/chat/poll-results.ts";
 import type { Message, OpenChannel } from "@skein/client/runtime/api/chat.ts";
 import { type Poll, pollText, withPollFooter } from "@skein/shared/chat/poll.ts";
+import type { Channel } from "../model/model.ts";
 import { type Feature, skipUnless, type Turn } from "../turn.ts";
-import { pickChannel } from "./chat.ts";
+import { mayWriteIn, pickChannel } from "./chat.ts";
 
 /** Posts a poll instead if the channel shows none. */
 async function withPoll(
   turn: Turn,
-  task: (open: OpenChannel, row: Message, poll: Poll) => Promise<void>,
+  task: (open: OpenChannel, row: Message, poll: Poll, channel: Channel) => Promise<void>,
 ): Promise<void> {
-  const { audience, id } = pickChannel(turn);
+  const channel = pickChannel(turn);
+  const { audience, id } = channel;
   const open = await turn.space(audience).openChannel(id);
   try {
     const row = open.messages.get().find(({ poll, isRefused }) => poll && !isRefused);
-    if (row?.poll) return await task(open, row, row.poll);
+    if (row?.poll) return await task(open, row, row.poll, channel);
+    turn.hasEffect = false;
     await open.post(
       pollText("When?", ["Friday", "Sunday"], { allowsSeveral: turn.dice.chance(0.5) }),
     );
@@ -28,10 +31,10 @@ export const polls: Feature = {
   vote: {
     weight: 6,
     run: (turn) =>
-      withPoll(turn, async (open, row, poll) => {
+      withPoll(turn, async (open, row, poll, { audience }) => {
         const { emoji, isMine } = turn.pick(pollResults(row));
         // Older versions can react to a closed poll, so the action does too.
-        await turn.attempt(open.react(row.key, emoji, !isMine));
+        await turn.attempt(open.react(row.key, emoji, !isMine), turn.is("editor", audience));
         turn.did(`${isMine ? "withdraws" : "votes for"} ${emoji}`);
         const after = open.messages.get().find(({ key }) => key === row.key);
         if (!after?.poll || after.poll.isClosed !== poll.isClosed) return;
@@ -46,10 +49,11 @@ export const polls: Feature = {
   closePoll: {
     weight: 3,
     run: (turn) =>
-      withPoll(turn, async (open, { key, text, isMine }, poll) => {
+      withPoll(turn, async (open, { key, text, isMine }, poll, channel) => {
         skipUnless(isMine);
         await turn.attempt(
           open.edit(key, withPollFooter(text, { ...poll, isClosed: !poll.isClosed })),
+          mayWriteIn(turn, channel),
         );
         turn.did(`${poll.isClosed ? "reopens" : "closes"} a poll`);
       }),

@@ -15,7 +15,10 @@ export const profiles: Feature = {
     weight: 3,
     async run(turn) {
       const [photo, { model, person, device }] = [pickPicture(turn), turn];
-      await turn.attempt((await turn.attempt(turn.app.profiles?.())).setPhoto(photo?.bytes));
+      await turn.attempt(
+        (await turn.attempt(turn.app.profiles?.(), "yes")).setPhoto(photo?.bytes),
+        "yes",
+      );
       const act = turn.did(photo ? "sets a photo" : "removes their photo");
       const register = model.photos.get(person) ?? new Register<string | undefined>(undefined);
       model.photos.set(person, register);
@@ -31,7 +34,8 @@ export const profiles: Feature = {
       const [picture, { model }] = [pickPicture(turn), turn];
       const { tag } = turn.space(model.workspace);
       await turn.attempt(
-        (await turn.attempt(turn.app.profiles?.())).setSpacePicture(tag, picture?.bytes),
+        (await turn.attempt(turn.app.profiles?.(), "yes")).setSpacePicture(tag, picture?.bytes),
+        turn.is("owner"),
       );
       const act = turn.did("changes the workspace's picture");
       model.picture.write(act, picture?.url, () => counts(model, act, model.workspace, "owner"));
@@ -43,7 +47,10 @@ export const profiles: Feature = {
     async run(turn) {
       const [name, { model }] = [`Garden ${turn.dice.between(1, 999_999)}`, turn];
       const { tag } = turn.space(model.workspace);
-      await turn.attempt((await turn.attempt(turn.app.profiles?.())).renameSpace(tag, name));
+      await turn.attempt(
+        (await turn.attempt(turn.app.profiles?.(), "yes")).renameSpace(tag, name),
+        turn.is("owner"),
+      );
       const act = turn.did(`renames the workspace to ${name}`);
       model.name.write(act, name, () => counts(model, act, model.workspace, "owner"));
     },
@@ -56,14 +63,17 @@ export const profiles: Feature = {
       const space = turn.space(turn.model.workspace);
       if (space.channels.get().length < 3) await chat["createChannel"]?.run(turn);
       const { id } = turn.pick(space.channels.get().filter(({ general }) => !general));
-      await turn.attempt(space.moveChannel?.(id, turn.pick(["first", "last"] as const)));
+      await turn.attempt(
+        space.moveChannel?.(id, turn.pick(["first", "last"] as const)),
+        turn.is("owner"),
+      );
       turn.did("moves a channel");
     },
   },
   hideLocation: {
     weight: 1,
     async run(turn) {
-      await turn.attempt(turn.app.setSetting(hideLocationKey, turn.pick(["1", ""])));
+      await turn.attempt(turn.app.setSetting(hideLocationKey, turn.pick(["1", ""])), "yes");
       turn.did("changes who sees what they have open");
     },
   },

@@ -2,8 +2,8 @@
 import { taskLine } from "@skein/client/features/tasks/message-task.ts";
 import { announceTask } from "@skein/client/runtime/api/announce-task.ts";
 import { rosterOf } from "@skein/client/runtime/api/roster.ts";
-import { type Feature, skipUnless, type Turn } from "../turn.ts";
-import { pickNote } from "./notes.ts";
+import { type Feature, Refused, type Turn } from "../turn.ts";
+import { mayChange, pickNote } from "./notes.ts";
 
 async function assignTask(turn: Turn): Promise<void> {
   const note = await pickNote(turn);
@@ -11,13 +11,15 @@ async function assignTask(turn: Turn): Promise<void> {
   const { id, name } = turn.pick(turn.space(turn.model.workspace).members.get());
   const isTold = space.members.get().some((member) => member.id === id && !member.isMe);
   const text = `${token} @${name}`;
-  const list = await turn.attempt(space.tasks?.());
+  const list = await turn.attempt(space.tasks?.(), "yes");
   const added = list.add(note.place.note, taskLine(text, "", "2027-01-01", rosterOf(space)));
-  skipUnless((await turn.attempt(added)) === "saved");
+  const isAllowed = mayChange(turn, note);
+  const result = await turn.attempt(added, isAllowed);
+  if (result !== "saved") throw new Refused(result, isAllowed);
   const act = turn.began(`assigns ${text} in ${note.title} of ${note.audience.name}`);
   const line = { token, note, link: undefined, act, file: undefined, wasSent: false };
   turn.model.lines.push(line);
-  await turn.attempt(announceTask(space, note.place.note, text, [id]));
+  await turn.attempt(announceTask(space, note.place.note, text, [id]), isAllowed);
   const announced = { ...line, act: turn.began(`announces ${token}`) };
   turn.model.lines.push({ ...announced, assignment: { member: id, isTold } });
 }

@@ -8,9 +8,30 @@ const quietMs = 60_000;
 const idleFramesPerPeerMax = 12;
 
 export function checkConvergence(sim: Simulation, survey: Survey): void {
+  const views = comparable(sim, survey);
+  for (const view of survey) {
+    if (view.isReader && !views.includes(view))
+      sim.excuse("a new reader's device shows changes that it cannot send");
+  }
+  checkSameContent(sim, views);
+  for (const { device, audience } of views) {
+    const sync = device.app.space(audience.tag)?.sync.get();
+    if (sync?.equal !== true || sync.waiting + sync.missing > 0) {
+      sim.fail(
+        "a device is not in sync",
+        `${audience.name} on ${device.name}: ${JSON.stringify(sync)}`,
+      );
+    }
+  }
+}
+
+/** The views that must be the same within each audience. */
+export const comparable = (sim: Simulation, survey: Survey): Survey =>
+  survey.filter((view) => view.isReader && !holdsUnsendable(sim, view));
+
+export function checkSameContent(sim: Simulation, views: Survey): void {
   for (const audience of sim.model.audiences) {
-    const readers = readersOf(survey, audience).filter((view) => !holdsUnsendable(sim, view));
-    const [first, ...others] = readers.map((view) => ({
+    const [first, ...others] = readersOf(views, audience).map((view) => ({
       name: view.device.name,
       state: sharedState(view),
     }));
@@ -18,15 +39,6 @@ export function checkConvergence(sim: Simulation, survey: Survey): void {
     if (first !== undefined && other !== undefined) {
       const states = [first, other].map(({ name, state }) => `${name}: ${state}`);
       sim.fail("devices show different content", [audience.name, ...states].join("\n    "));
-    }
-    for (const { device } of readers) {
-      const sync = device.app.space(audience.tag)?.sync.get();
-      if (sync?.equal !== true || sync.waiting + sync.missing > 0) {
-        sim.fail(
-          "a device is not in sync",
-          `${audience.name} on ${device.name}: ${JSON.stringify(sync)}`,
-        );
-      }
     }
   }
 }

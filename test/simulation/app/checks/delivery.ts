@@ -124,7 +124,8 @@ function checkFile(sim: Simulation, view: View, content: Content, files: readonl
   // The upload needs the device. A message's tick waits for it, and a note's does not.
   const isPromised = content.wasSent && !("note" in content);
   const author = sim.model.revocations.get(act.device);
-  if (!isPromised && (act.mayBeLost || (author !== undefined && !author.sees.has(act)))) return;
+  if (!isPromised && (act.mayBeLost || (author !== undefined && !author.sees.has(act))))
+    return sim.excuse("a device ended before it uploaded a file");
   sim.fail(
     "a file does not open",
     `${file} of ${token} in ${view.audience.name} on ${view.device.name}`,

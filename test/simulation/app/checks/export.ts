@@ -39,7 +39,8 @@ export async function checkExport(sim: Simulation, device: Device, app: App): Pr
   const result = await exportWithPrivate(app, outer, target, {}).catch((error: unknown) => {
     if (!(error instanceof ExportRefused) || outer.sync.get().equal) throw error;
   });
-  if (result === undefined) return;
+  if (result === undefined)
+    return sim.excuse("an export is refused while the device is not in sync");
   for (const [name, texts] of readable) {
     const omitted = texts.find((text) => !archive.includes(text));
     if (omitted !== undefined && result.skipped?.includes(name) !== true) {

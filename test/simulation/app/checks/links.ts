@@ -10,7 +10,7 @@ import { all, contradicts, type Verdict } from "../model/verdict.ts";
 import { readNote } from "../screen.ts";
 import type { Simulation } from "../simulation.ts";
 
-/** This check comes last, because its visitor joins spaces. */
+/** This check follows the survey, because its visitor joins spaces. */
 export async function checkLinks(sim: Simulation): Promise<void> {
   const { model } = sim;
   const { tab } = await sim.newProfile();
@@ -42,6 +42,7 @@ export async function checkLinks(sim: Simulation): Promise<void> {
       if (admits && verdict === "yes") await visit(sim, visitor, link, invite);
     }
   }
+  tab.close();
 }
 
 async function checkAddress(

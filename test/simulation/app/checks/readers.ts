@@ -86,7 +86,10 @@ function checkAudience(
     for (const person of sim.model.people.filter(
       (each) => named.has(each.id) !== people.has(each),
     )) {
-      if (awaited.includes(person.id) && !people.has(person)) continue;
+      if (awaited.includes(person.id) && !people.has(person)) {
+        sim.excuse("an awaited member lacks a conversation's keys");
+        continue;
+      }
       const promise = people.has(person)
         ? "a reader is not named"
         : "a named reader cannot decrypt";

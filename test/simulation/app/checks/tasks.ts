@@ -27,5 +27,6 @@ export async function checkAssignment(sim: Simulation, survey: Survey, line: Lin
     comments.close();
     // Blocking, moderation and a new device's read marks can keep the comment from being unread.
     if (comment === undefined) sim.fail("a task is not announced", where);
+    else sim.excuse("a task's announcement has arrived but is not unread");
   }
 }

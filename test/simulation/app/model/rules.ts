@@ -1,5 +1,6 @@
 /** What the documentation promises, as verdicts about the model. */
 import type { Role } from "@skein/client/runtime/api/members.ts";
+import type { Device } from "../device.ts";
 import type { Act } from "./history.ts";
 import type { Audience, Channel, Invite, Line, Link, Model, Note, Person } from "./model.ts";
 import type { Register } from "./register.ts";
@@ -39,6 +40,14 @@ function isAllowed(model: Model, act: Act, audience: Audience, least: Role): Ver
     surelyIf(revocation === undefined || revocation.sees.has(act)),
     surelyIf(audience.kind === "guests" || !inWorkspace.includes(undefined)),
   );
+}
+
+/** Whether a device shows its user with at least that role, whatever it has received since its last sync. */
+export function appearsAs(model: Model, device: Device, audience: Audience, least: Role): Verdict {
+  const known = model.history.knownTo(device);
+  const has = (where: Audience, role: Role): Verdict =>
+    holds(where.roleOf(device.person).since(known), atLeast(role));
+  return all(has(audience, least), any(has(model.workspace, "reader"), "maybe"));
 }
 
 /** Whether the act was allowed and survived. */

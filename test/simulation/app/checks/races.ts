@@ -1,0 +1,54 @@
+/** Counts the outcomes that the model leaves open. The other checks only require agreement on them. */
+import type { Act } from "../model/history.ts";
+import type { Register } from "../model/register.ts";
+import { counts, isLinkOpen, isUnrevoked, lineCounts, publishes, reads } from "../model/rules.ts";
+import { all, type Verdict } from "../model/verdict.ts";
+import type { Simulation } from "../simulation.ts";
+
+export function countRaces(sim: Simulation): void {
+  const { model } = sim;
+  const countWrite = (act: Act, verdict: Verdict): void => {
+    if (verdict !== "maybe") return;
+    sim.excuse(
+      act.mayBeLost
+        ? "a tab or device ended before a write was safe"
+        : "a write was concurrent with a change of its author's rights",
+    );
+  };
+  for (const { act, channel } of model.messages) countWrite(act, publishes(model, act, channel));
+  for (const line of model.lines) countWrite(line.act, lineCounts(model, line));
+  for (const { created, audience } of model.notes)
+    countWrite(created, counts(model, created, audience, "editor"));
+
+  const countValues = (what: string, registers: readonly Register<unknown>[]): void => {
+    for (const { final } of registers)
+      if (new Set(final).size > 1) sim.excuse(`${what} depends on a race`);
+  };
+  countValues(
+    "a deletion",
+    [...model.messages, ...model.notes].map(({ isDeleted }) => isDeleted),
+  );
+  countValues(
+    "a role",
+    model.people.map((person) => model.workspace.roleOf(person)),
+  );
+  countValues("an edit, pin, setting or the trash", [
+    ...model.messages.flatMap(({ edit, isPinned }) => [edit, isPinned]),
+    ...model.channels.flatMap(({ topic, isAnnouncementOnly }) => [topic, isAnnouncementOnly]),
+    ...model.notes.map(({ isTrashed }) => isTrashed),
+    ...[model.name, model.picture, ...model.photos.values()],
+  ]);
+
+  for (const link of model.links) {
+    for (const invite of link.invites) {
+      if (all(isLinkOpen(model, link), isUnrevoked(model, invite)) === "maybe")
+        sim.excuse("a guest link may have closed");
+    }
+  }
+  for (const audience of model.audiences.slice(1)) {
+    for (const person of model.people) {
+      if (reads(model, audience, person) === "maybe")
+        sim.excuse("a person may or may not have a conversation, private notes or a guest copy");
+    }
+  }
+}
