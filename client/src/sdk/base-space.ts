@@ -13,6 +13,7 @@ import type { FullBrowserSpace } from "./full-types.ts";
 import { unlessOriginRefused } from "./origin-check.ts";
 import type { SdkApp, SdkSpace } from "./runtime-types.ts";
 import { finishUpkeep } from "../runtime/core/upkeep.ts";
+import { untilWithdrawn } from "../runtime/invites/ending-links.ts";
 
 const inviteLifeMs = 7 * 86_400_000;
 
@@ -82,6 +83,7 @@ export function baseSpaceFacade(
           ended,
         );
         await (hooks.finishSync?.(inSync) ?? inSync);
+        if (core.membership.get().endings?.length) await untilWithdrawn(core);
       }, signal),
   };
   return facade;

@@ -100,7 +100,7 @@ export const baseSpaceSignatures: Signatures<FullBrowserSpace> = {
   members: {},
   onPresence: { listener: callback },
   setRole: { member: text, role },
-  removeMember: { member: text },
+  removeMember: { member: text, options: options({ endInvites: flag }) },
   leave: { options: wait },
   connect: { name: label, doc: object, options: options({ connect: flag, awareness }) },
 };

@@ -12,4 +12,13 @@ export interface FullSkein extends FullBrowserSkein<FullSpace>, Pick<SkeinDevice
 export interface FullSpace extends FullBrowserSpace, Omit<MemberSpace, keyof BrowserSpace> {}
 
 /** A space in a browser. */
-export interface FullBrowserSpace extends BrowserSpace {}
+export interface FullBrowserSpace extends BrowserSpace {
+  /**
+   * For owners. Changes the space's keys. `endInvites` also ends every invite link that needs no
+   * approval, including those that this device has not synced yet. Offline, they end with the next `sync`.
+   */
+  removeMember(
+    member: string,
+    options?: { readonly endInvites?: boolean | undefined },
+  ): Promise<void>;
+}

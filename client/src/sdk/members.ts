@@ -5,12 +5,16 @@ import { derived, type Observable, sameValue } from "../platform/observable.ts";
 import { SkeinError } from "./errors.ts";
 import type { Lifetime } from "./lifetime.ts";
 import { pick } from "./pick.ts";
-import type { Member, MemberSpace, Role } from "./types.ts";
+import type { Member, Role } from "./types.ts";
 import { pause } from "./pause.ts";
 import type { SdkApp, SdkSpace } from "./runtime-types.ts";
 import { applyChange, type InTurn } from "./apply-change.ts";
+import type { FullBrowserSpace } from "./full-types.ts";
 
-type Members = Pick<MemberSpace, "members" | "onPresence" | "setRole" | "removeMember" | "leave">;
+type Members = Pick<
+  FullBrowserSpace,
+  "members" | "onPresence" | "setRole" | "removeMember" | "leave"
+>;
 
 export interface MemberHooks {
   readonly inTurn?: InTurn;
@@ -64,7 +68,8 @@ export function membersFacade(
     members: () => life.run(() => core.ready.then(() => members.get())),
     onPresence: (listener) => members.subscribe(() => listener(members.get())),
     setRole: (member, role) => manage(member, role, (id) => space.setRole(id, role)),
-    removeMember: (member) => manage(member, undefined, (id) => space.removeMember(id)),
+    removeMember: (member, options) =>
+      manage(member, undefined, (id) => space.removeMember(id, options)),
     leave: ({ signal } = {}) =>
       life.run(async (ended) => {
         const parts = [space, ...(inner?.get() ?? [])];

@@ -1,8 +1,8 @@
 /**
  * Finds the invite links that a removed member may still have: those they created or joined
- * through. With one, they could rejoin under a new identity and backdate the join. So an owner's
- * device closes those links permanently, and lists the members who legitimately joined through
- * them.
+ * through, and those that their removal ended. With one, they could rejoin under a new identity and
+ * backdate the join. So an owner's device closes those links permanently, and lists the members who
+ * legitimately joined through them.
  */
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
 import type { MemberId } from "../id/id.ts";
@@ -32,45 +32,45 @@ export function isKnownToRevoked(membership: History, offer: Invite): boolean {
   });
 }
 
-/** Whether a link must stop working, because it is revoked or a removed member may have it. */
-export function isSpent(membership: History, offer: Invite): boolean {
+/** Whether a removed member or a revoked device may have the link. */
+function isExposed(membership: History, offer: Invite): boolean {
   const { events, members } = membership;
-  const { invite, by, revoked } = offer;
+  const { invite, by, isEnded } = offer;
   const isRemoved = (member: MemberId) => members.get(member)?.removedBy !== undefined;
-  if (revoked || isRemoved(by) || isKnownToRevoked(membership, offer)) return true;
+  if (isEnded || isRemoved(by) || isKnownToRevoked(membership, offer)) return true;
   // The owner who removed them may not have known that they joined through this link.
   return events.some(
     (event) => event.kind === "joined" && event.invite === invite && isRemoved(event.member),
   );
 }
 
+/** Whether a link must stop working, because it is revoked or a removed member may have it. */
+export const isSpent = (membership: History, offer: Invite): boolean =>
+  offer.revoked || isExposed(membership, offer);
+
 /** The next `close` operation, or undefined if none is due. Several may be needed. */
-export function closingFor(
+export const closingFor = (
   membership: History & Pick<Membership, "invites">,
+): MembershipOperation | undefined =>
+  closingOf(membership, (offer) => isExposed(membership, offer));
+
+/** Closes as many of the due invites as fit in one entry. */
+export function closingOf(
+  { invites, events }: Pick<Membership, "invites" | "events">,
+  isDue: (invite: Invite) => boolean,
 ): MembershipOperation | undefined {
-  const { invites, events, members } = membership;
-  const isRemoved = (member: MemberId) => members.get(member)?.removedBy !== undefined;
-  const open = invites.filter(({ closed }) => !closed);
-  const hasCause = revokedDevices(membership).length > 0 || [...members.keys()].some(isRemoved);
-  if (open.length === 0 || !hasCause) return undefined;
-  const joinersByInvite = new Map<InviteId, Set<MemberId>>();
-  for (const event of events) {
-    if (event.kind !== "joined") continue;
-    const known = joinersByInvite.get(event.invite);
-    if (known === undefined) joinersByInvite.set(event.invite, new Set([event.member]));
-    else known.add(event.member);
-  }
+  const joins = Map.groupBy(events, (event) =>
+    event.kind === "joined" ? event.invite : undefined,
+  );
   const closing = new Set<InviteId>();
-  let named: ReadonlySet<MemberId> = new Set();
-  for (const offer of open) {
-    const { invite, by } = offer;
-    const through = joinersByInvite.get(invite) ?? new Set<MemberId>();
-    if (![by, ...through].some(isRemoved) && !isKnownToRevoked(membership, offer)) continue;
-    const all = new Set([...named, ...through]);
-    if (all.size > membersMax || closing.size === invitesMax) continue;
+  let members: ReadonlySet<MemberId> = new Set();
+  for (const { invite } of invites.filter((each) => !each.closed && isDue(each))) {
+    const all = new Set([...members, ...(joins.get(invite) ?? []).map(({ member }) => member)]);
+    if (closing.size === invitesMax || all.size > membersMax) continue;
     closing.add(invite);
-    named = all;
+    members = all;
   }
-  if (closing.size === 0) return undefined;
-  return { kind: "close", invites: [...closing], members: [...named] };
+  return closing.size === 0
+    ? undefined
+    : { kind: "close", invites: [...closing], members: [...members] };
 }

@@ -36,6 +36,7 @@ import {
 } from "./membership-sorted.ts";
 import { type KeptTerm, type Term, Terms, termsPinning } from "./membership-terms.ts";
 import type { Invite, Member, Membership } from "./membership.ts";
+import { endingsOf, isEndedBy } from "./link-endings.ts";
 
 type Offer = Done<"invited">;
 
@@ -203,6 +204,7 @@ function evaluate(
     counting([...done.seen, ...done.removed, ...done.cut]),
     { isSilent, signerOf, revoked },
   );
+  const endings = endingsOf(counting(done.removed), sorted.witnessed);
   const membership: Membership = {
     founding: foundingOf(sorted.founded),
     spaceName: spaceNameOf([...sorted.founded, ...counting(done.named)]),
@@ -223,6 +225,7 @@ function evaluate(
       ),
     },
     onlyOwnersInvite: policy.isRestricted,
+    endings,
     // App version 0.2.0 counts forbidden rulings, so later ones must name them too.
     words: lastOf([...words, ...forbidden]),
     actEntries: actEntriesOf(sorted).filter(({ replica }) => memberByReplica.has(replica)),
@@ -238,6 +241,7 @@ function evaluate(
       revocations,
       closingsOf(counting(done.closed)),
       (offer) => revoked.has(offer.id.replica) || policy.against(offer).length > 0,
+      (offer) => isEndedBy(endings, offer, knows),
     ),
     owners: judgement.bySeniority(owner),
     heirs: judgement.reasons.flatMap(({ act, member, said: { id, lamport } }) =>
@@ -573,6 +577,7 @@ function invitesOf(
   revocations: Revocations,
   closings: ReadonlyMap<InviteId, unknown>,
   isBarred: (offer: Offer) => boolean,
+  isEnded: (offer: Offer) => boolean,
 ): Invite[] {
   const uses = Map.groupBy(judgement.reasons, ({ join }) => join?.offer);
   return offers.map((offer) => {
@@ -582,7 +587,14 @@ function invitesOf(
     const closed = closings.has(invite);
     const revoked = closed || revocations.has(offer) || isBarred(offer);
     const terms = { invite, by: offer.by, role, codeHash, expiresMs, usesAllowed };
-    return { ...stampOf(offer), ...terms, usesMade, revoked, closed };
+    return {
+      ...stampOf(offer),
+      ...terms,
+      usesMade,
+      revoked,
+      closed,
+      isEnded: isEnded(offer) || undefined,
+    };
   });
 }
 

@@ -91,11 +91,21 @@ export interface Membership {
   /** Upgrades to ranks that wait for owners' signatures. */
   readonly proposals?: readonly RankProposal[];
   readonly onlyOwnersInvite?: boolean;
+  /** The valid removals that also end links, in order. */
+  readonly endings?: readonly LinkEnding[];
   /**
    * Someone has dated an operation at the Lamport bound, so the next entry cannot be later than all
    * that count once it is written. See `membership-bound.ts`.
    */
   readonly isAtBound?: boolean;
+}
+
+/** See `link-endings.ts`. */
+export interface LinkEnding extends Stamp {
+  /** The removed member. */
+  readonly member: MemberId;
+  /** The code hashes of the invites that stay, in hexadecimal. */
+  readonly spared: readonly string[];
 }
 
 interface Ranks {
@@ -180,6 +190,8 @@ export interface Invite extends Stamp {
   readonly revoked: boolean;
   /** Whether the invite is closed permanently, which also voids backdated joins. */
   readonly closed: boolean;
+  /** Set if a removal has ended the invite (`link-endings.ts`). */
+  readonly isEnded?: true | undefined;
 }
 
 /** Whether a member with role `own` may invite somebody as `given`. */

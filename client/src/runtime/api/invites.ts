@@ -54,7 +54,7 @@ export interface InviteRefusal {
     /** `detail` is the name of the host. */
     | "other host unreachable"
     | "too fast"
-    /** The user was removed, and this device still has its copy of the space. */
+    /** The user was removed, and the link does not readmit them. */
     | "removed"
     | "newer version";
   readonly detail: string;

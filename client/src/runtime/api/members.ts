@@ -141,3 +141,11 @@ export function disambiguatedName(
 
 /** @public Former names, for programs written against earlier releases. */
 export { disambiguatedName as toldApart };
+
+export interface RemovalOptions {
+  /**
+   * Also ends every invite link that needs no approval, including those that this device has not
+   * synced yet, and stops publishing notes. While online, the removal then waits for the relay.
+   */
+  readonly endInvites?: boolean | undefined;
+}

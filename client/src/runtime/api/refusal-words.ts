@@ -22,9 +22,7 @@ const adviceByReason: Readonly<Record<InviteRefusal["reason"], Advice>> = {
   },
   removed: {
     title: t("You were removed from this space"),
-    advice: t(
-      "Ask an owner to choose “Restore access” under Members, then reload. Or leave the space, which deletes your private notes, and open a new invite.",
-    ),
+    advice: t("This link cannot let you back in. Ask for a new one."),
   },
   "expired or used up": {
     title: t("This invite has expired"),

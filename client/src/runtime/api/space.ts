@@ -16,6 +16,7 @@ import type {
   MemberRow,
   Ownership,
   RemovedMember,
+  RemovalOptions,
   Role,
 } from "./members.ts";
 import type { NoteMentions, NoteActivity, NoteRow, OpenNote, Publishing } from "./notes.ts";
@@ -237,7 +238,7 @@ export interface Space {
   /** Posts them as this member, marked as imported. Rejects with the signal's reason or a storage error. */
   importMessages(job: MessageImport): Promise<void>;
   /** Owners only. The member can read nothing newer. Resolves once committed locally. */
-  removeMember(member: MemberId): Promise<void>;
+  removeMember(member: MemberId, options?: RemovalOptions): Promise<void>;
   /** Owners only. */
   setRole(member: MemberId, role: Role): Promise<void>;
   /** The history of joins, departures and devices. */

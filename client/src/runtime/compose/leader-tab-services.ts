@@ -61,7 +61,12 @@ export class LeaderTabServices extends LeaderTab<LeaderSpace> {
         transport,
         personal: ownSpaces.personal,
         me: () => ownSpaces.me(),
-        enter: ({ tag, record }) => ownSpaces.enter(tag, record),
+        enter: async ({ tag, record }) => {
+          const core = cores.get().find((each) => each.tag === tag);
+          if (core === undefined) return ownSpaces.enter(tag, record);
+          const { rejoin } = await import("../invites/rejoin.ts");
+          await rejoin(core, record, ownSpaces.personal.get()?.core);
+        },
       }),
     );
   }

@@ -20,10 +20,12 @@ export function hasTrait(core: EngineCore, member: MemberId, trait: keyof typeof
   if (member === core.me) return core.device.platform.traits?.includes(trait) === true;
   const { membership, board } = core.outer?.() ?? core;
   const replicas = membership.get().members.get(member)?.replicas ?? [];
+  const listing = replicas.filter(({ replica }) =>
+    board.features.get(replica)?.items.some((item) => equalBytes(item, names[trait])),
+  );
+  // A device that has joined again also has a replica that publishes nothing.
   return (
-    replicas.length > 0 &&
-    replicas.every(({ replica }) =>
-      board.features.get(replica)?.items.some((item) => equalBytes(item, names[trait])),
-    )
+    listing.length > 0 &&
+    replicas.every(({ device }) => listing.some((each) => each.device === device))
   );
 }

@@ -118,9 +118,15 @@ export type SpaceAdmission =
   | { readonly kind: "named"; readonly isDone?: boolean }
   /**
    * Joined by invite. `isDone`: another copy of this device has written the first entry, and this
-   * one downloads it.
+   * one downloads it. `isAgain`: the device had the space before, and has yet to write this join
+   * (rejoin.ts).
    */
-  | { readonly kind: "joiner"; readonly inviteSeed: Uint8Array; readonly isDone?: boolean };
+  | {
+      readonly kind: "joiner";
+      readonly inviteSeed: Uint8Array;
+      readonly isDone?: boolean;
+      readonly isAgain?: true;
+    };
 
 export interface OwnLink {
   /** Public key of the invite, in hexadecimal. */

@@ -259,6 +259,8 @@ export async function sealInvite(
         })
       : new Uint8Array();
   const codeHash = inviteCodeHash(suite, token.code);
+  // Nobody joins with this key, so it can show members that the link needs approval (link-endings.ts).
+  if (desk !== undefined) publicKey.set(codeHash);
   return { token, inviteSeed, codeHash, publicKey, preview, keys, desk };
 }
 
@@ -316,7 +318,6 @@ export async function findInvite(
   let relay = link.origin === undefined ? device.relay : relayOrigin(link.origin);
   if (relay === undefined) return refusal("damaged", "its address cannot be read");
   const codeHash = inviteCodeHash(device.suite, link.code);
-  const mine = spaceOfCode(cores, codeHash);
   let sealed = await request(device, relay, codeHash, "GET");
   if (!(sealed instanceof Uint8Array) && sealed.reason === "other host unreachable") {
     // The link may date from before the space moved here.
@@ -326,6 +327,8 @@ export async function findInvite(
   if (!(sealed instanceof Uint8Array)) return sealed;
   const opened = await openPreview(device.suite, link, sealed);
   if (typeof opened === "string") return refusalOfBundle(opened);
+  const mine = spaceOfCode(cores, codeHash, opened);
+  if (typeof mine === "object") return mine;
   return { preview: previewOf(opened, mine, relay), link, relay, asking: opened.asking };
 }
 
@@ -344,7 +347,8 @@ async function readManualInvite(
   if ((opened.expiresMs ?? Number.POSITIVE_INFINITY) < device.env.clock.now()) {
     return refusal("expired or used up", "");
   }
-  const mine = spaceOfCode(cores, inviteCodeHash(device.suite, token.code));
+  const mine = spaceOfCode(cores, inviteCodeHash(device.suite, token.code), opened);
+  if (typeof mine === "object") return mine;
   const link = { kind: "invite link", origin: undefined, ...token } as const;
   const { relay } = device;
   return { preview: { ...previewOf(opened, mine, relay), relay: undefined }, link, relay, keys };
@@ -369,9 +373,12 @@ export async function acceptInvite(
   const entrance = await redeemInvite(device, found);
   if ("kind" in entrance) return entrance;
   const { tag } = entrance;
-  const record = held.space(tag)?.core.record.get();
-  // Only a new log can carry a join, and starting one would delete the removed member's copy.
-  if (record !== undefined) return record.removed === undefined ? tag : refusal("removed", "");
+  const core = held.space(tag)?.core;
+  if (core !== undefined) {
+    const { rejoin } = await import("./rejoin.ts");
+    const reason = await rejoin(core, entrance.record, held.personal.get()?.core);
+    return reason === undefined ? tag : refusal(reason, "");
+  }
   const isJoined = await held.join(tag, entrance.record, identity);
   if (!isJoined) return refusal("damaged", "it leads to a personal space");
   return tag;
@@ -448,11 +455,20 @@ const previewOf = (
   relay: relayName(relay),
 });
 
-/** Every member knows the hashes of their space's codes. */
-function spaceOfCode(cores: readonly EngineCore[], codeHash: Uint8Array): SpaceTag | undefined {
-  return cores.find((core) =>
+/**
+ * Every member knows the hashes of their space's codes. A removed member knows only those from
+ * before the removal, which readmit nobody without approval.
+ */
+function spaceOfCode(
+  cores: readonly EngineCore[],
+  codeHash: Uint8Array,
+  { asking }: BundlePreview,
+): SpaceTag | InviteRefusal | undefined {
+  const own = cores.find((core) =>
     core.membership.get().invites.some((invite) => equalBytes(invite.codeHash, codeHash)),
-  )?.tag;
+  );
+  if (own?.record.get().removed === undefined) return own?.tag;
+  return asking === undefined ? refusal("removed", "") : undefined;
 }
 
 async function request(

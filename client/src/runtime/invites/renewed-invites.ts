@@ -13,6 +13,7 @@ import { bringAnteroom, expiryAtRelay, sealInvite, publishJoinRequestKeys } from
 import type { KeysAside } from "../core/keys-aside.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import type { OwnLink } from "../core/space-records.ts";
+import { isUnexpired, overlookedInvites } from "@skein/shared/space/link-endings.ts";
 
 type Ask = (request: RelayRequest) => Promise<Answer>;
 
@@ -77,8 +78,28 @@ export async function renewInvites(
  */
 export async function withdrawInvites(core: EngineCore, request: Ask): Promise<boolean> {
   const membership = core.membership.get();
-  for (const { codeHash } of membership.invites.filter((each) => isSpent(membership, each))) {
+  const nowMs = core.device.env.clock.now();
+  const spent = membership.invites.filter(
+    (each) => isUnexpired(each, nowMs) && isSpent(membership, each),
+  );
+  // The older ones are usually gone already.
+  for (const { codeHash } of spent.toReversed()) {
     if ((await request({ type: "uninvite", codeHash })).kind === "refused") return false;
+  }
+  return true;
+}
+
+/** The same for the ended links that a removal did not name. It skips and extends `withdrawn`. */
+export async function withdrawOverlooked(
+  core: EngineCore,
+  request: Ask,
+  withdrawn: Set<string>,
+): Promise<boolean> {
+  const nowMs = core.device.env.clock.now();
+  for (const { invite, codeHash } of overlookedInvites(core.membership.get().invites, nowMs)) {
+    if (withdrawn.has(invite)) continue;
+    if ((await request({ type: "uninvite", codeHash })).kind === "refused") return false;
+    withdrawn.add(invite);
   }
   return true;
 }

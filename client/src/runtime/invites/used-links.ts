@@ -54,6 +54,7 @@ export async function joinedBy(
   const cores = app.spaces.get().flatMap(({ tag }) => app.space(tag)?.core ?? []);
   for (const core of cores) {
     await core.ready;
+    if (core.record.get().removed !== undefined) continue;
     const hash = inviteCodeHash(core.device.suite, invite.code);
     if (core.membership.get().invites.some(({ codeHash }) => equalBytes(codeHash, hash)))
       return core.tag;

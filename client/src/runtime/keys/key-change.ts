@@ -4,7 +4,7 @@
  * device writes with the new content key. The leader tab delivers the new access keys to relays
  * (leader-keys.ts).
  */
-import { fromHex } from "@skein/shared/bytes/bytes.ts";
+import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import {
@@ -19,7 +19,7 @@ import {
   type MembershipOperation,
   membershipKinds,
 } from "@skein/shared/space/membership-operation.ts";
-import type { Member, Membership } from "@skein/shared/space/membership.ts";
+import type { Invite, Member, Membership } from "@skein/shared/space/membership.ts";
 import {
   contentKeyOf,
   newKeys,
@@ -34,9 +34,13 @@ import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { hashOf, withKeysAhead } from "../core/key-record.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { recipientsOf, revocationPlan } from "./revocation-plan.ts";
+import { endingMark, hasApprovalKey, isUnexpired } from "@skein/shared/space/link-endings.ts";
 
 /** An owner's removal of a member, or change of their role. */
-export type MemberChange = Extract<MembershipOperation, { kind: "remove" | "role" }>;
+export type MemberChange = Extract<MembershipOperation, { kind: "remove" | "role" }> & {
+  /** Makes a removal end all invites except those with these code hashes (link-endings.ts). */
+  readonly spared?: readonly string[] | undefined;
+};
 
 /**
  * Reads all key rotations from the log. Each starts an epoch, with grants: its keys encrypted to
@@ -105,7 +109,7 @@ export const changeMember = (
     // The relay must get these keys first only if someone else holds the admin key and could submit
     // competing ones.
     if (takesAdminKey) core.announceKeys();
-    const revocations = revocationsFor(core.membership.get(), change);
+    const revocations = revocationsFor(core.membership.get(), change, env.clock.now());
     const sight =
       asksForSight(after) || revocations.length > 0
         ? ({ kind: "seen", logs: [] } as const)
@@ -178,6 +182,7 @@ export async function handBack(
 function revocationsFor(
   membership: Membership,
   change: MemberChange | undefined,
+  nowMs: number,
 ): readonly RawOperation[] {
   const { invites, events } = membership;
   const removed = change?.kind === "remove" ? change.member : undefined;
@@ -187,12 +192,22 @@ function revocationsFor(
     ),
   );
   const open = invites.filter(({ revoked }) => !revoked);
-  // Also revoke the links that a revoked device knows. Older app versions would renew them with the
-  // new keys.
-  const exposed = open.filter((each) => isKnownToRevoked(membership, each)).slice(0, exposedMax);
-  return open
+  const spared = change?.spared;
+  const ends = (offer: Invite): boolean =>
+    spared?.includes(toHex(offer.codeHash)) === false &&
+    !hasApprovalKey(offer) &&
+    isUnexpired(offer, nowMs);
+  // Also revoke the links that the removal ends or a revoked device knows. Older app versions would
+  // renew them with the new keys.
+  const exposed = open
+    .filter((each) => ends(each) || isKnownToRevoked(membership, each))
+    .slice(0, exposedMax);
+  const operations = open
     .filter((each) => theirs.has(each.invite) || exposed.includes(each))
-    .map(({ invite }) => encodeMembershipOperation({ kind: "revoke", publicKey: fromHex(invite) }));
+    .map(({ invite }): MembershipOperation => ({ kind: "revoke", publicKey: fromHex(invite) }));
+  if (spared !== undefined)
+    operations.push({ kind: "witness", member: endingMark, entries: spared });
+  return operations.map(encodeMembershipOperation);
 }
 
 /**
@@ -230,7 +245,9 @@ async function appendKeyChange(
   change: MembershipOperation | undefined,
   epochs: readonly RawOperation[],
 ): Promise<void> {
-  const longAt = epochs.findIndex(({ payload }) => payload.length > shortBytesMax);
+  const longAt = epochs.findIndex(
+    ({ kind, payload }) => kind === membershipKinds.epoch && payload.length > shortBytesMax,
+  );
   const together = longAt < 0 ? epochs : epochs.slice(0, longAt + 1);
   // The Lamport time proves that the author of these keys has seen all removals (writing-key.ts).
   const after = core.membership.get().spokenAt;

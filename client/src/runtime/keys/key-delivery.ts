@@ -46,6 +46,10 @@ export class KeyDelivery {
     return Math.min(isUndelivered ? this.#deliverAtMs : never, this.#takeOverAtMs);
   }
 
+  postpone(): void {
+    this.#deliverAtMs = this.#now + soonMs;
+  }
+
   retryNow(): void {
     this.#deliverAtMs = 0;
   }

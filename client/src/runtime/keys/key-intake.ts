@@ -219,7 +219,13 @@ export class KeyIntake {
       // unsent removal or demotion of them. A refused key request has no grants at all, and is
       // final.
       if (handed.grants.length > 0 && (await unsentRulings(core)).length > 0) return;
-      await core.changeRecord((each) => ({ ...each, removed: each.removed ?? { by: undefined } }));
+      // A new invite may have supplied later keys in the meantime.
+      const isSuperseded = (each: SpaceRecord): boolean =>
+        "isAgain" in each.admission &&
+        knownCertificate(suite, each.certificates.at(-1)).n >= knownCertificate(suite, last).n;
+      await core.changeRecord((each) =>
+        isSuperseded(each) ? each : { ...each, removed: each.removed ?? { by: undefined } },
+      );
       return;
     }
     const older = await openOlder(suite, core.tag, own, handed.older);

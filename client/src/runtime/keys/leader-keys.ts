@@ -26,7 +26,12 @@ import { hashOf, knownCertificate, shownKeys } from "../core/key-record.ts";
 import { keysAside } from "../core/keys-aside.ts";
 import { LackingKeys } from "./lacking-keys.ts";
 import { answerKeyRequest } from "./pleas.ts";
-import { renewInvites, withdrawInvites, withdrawOwnInvites } from "../invites/renewed-invites.ts";
+import {
+  renewInvites,
+  withdrawInvites,
+  withdrawOverlooked,
+  withdrawOwnInvites,
+} from "../invites/renewed-invites.ts";
 import { SignedEpochs } from "./signed-epochs.ts";
 import { DepartedMembers } from "../members/departed-members.ts";
 import {
@@ -45,6 +50,7 @@ import type { RevocationDelivery } from "./revocation-delivery.ts";
 import { hasVoidRecipient, revocationPlan } from "./revocation-plan.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../core/engine-device.ts";
+import { overlookedInvites } from "@skein/shared/space/link-endings.ts";
 
 /** @public */
 export type { LeaderKeysOptions } from "./key-options.ts";
@@ -58,6 +64,8 @@ const readAgainMs = 15_000;
  */
 const unknownDevicesMs = 60_000;
 const tryAgainMs = 3_000;
+/** How long after connecting new keys wait for this device to find the links that it has missed. */
+const findLinksMs = 10_000;
 /** The log normally explains a relay's keys (who made them, and for whom) well within this time. */
 const explainedWithinMs = 30_000;
 /**
@@ -84,6 +92,9 @@ export class LeaderKeys {
   #running = false;
   #again = false;
   #isAtRelay = false;
+  #connectedAtMs = 0;
+  /** The overlooked links (link-endings.ts) that this tab has deleted at the relay. */
+  readonly #withdrawn = new Set<string>();
   /** Since when the relay's keys have been missing from the log. */
   #unexplainedSinceMs = never;
   /** Whether that had timed out at the last check, so that no further wake-up is needed. */
@@ -156,6 +167,7 @@ export class LeaderKeys {
     const wasAtRelay = this.#isAtRelay;
     this.#isAtRelay = network.kind === "connected";
     if (this.#isAtRelay && !wasAtRelay) {
+      this.#connectedAtMs = this.#now;
       this.#reentry.pleas = 0;
       this.#reentry.plea = undefined;
       this.#delivery.retryNow();
@@ -324,9 +336,9 @@ export class LeaderKeys {
       await this.#noteRemoval();
       await this.#noteEntrance();
       if (!this.#closed) await this.#delivery.takeOver();
-      if (!this.#closed) await this.#delivery.deliver(epochs);
+      if (!this.#closed) await this.#deliver(epochs);
       if (!this.#closed) await this.#rotateIfNeeded(epochs);
-      if (!this.#closed) await this.#closeLinks();
+      if (!this.#closed) await this.#closeLinks(epochs);
       if (!this.#closed) await this.#maintainInvites(epochs);
       core.device.troubles.storage(`keys ${core.tag}`, undefined);
     } catch (error) {
@@ -351,7 +363,8 @@ export class LeaderKeys {
     const { removed, admission } = core.record.get();
     // A device with keys from a link must still write its join. That either readmits a removed
     // member, or tells the owners to rotate the keys.
-    const isJoining = admission.kind === "joiner" && !memberByReplica.has(core.replica);
+    const isJoining =
+      admission.kind === "joiner" && (admission.isAgain || !memberByReplica.has(core.replica));
     const me = isJoining ? undefined : members.get(core.me);
     const by = me?.hasLeft === true ? me.removedBy : undefined;
     if (removed?.by === by || (by === undefined && !this.#isAtRelay)) return;
@@ -371,6 +384,26 @@ export class LeaderKeys {
   }
 
   // Owner duties
+
+  /**
+   * Deletes overlooked links at the relay before it gets new keys, with which an older version
+   * would renew them. A rotation that withdraws an admin key cannot wait for that.
+   */
+  async #deliver(epochs: Epochs): Promise<void> {
+    const { core, request } = this.#options;
+    if (this.#isAtRelay && core.mayWrite && core.membership.get().endings?.length) {
+      const { certificates, undelivered = 0 } = core.record.get();
+      const isUrgent = certificates
+        .slice(certificates.length - undelivered)
+        .some((each) => !epochs.get(hashOf(core.device.suite, each))?.grants.length);
+      const isEarly =
+        undelivered > 0 && !this.#hasReadAll && this.#now < this.#connectedAtMs + findLinksMs;
+      if (!isUrgent && !(await withdrawOverlooked(core, request, this.#withdrawn)))
+        this.#tryAgainAtMs = this.#now + tryAgainMs;
+      if (!isUrgent && isEarly) return this.#delivery.postpone();
+    }
+    return this.#delivery.deliver(epochs);
+  }
 
   /**
    * Deletes exposed invites at the relay (`isToWithdraw`), and renews the others with the new keys.
@@ -484,7 +517,7 @@ export class LeaderKeys {
    * Closes exposed invite links. This needs all entries, because a joiner whom the closing omits
    * loses membership.
    */
-  async #closeLinks(): Promise<void> {
+  async #closeLinks(epochs: Epochs): Promise<void> {
     const { core, hasStrangers, othersFirst } = this.#options;
     const membership = core.membership.get();
     const me = membership.members.get(core.me);
@@ -503,7 +536,17 @@ export class LeaderKeys {
     if (!this.#isAtRelay || this.#now < this.#closeAtMs) return;
     this.#closeAtMs = this.#now + changeAgainMs;
     const knowsAll = !hasStrangers() || this.#now >= this.#openSinceMs + unknownDevicesMs;
-    if (knowsAll && this.#hasReadAll && this.#closings.take() > 0)
+    if (!knowsAll || !this.#hasReadAll) return;
+    // An older version may have put the current keys into an overlooked link before it was deleted.
+    const overlooked = overlookedInvites(membership.invites, this.#now).filter(
+      ({ invite }) => closing.kind === "close" && closing.invites.includes(invite),
+    );
+    const areDeleted = overlooked.every(({ invite }) => this.#withdrawn.has(invite));
+    if (overlooked.length > 0 && !(areDeleted && this.#knowsWhy(epochs))) return;
+    if (
+      this.#closings.take() > 0 &&
+      (overlooked.length === 0 || (await changeMember(core, undefined, true)))
+    )
       await core.appendMembership(closing);
   }
 }

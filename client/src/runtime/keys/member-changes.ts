@@ -2,7 +2,7 @@
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { outranks } from "@skein/shared/space/membership.ts";
 import { t } from "../../language/t.ts";
-import type { Role } from "../api/members.ts";
+import type { RemovalOptions, Role } from "../api/members.ts";
 import { prepareRuling } from "../core/rulings.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 
@@ -17,10 +17,17 @@ async function prepare(core: EngineCore, member: MemberId, role?: Role): Promise
   }
 }
 
-export async function removeMember(core: EngineCore, member: MemberId): Promise<void> {
+export async function removeMember(
+  core: EngineCore,
+  member: MemberId,
+  { endInvites }: RemovalOptions = {},
+): Promise<void> {
   const { changeMember } = await import("./key-change.ts");
+  const { sparedCodes, untilWithdrawn } = await import("../invites/ending-links.ts");
   await prepare(core, member);
-  if (!(await changeMember(core, { kind: "remove", member, cut: [] }))) throw noKeys();
+  const spared = endInvites ? await sparedCodes(core) : undefined;
+  if (!(await changeMember(core, { kind: "remove", member, cut: [], spared }))) throw noKeys();
+  if (endInvites) await untilWithdrawn(core);
 }
 
 export async function setRole(core: EngineCore, member: MemberId, role: Role): Promise<void> {

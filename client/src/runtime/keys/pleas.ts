@@ -282,8 +282,9 @@ function roleOf(
   const isRemoved = events.some((event) => event.kind === "removed" && event.member === member);
   if (isRemoved || memberByReplica.has(from)) return undefined;
   const joined = claims.find((claim) => claim.kind === "joined")?.invite;
-  const mayStillJoin = ({ revoked, expiresMs, usesAllowed, usesMade }: Invite): boolean =>
+  const mayStillJoin = ({ revoked, isEnded, expiresMs, usesAllowed, usesMade }: Invite): boolean =>
     !revoked &&
+    !isEnded &&
     (expiresMs === undefined || nowMs < expiresMs + inviteGraceMs) &&
     (usesAllowed === undefined || usesMade < usesAllowed);
   const offer = invites.find((each) => each.invite === joined && mayStillJoin(each));

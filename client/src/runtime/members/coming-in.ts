@@ -54,10 +54,20 @@ export class DeviceIntroduction implements Sleeper {
     // entries that no relay accepts.
     if (!hasAll() && !core.isIntroduced && nowMs < this.#connectedAtMs + catchUpTimeoutMs) return;
     this.#isUnderWay = true;
-    effects.start(core.mayWrite ? core.introduce() : this.#introduceAsReader(), () => {
+    effects.start(this.#introduce(), () => {
       // A read-only member who is later allowed to write introduces the device again.
       this.#isUnderWay = false;
     });
+  }
+
+  #introduce(): Promise<void> {
+    const { core } = this.#options;
+    if ("isAgain" in core.record.get().admission) {
+      return import("./joining-again.ts").then(({ joinAgain }) =>
+        joinAgain(this.#options, () => this.#introduceAsReader()),
+      );
+    }
+    return core.mayWrite ? core.introduce() : this.#introduceAsReader();
   }
 
   get #waits(): boolean {
@@ -68,7 +78,9 @@ export class DeviceIntroduction implements Sleeper {
   get #isIntroduced(): boolean {
     const { core, desk } = this.#options;
     const { left, removed, admission } = core.record.get();
-    if (left === "gone" || left === "away" || removed !== undefined) return true;
+    if (left === "gone" || left === "away") return true;
+    if ("isAgain" in admission) return false;
+    if (removed !== undefined) return true;
     if (core.mayWrite) return core.isIntroduced || ("isDone" in admission && admission.isDone);
     const introduction = desk.introduction;
     if (introduction === undefined) return false;

@@ -52,7 +52,9 @@ export function recipientsIn(core: SpaceCore): Recipient[] {
       return published.flatMap(({ device, target }) => {
         if (target === undefined || newest.signedOut.includes(device)) return [];
         if (isRevokedDevice(core.membership.get(), member, device)) return [];
-        const replica = replicas.findLast((each) => each.device === device)?.replica;
+        const own = replicas.flatMap((each) => (each.device === device ? each.replica : []));
+        // A replica that only carries a join (joining-again.ts) publishes nothing.
+        const replica = own.findLast((each) => core.board.features.has(each)) ?? own.at(-1);
         return [
           {
             member,

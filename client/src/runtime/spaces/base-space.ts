@@ -2,7 +2,7 @@
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { InviteLink, InviteOptions } from "../api/invites.ts";
-import type { MemberRow, Ownership, Role } from "../api/members.ts";
+import type { MemberRow, Ownership, RemovalOptions, Role } from "../api/members.ts";
 import type { SpaceEnding } from "../api/space.ts";
 import type { EngineLink } from "../core/engine-link.ts";
 import type { EngineCore } from "../core/engine-core.ts";
@@ -58,8 +58,8 @@ export class BaseSpace<Core extends EngineCore = EngineCore> {
     ];
   }
 
-  removeMember(member: MemberId): Promise<void> {
-    return removeMember(this.core, member);
+  removeMember(member: MemberId, options?: RemovalOptions): Promise<void> {
+    return removeMember(this.core, member, options);
   }
 
   setRole(member: MemberId, role: Role): Promise<void> {
@@ -76,10 +76,9 @@ export class BaseSpace<Core extends EngineCore = EngineCore> {
   async createInvite(
     options: InviteOptions,
   ): Promise<InviteLink | { readonly kind: "failed"; readonly detail: string }> {
-    const [{ createInvite }, { awaitRevocations, revocationPending }] = await Promise.all([
-      import("../invites/invites.ts"),
-      import("../devices/await-revocations.ts"),
-    ]);
+    // Bundlers omit the other exports only if each import is destructured directly.
+    const { createInvite } = await import("../invites/invites.ts");
+    const { awaitRevocations, revocationPending } = await import("../devices/await-revocations.ts");
     if (!(await awaitRevocations(this.core, this.#personal?.get())))
       return { kind: "failed", detail: revocationPending };
     return createInvite(this.core, this.#link, options);

@@ -9,9 +9,6 @@ import type { EngineCore } from "../core/engine-core.ts";
 import { type EngineDirectory, personalSpace } from "../core/space-directory.ts";
 import type { Account } from "../devices/account.ts";
 
-const loadInvites = () => import("../invites/invites.ts");
-const loadAsked = () => import("../invites/asked.ts");
-
 export class Joining {
   readonly #device: EngineDevice;
   readonly #held: EngineDirectory;
@@ -24,7 +21,7 @@ export class Joining {
   }
 
   async readInvite(link: string): Promise<InvitePreview | InviteRefusal> {
-    const { findInvite } = await loadInvites();
+    const { findInvite } = await import("../invites/invites.ts");
     const found = await findInvite(this.#device, this.#sharedCores, link);
     return "preview" in found ? found.preview : found;
   }
@@ -32,13 +29,14 @@ export class Joining {
   async join(link: string): Promise<SpaceTag | InviteRefusal> {
     // This throws without an identity, so it comes before the invite is used up.
     const identity = this.#account.current;
-    const { findInvite, acceptInvite } = await loadInvites();
+    const { findInvite, acceptInvite } = await import("../invites/invites.ts");
     const found = await findInvite(this.#device, this.#sharedCores, link);
     return "preview" in found ? acceptInvite(this.#device, this.#held, identity, found) : found;
   }
 
   async ask(link: string): Promise<"asked" | InviteRefusal> {
-    const [{ findInvite }, { ask }] = await Promise.all([loadInvites(), loadAsked()]);
+    const { findInvite } = await import("../invites/invites.ts");
+    const { ask } = await import("../invites/asked.ts");
     const found = await findInvite(this.#device, this.#sharedCores, link);
     if (!("preview" in found)) return found;
     return ask(this.#device, personalSpace(this.#held)[1], found);

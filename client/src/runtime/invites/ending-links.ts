@@ -1,0 +1,44 @@
+/** Prepares a removal that ends links (shared/space/link-endings.ts), and waits for its effect. */
+import { toHex } from "@skein/shared/bytes/bytes.ts";
+import { deskKey } from "@skein/shared/space/asking.ts";
+import { understandSetting } from "@skein/shared/space/setting.ts";
+import type { EngineCore } from "../core/engine-core.ts";
+import { schedulerOf } from "../core/engine-device.ts";
+import { codeOfGiven } from "./invite-rows.ts";
+
+/** A relay stores no more invites than this for one space. */
+const sparedMax = 256;
+const pollMs = 50;
+const withdrawnMsMax = 15_000;
+
+/** The code hashes of the links that need approval, and of the invites that approvals have issued. */
+export async function sparedCodes(core: EngineCore): Promise<string[]> {
+  const settings = await core.device.models.operations(core.tag, core.documents.settings);
+  // Only a link's creator counts. Otherwise the removed member could have exempted an open link.
+  const written = new Set(
+    settings.map((operation) => {
+      const setting = understandSetting(operation);
+      return setting.kind === "known" && `${core.memberOf(operation.id.replica)} ${setting.op.key}`;
+    }),
+  );
+  const links = core.membership
+    .get()
+    .invites.filter(
+      ({ by, invite, revoked }) => !revoked && written.has(`${by} ${deskKey(invite)}`),
+    );
+  return [codeOfGiven, ...links.slice(-sparedMax).map(({ codeHash }) => codeHash)].map(toHex);
+}
+
+/** Whether the relay has yet to get this device's new keys, or to delete the links that they end. */
+export function isWithdrawing({ record }: EngineCore): boolean {
+  const { undelivered, isToWithdraw } = record.get();
+  return (undelivered ?? isToWithdraw) !== undefined;
+}
+
+/** Waits for the relay, unless this device is offline, and at most 15 seconds. */
+export const untilWithdrawn = (core: EngineCore): Promise<boolean> =>
+  schedulerOf(core.device).poll(
+    pollMs,
+    () => !core.catchUp.isOnline || !isWithdrawing(core),
+    withdrawnMsMax,
+  );

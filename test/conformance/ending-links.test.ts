@@ -1,0 +1,149 @@
+/**
+ * A removal with `endInvites` ends every earlier link that needs no approval.
+ *
+ * @module-tag slow
+ */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import type { InviteLink } from "@skein/client/runtime/api/invites.ts";
+import { publishJoinRequestKeys } from "@skein/client/runtime/invites/invites.ts";
+import { newDesk } from "@skein/shared/space/asking.ts";
+import {
+  arrive,
+  eventually,
+  inviteFrom,
+  joined,
+  type Person,
+  together,
+  untilMembers,
+  untilNewKeys,
+} from "../support/app-people.ts";
+import { AppWorld } from "../support/app-world.ts";
+import { untilIdle } from "../support/idle.ts";
+
+let world: AppWorld;
+beforeEach(() => {
+  world = new AppWorld();
+  world.relay();
+});
+afterEach(() => world.end());
+
+const idle = (...people: Pick<Person, "browser">[]) =>
+  untilIdle(...people.map(({ browser }) => browser));
+const approval = { role: "editor", expiresMs: undefined, uses: undefined, asks: true } as const;
+const remove = (owner: Person, { space }: Person) =>
+  owner.space.removeMember(space.core.me, { endInvites: true });
+const invitesOf = ({ space }: Person) => space.core.membership.get().invites;
+const untilClosed = (person: Person) =>
+  expect
+    .poll(() => invitesOf(person).filter(({ isEnded, closed }) => isEnded && !closed), eventually)
+    .toEqual([]);
+
+/** Which links the relay still serves to a stranger. */
+async function served(...links: string[]): Promise<boolean[]> {
+  const { tab } = await arrive(world, "Stranger");
+  const previews = await Promise.all(links.map((link) => tab.app.readInvite(link)));
+  return previews.map((each) => each.kind === "invite" || each.reason !== "unknown or revoked");
+}
+
+it("ends the links of an offline creator, and keeps approval links, members and later links", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  const links = [await inviteFrom(ana.space), await inviteFrom(ben.space, "reader")] as const;
+  const { url } = (await ana.space.createInvite(approval)) as InviteLink;
+  await joined((await arrive(world, "Dan")).tab, links[1]);
+  await untilMembers(ana.space, 4);
+  ben.browser.online.set(false);
+  await remove(ana, cleo);
+  expect(await served(...links, url)).toEqual([false, false, true]);
+  await untilClosed(ana);
+  ben.browser.online.set(true);
+  await untilNewKeys(ben.space, 2);
+  await idle(ana, ben);
+  await joined((await arrive(world, "Eve")).tab, await inviteFrom(ben.space));
+  await untilMembers(ana.space, 4);
+  expect(ben.space.invites.get().filter(({ revoked }) => !revoked)).toHaveLength(2);
+  await untilNewKeys(ana.space, 2);
+});
+
+it("leaves other links open without the option", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const link = await inviteFrom(ana.space);
+  await ana.space.removeMember(ben.space.core.me);
+  await untilNewKeys(ana.space, 2);
+  await idle(ana);
+  expect(await served(link)).toEqual([true]);
+});
+
+it("deletes the links that an offline remover missed before the relay gets new keys", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  ana.browser.online.set(false);
+  await remove(ana, cleo);
+  const link = await inviteFrom(ben.space);
+  const { url } = (await ben.space.createInvite(approval)) as InviteLink;
+  await joined((await arrive(world, "Dan")).tab, link);
+  await untilMembers(ben.space, 4);
+  await idle(ben);
+  ben.browser.online.set(false);
+  const deliveries: unknown[] = [];
+  const { store } = world.relayAt("http://relay.test")!;
+  const revoke = store.revokeInvite.bind(store);
+  vi.spyOn(store, "revokeInvite").mockImplementation((...given) => {
+    deliveries.push(ana.space.core.record.get().undelivered);
+    return revoke(...given);
+  });
+  ana.browser.online.set(true);
+  // The second rotation covers a link that an older version has renewed nevertheless.
+  await untilNewKeys(ana.space, 3);
+  await untilClosed(ana);
+  expect(deliveries[0]).toBe(1);
+  expect(await served(link, url)).toEqual([false, true]);
+  expect(
+    ana.space.members
+      .get()
+      .map(({ name }) => name)
+      .toSorted(),
+  ).toEqual(["Ana", "Ben", "Dan"]);
+});
+
+it("ends a link that follows only one of two concurrent removals", async () => {
+  const [ana, ben, cleo, dan] = await together(world, "Ana", "Ben", "Cleo", "Dan");
+  await ana.space.setRole(ben.space.core.me, "owner");
+  await expect.poll(() => ben.space.myRole.get(), eventually).toBe("owner");
+  ana.browser.online.set(false);
+  await remove(ana, cleo);
+  await remove(ben, dan);
+  const link = await inviteFrom(ben.space);
+  expect(await served(link)).toEqual([true]);
+  ana.browser.online.set(true);
+  for (const { space } of [ana, ben]) await untilMembers(space, 2);
+  await untilClosed(ben);
+  expect(await served(link)).toEqual([false]);
+});
+
+it("ends the primary owner's owner link when another owner removes someone", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  await ana.space.setRole(ben.space.core.me, "owner");
+  const link = await inviteFrom(ana.space, "owner");
+  await idle(ana, ben);
+  ana.browser.online.set(false);
+  await remove(ben, cleo);
+  expect(await served(link)).toEqual([false]);
+  ana.browser.online.set(true);
+  await untilClosed(ben);
+});
+
+it("recognizes an earlier version's approval link only by its creator's request keys", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const links = [];
+  for (const { space } of [ana, ben]) {
+    links.push(await inviteFrom(ana.space));
+    await idle(ana, ben);
+    await publishJoinRequestKeys(
+      space.core,
+      invitesOf(ana).at(-1)!.invite,
+      newDesk(world.env.random),
+    );
+  }
+  await idle(ana, ben);
+  await remove(ana, ben);
+  expect(await served(...links)).toEqual([true, false]);
+});
