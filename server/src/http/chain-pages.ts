@@ -5,10 +5,14 @@
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { checkCertificates } from "@skein/shared/protocol/access.ts";
-import { ancestryOfLast, linksOf } from "@skein/shared/protocol/certificate-chain.ts";
+import {
+  ancestryOfLast,
+  certificatesIn,
+  linksOf,
+} from "@skein/shared/protocol/certificate-chain.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { isRemembered, rememberCertificates } from "../sync/certificate-history.ts";
-import { type AdmissionOptions, type AdmissionRefusal, certificatesIn } from "./space-admission.ts";
+import type { AdmissionOptions, AdmissionRefusal } from "./space-admission.ts";
 
 /** An unknown space gets the same answer, so that a tag alone reveals nothing. */
 const unrelated: AdmissionRefusal = {

@@ -12,6 +12,7 @@ import {
   parseAccessCertificate,
   verifyCertificateChain,
 } from "@skein/shared/protocol/access.ts";
+import { certificatesIn } from "@skein/shared/protocol/certificate-chain.ts";
 import {
   type MemberProof,
   memberProofLabel,
@@ -38,11 +39,6 @@ const notAMember: AdmissionRefusal = {
   status: 403,
   words: "Only current members of an admitted space can do that.",
 };
-
-export const certificatesIn = (body: Uint8Array): Uint8Array[] =>
-  Array.from({ length: body.length / accessCertificateBytes }, (_, at) =>
-    body.subarray(at * accessCertificateBytes, (at + 1) * accessCertificateBytes),
-  );
 
 /**
  * Returns undefined once the space is stored. Rejects if the store fails.

@@ -2,7 +2,12 @@
 import { toHex } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
-import { certificateHash, type KnownCertificate, parseAccessCertificate } from "./access.ts";
+import {
+  accessCertificateBytes,
+  certificateHash,
+  type KnownCertificate,
+  parseAccessCertificate,
+} from "./access.ts";
 
 /** The longest chain that a relay remembers, and that a returning device collects. */
 export const chainLengthMax = 65_536;
@@ -11,6 +16,12 @@ export interface ChainLink extends KnownCertificate {
   /** The hash of the previous certificate. */
   readonly previous: Uint8Array;
 }
+
+/** Splits concatenated certificates into views. */
+export const certificatesIn = (bytes: Uint8Array): Uint8Array[] =>
+  Array.from({ length: bytes.length / accessCertificateBytes }, (_, at) =>
+    bytes.subarray(at * accessCertificateBytes, (at + 1) * accessCertificateBytes),
+  );
 
 /** Parses and hashes certificates, and drops malformed ones. */
 export const linksOf = (suite: VerifyingSuite, certificates: readonly Uint8Array[]): ChainLink[] =>

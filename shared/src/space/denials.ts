@@ -3,7 +3,7 @@
  * denial records that a key rotation deliberately left a device out.
  */
 import type { DeviceId } from "../id/id.ts";
-import type { Denial } from "./epoch-operation.ts";
+import { type Denial, isRetired } from "./epoch-operation.ts";
 import { earlierUsesOfKey, type Epoch, usesOfKey } from "./epochs.ts";
 import { isRevokedLog, revokedDevices } from "./membership-revocation.ts";
 import type { Membership, RevokedDevice } from "./membership.ts";
@@ -45,8 +45,10 @@ export function protectionFrom(
     denialsIn(membership, use).find((each) => each.device === device && each.reason !== "outdated");
   const denial = denialIn(epoch);
   if (epoch === undefined || denial === undefined) return "none";
-  const isHeld = ({ held, authors }: Epoch): boolean =>
-    held.has(device) || replicas.some(({ replica }) => authors.has(replica));
+  const isHeld = ({ held, authors, grants }: Epoch): boolean =>
+    held.has(device) ||
+    isRetired({ grants }) ||
+    replicas.some(({ replica }) => authors.has(replica));
   // The first of a rotation's two certificates has neither grants nor denials.
   const isUnaware = (use: Epoch): boolean =>
     (use.held.size > 0 || use.authors.size === 0) && denialIn(use) === undefined;

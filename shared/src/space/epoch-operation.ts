@@ -82,3 +82,17 @@ export const denialsAmong = (grants: readonly Grant[]): Denial[] =>
     const reason = sealed.length === 1 ? denialReasons[(sealed[0] ?? 0) - 1] : undefined;
     return reason === undefined ? [] : [{ device, reason }];
   });
+
+/** The recipient of grants that carry no keys, which versions up to 0.4.0 ignore. */
+export const nobody: DeviceId = deviceId(new Uint8Array(idBytes.device));
+
+/** Takes the place of the grants that a key checkpoint has dropped (key-checkpoint.ts). */
+export const retiredGrant: Grant = {
+  recipient: nobody,
+  ephemeral: new Uint8Array(publicKeyBytes),
+  sealed: new Uint8Array(),
+};
+
+/** Whether the record of who holds these keys was dropped, so that anyone may. */
+export const isRetired = ({ grants }: Pick<EpochOperation, "grants">): boolean =>
+  grants.some(({ recipient, sealed }) => sealed.length === 0 && recipient === nobody);

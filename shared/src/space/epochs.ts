@@ -15,6 +15,7 @@ import {
   type Denial,
   denialsAmong,
   type Grant,
+  isRetired,
   roleOfGrant,
 } from "./epoch-operation.ts";
 import { membershipKinds, type SeenLog, understandMembership } from "./membership-operation.ts";
@@ -191,8 +192,8 @@ function holdingOfCertificate(membership: Membership, epoch: Epoch | undefined):
   const lacking: Recipient[] = [];
   const joined = rolesOfJoining(membership);
   let isOwners = false;
-  const isSince = (stamp: Stamp) =>
-    epoch === undefined || epoch.n === 0 || compareStamps(stamp, epoch.since) > 0;
+  const isHeldByAll = epoch === undefined || epoch.n === 0 || isRetired(epoch);
+  const isSince = (stamp: Stamp) => isHeldByAll || compareStamps(stamp, epoch.since) > 0;
   for (const member of membership.members.values()) {
     const { id, hasLeft, role, replicas } = member;
     const roleAtJoin = joined.get(id) ?? "owner";

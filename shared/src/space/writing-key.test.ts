@@ -7,7 +7,7 @@ import type { Stamp } from "../crdt/crdt.ts";
 import type { DeviceId, MemberId } from "../id/id.ts";
 import { lamportMax } from "../log/plain.ts";
 import { encodeAccessCertificate, parseAccessCertificate } from "../protocol/access.ts";
-import { encodeEpoch } from "./epoch-operation.ts";
+import { encodeEpoch, retiredGrant } from "./epoch-operation.ts";
 import { type Epoch, Epochs, holdingOf, untoldEpochs } from "./epochs.ts";
 import { invite, member, replica, Story } from "./membership-story.contract.ts";
 import { newSpace, type NewSpace } from "./new-space.ts";
@@ -460,4 +460,15 @@ it("does not trust a key combined with itself that is announced as a new key", a
   const one = await removeD(old);
   await change(one, "abc", joined);
   expectSecret([old.contentKey, joined], one.contentKey);
+});
+
+it("counts a retired key as held by former members, also when it is announced again", async () => {
+  const first = await change({ certificates: [space.certificate], seeds: space.seeds }, "");
+  story.remove(log("d"), people.d);
+  await change(first, "abc", first.contentKey);
+  const gone = () => holdingOf(story.membership, epochs.all.at(-1)).gone;
+  expect(gone()).toEqual([]);
+  const [certificate = space.certificate] = first.certificates;
+  epochs.take(story.name(log("a"), "Garden"), encodeEpoch(certificate, [retiredGrant]));
+  expect(gone()).toEqual([people.d]);
 });

@@ -18,6 +18,7 @@ const ownFeatures = [
   "inbox",
   "ancestor-keys",
   "conversation-inbox",
+  "key-checkpoints",
 ] as const;
 
 type Feature = (typeof ownFeatures)[number];

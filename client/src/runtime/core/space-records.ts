@@ -97,6 +97,10 @@ export interface SpaceRecord extends Stay {
    * (retained-spaces.ts).
    */
   readonly retained?: { readonly untilMs: number; readonly record: SpaceRecord } | undefined;
+  /** For each device that delays a key checkpoint: a count of its activity, and when that last grew. */
+  readonly olderDevices?: Readonly<
+    Record<ReplicaId, { readonly progress: number; readonly sinceMs: number }>
+  >;
   /** The succession of primary owners that this device has accepted (leader-terms.ts). */
   readonly terms?: readonly KeptTerm[];
   /** Invite links created on this device. No other device can show them again. */

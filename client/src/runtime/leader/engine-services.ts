@@ -16,6 +16,7 @@ import type { LeaderFeature } from "../core/leader-feature.ts";
 import { LeaderServices } from "../core/leader-service.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { KeyArchive } from "../keys/key-archive.ts";
+import { startKeyCheckpoints } from "../keys/leader-checkpoints.ts";
 import { LeaderKeys } from "../keys/leader-keys.ts";
 import { RevocationDelivery } from "../keys/revocation-delivery.ts";
 import { DeviceIntroduction } from "../members/coming-in.ts";
@@ -301,6 +302,11 @@ export class EngineServices<
       this.#featureServices,
       this.keys,
       new KeyArchive(this, () => host.onDue()),
+      startKeyCheckpoints(
+        core,
+        () => keeper.phase === "settled" && this.replica.isAtRest && this.progress.isLevel,
+        (id) => keeper.publishUpTo(id),
+      ),
       this.carried,
       {
         wakeAtMs: () => (this.progress.isMet ? this.receipts.wakeAtMs() : Infinity),

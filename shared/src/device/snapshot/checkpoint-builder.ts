@@ -32,6 +32,7 @@ import { chainHashes, zeroHash } from "../../log/chain.ts";
 import { DamagedEntries } from "../../log/damage.ts";
 import { bodyBytes, lastSeq, type Run } from "../../log/entry.ts";
 import type { LogHead } from "../../log/store.ts";
+import { retireGrants } from "../../space/key-checkpoint.ts";
 import { parentOf } from "../branch-parent.ts";
 import { type DeliveredEntry, Delivery, type OpenedEntry, readyOf } from "../delivery.ts";
 import type { Gate } from "../gate.ts";
@@ -544,10 +545,10 @@ class Step {
   async #mergeOperations(
     held: OperationsPart | undefined,
     operations: readonly SnapshotOperation[],
-  ): Promise<SnapshotOperation[]> {
+  ): Promise<readonly SnapshotOperation[]> {
     const replicas = [...this.#delivery.state.vector.keys()];
     const before = held ? this.#read(decodeOperations(await this.#open(held), replicas)) : [];
-    return [...before, ...operations].sort(compareStamps);
+    return retireGrants(this.#ports.keyring.suite, [...before, ...operations].sort(compareStamps));
   }
 
   // Objects

@@ -4,6 +4,7 @@
  * offer, confirm and request snapshots in signed values called notices.
  */
 import type { VersionVector } from "../../clock/version-vector.ts";
+import type { OpId } from "../../crdt/crdt.ts";
 import type { Keyring } from "../../crypto/keyring.ts";
 import type { EntrySealer } from "../../crypto/seal.ts";
 import type { ObjectRef } from "../../crypto/sealed-object.ts";
@@ -216,6 +217,11 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
   onInvited(): void {
     this.#maintenance.skipPublishDelay();
     this.#options.host.onChanged();
+  }
+
+  /** Makes a snapshot due, unless the one that this device holds covers the operation. */
+  publishUpTo(id: OpId): Promise<void> {
+    return this.#maintenance.publishUpTo(id);
   }
 
   /** Called with the size of the Yjs updates that were applied. */

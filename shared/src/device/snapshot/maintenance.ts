@@ -13,7 +13,9 @@
  * 3. A prune order cites only its author's own snapshot, refused by no device. Another device has
  *    confirmed it, unless the space has only connected documents and the author holds every entry.
  */
-import { entriesWithin, type VersionVector } from "../../clock/version-vector.ts";
+import { isMalformed } from "../../bytes/malformed.ts";
+import { covers, entriesWithin, type VersionVector } from "../../clock/version-vector.ts";
+import type { OpId } from "../../crdt/crdt.ts";
 import { objectKeyBytes, sealObject } from "../../crypto/sealed-object.ts";
 import type { Suite } from "../../crypto/suite.ts";
 import type { Env } from "../../env.ts";
@@ -27,6 +29,7 @@ import type { CheckpointPorts, CheckpointRules } from "./checkpoint-builder.ts";
 import type { DoneErasure, ErasedDocuments } from "./erasures.ts";
 import {
   canonicalDigest,
+  decodeManifest,
   encodeManifest,
   entriesIn,
   manifestBytesMax,
@@ -107,6 +110,8 @@ export class SnapshotMaintenance {
   #canReplay = true;
   /** Someone was invited, so a due snapshot does not wait for the device to be idle. */
   #isInvited = false;
+  /** A snapshot is due whatever the number of new entries. */
+  #isRequired = false;
   /** Set by each renewal: once per connection, and daily. */
   #mayReclaim = false;
   /**
@@ -173,6 +178,15 @@ export class SnapshotMaintenance {
     this.#isInvited = true;
     this.#atMs.set("publish", this.#options.env.clock.now());
     this.look();
+  }
+
+  /** Makes a snapshot due, unless the one that this device holds covers the operation. */
+  async publishUpTo({ replica, seq }: OpId): Promise<void> {
+    const { shelf, suite, space } = this.#options;
+    const held = await shelf.held();
+    const manifest = held && decodeManifest(suite, space, held.manifest);
+    this.#isRequired =
+      !manifest || isMalformed(manifest) || !covers(vectorOf(manifest), replica, seq);
   }
 
   onNotice(): void {
@@ -302,7 +316,8 @@ export class SnapshotMaintenance {
         return (
           host.mayWrite &&
           this.#canReplay &&
-          (this.#history.isLong ||
+          (this.#isRequired ||
+            this.#history.isLong ||
             this.#unpublished() >= policy.publishEntries ||
             this.#isAskedForMore(nowMs))
         );
@@ -443,6 +458,7 @@ export class SnapshotMaintenance {
     this.#witnessing.withdrawSuperseded();
     this.#history.onOffersChanged();
     this.#publishedEntries = published.entries;
+    this.#isRequired = false;
     this.#publishedAtMs = env.clock.now();
     host.onKept("published");
     host.onChanged();

@@ -13,6 +13,8 @@ export interface SnapshotPolicy {
    * reach this size, and twice the size of the last one.
    */
   readonly publishBytes?: number;
+  /** An owner writes a key checkpoint, and then a snapshot, once it would drop this many bytes. */
+  readonly retireBytes?: number;
   /** The maximum random delay before a due job, so that only one device does it. */
   readonly spreadMs: number;
   /** The entries that a checkpoint replays per step, which bounds its memory. */
@@ -34,6 +36,7 @@ export const snapshotPolicy: SnapshotPolicy = {
   idleAfterMs: 10_000,
   publishEntries: 2_000,
   publishBytes: 262_144,
+  retireBytes: 65_536,
   spreadMs: 5 * 60_000,
   stepEntries: 10_000,
   witnesses: 2,

@@ -143,10 +143,8 @@ export class Witnessing {
     const erasures = (await host.erasures?.()) ?? [];
     if (predatesErasure(theirs, erasures)) return "never known";
     if ([ours, theirs].some((each) => hasErasedPart(each, erasedIn(host)))) return "never known";
-    return (
-      erasures.length + erasedIn(host).size > 0 &&
-      hasSameContent(suite, ours, theirs, (ref) => source.object(ref, false))
-    );
+    const isExact = erasures.length + erasedIn(host).size === 0;
+    return hasSameContent(suite, ours, theirs, (ref) => source.object(ref, false), isExact);
   }
 
   /** Whether every log in which the two differ is known to have forked. */

@@ -1,0 +1,46 @@
+/** Schedules key-checkpoints.ts in the leader tab. It is loaded only for a space with many rotations. */
+import type { OpId } from "@skein/shared/crdt/crdt.ts";
+import { isDeletedLocally } from "@skein/shared/space/parting.ts";
+import type { EngineCore } from "../core/engine-core.ts";
+import { schedulerOf } from "../core/engine-device.ts";
+import { exceedsHello } from "../core/key-record.ts";
+import type { LeaderService } from "../core/leader-service.ts";
+
+const delayMs = 5_000;
+
+/** @param publish makes sure that this device's snapshot covers an operation. */
+export function startKeyCheckpoints(
+  core: EngineCore,
+  isCaughtUp: () => boolean,
+  publish: (id: OpId) => Promise<void>,
+): LeaderService {
+  const { device, tag, documents } = core;
+  let isClosed = false;
+  const report = (error?: unknown): void => device.troubles.storage(`checkpoint ${tag}`, error);
+  const run = async (): Promise<void> => {
+    const record = core.record.get();
+    if (isClosed || isDeletedLocally(record) || record.kind === "personal") return;
+    if (!exceedsHello(device.suite, record)) return;
+    if (!isCaughtUp()) return task.request();
+    const loaded = await import("./key-checkpoints.ts").catch(() => undefined);
+    const own = await loaded?.maintainKeyCheckpoints(core);
+    if (own !== undefined && !isClosed) await publish(own);
+  };
+  const task = schedulerOf(device).coalesce(delayMs, () =>
+    run().then(report, (error: unknown) => {
+      if (isClosed) return;
+      report(error);
+      task.request();
+    }),
+  );
+  const unsubscribe = core.onApplied.on((entries) => {
+    if (entries.some(({ document }) => document === documents.membership)) task.request();
+  });
+  task.request();
+  return {
+    close() {
+      isClosed = true;
+      unsubscribe();
+    },
+  };
+}

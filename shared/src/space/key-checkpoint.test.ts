@@ -1,0 +1,124 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { isMalformed } from "../bytes/malformed.ts";
+import { compareStamps, type RawOperation, type Stamp } from "../crdt/crdt.ts";
+import { nobleSuite } from "../crypto/noble-suite.ts";
+import { deviceId, replicaId } from "../id/id.ts";
+import { linksOf } from "../protocol/certificate-chain.ts";
+import { decodeEpoch, encodeEpoch, isRetired } from "./epoch-operation.ts";
+import { retireGrants, signKeyCheckpoint } from "./key-checkpoint.ts";
+import { membershipKinds } from "./membership-operation.ts";
+import { newSpace } from "./new-space.ts";
+import { newKeys } from "./rotation.ts";
+
+let next = 1;
+const random = {
+  bytes: (length: number) => new Uint8Array(length).fill(next++),
+  fraction: () => 0,
+};
+const suite = nobleSuite(random);
+
+interface Keys {
+  certificate: Uint8Array;
+  admin: Uint8Array;
+}
+
+async function chainAfter(first: Keys, count: number): Promise<Keys[]> {
+  if (count === 0) return [];
+  const { certificates, seeds } = await newKeys(suite, random, first, false);
+  const keys = { certificate: certificates[0] ?? new Uint8Array(), admin: seeds.admin };
+  return [keys, ...(await chainAfter(keys, count - 1))];
+}
+
+const space = await newSpace(suite, random);
+const founding = { certificate: space.certificate, admin: space.seeds.admin };
+const chain = await chainAfter(founding, 6);
+const numbered = (n: number): Keys => chain[n - 1] ?? founding;
+
+const grant = {
+  recipient: deviceId(random.bytes(16)),
+  ephemeral: random.bytes(32),
+  sealed: random.bytes(113),
+};
+const epoch = ({ certificate }: Pick<Keys, "certificate">): RawOperation => ({
+  kind: membershipKinds.epoch,
+  payload: encodeEpoch(certificate, [grant]),
+});
+
+function checkpoint({ certificate, admin }: Keys, unlogged: Uint8Array[] = []) {
+  const [link] = linksOf(suite, [certificate]);
+  if (link === undefined) throw new Error("no certificate");
+  return signKeyCheckpoint(suite, link, admin, unlogged);
+}
+
+const replica = replicaId(random.bytes(16));
+const logOf = (operations: RawOperation[]) =>
+  operations.map((each, at) => ({
+    ...each,
+    id: { replica, seq: at + 1, index: 0 },
+    lamport: at + 1,
+  }));
+
+/** The numbers of the certificates that lose their grants. */
+async function retiredIn(...operations: RawOperation[]): Promise<number[]> {
+  return (await retireGrants(suite, logOf(operations))).flatMap(({ payload }) => {
+    const decoded = decodeEpoch(payload);
+    if (isMalformed(decoded) || !isRetired(decoded)) return [];
+    return linksOf(suite, [decoded.certificate]).map(({ n }) => n);
+  });
+}
+
+const epochs = chain.map(epoch);
+const signed = await checkpoint(numbered(6));
+
+it("retires all but the newest three certificates, and drops their repetitions", async () => {
+  expect(await retiredIn(...epochs)).toEqual([]);
+  expect(await retiredIn(...epochs, ...epochs, signed)).toEqual([1, 2, 3]);
+});
+
+it("keeps the grants of a concurrent rotation", async () => {
+  const rivals = (await chainAfter(numbered(1), 1)).map(epoch);
+  expect(await retiredIn(...epochs, ...rivals, signed)).toEqual([1, 2, 3]);
+});
+
+it("ignores a checkpoint that is signed with an earlier admin key", async () => {
+  const forged = await checkpoint({ ...numbered(6), admin: numbered(5).admin });
+  expect(await retiredIn(...epochs, forged)).toEqual([]);
+});
+
+it("retires no real key through invented descendants", async () => {
+  const invented = await chainAfter({ ...numbered(6), admin: random.bytes(32) }, 3);
+  const forged = await checkpoint(invented.at(-1) ?? founding);
+  expect(await retiredIn(...epochs, ...invented.map(epoch), forged)).toEqual([]);
+});
+
+it("is not stopped by a copy of a certificate with a wrong signature", async () => {
+  const copy = epoch({ certificate: numbered(5).certificate.slice().fill(1, 150) });
+  expect(await retiredIn(copy, ...epochs, signed)).toEqual([1, 2, 3]);
+});
+
+it("passes a certificate that the log lacks only if the checkpoint has it", async () => {
+  const logged = epochs.toSpliced(1, 1);
+  const bridged = await checkpoint(numbered(6), [numbered(2).certificate]);
+  expect(await retiredIn(...logged, signed)).toEqual([3]);
+  expect(await retiredIn(...logged, bridged)).toEqual([1, 3]);
+});
+
+it("gives the same operations in any order of arrival and any steps", async () => {
+  const all = logOf([...epochs, await checkpoint(numbered(4)), ...epochs, signed]);
+  const whole = await retireGrants(suite, all);
+  const orders = fc.shuffledSubarray(all, { minLength: all.length });
+  await fc.assert(
+    fc.asyncProperty(orders, fc.integer({ min: 2, max: 7 }), async (order, step) => {
+      let kept: readonly (Stamp & RawOperation)[] = [];
+      for (let at = 0; at < order.length; at += step) {
+        kept = await retireGrants(
+          suite,
+          [...kept, ...order.slice(at, at + step)].sort(compareStamps),
+        );
+      }
+      expect(kept).toEqual(whole);
+    }),
+    { numRuns: 10 },
+  );
+});
