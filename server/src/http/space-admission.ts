@@ -23,9 +23,13 @@ import type { RelayStore } from "../store/store.ts";
 export interface AdmissionOptions {
   readonly suite: VerifyingSuite;
   readonly store: Pick<RelayStore, "putCertificate"> & Partial<RelayStore>;
-  /** How many spaces the members of one admitted space may create. The default is 2,000. */
+  /** How many spaces the members of one admitted space may have in use. The default is 2,000. */
   readonly memberSpacesMax?: number | undefined;
+  readonly now?: () => number;
 }
+
+/** A space that nobody has used for this long does not count against its sponsor. */
+const unusedAfterMs = 365 * 86_400_000;
 
 /** The caller has checked an operator's token. `origin` is where the relay was reached. */
 export type Applicant = "operator" | "anyone" | (MemberProof & { readonly origin: string });
@@ -49,7 +53,7 @@ export async function admitSpace(
   applicant: Applicant,
   body: Uint8Array,
 ): Promise<AdmissionRefusal | undefined> {
-  const { suite, store, memberSpacesMax = 2_000 } = options;
+  const { suite, store, memberSpacesMax = 2_000, now = Date.now } = options;
   const certificates = certificatesIn(body);
   const chain = await verifyCertificateChain(suite, certificates);
   if (chain.kind === "refused") return { status: 400, words: `${chain.words}.` };
@@ -66,7 +70,9 @@ export async function admitSpace(
 
   if ((await store.certificate?.(space)) === undefined) {
     // The sponsor first: a crash in between must not leave a space that looks admitted by the token.
-    const outcome = member && (await store.sponsorSpace?.(space, member.sponsor, memberSpacesMax));
+    const outcome =
+      member &&
+      (await store.sponsorSpace?.(space, member.sponsor, memberSpacesMax, now() - unusedAfterMs));
     if (outcome === "not a sponsor") return notAMember;
     if (outcome === "full") {
       return { status: 507, words: "The members of this space have reached SKEIN_MEMBER_SPACES." };

@@ -9,7 +9,8 @@ const lock = statement(`SELECT n FROM certificates WHERE space = $1::uuid FOR UP
 const select = statement<readonly [isDependant: boolean, isKnown: boolean, count: number]>(`
   SELECT EXISTS (SELECT FROM sponsored_spaces WHERE space = $2::uuid),
     EXISTS (SELECT FROM sponsored_spaces WHERE space = $1::uuid),
-    (SELECT count(*) FROM sponsored_spaces WHERE sponsor = $2::uuid)`);
+    (SELECT count(*) FROM sponsored_spaces LEFT JOIN space_activity USING (space)
+     WHERE sponsor = $2::uuid AND (active_ms IS NULL OR active_ms >= $3::bigint))`);
 
 const insert = statement(`
   INSERT INTO sponsored_spaces (space, sponsor) VALUES ($1::uuid, $2::uuid) ON CONFLICT DO NOTHING`);
@@ -21,10 +22,15 @@ export async function sponsorSpace(
   space: SpaceTag,
   sponsor: SpaceTag,
   countMax: number,
+  activeSinceMs = 0,
 ): Promise<Sponsoring> {
   const tags = [bytesOfId(space), bytesOfId(sponsor)];
   session.send(lock, bytesOfId(sponsor));
-  const [[isDependant, isKnown, count] = [true, false, 0]] = await session.query(select, ...tags);
+  const [[isDependant, isKnown, count] = [true, false, 0]] = await session.query(
+    select,
+    ...tags,
+    activeSinceMs,
+  );
   if (isDependant) return "not a sponsor";
   if (isKnown) return "admitted";
   if (count >= countMax) return "full";

@@ -254,9 +254,16 @@ export class PostgresStore implements RelayStore {
     );
   }
 
-  sponsorSpace(space: SpaceTag, sponsor: SpaceTag, countMax: number): Promise<Sponsoring> {
+  sponsorSpace(
+    space: SpaceTag,
+    sponsor: SpaceTag,
+    countMax: number,
+    activeSinceMs = 0,
+  ): Promise<Sponsoring> {
     return this.#inOrder(sponsor, 0, () =>
-      this.#database.transact((session) => sponsorSpace(session, space, sponsor, countMax)),
+      this.#database.transact((session) =>
+        sponsorSpace(session, space, sponsor, countMax, activeSinceMs),
+      ),
     );
   }
 

@@ -7,12 +7,19 @@ export function sponsorSpace(
   space: Uint8Array,
   sponsor: Uint8Array,
   countMax: number,
+  activeSinceMs = 0,
 ): Sponsoring {
   const isSponsored = (tag: Uint8Array): boolean =>
     rows.get(`SELECT 1 FROM sponsored_spaces WHERE space = ?`, tag) !== undefined;
   if (isSponsored(sponsor)) return "not a sponsor";
   if (isSponsored(space)) return "admitted";
-  const row = rows.get(`SELECT count(*) AS count FROM sponsored_spaces WHERE sponsor = ?`, sponsor);
+  const row = rows.get(
+    `SELECT count(*) AS count FROM sponsored_spaces WHERE sponsor = ? AND NOT EXISTS (
+       SELECT 1 FROM spaces JOIN space_activity ON space_activity.space = spaces.id
+       WHERE tag = sponsored_spaces.space AND active_ms < ?)`,
+    sponsor,
+    activeSinceMs,
+  );
   if (row === undefined || integer(row, "count") >= countMax) return "full";
   rows.run(`INSERT INTO sponsored_spaces (space, sponsor) VALUES (?, ?)`, space, sponsor);
   return "admitted";

@@ -204,8 +204,13 @@ export class Tables {
 
   // Sponsors and key rotations
 
-  sponsorSpace(space: Uint8Array, sponsor: Uint8Array, countMax: number): Sponsoring {
-    return sponsorSpace(this.#rows, space, sponsor, countMax);
+  sponsorSpace(
+    space: Uint8Array,
+    sponsor: Uint8Array,
+    countMax: number,
+    activeSinceMs = 0,
+  ): Sponsoring {
+    return sponsorSpace(this.#rows, space, sponsor, countMax, activeSinceMs);
   }
 
   clearSponsor(space: Uint8Array): void {

@@ -251,8 +251,18 @@ export class SqliteStore implements RelayStore {
     await this.#thread.call("dropBodies", [bytesOfId(space), bytesOfId(log), rows]);
   }
 
-  async sponsorSpace(space: SpaceTag, sponsor: SpaceTag, countMax: number): Promise<Sponsoring> {
-    return this.#thread.call("sponsorSpace", [bytesOfId(space), bytesOfId(sponsor), countMax]);
+  async sponsorSpace(
+    space: SpaceTag,
+    sponsor: SpaceTag,
+    countMax: number,
+    activeSinceMs = 0,
+  ): Promise<Sponsoring> {
+    return this.#thread.call("sponsorSpace", [
+      bytesOfId(space),
+      bytesOfId(sponsor),
+      countMax,
+      activeSinceMs,
+    ]);
   }
 
   async clearSponsor(space: SpaceTag): Promise<void> {

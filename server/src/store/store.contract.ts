@@ -31,6 +31,7 @@ import {
   type StoredOrder,
   type StoredRotation,
 } from "./store.ts";
+import type { Registry } from "./registry.ts";
 import { addressedPrefix } from "@skein/shared/log/addressed.ts";
 
 export interface RelayStoreUnderTest {
@@ -736,6 +737,18 @@ export function relayStoreContract(
         "admitted",
         "admitted",
       ]);
+    });
+
+    test("does not count a sponsored space that is no longer used", async () => {
+      const store: RelayStore & { registry?: Registry } = await freshStore();
+      for (const space of [spaceA, spaceB]) await store.putCertificate(space, certificate(0));
+      await store.sponsorSpace?.(spaceB, spaceA, 1);
+      await store.registry?.recordActivity([spaceB], 100);
+      const another = "1".repeat(32) as SpaceTag;
+      expect(await store.sponsorSpace?.(another, spaceA, 1, 100)).toBe("full");
+      // A store without a registry records no activity.
+      const later = store.registry === undefined ? "full" : "admitted";
+      expect(await store.sponsorSpace?.(another, spaceA, 1, 101)).toBe(later);
     });
 
     describe("invites", () => {

@@ -177,8 +177,14 @@ export interface RelayStore extends LogStore {
    * Atomically records that a member of `sponsor` created the space, unless `sponsor` already has
    * `countMax` such spaces. With a store that lacks these two methods, every new space on a private
    * relay needs the token.
+   * @param activeSinceMs spaces whose recorded activity is earlier do not count.
    */
-  sponsorSpace?(space: SpaceTag, sponsor: SpaceTag, countMax: number): Promise<Sponsoring>;
+  sponsorSpace?(
+    space: SpaceTag,
+    sponsor: SpaceTag,
+    countMax: number,
+    activeSinceMs?: number,
+  ): Promise<Sponsoring>;
 
   /**
    * Called when the operator's token is presented for the space. It may then sponsor others, and no
