@@ -6,7 +6,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
-import { readEpochs } from "@skein/client/runtime/keys/key-change.ts";
+import { changeMember, readEpochs } from "@skein/client/runtime/keys/key-change.ts";
 import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { offersOf } from "@skein/shared/device/snapshot/notice.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
@@ -119,4 +119,22 @@ it("waits for an older device until it has been unused for 90 days", async () =>
   expect(await grantsAfter(0)).toBe(16);
   expect(await grantsAfter(89)).toBe(17);
   expect(await grantsAfter(2)).toBe(3);
+});
+
+it("archives a retired key that only the log granted", async () => {
+  const [ana, , cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  const { core, tag } = ana.space;
+  for (const { tab } of [cleo, ana]) await tab.app.setOffline(true);
+  await changeMember(core, undefined, true);
+  await core.untilApplied(core.head.get());
+  const between = core.keyring.current;
+  await changeMember(core, undefined, true);
+  await ana.tab.app.setOffline(false);
+  await rotate(ana.space, 12);
+  await expect.poll(() => relay.store.order(tag), slowly).toBeDefined();
+  world.aheadMs += 31 * dayMs;
+  await relay.prune();
+  ana.tab.close();
+  await cleo.tab.app.setOffline(false);
+  await expect.poll(() => cleo.space.core.keyring.has(between), slowly).toBe(true);
 });

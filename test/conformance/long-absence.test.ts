@@ -5,7 +5,7 @@
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { pillState } from "@skein/client/features/sync/pill-words.ts";
-import { handBack } from "@skein/client/runtime/keys/key-change.ts";
+import { changeMember, handBack } from "@skein/client/runtime/keys/key-change.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { noBounds } from "@skein/server/store/store.ts";
@@ -156,4 +156,16 @@ it("completes a chain with a rotation that only the relay was given", async () =
   await rotate(ana.space, 16);
   ana.tab.close();
   await expectReturn(ben, await succeed(await another(ana)));
+});
+
+it("readmits an owner whose own rotation lost, and pushed certificate 0 out of the hello", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.space.setRole(ben.space.core.me, "owner");
+  await rotate(ana.space, 13);
+  await untilIdle(ana.browser, ben.browser);
+  await ben.tab.app.setOffline(true);
+  expect(await changeMember(ben.space.core, undefined, true)).toBe(true);
+  await ben.channel.post("Unsent");
+  await rotate(ana.space, 16);
+  await expectReturn(ben, ana);
 });

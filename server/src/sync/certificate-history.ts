@@ -5,7 +5,6 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
 import { chainLengthMax, linksOf } from "@skein/shared/protocol/certificate-chain.ts";
-import { limits } from "@skein/shared/protocol/limits.ts";
 import type { RelayStore } from "../store/store.ts";
 
 interface HistoryContext {
@@ -23,9 +22,9 @@ export async function rememberCertificates(
   space: SpaceTag,
   certificates: readonly Uint8Array[],
 ): Promise<void> {
-  // A shorter chain fits in a hello, where certificate 0 proves it.
+  // The space tag proves certificate 0.
   const markers = linksOf(suite, certificates)
-    .filter(({ n }) => n >= limits.certificatesMax && n < chainLengthMax)
+    .filter(({ n }) => n > 0 && n < chainLengthMax)
     .map(({ hash }) => markerOf(suite, hash));
   if (markers.length > 0) await store.putMarkers?.(space, markers);
 }

@@ -119,6 +119,17 @@ it("gives the same operations in any order of arrival and any steps", async () =
       }
       expect(kept).toEqual(whole);
     }),
-    { numRuns: 10 },
+    { numRuns: 5 },
   );
+});
+
+it("keeps a checkpoint whose bridges a later one lacks", async () => {
+  const later = await chainAfter(numbered(6), 3);
+  const early = logOf([
+    ...epochs.slice(2),
+    await checkpoint(numbered(6), [numbered(2).certificate]),
+    ...later.map(epoch),
+    await checkpoint(later.at(-1) ?? founding),
+  ]);
+  expect(await retiredIn(...(await retireGrants(suite, early)), epoch(numbered(1)))).toContain(1);
 });

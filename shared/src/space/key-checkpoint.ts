@@ -89,6 +89,8 @@ export async function retireGrants<Op extends Operation>(
     const [link] = linksOf(suite, !epoch || isMalformed(epoch) ? [] : [epoch.certificate]);
     if (link === undefined) continue;
     links.push(link);
+    // An operation that arrives later may be retired only through these bridges (invariant 2).
+    if (parseKeyCheckpoint(suite, operation)?.bridges.length) continue;
     const [hash, name] = [toHex(link.hash), id.replica + toHex(link.bytes)];
     const retired = encodeEpoch(link.bytes, [retiredGrant]);
     if (announced.has(name)) changes.set(operation, { hash, to: undefined });

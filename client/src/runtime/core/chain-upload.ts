@@ -55,7 +55,7 @@ export async function advanceRelay(
  */
 export async function preserveChain(core: EngineCore, relay: RelayOrigin): Promise<boolean> {
   await logMissingCertificates(core);
-  const chain = (await wholeChain(core)).filter(({ n }) => n >= limits.certificatesMax);
+  const chain = (await wholeChain(core)).filter(({ n }) => n > 0);
   if (chain[0] === undefined) return true;
   const hasOldest = await offerCertificates(core, relay, chain[0].bytes);
   if (hasOldest !== false) return hasOldest === true;

@@ -68,6 +68,7 @@ export const lacksOldKeys = (suite: VerifyingSuite, { certificates }: SpaceRecor
 
 /** Whether the chain up to the presented certificate is too long for a hello. */
 export const exceedsHello = (suite: VerifyingSuite, record: SpaceRecord): boolean =>
+  record.certificates.length > 1 &&
   knownCertificate(suite, shownKeys(record).certificates.at(-1)).n >= limits.certificatesMax;
 
 /** This many keys fit into an invite beside the certificates and the longest addresses. */

@@ -97,6 +97,8 @@ export interface SpaceRecord extends Stay {
    * (retained-spaces.ts).
    */
   readonly retained?: { readonly untilMs: number; readonly record: SpaceRecord } | undefined;
+  /** The key archive includes at least this many of `contentKeys`, since their grants are retired. */
+  readonly keysToArchive?: number;
   /** For each device that delays a key checkpoint: a count of its activity, and when that last grew. */
   readonly olderDevices?: Readonly<
     Record<ReplicaId, { readonly progress: number; readonly sinceMs: number }>

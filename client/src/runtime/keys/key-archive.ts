@@ -21,7 +21,7 @@ import {
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import { contentKeyOf } from "@skein/shared/space/rotation.ts";
 import type { Events } from "../../platform/observable.ts";
-import { hashOf, knownCertificate } from "../core/key-record.ts";
+import { exceedsHello, hashOf, knownCertificate } from "../core/key-record.ts";
 import { keysAside } from "../core/keys-aside.ts";
 import type { LeaderService } from "../core/leader-service.ts";
 import type { EngineCore } from "../core/engine-core.ts";
@@ -88,7 +88,11 @@ export class KeyArchive implements LeaderService {
   }
 
   #requestLook(): void {
-    if (archivedCount(this.#options.core.record.get().contentKeys.length) > 0) this.#look.request();
+    if (this.#isOver) return;
+    const { device, record } = this.#options.core;
+    const hasMany = archivedCount(record.get().contentKeys.length) > 0;
+    // Key checkpoints, which archive keys sooner, start once the chain is that long.
+    if (hasMany || exceedsHello(device.suite, record.get())) this.#look.request();
   }
 
   get #isOver(): boolean {
@@ -172,7 +176,8 @@ export class KeyArchive implements LeaderService {
       removed !== undefined
     )
       return;
-    const old = contentKeys.slice(0, archivedCount(contentKeys.length));
+    const { keysToArchive = 0 } = core.record.get();
+    const old = contentKeys.slice(0, Math.max(keysToArchive, archivedCount(contentKeys.length)));
     const joined = concatBytes(...old);
     if (equalBytes(joined, this.#published)) return;
     // Publish only under the newest key, and only once it is known whom that excludes. Former

@@ -18,6 +18,7 @@ import type { EngineCore } from "../core/engine-core.ts";
 import { supports } from "../core/features.ts";
 import { knownCertificate } from "../core/key-record.ts";
 import { wholeChain } from "../core/whole-chain.ts";
+import { hasVoidRecipient, revocationPlan } from "./revocation-plan.ts";
 
 /** Each checkpoint causes a snapshot, so it must retire this many operations. */
 const retiredMin = 8;
@@ -34,6 +35,11 @@ export async function maintainKeyCheckpoints(core: EngineCore): Promise<OpId | u
   await replaceRows(core, stored, operations);
   const checkpoint = await dueCheckpoint(core, operations);
   if (checkpoint !== undefined && (await areOlderDevicesAbandoned(core))) {
+    // A key from between two offline rotations has no grant at the relay.
+    await core.changeRecord((record) => ({
+      ...record,
+      keysToArchive: record.contentKeys.length - 1,
+    }));
     const after = core.membership.get().spokenAt;
     await core.append(core.documents.membership, () => [checkpoint], { after });
   }
@@ -78,7 +84,9 @@ async function dueCheckpoint(
   // Until the newest key excludes everyone that it should, an earlier one may be needed beside it.
   const { gone, above } = holdingOf(membership, epoch);
   if (gone.length + above.length > 0) return undefined;
-  if (isExposed(membership, epoch) || isSplit(membership, [epoch], epoch)) return undefined;
+  if (isExposed(membership, epoch) || isSplit(membership, epochs.all, epoch)) return undefined;
+  if (revocationPlan(core, membership, epoch).needsRotation) return undefined;
+  if (hasVoidRecipient(membership, epoch)) return undefined;
 
   const unlogged = (await wholeChain(core))
     .filter(({ n, hash }) => n > 0 && epochs.get(toHex(hash)) === undefined)

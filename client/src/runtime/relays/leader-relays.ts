@@ -34,7 +34,7 @@ export interface LeaderRelaysOptions {
 }
 
 const retryMs = { first: 1_000, max: 60_000 };
-/** A relay can be upgraded or restored while an owner stays online. */
+/** A relay can be upgraded or restored while a device stays online. */
 const chainCheckMs = 3_600_000;
 
 export class LeaderRelays {
@@ -269,7 +269,7 @@ class RelayFollower {
     const { transport, isInSync } = this.#options;
     const [session, relay] = [transport.session(core.tag), transport.relayOf(core.tag)];
     const [record, atMs] = [core.record.get(), core.device.env.clock.now()];
-    if (session === undefined || relay === undefined || record.seeds.role !== "owner") return;
+    if (session?.mode !== "write" || relay === undefined || !core.mayWrite) return;
     if (this.#chainChecked?.relay === relay && atMs < this.#chainChecked.atMs + chainCheckMs)
       return;
     if (!exceedsHello(core.device.suite, record) || !isInSync(session)) return;

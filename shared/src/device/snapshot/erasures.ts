@@ -6,7 +6,6 @@ import type { OpId } from "../../crdt/crdt.ts";
 import type { ObjectRef } from "../../crypto/sealed-object.ts";
 import type { DocumentId } from "../../id/id.ts";
 import type { VerifyingSuite } from "../../log/suite.ts";
-import { retireGrants } from "../../space/key-checkpoint.ts";
 import { decodeOperations, encodeOperations } from "./contents.ts";
 import {
   canonicalDigest,
@@ -49,19 +48,16 @@ export const hasErasedPart = ({ parts }: Manifest, erased: ErasedDocuments): boo
 /**
  * Whether two snapshots of the same entries have the same content. An erased entry loses its
  * dependencies and clocks, so the frontier, the latest Lamport time and wall-clock times are not
- * compared. Nor are retired grants, which older versions keep. Undefined if an object cannot be
- * fetched.
- * @param comparesTimes nothing was erased, so only retired grants may differ.
+ * compared. Undefined if an object cannot be fetched.
  */
 export async function hasSameContent(
   suite: VerifyingSuite,
   ours: Manifest,
   theirs: Manifest,
   open: (object: ObjectRef) => Promise<Uint8Array | "void" | undefined>,
-  comparesTimes = false,
 ): Promise<boolean | undefined> {
   const replicas = ours.logs.map(({ replica }) => replica);
-  const normalized = async ({
+  const withoutTimes = async ({
     object,
     digest,
   }: Stored): Promise<Uint8Array | "void" | undefined> => {
@@ -69,10 +65,7 @@ export async function hasSameContent(
     if (!(bytes instanceof Uint8Array)) return bytes;
     const operations = decodeOperations(bytes, replicas);
     if (isMalformed(operations) || !equalBytes(partDigest(suite, bytes), digest)) return "void";
-    const retired = await retireGrants(suite, operations);
-    return encodeOperations(
-      comparesTimes ? retired : retired.map((each) => ({ ...each, timeMs: undefined })),
-    );
+    return encodeOperations(operations.map((each) => ({ ...each, timeMs: undefined })));
   };
   const parts: Part[] = [];
   for (const [at, part] of ours.parts.entries()) {
@@ -82,13 +75,11 @@ export async function hasSameContent(
       parts.push(part);
       continue;
     }
-    const [a, b] = await Promise.all([normalized(part), normalized(other)]);
+    const [a, b] = await Promise.all([withoutTimes(part), withoutTimes(other)]);
     if (a === undefined || b === undefined) return undefined;
     if (a === "void" || b === "void" || !equalBytes(a, b)) return false;
     parts.push({ ...part, digest: other.digest });
   }
-  if (comparesTimes)
-    return equalBytes(canonicalDigest(suite, { ...ours, parts }), canonicalDigest(suite, theirs));
   const logs = ours.logs.map((log, at) => ({ ...log, timeMs: theirs.logs[at]?.timeMs }));
   const aligned = { ...ours, logs, parts, frontier: theirs.frontier, lamport: theirs.lamport };
   return equalBytes(canonicalDigest(suite, aligned), canonicalDigest(suite, theirs));

@@ -143,8 +143,10 @@ export class Witnessing {
     const erasures = (await host.erasures?.()) ?? [];
     if (predatesErasure(theirs, erasures)) return "never known";
     if ([ours, theirs].some((each) => hasErasedPart(each, erasedIn(host)))) return "never known";
-    const isExact = erasures.length + erasedIn(host).size === 0;
-    return hasSameContent(suite, ours, theirs, (ref) => source.object(ref, false), isExact);
+    return (
+      erasures.length + erasedIn(host).size > 0 &&
+      hasSameContent(suite, ours, theirs, (ref) => source.object(ref, false))
+    );
   }
 
   /** Whether every log in which the two differ is known to have forked. */
