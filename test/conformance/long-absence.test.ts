@@ -5,11 +5,13 @@
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { pillState } from "@skein/client/features/sync/pill-words.ts";
+import { withKeysAhead } from "@skein/client/runtime/core/key-record.ts";
 import { changeMember, handBack } from "@skein/client/runtime/keys/key-change.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { noBounds } from "@skein/server/store/store.ts";
 import { takeRotation } from "@skein/server/sync/rotations.ts";
+import { seedsForRole } from "@skein/shared/crypto/access-keys.ts";
 import { encodeEpoch } from "@skein/shared/space/epoch-operation.ts";
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 import {
@@ -169,3 +171,25 @@ it("readmits an owner whose own rotation lost, and pushed certificate 0 out of t
   await rotate(ana.space, 16);
   await expectReturn(ben, ana);
 });
+
+it.each([
+  [8, "still has"],
+  [24, "has deleted"],
+])(
+  "readmits a device that has %i keys from the log whose rotations the relay %s",
+  async (count) => {
+    const { ana, ben } = await benGoesAway();
+    await rotate(ana.space, count);
+    const { certificates, seeds, contentKeys } = ana.space.core.record.get();
+    const fromPeer = {
+      certificates: certificates.slice(-count),
+      seeds: seedsForRole(seeds, "editor"),
+      contentKeys,
+    };
+    await ben.space.core.changeRecord((record) => ({
+      ...withKeysAhead(record, fromPeer, false),
+      entered: 2,
+    }));
+    await expectReturn(ben, ana);
+  },
+);

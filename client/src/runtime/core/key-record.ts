@@ -108,6 +108,25 @@ export function withDelivered(record: SpaceRecord, count: number, seeds: AccessS
     : { ...record, ahead: { certificates: later, seeds }, undelivered: later };
 }
 
+/**
+ * Whether so many certificates were added since the relay last accepted this device (`entered`) that
+ * it might recognize none in a hello with the keys that are `ahead`.
+ */
+export const isTooFarAhead = ({ ahead, certificates, entered = 1 }: SpaceRecord): boolean =>
+  ahead !== undefined && certificates.length - entered >= limits.certificatesMax;
+
+/** Presents the first `count` certificates from now on. `seeds` belong to the last one. */
+export function withShown(record: SpaceRecord, count: number, seeds: AccessSeeds): SpaceRecord {
+  const later = record.certificates.length - count;
+  if (later < 0 || later >= (record.ahead?.certificates ?? 0)) return record;
+  const undelivered = Math.min(later, record.undelivered ?? 0) || undefined;
+  return {
+    ...record,
+    ahead: later === 0 ? undefined : { certificates: later, seeds },
+    undelivered,
+  };
+}
+
 /** Replaces all certificates after index `at` with the relay's. */
 export const withKeysOfRelay = (
   record: SpaceRecord,

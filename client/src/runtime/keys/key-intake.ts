@@ -3,7 +3,7 @@
  * rotation starts an epoch. It has a signed certificate, and grants: the keys encrypted to each
  * device.
  */
-import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { numberOfRole } from "@skein/shared/crypto/access-keys.ts";
 import type { EpochGrant } from "@skein/shared/crypto/epoch-grant.ts";
@@ -30,11 +30,13 @@ import { denialsAmong } from "@skein/shared/space/epoch-operation.ts";
 import { outdatedDevices } from "../core/features.ts";
 import {
   hashOf,
+  isTooFarAhead,
   knownCertificate,
   withContentKeys,
   withKeysAhead,
   withKeysOfRelay,
   withKeysToRead,
+  withShown,
 } from "../core/key-record.ts";
 import { unsentRulings } from "./pleas.ts";
 import { recoveryKeys } from "./recovery-grants.ts";
@@ -197,8 +199,8 @@ export class KeyIntake {
     const before = from && contentKeyOf(suite, from.bytes, record.contentKeys);
     const newest = hashOf(suite, certificates.at(-1));
     // If the log already supplied these keys, they only need to be presented to the relay.
-    const isHere = known.some(({ bytes: each }) => hashOf(suite, each) === newest);
-    if (from === undefined || before === undefined || isHere) return;
+    const count = known.findIndex(({ hash }) => toHex(hash) === newest) + 1;
+    if (from === undefined || before === undefined || (count > 0 && !isTooFarAhead(record))) return;
     const handed = await openRotation(suite, before, rotation);
     if (handed === undefined || handed.grants.length + handed.gone.length === 0) return;
     const judged = await checkCertificates(suite, core.tag, certificates, from);
@@ -235,6 +237,8 @@ export class KeyIntake {
       contentKeys: [...older, grant.contentKey],
     };
     this.#pages = [];
-    await core.changeRecord((each) => withKeysOfRelay(each, at, coming));
+    await core.changeRecord((each) =>
+      count > 0 ? withShown(each, count, coming.seeds) : withKeysOfRelay(each, at, coming),
+    );
   }
 }

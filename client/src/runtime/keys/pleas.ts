@@ -38,7 +38,7 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
 import { isKnownToRevoked } from "@skein/shared/space/closing.ts";
 import { changeMember } from "./key-change.ts";
-import { firstAndNewest, hashOf, knownCertificate } from "../core/key-record.ts";
+import { firstAndNewest, hashOf, knownCertificate, shownKeys } from "../core/key-record.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { wholeChain } from "../core/whole-chain.ts";
 import { revocationPlan } from "./revocation-plan.ts";
@@ -60,7 +60,9 @@ const supportsRevocation: RawOperation = { kind: 0x03, payload: new Uint8Array()
 
 export async function encryptKeyRequest(core: EngineCore): Promise<Uint8Array> {
   const { suite } = core.device;
-  const { certificates: known, contentKeys } = core.record.get();
+  const { contentKeys } = core.record.get();
+  // The relay delivers only a reply that starts from a presented certificate.
+  const known = shownKeys(core.record.get()).certificates;
   // List only certificates whose content key this device has, so that it can decrypt the reply.
   const held = known.filter(contentKeyFinder(suite, contentKeys));
   const certificates = firstAndNewest(held, limits.certificatesMax)

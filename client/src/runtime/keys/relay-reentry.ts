@@ -8,7 +8,7 @@ import { codes } from "@skein/shared/protocol/codes.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import type { Network } from "../api/sync.ts";
-import { hashOf, shownKeys } from "../core/key-record.ts";
+import { hashOf, isTooFarAhead, shownKeys } from "../core/key-record.ts";
 import { deriveNextKeys } from "../devices/personal-keys.ts";
 import { hasOutdatedKeys } from "./outdated-keys.ts";
 import { encryptKeyRequest } from "./pleas.ts";
@@ -110,11 +110,9 @@ export class RelayReentry {
       this.#options.onChanged();
       return;
     }
-    // Present the newer keys from the log (`ahead`), unless so many certificates were added since
-    // the relay last accepted this device (`entered`) that it would recognize none in the
-    // handshake.
+    // Present the newer keys from the log.
     const { ahead, certificates, entered = 1 } = core.record.get();
-    if (ahead !== undefined && certificates.length - entered < limits.certificatesMax) {
+    if (ahead !== undefined && !isTooFarAhead(core.record.get())) {
       await core.changeRecord((record) => ({ ...record, ahead: undefined }));
       return;
     }
