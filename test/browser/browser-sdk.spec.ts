@@ -104,6 +104,22 @@ test("two tabs join at once by a link for one use, as one person", async ({ cont
     await expect.poll(() => text.toJSON()).toBe("bbaa");
   });
 
+  await test.step("opening the device syncs the last page's edits to any document", async () => {
+    await tabs[0].evaluate(async () => {
+      const other = skein.space().connect("other", new Y.Doc());
+      other.doc.getText().insert(0, "first");
+      await other.waitFor("saved");
+      // Only the backup can hold an edit of a paused document.
+      other.disconnect();
+      other.doc.getText().insert(5, " last");
+    });
+    await tabs[0].reload();
+    await open(tabs[0]);
+    await tabs[0].evaluate(() => skein.space().sync());
+    const other = space.connect("other", new Yjs.Doc()).doc.getText();
+    await expect.poll(() => other.toJSON()).toBe("first last");
+  });
+
   await test.step("the used link opens the space offline", async () => {
     await tabs[1].close();
     await tabs[0].reload();

@@ -334,6 +334,37 @@ describe("a Y.Doc", () => {
     expect(() => ana.connect(name, new Y.Doc())).toThrow("closed");
   });
 
+  it("rejects waits once the relay refuses a full space", async () => {
+    const { relay, port } = await startRelayProcess({
+      SKEIN_DATA: tempFolder(),
+      SKEIN_SPACE_BYTES: "1M",
+    });
+    onTestFinished(() => relay.kill("SIGTERM").then(() => {}));
+    const device = await openSkein({
+      data: tempFolder(),
+      relay: `http://127.0.0.1:${port}`,
+      relayOnly: true,
+    });
+    onTestFinished(() => device.close());
+    const a = editor(await device.createSpace("Studio"));
+    a.text.insert(0, "x".repeat(1_200_000));
+    for (const level of ["sent", "delivered"] as const)
+      await expect(a.provider.waitFor(level)).rejects.toThrow("refuses this space");
+    await a.provider.waitFor("saved");
+    expect([a.provider.delivery, a.errors]).toEqual(["refused", ["refused"]]);
+  });
+
+  it("is listed and deleted apart from notes", async () => {
+    const { ana } = await sdkPair();
+    const note = await ana.createNote("Minutes", "Nothing yet");
+    editor(ana).text.insert(0, "Hall");
+    expect(await ana.documents()).toMatchObject([{ name }]);
+    await expect(ana.deleteDocument(note.id)).rejects.toMatchObject({ code: "not-found" });
+    await expect(ana.deleteDocument("")).rejects.toMatchObject({ code: "invalid-input" });
+    await ana.deleteDocument(name);
+    expect(await ana.documents()).toEqual([]);
+  });
+
   it("leaves no plaintext on the wire or in the relay's files", async () => {
     const folder = tempFolder();
     const { relay, port } = await startRelayProcess({ SKEIN_DATA: folder });

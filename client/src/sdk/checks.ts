@@ -103,10 +103,22 @@ export const baseSpaceSignatures: Signatures<FullBrowserSpace> = {
   removeMember: { member: text, options: options({ endInvites: flag }) },
   leave: { options: wait },
   connect: { name: label, doc: object, options: options({ connect: flag, awareness }) },
+  documents: { options: wait },
+  onDocuments: { listener: callback },
+  deleteDocument: { name: label, options: wait },
+  authors: { provider: object },
 };
 
 /** These methods throw on invalid arguments. The others reject. */
-const synchronous = new Set(["spaces", "space", "onPresence", "subscribe", "changes", "connect"]);
+const synchronous = new Set([
+  "spaces",
+  "space",
+  "onPresence",
+  "onDocuments",
+  "subscribe",
+  "changes",
+  "connect",
+]);
 
 /** Replaces the methods of `api`. @param guard runs before each call, and may throw. */
 export function withChecks<Api extends object>(

@@ -1,29 +1,68 @@
-/** Implements `space.connect`. */
+/** Implements `space.connect`, and loads the other methods for documents when they are called. */
 import * as Y from "yjs";
 import type { Bind, DocumentHost } from "./documents/binding.ts";
 import { DocumentProvider } from "./documents/provider.ts";
 import { watchSubdocuments, YjsBinding } from "./documents/yjs-binding.ts";
 import { SkeinError } from "./errors.ts";
 import type { Lifetime } from "./lifetime.ts";
-import type { AutomergeHandle, DocumentSpace, SharedDocument } from "./provider-types.ts";
+import type {
+  AutomergeHandle,
+  DocumentDirectory,
+  DocumentSpace,
+  SharedDocument,
+} from "./provider-types.ts";
 
-export function documentsFacade(host: DocumentHost, life: Lifetime): DocumentSpace {
+export function documentsFacade(
+  host: DocumentHost,
+  life: Lifetime,
+): DocumentSpace & DocumentDirectory {
+  const directory = () => import("./documents/directory.ts");
   return {
     connect(name, doc, options = {}) {
       life.checkOpen();
       checkDocument(doc);
+      let last: unknown;
+      // A deleted or unloaded handle has no document, but its last edits must still be saved.
+      const latest = (): unknown => (last = documentOf(doc) ?? last);
       const provider = new DocumentProvider(host, life, name, doc, options.awareness, () =>
-        loadBinding(host, doc),
+        loadBinding(host, doc, latest),
       );
       if (doc instanceof Y.Doc) {
         const destroy = (): void => provider.destroy();
         doc.on("destroy", destroy);
         provider.onDestroy.on(() => doc.off("destroy", destroy));
         provider.onDestroy.on(watchSubdocuments(doc, (error) => provider.report(error)));
+      } else {
+        const onChange = (): void => {
+          if (latest() !== documentOf(doc)) provider.destroy();
+        };
+        onChange();
+        doc.on("heads-changed", onChange);
+        provider.onDestroy.on(() => doc.off("heads-changed", onChange));
       }
       if (options.connect !== false) provider.connect();
       return provider;
     },
+    documents: ({ signal } = {}) =>
+      life.read(
+        host,
+        async (ended) => (await directory()).listDocuments(host, life, ended),
+        signal,
+      ),
+    onDocuments(listener) {
+      const stop = new AbortController();
+      directory().then(
+        ({ watchDocuments }) => watchDocuments(host, life, listener, stop.signal),
+        host.core.device.onBug,
+      );
+      return () => stop.abort();
+    },
+    deleteDocument: (name, { signal } = {}) =>
+      life.run(
+        async (ended) => (await directory()).deleteDocument(host, life, name, ended),
+        signal,
+      ),
+    authors: async (provider) => (await import("./documents/authors.ts")).authorsOf(host, provider),
   };
 }
 
@@ -39,7 +78,20 @@ function checkDocument(doc: SharedDocument): void {
 const isHandle = (doc: AutomergeHandle): boolean =>
   typeof doc.update === "function" && typeof doc.whenReady === "function";
 
-async function loadBinding({ core }: DocumentHost, doc: SharedDocument): Promise<Bind> {
+/** Undefined unless `handle` is a handle that is ready. */
+function documentOf(handle: SharedDocument): unknown {
+  try {
+    return (handle as AutomergeHandle).doc();
+  } catch {
+    return undefined;
+  }
+}
+
+async function loadBinding(
+  { core }: DocumentHost,
+  doc: SharedDocument,
+  latest: () => unknown,
+): Promise<Bind> {
   if (doc instanceof Y.Doc) return (context) => new YjsBinding(doc, context);
   const [{ AutomergeBinding, loadLibrary }] = await Promise.all([
     import("./documents/automerge-binding.ts"),
@@ -47,5 +99,5 @@ async function loadBinding({ core }: DocumentHost, doc: SharedDocument): Promise
     doc.whenReady(),
   ]);
   await loadLibrary();
-  return (context) => new AutomergeBinding(doc, context);
+  return (context) => new AutomergeBinding(doc, latest, context);
 }

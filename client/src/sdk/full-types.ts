@@ -1,5 +1,6 @@
 /** The public types that extend those of 0.4.0, which stay as released for programs that implement them. */
 import type { BrowserSkein, BrowserSpace } from "./browser/types.ts";
+import type { DocumentDirectory } from "./provider-types.ts";
 import type { MemberSpace, SkeinDevice } from "./types.ts";
 
 /** What `openSkein` returns in a browser. */
@@ -12,7 +13,7 @@ export interface FullSkein extends FullBrowserSkein<FullSpace>, Pick<SkeinDevice
 export interface FullSpace extends FullBrowserSpace, Omit<MemberSpace, keyof BrowserSpace> {}
 
 /** A space in a browser. */
-export interface FullBrowserSpace extends BrowserSpace {
+export interface FullBrowserSpace extends BrowserSpace, DocumentDirectory {
   /**
    * For owners. Changes the space's keys. `endInvites` also ends every invite link that needs no
    * approval, including those that this device has not synced yet. Offline, they end with the next `sync`.

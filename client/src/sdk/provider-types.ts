@@ -31,6 +31,40 @@ export interface DocumentSpace {
   ): Provider<Shared>;
 }
 
+export interface DocumentInfo {
+  readonly id: string;
+  /** Undefined if version 0.4.0 wrote the document, until an editor connects it with a later one. */
+  readonly name: string | undefined;
+}
+
+/** A current or former member. The id is verified, whereas members choose their own names. */
+export interface Author {
+  readonly id: string;
+  readonly name: string;
+  readonly isMe: boolean;
+}
+
+export interface Authors {
+  /**
+   * The member who signed the update behind a `Y.Transaction` or a handle's `change` event.
+   * Undefined for local changes, and for history that is applied in bulk.
+   */
+  ofChange(change: { readonly doc: unknown }): Author | undefined;
+  /** The member who signed the awareness state of this client id. */
+  ofCursor(clientId: number): Author | undefined;
+}
+
+export interface DocumentDirectory {
+  /** The documents that have content on this device, sorted by name. It reads each of them. */
+  documents(options?: WaitOptions): Promise<readonly DocumentInfo[]>;
+  /** Calls `listener` with the list, and whenever it changes. Returns a function that stops it. */
+  onDocuments(listener: (documents: readonly DocumentInfo[]) => void): () => void;
+  /** Deletes a document, by name or id, for all members. Concurrent edits are deleted too. */
+  deleteDocument(name: string, options?: WaitOptions): Promise<void>;
+  /** From now on, the provider applies each remote update separately and records its author. */
+  authors(provider: Provider<SharedDocument>): Promise<Authors>;
+}
+
 export type ProviderStatus = "connecting" | "connected" | "disconnected";
 
 /** How far this device's latest change to a document has got. */
@@ -60,13 +94,26 @@ export interface ProviderEvents {
   error: ProviderError;
 }
 
+export interface AllProviderEvents extends ProviderEvents {
+  /** A member has deleted the document, and the provider ends. Without a listener, it is an error. */
+  deleted: undefined;
+}
+
 interface Listen {
   <Name extends keyof ProviderEvents>(
     name: Name,
     listener: (event: ProviderEvents[Name]) => void,
   ): void;
-  /** Editor bindings also listen for other providers' events, which never fire here. */
-  (name: string, listener: (event: never) => void): void;
+  /** For wrappers, which pass on a listener of unknown type. */
+  <Listener extends (event: never) => void>(
+    name: ((event: never) => void) extends Listener ? string : never,
+    listener: Listener,
+  ): void;
+  /** For `deleted`, and for other providers' events that editor bindings listen for. */
+  <Name extends string>(
+    name: Name,
+    listener: (event: [Name] extends [keyof ProviderEvents] ? ProviderEvents[Name] : never) => void,
+  ): void;
 }
 
 /** Follows y-websocket's conventions. It is the origin of the Yjs transactions that it applies. */
@@ -81,7 +128,7 @@ export interface Provider<Shared extends SharedDocument = Doc> {
   readonly readOnly: boolean;
   /** Resolves once this device's stored copy is applied to `doc`. It needs no connection. */
   readonly whenLoaded: Promise<void>;
-  /** Resolves when `synced` first becomes true. */
+  /** Resolves when `synced` first becomes true. Rejects after a refusal or `destroy`. */
   readonly whenSynced: Promise<void>;
   readonly on: Listen;
   readonly once: Listen;

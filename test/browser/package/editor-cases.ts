@@ -239,6 +239,19 @@ export function bindingCases(install: InstallExample): void {
       (await node.openSkein({ data: "typed" })).space().connect("plan", doc).doc satisfies Y.Doc;
       // @ts-expect-error
       space.connect("plan", "text");
+      provider.on("reload", (other: Y.Doc) => other);
+      for (const name of ["status", "connection-close"] as const) provider.on(name, () => {});
+      const listen = <Name extends string>(name: Name) => provider.on(name, (_: unknown) => {});
+      const forward = (name: string, listener: (event: number) => void) => provider.off(name, listener);
+      provider.on satisfies (name: string, listener: (event: never) => void) => void;
+      provider satisfies {
+        on(name: "sync", listener: (isSynced: boolean) => void): void;
+        on(name: "reload", listener: (doc: Y.Doc) => void): void;
+      };
+      const authors = await space.authors(provider);
+      doc.getText().observe(({ transaction }) => authors.ofChange(transaction)?.id);
+      // @ts-expect-error
+      provider.on("status", (count: number) => count);
       // @ts-expect-error
       provider.waitFor("read");
       // @ts-expect-error

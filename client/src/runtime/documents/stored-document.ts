@@ -5,7 +5,7 @@
 import { type CarriedUpdate, UpdateCarrier } from "@skein/shared/crdt/engine/update-carrier.ts";
 import { YjsDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
-import type { DocumentState } from "@skein/shared/device/tail-rows.ts";
+import type { DocumentState, TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import { NoteAuthors } from "@skein/shared/device/update-authors.ts";
 import { bytesOfId, documentId, type DocumentId, idBytes } from "@skein/shared/id/id.ts";
 import { noteEntries } from "../core/note-entries.ts";
@@ -30,7 +30,7 @@ export class StoredDocument {
   readonly #id: DocumentId;
   readonly #authors: NoteAuthors;
   readonly #document = new YjsDocument<NotePeer>();
-  readonly #carrier = new UpdateCarrier(this.#document.doc);
+  readonly carrier: UpdateCarrier = new UpdateCarrier(this.#document.doc);
   /** The number of the last update that was read. */
   #upTo = 0;
   #writtenSeq = 0;
@@ -43,7 +43,7 @@ export class StoredDocument {
   }
 
   get updates(): CarriedUpdate[] {
-    return this.#carrier.read();
+    return this.carrier.read();
   }
 
   get hasUncommitted(): boolean {
@@ -55,15 +55,21 @@ export class StoredDocument {
     return document === this.#id && (replica !== this.#core.log || seq !== this.#writtenSeq);
   }
 
-  /** Loads what was stored since the last read. Calls must not overlap. */
-  async read(): Promise<void> {
+  /**
+   * Loads what was stored since the last read. Calls must not overlap.
+   * @param onStep is called before the first operation is loaded, and after each.
+   */
+  async read(onStep?: (operation?: TailUpdate) => void): Promise<void> {
     const { snapshot, updates, upTo, pending } = await this.#storedSinceRead();
     this.isComplete = false;
     if (pending) return;
     const isLoaded = snapshot === undefined || this.#document.load(snapshot.bytes);
-    if (isLoaded) this.#document.apply(this.#authors.authored(updates));
-    if (!isLoaded || this.#document.damage !== undefined)
-      throw new Error("The stored document is corrupted.");
+    for (const batch of onStep ? [[], ...updates.map((each) => [each])] : [updates]) {
+      if (isLoaded) this.#document.apply(this.#authors.authored(batch));
+      if (!isLoaded || this.#document.damage !== undefined)
+        throw new Error("The stored document is corrupted.");
+      onStep?.(batch[0]);
+    }
     const { replica } = this.#core;
     const own = updates.findLast(({ id }) => id.replica === replica);
     this.ownSeq = Math.max(this.ownSeq, own?.id.seq ?? snapshot?.vector.get(replica) ?? 0);
@@ -73,7 +79,7 @@ export class StoredDocument {
 
   /** Adds an update in memory. `commit` stores it. */
   add(format: number, bytes: Uint8Array, replaced?: readonly CarriedUpdate[]): CarriedUpdate {
-    return this.#carrier.add(format, bytes, replaced);
+    return this.carrier.add(format, bytes, replaced);
   }
 
   /**

@@ -44,7 +44,7 @@ export async function keepSharedFiles(
     const names = await fileNamesIn(core, note);
     for (const [name, file] of files) {
       if (!names.includes(name)) continue;
-      // A program's document cannot be deleted, so it would keep the file forever.
+      // A program's document is never erased, so it would keep the file forever.
       const { isProgramDocument } = await import("../notes/program-documents.ts");
       if (await isProgramDocument(core, note)) break;
       await new NoteFiles(core, note).attach([file]);

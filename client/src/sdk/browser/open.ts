@@ -1,8 +1,9 @@
 /** Checks the page's environment, and builds the objects that `skein/browser` returns. */
 import { baseSpaceFacade, checkJoined } from "../base-space.ts";
 import { baseDeviceSignatures, baseSpaceSignatures, checkOptions, withChecks } from "../checks.ts";
-import { deviceFacade, givenRelay } from "../device-facade.ts";
+import { deviceFacade, givenRelay, spacesOf } from "../device-facade.ts";
 import { documentsFacade } from "../documents.ts";
+import { commitBackups } from "../documents/edit-backup.ts";
 import { SkeinError } from "../errors.ts";
 import { Lifetime } from "../lifetime.ts";
 import { openBrowserDevice } from "./device.ts";
@@ -22,6 +23,15 @@ export async function openInBrowser(unchecked: BrowserOptions): Promise<FullBrow
     relay,
     life,
     defaultName: "Anonymous",
+    async start(origin) {
+      const app = await device.start(origin);
+      for (const space of spacesOf(app)) {
+        // `sync` and `close` wait for it. Opening must not, because the disk may be full.
+        const committed = commitBackups(space);
+        life.buffers.add({ flush: () => committed, destroy() {} });
+      }
+      return app;
+    },
     facadeOf: (app, space) => spaceFacade(app, space, life),
     whileJoining: (app, task, signal) => app.whileJoining(task, signal),
   });

@@ -2,6 +2,7 @@
 import type * as library from "@automerge/automerge/slim";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { updateFormats } from "@skein/shared/crdt/engine/update-carrier.ts";
+import { ProviderError } from "../errors.ts";
 import type { AutomergeHandle } from "../provider-types.ts";
 import type { Binding, BindingContext } from "./binding.ts";
 
@@ -19,40 +20,56 @@ export async function loadLibrary(): Promise<void> {
   }
 }
 
+/** `AutomergeHandle` is released, so it cannot name another event. */
+const broadcastEvent = "ephemeral-message-outbound" as "heads-changed";
+
 export class AutomergeBinding implements Binding {
   readonly format = updateFormats.automerge;
   readonly #handle: AutomergeHandle;
   readonly #context: BindingContext;
   /** Only the stored changes. Updates are tried here first, because a bad one ruins a document. */
   #stored: Doc = Automerge.init();
-  /** The handle's heads after the last `apply`. */
-  #appliedHeads = "";
+  readonly #latest: () => Doc;
+  #checkedHeads: readonly string[];
 
-  constructor(handle: AutomergeHandle, context: BindingContext) {
+  /** @param latest returns the handle's document, or its last one if it is deleted or unloaded. */
+  constructor(handle: AutomergeHandle, latest: () => unknown, context: BindingContext) {
     this.#handle = handle;
+    this.#latest = latest as () => Doc;
     this.#context = context;
-    handle.on("heads-changed", this.#onChange);
+    this.#checkedHeads = Automerge.getHeads(this.#latest());
+    handle.on("heads-changed", this.check);
+    handle.on(broadcastEvent, this.#onBroadcast);
   }
 
   apply(updates: readonly Uint8Array[]): readonly Uint8Array[] {
     const valid = this.#acceptValid(updates.filter(isDecodable));
     try {
-      this.#handle.update((doc) => {
-        const updated = Automerge.loadIncremental(doc as Doc, concatenate(valid));
-        this.#appliedHeads = Automerge.getHeads(updated).join();
-        return updated as never;
-      });
+      if (!this.#context.isReleased())
+        this.#handle.update(
+          (doc) => Automerge.loadIncremental(doc as Doc, concatenate(valid)) as never,
+        );
     } catch (error) {
       this.#context.onListenerError(error);
     }
     return valid.length === updates.length ? [] : updates.filter((each) => !valid.includes(each));
   }
 
+  readonly check = (): void => {
+    const before = this.#checkedHeads;
+    this.#checkedHeads = Automerge.getHeads(this.#latest());
+    const added = this.#checkedHeads.filter((head) => !before.includes(head));
+    if (!Automerge.hasHeads(this.#stored, added)) this.#context.onEdited();
+  };
+
   unsaved(): Uint8Array | undefined {
-    const changes = Automerge.getChangesSince(this.#doc, Automerge.getHeads(this.#stored));
+    const changes = Automerge.getChangesSince(this.#latest(), Automerge.getHeads(this.#stored))
+      .map((bytes) => ({ bytes, ...Automerge.decodeChange(bytes) }))
+      // A released document can lack the stored heads, which then exclude nothing.
+      .filter(({ hash }) => !Automerge.hasHeads(this.#stored, [hash]));
     // Every new handle starts with an empty change, which is not an edit.
-    const hasEdits = changes.some((change) => Automerge.decodeChange(change).ops.length > 0);
-    return hasEdits ? concatenate(changes) : undefined;
+    const hasEdits = changes.some(({ ops }) => ops.length > 0);
+    return hasEdits ? concatenate(changes.map(({ bytes }) => bytes)) : undefined;
   }
 
   markSaved(update: Uint8Array): void {
@@ -67,16 +84,15 @@ export class AutomergeBinding implements Binding {
   }
 
   close(): void {
-    this.#handle.off("heads-changed", this.#onChange);
+    this.#handle.off("heads-changed", this.check);
+    this.#handle.off(broadcastEvent, this.#onBroadcast);
     Automerge.free(this.#stored);
   }
 
-  get #doc(): Doc {
-    return this.#handle.doc() as Doc;
-  }
-
-  readonly #onChange = (): void => {
-    if (Automerge.getHeads(this.#doc).join() !== this.#appliedHeads) this.#context.onEdited();
+  readonly #onBroadcast = (): void => {
+    this.#handle.off(broadcastEvent, this.#onBroadcast);
+    const problem = "Skein does not carry `handle.broadcast()`. Use `provider.awareness` instead.";
+    this.#context.report(new ProviderError("unsupported", problem));
   };
 
   /** Applies the updates together, which is much faster, or one by one if that fails. */

@@ -39,7 +39,7 @@ export class AwarenessSync {
   readonly #timer: Timer;
   readonly #cleanups: readonly (() => void)[];
   /** Only the device that announced a client id can change its state. */
-  readonly #devices = new Map<number, ReplicaId>();
+  readonly devices = new Map<number, ReplicaId>();
   #online: ReadonlySet<ReplicaId> = new Set();
   /** Whether the next message asks everyone to repeat their state. */
   #wantsStates = true;
@@ -49,7 +49,7 @@ export class AwarenessSync {
     this.#options = options;
     this.#timer = schedulerOf(core.device).timer();
     const onUpdate = ({ added, updated, removed }: Changes): void => {
-      for (const client of removed) this.#devices.delete(client);
+      for (const client of removed) this.devices.delete(client);
       if ([...added, ...updated, ...removed].includes(awareness.clientID)) this.#sendSoon();
     };
     awareness.on("update", onUpdate);
@@ -72,7 +72,7 @@ export class AwarenessSync {
   close(): void {
     for (const cleanup of this.#cleanups) cleanup();
     this.#send(new Map());
-    this.#remove([...this.#devices.keys()]);
+    this.#remove([...this.devices.keys()]);
   }
 
   #followPresence(): void {
@@ -82,7 +82,7 @@ export class AwarenessSync {
     const online = devices.flatMap((each) => (each.presence === "offline" ? [] : each.replica));
     this.#online = new Set(online);
     const hasLeft = (device: ReplicaId): boolean => before.has(device) && !this.#online.has(device);
-    this.#remove([...this.#devices].flatMap(([client, device]) => (hasLeft(device) ? client : [])));
+    this.#remove([...this.devices].flatMap(([client, device]) => (hasLeft(device) ? client : [])));
     if (online.every((device) => before.has(device))) return;
     this.#wantsStates = true;
     this.#repeatState();
@@ -123,7 +123,7 @@ export class AwarenessSync {
     const message = { space, document, from, nonce, update };
     device.tabs.post({ kind: "awareness", ...message });
     link.onAwareness.emit(message);
-    if (this.#online.size === 0 && this.#devices.size === 0) return;
+    if (this.#online.size === 0 && this.devices.size === 0) return;
     core
       .sealWhisper(encodeWhisperContent({ kind: "awareness", document, update }), undefined)
       .then((sealed) => link.wish({ kind: "whisper", space, sealed }), device.onBug);
@@ -141,17 +141,21 @@ export class AwarenessSync {
     }));
     if (isMalformed(message) || message.clients !== 1) return;
     const { client, clock, wantsStates } = message;
-    if (client === awareness.clientID || (this.#devices.get(client) ?? from) !== from) return;
+    if (client === awareness.clientID || (this.devices.get(client) ?? from) !== from) return;
     // A new `Awareness` for the same `Y.Doc` counts from zero again.
     const isRestart = wantsStates || !awareness.states.has(client);
     if (isRestart && clock > 0) awareness.meta.delete(client);
+    // Listeners may ask whose state this is.
+    this.devices.set(client, from);
     try {
       applyAwarenessUpdate(awareness, update.subarray(1), origin);
     } catch (error) {
       core.device.onBug(error);
     }
-    if (awareness.states.has(client)) this.#devices.set(client, from);
-    else if (from === core.replica) this.#options.onTabLeft();
+    if (!awareness.states.has(client)) {
+      this.devices.delete(client);
+      if (from === core.replica) this.#options.onTabLeft();
+    }
     if (wantsStates) this.#repeatState();
   }
 }

@@ -2,6 +2,10 @@
 import type { EngineLink } from "../../runtime/core/engine-link.ts";
 import type { NotePeers } from "../../runtime/core/note-peers.ts";
 import type { EngineCore } from "../../runtime/core/engine-core.ts";
+import type { ProviderError } from "../errors.ts";
+
+/** Own entries are applied at once, unless the leader tab is being replaced. */
+export const appliedMsMax = 5_000;
 
 export interface DocumentHost {
   readonly core: EngineCore;
@@ -16,7 +20,10 @@ export interface BindingContext {
   readonly origin: unknown;
   /** The stored updates that the document includes. */
   stored(): readonly Uint8Array[];
+  /** If so, `apply` only records its updates as stored, and leaves the document unchanged. */
+  isReleased(): boolean;
   onEdited(): void;
+  report(error: ProviderError): void;
   /** One of the program's own listeners has thrown. */
   onListenerError(error: unknown): void;
 }
@@ -26,6 +33,8 @@ export interface Binding {
   readonly format: number;
   /** Applies stored updates, and returns those that are malformed. */
   apply(updates: readonly Uint8Array[]): readonly Uint8Array[];
+  /** Calls `onEdited` if the document has gained something unsaved since the last check. */
+  check(): void;
   /** All that the document has and the stored updates lack, including its initial content. */
   unsaved(): Uint8Array | undefined;
   /** Call directly after `unsaved`, if its result is going to be stored. */

@@ -31,9 +31,13 @@ export class DocumentSession {
     this.binding = bind({ ...context, stored: () => bytesOf(this.#applied) });
   }
 
+  get unapplied(): CarriedUpdate[] {
+    return this.stored.updates.filter((update) => !this.#outcomes.has(update));
+  }
+
   /** Applies the stored updates that are new. Returns an error if it skipped any. */
   applyNew(): ProviderError | undefined {
-    const updates = this.stored.updates.filter((update) => !this.#outcomes.has(update));
+    const updates = this.unapplied;
     const readable = updates.filter(({ format }) => format === this.binding.format);
     const malformed = new Set(readable.length > 0 ? this.binding.apply(bytesOf(readable)) : []);
     for (const update of updates) {

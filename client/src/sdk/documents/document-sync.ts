@@ -5,6 +5,7 @@ import type { Timer } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../../runtime/core/engine-device.ts";
 import { StoredDocument } from "../../runtime/documents/stored-document.ts";
 import { ProviderError } from "../errors.ts";
+import type { DocumentAuthors } from "./authors.ts";
 import type { Bind, DocumentHost } from "./binding.ts";
 import { readOnlyError, type SaveState } from "./delivery.ts";
 import { DocumentSession } from "./document-session.ts";
@@ -16,16 +17,16 @@ const saveEveryMs = 250;
 /** The least delays after an edit. The first is short, because many visits are. */
 const compactAfterMs = { first: 3_000, later: 30_000 } as const;
 
-/** A write to `localStorage` takes a moment to reach other processes. */
-const recoverAfterMs = 500;
-
 interface DocumentSyncOptions extends DocumentHost {
   readonly id: DocumentId;
+  readonly name: string;
   readonly bind: Bind;
   readonly origin: unknown;
   readonly state: Cell<SaveState>;
   readonly ownSeq: Cell<number>;
   isPaused(): boolean;
+  authors(): DocumentAuthors | undefined;
+  onDeleted(): void;
   report(error: ProviderError): void;
 }
 
@@ -35,14 +36,15 @@ export class DocumentSync {
   readonly #throttle: Timer;
   readonly #compaction: Timer;
   readonly #cleanups: readonly (() => void)[];
-  readonly #recovering: Promise<void>;
   #session: DocumentSession;
   #reading: Promise<unknown> = Promise.resolve();
-  #writing: Promise<void>;
+  #writing: Promise<void> = Promise.resolve();
   /** The edits that are being committed. */
   readonly #uncommitted: Uint8Array[] = [];
   #hasEdits = true;
   #isApplying = false;
+  #wasComplete = false;
+  #isClosing = false;
   #isClosed = false;
   #compactAfterMs: number = compactAfterMs.first;
 
@@ -54,8 +56,7 @@ export class DocumentSync {
     this.#compaction = schedulerOf(core.device).timer();
     this.#session = this.#newSession();
     this.#backup = new EditBackup(core, id, this.#session.binding.format);
-    this.#recovering = this.read().then(() => this.#attempt(() => this.#recover()));
-    this.#writing = this.#recovering;
+    void this.read();
     this.#cleanups = [
       core.onApplied.on((entries) => {
         if (entries.some((entry) => this.#session.stored.isChangedBy(entry))) void this.read();
@@ -65,7 +66,11 @@ export class DocumentSync {
       core.onMissed.on(() => void this.read()),
       core.onFilled.on((filled) => filled === id && void this.read()),
       core.record.subscribe(() => {
-        if (canSave(core) && state.get() instanceof ProviderError) this.#onEdited();
+        if (
+          canSave(core) &&
+          (state.get() instanceof ProviderError || this.#session.binding.unsaved())
+        )
+          this.#onEdited();
       }),
       troubles.unsaved.subscribe(() => {
         const message = "This device's storage refuses writes. Changes stay in memory meanwhile.";
@@ -79,17 +84,13 @@ export class DocumentSync {
 
   /** Catches up at the start or after a pause. It does not wait for the disk to accept edits. */
   async resume(): Promise<void> {
-    await this.#recovering;
     await this.read();
     void this.save();
   }
 
-  /** Commits the edits that another tab has left behind. */
-  recoverSoon(): void {
-    schedulerOf(this.#options.core.device).after(recoverAfterMs, () => {
-      this.#writing = this.#writing.then(() => this.#attempt(() => this.#recover()));
-      void this.#writing.then(() => this.read());
-    });
+  /** Notices the edits whose events a throwing listener has suppressed. */
+  check(): void {
+    if (!this.#isClosed) this.#session.binding.check();
   }
 
   /** Applies what is stored now. Resolves with whether that is the whole document. */
@@ -106,6 +107,7 @@ export class DocumentSync {
 
   /** Resolves once the edits so far are committed or refused. While paused, it saves nothing new. */
   save(): Promise<void> {
+    this.check();
     if (!this.#hasEdits || this.#options.isPaused()) return this.#writing;
     this.#throttle.start(saveEveryMs, () => void this.save());
     return this.#enqueue(() => (this.#options.isPaused() ? undefined : this.#takeEdits()));
@@ -113,6 +115,7 @@ export class DocumentSync {
 
   /** Call just before pausing. Takes the edits so far at once, so that none of the later ones join. */
   saveBeforePause(): void {
+    this.check();
     if (this.#options.state.get() !== "unsaved") return;
     void this.#attempt(async () => this.#takeEdits());
     void this.#enqueue(() => {});
@@ -126,6 +129,10 @@ export class DocumentSync {
 
   async close(): Promise<void> {
     this.retryFailed();
+    this.check();
+    this.#isClosing = true;
+    // The document may have got the stored content from elsewhere while it was paused.
+    if (!this.#isApplying) this.#apply(this.#session);
     if (this.#options.state.get() === "loading") void this.#enqueue(() => this.#takeEdits());
     this.saveBeforePause();
     await this.#enqueue(() => this.#compact());
@@ -140,6 +147,8 @@ export class DocumentSync {
     const { core, id, peers, bind, origin } = this.#options;
     return new DocumentSession(new StoredDocument(core, id, peers), bind, {
       origin,
+      isReleased: () => this.#isClosing,
+      report: (error) => this.#options.report(error),
       onEdited: () => this.#onEdited(),
       onListenerError: core.device.onBug,
     });
@@ -147,30 +156,56 @@ export class DocumentSync {
 
   /** A new session finds what is not stored by comparing the document with its stored copy. */
   #restart(): Promise<boolean> {
-    this.#session.binding.close();
+    const { binding, stored } = this.#session;
+    binding.close();
     this.#session = this.#newSession();
+    if (this.#wasComplete)
+      this.#session.stored.carrier.pinnedGeneration = stored.carrier.pinnedGeneration;
     this.#uncommitted.length = 0;
     return this.read();
   }
 
   async #read(): Promise<boolean> {
-    const { core, link, id, ownSeq } = this.#options;
+    const { core, link, id, ownSeq, state } = this.#options;
     const session = this.#session;
-    await session.stored.read();
-    if (!session.stored.isComplete) link.wish({ kind: "want", space: core.tag, document: id });
-    if (this.#options.isPaused() || session !== this.#session) return false;
+    const { stored } = session;
+    const authors = this.#options.authors();
+    const apply = (): boolean => this.#apply(session);
+    await stored.read(authors && ((operation) => authors.attribute(session, operation, apply)));
+    if (!stored.isComplete) link.wish({ kind: "want", space: core.tag, document: id });
+    if (stored.carrier.isDeleted && !this.#wasComplete) {
+      // These edits were made before the document had downloaded, and build on nothing deleted.
+      void this.#restart();
+      this.#onEdited();
+      return false;
+    }
+    if (stored.carrier.isDeleted) this.#options.onDeleted();
+    this.#wasComplete ||= stored.isComplete;
+    if (!apply()) return false;
+    ownSeq.set(stored.ownSeq);
+    // Refused content is no longer an edit once somebody else has stored it.
+    if (state.get() instanceof ProviderError && !canSave(core) && !session.binding.unsaved())
+      state.set("saved");
+    return stored.isComplete;
+  }
+
+  /** Returns false if the session must not apply anything now. */
+  #apply(session: DocumentSession): boolean {
+    if (this.#isClosed || session !== this.#session || session.stored.carrier.isDeleted)
+      return false;
+    if (this.#options.isPaused() && !this.#isClosing) return false;
     this.#isApplying = true;
     const error = session.applyNew();
+    this.check();
     this.#isApplying = false;
-    if (error !== undefined) this.#options.report(error);
-    ownSeq.set(session.stored.ownSeq);
-    return session.stored.isComplete;
+    if (error !== undefined && !this.#isClosing) this.#options.report(error);
+    return true;
   }
 
   #onEdited(): void {
     const { core, state } = this.#options;
     // Yjs and editors tidy up after remote changes. A reader has not tried to edit then.
-    if (this.#isApplying && !canSave(core)) return;
+    if (this.#isClosing || (this.#isApplying && !canSave(core))) return;
     this.#hasEdits = true;
     if (state.get() !== "loading") state.set("unsaved");
     if (!this.#throttle.isSet) void this.save();
@@ -179,8 +214,8 @@ export class DocumentSync {
   #takeEdits(): void {
     if (!this.#hasEdits) return;
     const { core, state } = this.#options;
-    this.#hasEdits = false;
     const edits = this.#session.binding.unsaved();
+    this.#hasEdits = false;
     if (edits === undefined) return;
     if (!canSave(core)) throw readOnlyError(core);
     this.#session.add(edits);
@@ -201,6 +236,8 @@ export class DocumentSync {
   #enqueue(change: () => void): Promise<void> {
     const { state } = this.#options;
     const write = async (): Promise<void> => {
+      // Content that is already stored must not count as an edit.
+      await this.#reading;
       change();
       await this.#commit();
       if (state.get() instanceof ProviderError) return;
@@ -213,8 +250,11 @@ export class DocumentSync {
   }
 
   async #commit(): Promise<void> {
-    const { core, ownSeq, inTurn = (write) => write() } = this.#options;
+    const { core, name, ownSeq, inTurn = (write) => write() } = this.#options;
     const { stored } = this.#session;
+    // This also names a document that version 0.4.0 wrote.
+    if (stored.carrier.pinnedGeneration !== undefined && canSave(core))
+      stored.carrier.setName(name);
     if (!stored.hasUncommitted) return;
     try {
       await inTurn(async () => {
@@ -241,21 +281,14 @@ export class DocumentSync {
 
   /** Returns false if closing the page now would lose edits. */
   #backUp(): boolean {
-    const { core, state } = this.#options;
+    const { core, name, state } = this.#options;
+    this.check();
     if (state.get() === "saved" || !canSave(core)) return true;
     void this.save();
     const edits = this.#session.binding.unsaved();
     const fits = edits === undefined || this.#session.surelyFits(edits);
-    return this.#backup.write([...this.#uncommitted, ...(edits && fits ? [edits] : [])]) && fits;
-  }
-
-  async #recover(): Promise<void> {
-    if (!canSave(this.#options.core)) return;
-    await this.#backup.recover((updates) => {
-      const { stored, binding } = this.#session;
-      for (const update of updates) stored.add(binding.format, update);
-      return this.#commit();
-    });
+    const updates = [...this.#uncommitted, ...(edits && fits ? [edits] : [])];
+    return this.#backup.write(updates, this.#session.stored.carrier.generation, name) && fits;
   }
 }
 

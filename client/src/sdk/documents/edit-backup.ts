@@ -1,11 +1,17 @@
 /**
  * Keeps uncommitted edits in `localStorage`, the only storage that a closing page can rely on. The
- * next page that has the document open commits them.
+ * next page that opens the device commits them, or a tab that has the document open.
  */
 import { fromBase64Url, toBase64Url } from "@skein/shared/bytes/base64url.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Marks } from "../../platform/ports.ts";
 import type { EngineCore } from "../../runtime/core/engine-core.ts";
+import { StoredDocument } from "../../runtime/documents/stored-document.ts";
+import type { DocumentHost } from "./binding.ts";
+import { canSave } from "./space-state.ts";
+
+/** A key continues with `document/format/random/generation/name`. Version 0.4.0 omits the last two. */
+const prefixOf = ({ device, replica }: EngineCore): string => `${device.name}/unsaved/${replica}/`;
 
 /** Has the browser ask before it closes the page. Returns a function that stops it. */
 export function confirmLeavingUnless(isSafe: () => boolean): () => void {
@@ -20,21 +26,20 @@ export function confirmLeavingUnless(isSafe: () => boolean): () => void {
 export class EditBackup {
   readonly #storage: Marks | undefined;
   readonly #prefix: string;
-  readonly #ownKey: string;
-  #isWritten = false;
+  #writtenKey: string | undefined;
 
-  constructor({ device, replica }: EngineCore, document: DocumentId, format: number) {
-    this.#storage = device.platform.marks;
-    this.#prefix = `${device.name}/unsaved/${replica}/${document}/${format}/`;
-    this.#ownKey = this.#prefix + toBase64Url(device.env.random.bytes(8));
+  constructor(core: EngineCore, document: DocumentId, format: number) {
+    const { platform, env } = core.device;
+    this.#storage = platform.marks;
+    this.#prefix = `${prefixOf(core)}${document}/${format}/${toBase64Url(env.random.bytes(8))}`;
   }
 
   /** Returns false without storage, or beyond its quota of a few megabytes. */
-  write(updates: readonly Uint8Array[]): boolean {
+  write(updates: readonly Uint8Array[], generation: number, name: string): boolean {
     if (updates.length === 0) return true;
     try {
-      this.#storage?.setItem(this.#ownKey, updates.map(toBase64Url).join());
-      this.#isWritten = true;
+      this.#writtenKey = `${this.#prefix}/${generation}/${name}`;
+      this.#storage?.setItem(this.#writtenKey, updates.map(toBase64Url).join());
       return this.#storage !== undefined;
     } catch {
       return false;
@@ -42,21 +47,36 @@ export class EditBackup {
   }
 
   clear(): void {
-    if (this.#isWritten) this.#storage?.removeItem(this.#ownKey);
-    this.#isWritten = false;
+    if (this.#writtenKey) this.#storage?.removeItem(this.#writtenKey);
+    this.#writtenKey = undefined;
   }
+}
 
-  /** Passes the edits of each earlier page to `commit`, and then deletes them. */
-  async recover(commit: (updates: readonly Uint8Array[]) => Promise<void>): Promise<void> {
-    const storage = this.#storage;
-    if (storage === undefined) return;
-    const keys = Array.from({ length: storage.length }, (_, at) => storage.key(at) ?? "");
-    for (const key of keys.filter((each) => each.startsWith(this.#prefix))) {
-      if (key === this.#ownKey) continue;
+/** Commits and deletes the backups of one document, or of all. A backup that fails is kept. */
+export async function commitBackups({ core, peers }: DocumentHost, document = ""): Promise<void> {
+  const storage = core.device.platform.marks;
+  if (storage === undefined || !canSave(core)) return;
+  const prefix = prefixOf(core);
+  const keys = Array.from({ length: storage.length }, (_, at) => storage.key(at) ?? "");
+  for (const key of keys.filter((each) => each.startsWith(prefix + document))) {
+    try {
+      const [id, format, , generation = 0, ...name] = key.slice(prefix.length).split("/");
+      await core.ready;
+      const stored = new StoredDocument(core, id as DocumentId, peers);
+      stored.carrier.pinnedGeneration = Number(generation);
+      await stored.read();
+      // The next update is ordered after those that were read.
+      stored.carrier.read();
       const text = storage.getItem(key);
-      if (text) await commit(text.split(",").map(fromBase64Url));
+      if (text && !stored.carrier.isDeleted) {
+        if (name.length > 0) stored.carrier.setName(name.join("/"));
+        for (const update of text.split(",")) stored.add(Number(format), fromBase64Url(update));
+        await stored.commit();
+      }
       // That page may still be open, and may have added edits.
       if (storage.getItem(key) === text) storage.removeItem(key);
+    } catch (error) {
+      core.device.onBug(error);
     }
   }
 }

@@ -4,25 +4,28 @@ import * as Y from "yjs";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Cell, derived, Events, type Observable } from "../../platform/observable.ts";
+import { schedulerOf } from "../../runtime/core/engine-device.ts";
 import { documentNamed } from "../../runtime/documents/stored-document.ts";
 import { ProviderError, SkeinError } from "../errors.ts";
-import { closedError, type Lifetime, when, type WriteBuffer } from "../lifetime.ts";
+import { type Lifetime, when, type WriteBuffer } from "../lifetime.ts";
 import type {
   Delivery,
   Provider,
-  ProviderEvents,
+  AllProviderEvents,
   ProviderStatus,
   SharedDocument,
 } from "../provider-types.ts";
 import type { WaitOptions } from "../types.ts";
+import type { DocumentAuthors } from "./authors.ts";
 import { AwarenessSync } from "./awareness-sync.ts";
-import type { Bind, DocumentHost } from "./binding.ts";
+import { appliedMsMax, type Bind, type DocumentHost } from "./binding.ts";
 import { deliveryOf, readOnlyError, type SaveState } from "./delivery.ts";
 import { asProviderError, DocumentSync } from "./document-sync.ts";
-import { canSave, connectionStatus, hasHistory, refusalOf } from "./space-state.ts";
+import { commitBackups } from "./edit-backup.ts";
+import { canSave, departureOf, connectionStatus, hasHistory, refusalOf } from "./space-state.ts";
 
-/** Own entries are applied at once, unless the leader tab is being replaced. */
-const appliedMsMax = 5_000;
+/** A write to `localStorage` takes a moment to reach other processes. */
+const recoverAfterMs = 500;
 
 type Listener = (event: never) => void;
 
@@ -47,9 +50,13 @@ export class DocumentProvider<Shared extends SharedDocument>
   readonly onDestroy = new Events<void>();
   status: ProviderStatus = "disconnected";
   synced = false;
-  readonly #host: DocumentHost;
+  readonly host: DocumentHost;
+  readonly id: DocumentId;
+  /** Set by `space.authors`. */
+  authors: DocumentAuthors | undefined;
   readonly #life: Lifetime;
-  readonly #id: DocumentId;
+  readonly #name: string;
+  readonly #refusal: Observable<string>;
   readonly #loadBinding: () => Promise<Bind>;
   readonly #listeners = new Map<string, Map<Listener, "on" | "once">>();
   readonly #state = new Cell<SaveState>("loading");
@@ -74,15 +81,17 @@ export class DocumentProvider<Shared extends SharedDocument>
     loadBinding: () => Promise<Bind>,
   ) {
     const { core, link } = host;
-    this.#host = host;
+    this.host = host;
     this.#life = life;
-    this.#id = documentNamed(core, name);
+    this.id = documentNamed(core, name);
+    this.#name = name.normalize();
     this.#loadBinding = loadBinding;
     this.doc = doc;
     this.awareness = awareness ?? new Awareness(doc instanceof Y.Doc ? doc : new Y.Doc());
     if (awareness === undefined) this.onDestroy.on(() => this.awareness.destroy());
-    this.#delivery = this.#deliveryOf(this.#state, this.#ownSeq);
     const refusal = derived([link.status, core.record], () => refusalOf(host));
+    this.#refusal = refusal;
+    this.#delivery = this.#deliveryOf(this.#state, this.#ownSeq, ["waiting"]);
     const readOnly = derived([core.record], () => this.readOnly);
     const cleanups = [
       readOnly.subscribe(() => this.#emit("read-only", this.readOnly)),
@@ -102,11 +111,16 @@ export class DocumentProvider<Shared extends SharedDocument>
   }
 
   get delivery(): Delivery {
+    this.#sync?.check();
     return this.#delivery.get();
   }
 
+  get awarenessSync(): AwarenessSync | undefined {
+    return this.#connection?.awareness;
+  }
+
   get readOnly(): boolean {
-    return !canSave(this.#host.core);
+    return !canSave(this.host.core);
   }
 
   on(name: string, listener: Listener): void {
@@ -124,11 +138,15 @@ export class DocumentProvider<Shared extends SharedDocument>
   connect(): void {
     if (this.#connection !== undefined || this.#isDestroyed) return;
     const awareness = new AwarenessSync({
-      ...this.#host,
-      id: this.#id,
+      ...this.host,
+      id: this.id,
       awareness: this.awareness,
       origin: this,
-      onTabLeft: () => this.#sync?.recoverSoon(),
+      onTabLeft: () =>
+        schedulerOf(this.host.core.device).after(
+          recoverAfterMs,
+          () => void commitBackups(this.host, this.id),
+        ),
       hasUnsavedEdits: () => this.#state.get() === "unsaved",
       report: (error) => this.report(error),
     });
@@ -152,10 +170,12 @@ export class DocumentProvider<Shared extends SharedDocument>
     this.#isDestroyed = true;
     this.disconnect();
     const closing = this.#sync?.close() ?? this.#opening?.then(() => this.#sync?.close());
+    const ended = "The provider was destroyed.";
     this.#closing = Promise.resolve(closing).finally(() => {
       this.#life.buffers.delete(this);
-      if (this.#life.isClosing) this.#endWaits(closedError());
+      if (this.#state.get() === "loading") this.#state.set(new ProviderError("refused", ended));
     });
+    this.#endWaits(new SkeinError("closed", ended));
     this.onDestroy.emit();
     this.#listeners.clear();
   }
@@ -165,16 +185,18 @@ export class DocumentProvider<Shared extends SharedDocument>
       const earlier = statesBefore.get(level);
       if (earlier === undefined)
         throw new SkeinError("invalid-input", "`level` must be one of: saved, sent, delivered.");
-      const wasPaused = this.#connection === undefined;
+      const connection = this.#connection;
       await this.flush();
-      if (wasPaused || this.#connection === undefined)
+      if (connection === undefined || connection !== this.#connection)
         await when(this.#state, (state) => state !== "loading" && state !== "unsaved", ended);
       const state = this.#state.get();
       if (state instanceof ProviderError) throw state;
       // Later edits must not prolong the wait.
-      const delivery = this.#deliveryOf(new Cell("saved"), new Cell(this.#ownSeq.get()));
-      const reached = await when(delivery, (each) => !earlier.includes(each), ended);
-      if (reached === "refused") throw readOnlyError(this.#host.core);
+      const delivery = this.#deliveryOf(new Cell("saved"), new Cell(this.#ownSeq.get()), earlier);
+      if ((await when(delivery, (each) => !earlier.includes(each), ended)) !== "refused") return;
+      throw this.readOnly
+        ? readOnlyError(this.host.core)
+        : new ProviderError("refused", this.#refusal.get());
     }, signal);
   }
 
@@ -186,22 +208,35 @@ export class DocumentProvider<Shared extends SharedDocument>
 
   report(error: ProviderError): void {
     if (this.#listeners.get("error")?.size) this.#emit("error", error);
-    else this.#host.core.device.onBug(error);
+    else this.host.core.device.onBug(error);
   }
 
   async #open(): Promise<void> {
-    const { core } = this.#host;
+    const { core } = this.host;
     try {
-      const [bind] = await Promise.all([this.#loadBinding(), core.ready]);
+      // Earlier providers and the last page's backups may still be saving this document. Providers
+      // that have not begun to open are left out, so that no two wait for each other.
+      const earlier = [...this.#life.buffers]
+        .filter(
+          (other) =>
+            !(other instanceof DocumentProvider) ||
+            (other.id === this.id && other.#opening !== undefined),
+        )
+        .map((other) => other.flush());
+      const [bind] = await Promise.all([this.#loadBinding(), core.ready, ...earlier]);
+      await commitBackups(this.host, this.id);
       // The last page's edits may be in the log, but not in the document's rows yet.
       await core.untilApplied(core.head.get(), appliedMsMax);
       this.#sync = new DocumentSync({
-        ...this.#host,
-        id: this.#id,
+        ...this.host,
+        id: this.id,
+        name: this.#name,
         bind,
         origin: this,
         state: this.#state,
         ownSeq: this.#ownSeq,
+        authors: () => this.authors,
+        onDeleted: () => this.#onDeleted(),
         isPaused: () => this.#connection === undefined,
         report: (error) => this.report(error),
       });
@@ -211,6 +246,16 @@ export class DocumentProvider<Shared extends SharedDocument>
       this.#endWaits(error);
       this.report(error);
     }
+  }
+
+  #onDeleted(): void {
+    if (this.#isDestroyed) return;
+    const error = new ProviderError("refused", "The document was deleted.");
+    this.#state.set(error);
+    this.#endWaits(error);
+    if (this.#listeners.get("deleted")?.size) this.#emit("deleted", undefined);
+    else this.report(error);
+    this.destroy();
   }
 
   #endWaits(error: Error): void {
@@ -224,32 +269,52 @@ export class DocumentProvider<Shared extends SharedDocument>
     if (connection !== this.#connection) return;
     connection.isLoaded = true;
     this.#loaded.resolve();
+    this.#tellDocument((doc) => doc.isLoaded || doc.emit("load", [doc]));
     this.#updateStatus();
   }
 
-  #deliveryOf(state: Observable<SaveState>, ownSeq: Observable<number>): Observable<Delivery> {
-    const { core } = this.#host;
+  /** @param blocked the states that count as refused while the space cannot sync. */
+  #deliveryOf(
+    state: Observable<SaveState>,
+    ownSeq: Observable<number>,
+    blocked: readonly Delivery[],
+  ): Observable<Delivery> {
+    const { core } = this.host;
     return derived(
-      [state, ownSeq, core.sent, core.record, core.membership, core.registersVersion],
-      (saveState, seq) => deliveryOf(core, saveState, seq),
+      [
+        state,
+        ownSeq,
+        this.#refusal,
+        core.sent,
+        core.record,
+        core.membership,
+        core.registersVersion,
+      ],
+      (saveState, seq, refusal) => {
+        const delivery = deliveryOf(core, saveState, seq);
+        return refusal && blocked.includes(delivery) ? "refused" : delivery;
+      },
     );
   }
 
   #onDelivery(): void {
     this.#emit("delivery", this.delivery);
     // The member lost write access after these changes were saved.
-    if (this.delivery === "refused" && this.#state.get() === "saved")
-      this.report(readOnlyError(this.#host.core));
+    if (this.delivery === "refused" && this.#state.get() === "saved" && this.readOnly)
+      this.report(readOnlyError(this.host.core));
   }
 
   #updateStatus(): void {
     const status = this.#currentStatus();
+    const refusal = departureOf(this.host.core) ?? refusalOf(this.host);
+    if (refusal && status === "disconnected")
+      this.#firstSync.reject(new ProviderError("refused", refusal));
     if (status !== this.status) {
       this.status = status;
       this.#setSynced(false);
       this.#emit("status", { status: this.status });
     }
-    if (this.status !== "connected" || this.synced || !hasHistory(this.#host)) return;
+    if (this.status !== "connected" || this.synced || !hasHistory(this.host)) return;
     void this.#sync?.read().then((isComplete) => {
       if (isComplete && this.status === "connected") this.#setSynced(true);
     });
@@ -257,24 +322,34 @@ export class DocumentProvider<Shared extends SharedDocument>
 
   #currentStatus(): ProviderStatus {
     if (this.#connection === undefined) return "disconnected";
-    return this.#connection.isLoaded ? connectionStatus(this.#host) : "connecting";
+    return this.#connection.isLoaded ? connectionStatus(this.host) : "connecting";
   }
 
   #setSynced(synced: boolean): void {
     if (synced === this.synced) return;
     this.synced = synced;
     if (synced) this.#firstSync.resolve();
+    this.#tellDocument((doc) => doc.emit("sync", [synced, doc]));
     this.#emit("synced", synced);
     this.#emit("sync", synced);
   }
 
-  #emit<Name extends keyof ProviderEvents>(name: Name, event: ProviderEvents[Name]): void {
+  /** A `Y.Doc` sets `isLoaded` and `isSynced` from the events that its provider emits on it. */
+  #tellDocument(emit: (doc: Y.Doc) => unknown): void {
+    try {
+      if (this.doc instanceof Y.Doc) emit(this.doc);
+    } catch (error) {
+      this.host.core.device.onBug(error);
+    }
+  }
+
+  #emit<Name extends keyof AllProviderEvents>(name: Name, event: AllProviderEvents[Name]): void {
     for (const [listener, mode] of Array.from(this.#listeners.get(name) ?? [])) {
       if (mode === "once") this.off(name, listener);
       try {
         listener(event as never);
       } catch (error) {
-        this.#host.core.device.onBug(error);
+        this.host.core.device.onBug(error);
       }
     }
   }

@@ -9,12 +9,14 @@ function bound(client: number) {
   const binding = new YjsBinding(doc, {
     origin: "space",
     stored: () => [],
+    isReleased: () => false,
     onEdited: () => {},
+    report: () => {},
     onListenerError: (error) => expect.fail(String(error)),
   });
   const take = () => {
     const update = binding.unsaved();
-    binding.markSaved();
+    if (update !== undefined) binding.markSaved(update);
     return update === undefined ? [] : [update];
   };
   return { doc, binding, take, text: doc.getText(), undo: new Y.UndoManager(doc.getText()) };
@@ -71,4 +73,35 @@ it("applies and merges later updates, whichever byte of an earlier one is change
       expect(texts, `${byte} at ${at}`).toEqual(["Attic", "Attic"]);
     }
   }
+});
+
+it("saves a key without reading or repeating the rest of the document", () => {
+  const { doc, text, take } = bound(1);
+  text.insert(0, "x".repeat(4_000));
+  for (let at = 0; at < 2_000; at++) text.delete(at, 1);
+  take();
+  let reads = 0;
+  const counted = new Proxy(doc.store.clients.get(1) ?? [], {
+    get(structs, key): unknown {
+      reads++;
+      return Reflect.get(structs, key);
+    },
+  });
+  doc.store.clients.set(1, counted);
+  text.insert(text.length, "ab");
+  text.delete(text.length - 1, 1);
+  expect(take()[0]?.length).toBeLessThan(40);
+  expect(reads).toBeLessThan(400);
+});
+
+it("finds no edit in the deletions that follow from concurrent updates", () => {
+  const [a, b, reader] = [bound(1), bound(2), bound(3)];
+  a.doc.getMap("map").set("list", new Y.Array());
+  const shared = a.take();
+  b.binding.apply(shared);
+  b.doc.getMap<Y.Array<number>>("map").get("list")?.push([1]);
+  a.doc.getMap("map").delete("list");
+  for (const { doc } of [a, b]) doc.getMap("map").set("key", doc.clientID);
+  reader.binding.apply([...shared, ...b.take(), ...a.take()]);
+  expect([contentOf(reader.doc), reader.take()]).toEqual([["", { key: 2 }], []]);
 });

@@ -74,3 +74,31 @@ it("opens the fixture of the first version", () => {
   });
   expect(contents).toEqual(["Hallway", { rooms: ["attic"] }]);
 });
+
+it("starts a generation after a deletion, and discards concurrent updates", () => {
+  const [a, b] = [writer(1), writer(2)];
+  a.carrier.setName("plan");
+  a.carrier.add(1, Uint8Array.of(1));
+  exchange(a, b);
+  a.carrier.delete();
+  b.carrier.add(1, Uint8Array.of(2), b.carrier.read());
+  exchange(a, b);
+  expect([contentOf(a), contentOf(b), b.carrier.isDeleted]).toEqual([[], [], true]);
+  const next = new UpdateCarrier(a.doc);
+  next.setName("plan");
+  next.add(1, Uint8Array.of(3));
+  expect(a.doc.getMap("generations").toJSON()).toEqual({ "0/deleted": true, "1/name": "plan" });
+  expect(a.doc.getArray("updates/1").toJSON()).toEqual([[Uint8Array.of(1, 1, 0, 1, 3)]]);
+  next.delete();
+  expect(a.doc.getArray("updates").length).toBe(0);
+});
+
+/** A document that was deleted and written again. Never regenerate it. */
+const generationsFixture =
+  "AQcHACEBC2dlbmVyYXRpb25zBjAvbmFtZQEBAQd1cGRhdGVzAQABKAELZ2VuZXJhdGlvbnMJMC9kZWxldGVkAXgoAQtnZW5lcmF0aW9ucwYxL25hbWUBdwRwbGFuBwEJdXBkYXRlcy8xAAMABwUFAQEAAQMBBwEAAw";
+
+it("opens the fixture with generations", () => {
+  const { doc, carrier } = writer(1);
+  Y.applyUpdate(doc, fromBase64Url(generationsFixture));
+  expect([carrier.generation, carrier.name, contentOf({ doc })]).toEqual([1, "plan", [[3]]]);
+});

@@ -1,7 +1,8 @@
 /**
  * Stores the opaque updates of a program's document in a Yjs document, the *carrier*
  * (docs/protocol/documents.md). Every version syncs and snapshots a carrier as it does a note, and
- * Yjs discards the bytes of deleted updates.
+ * Yjs discards the bytes of deleted updates. Deleting the document ends a *generation*, and the
+ * next one starts empty.
  */
 import * as Y from "yjs";
 import { concatBytes } from "../../bytes/bytes.ts";
@@ -25,22 +26,52 @@ interface Chunk extends Omit<CarriedUpdate, "chunks"> {
   readonly count: number;
 }
 
-const rootName = "updates";
 /** A chunk must fit into one operation. */
 const chunkBytesMax = 48_000;
 
 export class UpdateCarrier {
-  readonly #doc: Y.Doc;
-  /** One list per writer, because Yjs merges the tombstones of adjacent items by one client. */
-  readonly #lists: Y.Array<unknown>;
+  readonly doc: Y.Doc;
+  /** Set once an update is read or added, so that edits of deleted content stay out of the next. */
+  pinnedGeneration: number | undefined;
+  readonly #generations: Y.Map<unknown>;
   /** Keyed by their last chunk. */
   readonly #decoded = new WeakMap<Uint8Array, CarriedUpdate>();
   #own: Y.Array<Uint8Array> | undefined;
   #lastOrder = 0;
 
   constructor(doc: Y.Doc) {
-    this.#doc = doc;
-    this.#lists = doc.getArray(rootName);
+    this.doc = doc;
+    this.#generations = doc.getMap("generations");
+  }
+
+  get generation(): number {
+    let first = 0;
+    while (this.#generations.has(`${first}/deleted`)) first++;
+    return this.pinnedGeneration ?? first;
+  }
+
+  get isDeleted(): boolean {
+    return this.#generations.has(`${this.generation}/deleted`);
+  }
+
+  /** Any editor can set it, so compare it with the document's id. */
+  get name(): unknown {
+    return this.#generations.get(`${this.generation}/name`);
+  }
+
+  setName(name: string): void {
+    if (this.name !== name && !this.isDeleted)
+      this.#generations.set(`${this.generation}/name`, name);
+  }
+
+  /** Ends this generation. It also discards what reached earlier ones after their end. */
+  delete(): void {
+    const { generation } = this;
+    this.#generations.set(`${generation}/deleted`, true);
+    for (let each = 0; each <= generation; each++) {
+      this.#generations.delete(`${each}/name`);
+      this.#lists(each).delete(0, this.#lists(each).length);
+    }
   }
 
   /** The complete updates, in order. Each call returns the same object for the same update. */
@@ -49,11 +80,13 @@ export class UpdateCarrier {
       .flatMap((list) => list.toArray().flatMap((_, at, items) => this.#endingAt(items, at) ?? []))
       .sort((a, b) => a.order - b.order);
     this.#lastOrder = Math.max(this.#lastOrder, updates.at(-1)?.order ?? 0);
+    if (updates.length > 0) this.pinnedGeneration = this.generation;
     return updates;
   }
 
   /** @param replaced updates that `bytes` includes, in order. They are deleted. */
   add(format: number, bytes: Uint8Array, replaced: readonly CarriedUpdate[] = []): CarriedUpdate {
+    this.pinnedGeneration = this.generation;
     this.#lastOrder = Math.min(this.#lastOrder + 1, Number.MAX_SAFE_INTEGER);
     const order = replaced[0]?.order ?? this.#lastOrder;
     const count = Math.ceil(bytes.length / chunkBytesMax);
@@ -61,10 +94,10 @@ export class UpdateCarrier {
       const part = bytes.subarray(index * chunkBytesMax, (index + 1) * chunkBytesMax);
       return new Writer().u8(format).varint(order).varint(index).varint(count).raw(part).finish();
     });
-    const chunks = this.#doc.transact(() => {
+    const chunks = this.doc.transact(() => {
       if (this.#own === undefined || this.#own._item?.deleted) {
         this.#own = new Y.Array();
-        this.#lists.push([this.#own]);
+        this.#lists().push([this.#own]);
       }
       this.#own.push(encoded);
       if (replaced.length > 0) this.#delete(new Set(replaced.flatMap((each) => each.chunks)));
@@ -77,8 +110,15 @@ export class UpdateCarrier {
     return update;
   }
 
+  /** One list per writer, because Yjs merges the tombstones of adjacent items by one client. */
+  #lists(generation = this.generation): Y.Array<unknown> {
+    return this.doc.getArray(generation === 0 ? "updates" : `updates/${generation}`);
+  }
+
   #writerLists(): Y.Array<unknown>[] {
-    return this.#lists.toArray().filter((list) => list instanceof Y.Array);
+    return this.#lists()
+      .toArray()
+      .filter((list) => list instanceof Y.Array);
   }
 
   #delete(chunks: ReadonlySet<unknown>): void {

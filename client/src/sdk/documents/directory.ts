@@ -1,0 +1,164 @@
+/** Lists and deletes a space's documents. Import it lazily. */
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { sameValue } from "../../platform/observable.ts";
+import { schedulerOf } from "../../runtime/core/engine-device.ts";
+import { documentNamed, StoredDocument } from "../../runtime/documents/stored-document.ts";
+import { SkeinError } from "../errors.ts";
+import type { Lifetime } from "../lifetime.ts";
+import type { DocumentInfo } from "../provider-types.ts";
+import { appliedMsMax, type DocumentHost } from "./binding.ts";
+import { canSave, departureOf } from "./space-state.ts";
+
+const refreshEveryMs = 100;
+/** A watcher keeps this many changing documents in memory, so that an edit does not reload one. */
+const loadedMax = 16;
+
+export async function listDocuments(
+  host: DocumentHost,
+  life: Lifetime,
+  signal: AbortSignal,
+): Promise<DocumentInfo[]> {
+  await applyOwnEdits(host, life);
+  const found: (DocumentInfo | undefined)[] = [];
+  for (const id of await storedIds(host))
+    found.push(infoOf(host, id, await readWhole(host, id, signal)));
+  return sorted(found);
+}
+
+/** Calls `listener` with the list, and again whenever it changes, until `stopped` aborts. */
+export function watchDocuments(
+  host: DocumentHost,
+  life: Lifetime,
+  listener: (documents: readonly DocumentInfo[]) => void,
+  stopped: AbortSignal,
+): void {
+  const { core, peers } = host;
+  const signal = AbortSignal.any([life.signal, stopped]);
+  if (signal.aborted) return;
+  const found = new Map<DocumentId, DocumentInfo | undefined>();
+  const changed = new Set<DocumentId>();
+  let loaded = new RecentMap<DocumentId, StoredDocument>(loadedMax);
+  let mustReload = true;
+  let reported: readonly DocumentInfo[] | undefined;
+
+  const refresh = async (): Promise<void> => {
+    await core.ready;
+    if (mustReload) {
+      mustReload = false;
+      found.clear();
+      loaded = new RecentMap(loadedMax);
+    }
+    const ids = await storedIds(host);
+    for (const id of ids) {
+      if (!changed.delete(id) && found.has(id)) continue;
+      const open = (): StoredDocument => new StoredDocument(core, id, peers);
+      let stored = found.has(id) ? getOrInsert(loaded, id, open) : open();
+      await stored.read();
+      if (stored.carrier.isDeleted) {
+        loaded.delete(id);
+        stored = open();
+        await stored.read();
+      }
+      if (stored.isComplete) found.set(id, infoOf(host, id, stored));
+    }
+    const documents = sorted(ids.map((id) => found.get(id)));
+    if (signal.aborted || sameValue(documents, reported)) return;
+    reported = documents;
+    listener(documents);
+  };
+  const task = schedulerOf(core.device).coalesce(refreshEveryMs, () =>
+    life.read(host, refresh, stopped).catch((error: unknown) => {
+      if (!signal.aborted && !life.isClosing) core.device.onBug(error);
+    }),
+  );
+  const onChanged = (id: DocumentId): void => {
+    changed.add(id);
+    task.request();
+  };
+  const reload = (): void => {
+    mustReload = true;
+    task.request();
+  };
+  const cleanups = [
+    core.onApplied.on((entries) =>
+      entries.forEach(({ document }) => document && onChanged(document)),
+    ),
+    core.onFilled.on(onChanged),
+    core.onMissed.on(reload),
+    core.onAnew.on(reload),
+  ];
+  signal.addEventListener("abort", () => cleanups.forEach((cleanup) => cleanup()));
+  reload();
+}
+
+export async function deleteDocument(
+  host: DocumentHost,
+  life: Lifetime,
+  wanted: string,
+  signal: AbortSignal,
+): Promise<void> {
+  const { core, inTurn = (write) => write() } = host;
+  await applyOwnEdits(host, life);
+  if (!canSave(core))
+    throw new SkeinError("read-only", departureOf(core) ?? "Readers cannot delete documents.");
+  const ids = await storedIds(host);
+  const named = documentNamed(core, wanted);
+  const id = ids.includes(named) ? named : (ids.find((each) => each === wanted) ?? named);
+  const stored = await readWhole(host, id, signal);
+  if (stored.updates.length === 0)
+    throw new SkeinError("not-found", `There is no document "${wanted}".`);
+  signal.throwIfAborted();
+  stored.carrier.delete();
+  await life.write(() => inTurn(() => stored.commit()));
+  await core.untilApplied(core.head.get(), appliedMsMax);
+}
+
+async function applyOwnEdits({ core }: DocumentHost, life: Lifetime): Promise<void> {
+  await core.ready;
+  await life.flush();
+  await core.untilApplied(core.head.get(), appliedMsMax);
+}
+
+/** Includes notes, which only their content tells apart. */
+async function storedIds({ core }: DocumentHost): Promise<DocumentId[]> {
+  const tails = await core.device.models.tails(core.tag);
+  return tails.map(({ document }) => document).filter((id) => id !== core.documents.catalog);
+}
+
+/** Waits while the document's part of a snapshot is downloading. */
+async function readWhole(
+  { core, link, peers }: DocumentHost,
+  id: DocumentId,
+  signal: AbortSignal,
+): Promise<StoredDocument> {
+  const stored = new StoredDocument(core, id, peers);
+  for (;;) {
+    signal.throwIfAborted();
+    const filled = core.untilFilled(id);
+    try {
+      await stored.read();
+      if (stored.isComplete) return stored;
+      link.wish({ kind: "want", space: core.tag, document: id });
+      await filled.once;
+    } finally {
+      filled.stop();
+    }
+  }
+}
+
+function infoOf(
+  { core }: DocumentHost,
+  id: DocumentId,
+  { updates, carrier: { name } }: StoredDocument,
+): DocumentInfo | undefined {
+  if (updates.length === 0) return undefined;
+  const isItsName = typeof name === "string" && documentNamed(core, name) === id;
+  return { id, name: isItsName ? name : undefined };
+}
+
+const sorted = (found: readonly (DocumentInfo | undefined)[]): DocumentInfo[] =>
+  found
+    .filter((each) => each !== undefined)
+    .sort((a, b) => (a.name ?? "").localeCompare(b.name ?? "", "en"));
