@@ -109,6 +109,7 @@ import { decodeKeyPage, encodeKeyPage } from "@skein/shared/space/key-pages.ts";
 import { toySuite } from "@skein/shared/simulated/toy-suite.ts";
 import { bytesOf, type Field, loadVectors } from "../support/vectors.ts";
 import { Broken, type Outcome, type TargetEntry } from "./target.ts";
+import { decodeAddedFile, encodeAddedFile } from "@skein/shared/space/space-file.ts";
 
 interface Decoder<Value> {
   readonly name: string;
@@ -655,6 +656,13 @@ export const decoders: readonly TargetEntry[] = [
       ),
     decode: decodeFile,
     encode: (file) => encodeFile(file).payload,
+  }),
+  target({
+    name: "added-file",
+    about: "a file beside a program's documents",
+    seeds: () => [fromHex(`016103782f79${"11".repeat(32)}0501${"22".repeat(32)}`)],
+    decode: decodeAddedFile,
+    encode: (file) => encodeAddedFile(file).payload,
   }),
   target<Meaning<SetSetting>>({
     name: "setting",

@@ -13,7 +13,7 @@ const order: readonly string[] = [
   ),
   ...within(
     "client/src/runtime",
-    `api crypto core app-core messages search catalog backfill invites relays devices members outbox peers files receipts
+    `api crypto core app-core messages search catalog backfill invites relays devices members outbox peers blobs files receipts
      bridge notes comments history comparison mentions tasks unread push chat moderation erasure conversations keys lock backup export
      import audiences profiles spaces documents leader compose`,
   ),
@@ -56,7 +56,7 @@ const clientEngine: readonly string[] = [
   ),
   ...within(
     "client/src/runtime",
-    `crypto/ core/ invites/ relays/ devices/ members/ peers/ receipts/ keys/ lock/ spaces/ documents/ leader/
+    `crypto/ core/ invites/ relays/ devices/ members/ peers/ blobs/ receipts/ keys/ lock/ spaces/ documents/ leader/
      api/devices.ts api/members.ts api/space-text.ts`,
   ),
 ];

@@ -3,7 +3,7 @@
  * including keys, readable only by its owner. One process writes to it at a time, and any number
  * may read concurrently.
  */
-import { chmodSync, existsSync, mkdirSync } from "node:fs";
+import { chmodSync, existsSync, mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
@@ -66,6 +66,17 @@ export function openFolder(folder: string): PeerFolder {
     lock.close();
     throw error;
   }
+}
+
+/** Deletes the device from a closed folder. Other files stay. */
+export function eraseFolder(folder: string): void {
+  const lock = lockFolder(folder);
+  try {
+    for (const suffix of ["-wal", "-shm", ""]) rmSync(databaseIn(folder) + suffix, { force: true });
+  } finally {
+    lock.close();
+  }
+  rmSync(join(folder, "peer.lock"), { force: true });
 }
 
 /** Opens the folder read-only, even while a peer runs. Writes fail as on a closed database. */

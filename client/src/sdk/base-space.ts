@@ -14,10 +14,14 @@ import { unlessOriginRefused } from "./origin-check.ts";
 import type { SdkApp, SdkSpace } from "./runtime-types.ts";
 import { finishUpkeep } from "../runtime/core/upkeep.ts";
 import { untilWithdrawn } from "../runtime/invites/ending-links.ts";
+import { usesRecovery } from "../runtime/devices/recovery-use.ts";
+import { lazySpaceTools, loadTools } from "./lazy-tools.ts";
+import type { SpaceTools } from "./tool-types.ts";
+import type { SpaceContext } from "./tools/context.ts";
 
 const inviteLifeMs = 7 * 86_400_000;
 
-type BaseFacade = Pick<FullBrowserSpace, Exclude<keyof BrowserSpace, "connect">>;
+type BaseFacade = Pick<FullBrowserSpace, Exclude<keyof BrowserSpace, "connect"> | keyof SpaceTools>;
 
 interface SpaceHooks extends MemberHooks {
   /** Replaces the wait of `sync` for the logs with one that includes it. */
@@ -50,7 +54,10 @@ export function baseSpaceFacade(
     if (hasOutdatedKeys(network) && (await getsNewKeys(space))) return untilState(test, signal);
     throw new SkeinError("refused", `${network.relay} refuses this space: ${network.reason}`);
   };
+  const { inTurn = (write) => write() } = hooks;
+  const context: SpaceContext = { app, space, life, inTurn, sync: (given) => facade.sync(given) };
   const facade: BaseFacade = {
+    ...lazySpaceTools(context),
     ...membersFacade(app, space, life, hooks),
     id: space.tag,
     get name() {
@@ -82,7 +89,11 @@ export function baseSpaceFacade(
             !space.waitingForFirst.get(),
           ended,
         );
-        await (hooks.finishSync?.(inSync) ?? inSync);
+        const needsTools = core.outgoing.get().size > 0 || usesRecovery(app.engine.held);
+        await Promise.all([
+          hooks.finishSync?.(inSync) ?? inSync,
+          needsTools && loadTools().then((tools) => tools.finishSync(context, ended)),
+        ]);
         if (core.membership.get().endings?.length) await untilWithdrawn(core);
       }, signal),
   };
@@ -94,9 +105,4 @@ async function getsNewKeys({ core, sync }: SdkSpace): Promise<boolean> {
   const isDecided = (): boolean => hasKeys() || core.record.get().removed !== undefined;
   await schedulerOf(core.device).poll(newKeysWait.pollMs, isDecided, newKeysWait.limitMs);
   return hasKeys();
-}
-
-export function checkJoined({ core }: SdkSpace, method: string): void {
-  if (method !== "leave" && core.record.get().left !== undefined)
-    throw new SkeinError("not-found", "This device has left the space.");
 }

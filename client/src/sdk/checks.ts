@@ -3,12 +3,17 @@ import { nameFault } from "@skein/shared/space/name.ts";
 import { SkeinError } from "./errors.ts";
 import { checkPage } from "./page-link.ts";
 import type { FullBrowserSkein, FullBrowserSpace } from "./full-types.ts";
+import type { DeviceTools, SpaceTools } from "./tool-types.ts";
 
 /** Returns the value to use, or throws. */
 export type Rule = (value: unknown, name: string) => unknown;
 /** In the order of the arguments. */
-type Rules = Readonly<Record<string, Rule>>;
-export type Signatures<Api> = Readonly<Record<Exclude<keyof Api, "id" | "name">, Rules>>;
+export type Rules = Readonly<Record<string, Rule>>;
+/** These are checked in tools/index.ts. */
+type LazyMethod = keyof DeviceTools<unknown> | keyof SpaceTools;
+export type Signatures<Api> = Readonly<
+  Record<Exclude<keyof Api, "id" | "name" | LazyMethod>, Rules>
+>;
 
 export const rule =
   (expected: string, test: (value: unknown) => boolean): Rule =>
@@ -45,7 +50,7 @@ export const label = rule(
   "text of 1 to 256 bytes",
   (value) => isString(value) && nameFault(value) === undefined,
 );
-const flag = rule("true or false", (value) => typeof value === "boolean");
+export const flag = rule("true or false", (value) => typeof value === "boolean");
 const callback = rule("a function", (value) => typeof value === "function");
 export const signal = rule("an AbortSignal", (value) => value instanceof AbortSignal);
 const awareness = rule("an Awareness", (value) => "setLocalState" in Object(value));
@@ -68,6 +73,7 @@ export function checkOptions<Options>(given: Options, dataIs = "a folder's path"
     relay: (value, name) => (value instanceof URL ? value.href : text(value, name)),
     relayOnly: flag,
     sendOnly: flag,
+    persist: flag,
     token: text,
     credential: text,
     catchUpMs: amount,

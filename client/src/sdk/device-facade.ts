@@ -15,6 +15,9 @@ import { joinedBy, UsedLinks } from "../runtime/invites/used-links.ts";
 import type { FullBrowserSkein, FullBrowserSpace } from "./full-types.ts";
 import { pick } from "./pick.ts";
 import { finishUpkeep } from "../runtime/core/upkeep.ts";
+import type { BrowserSkein } from "./browser/types.ts";
+import { lazyDeviceTools, loadTools } from "./lazy-tools.ts";
+import { spacesOf } from "./joined-spaces.ts";
 
 interface DeviceHost<Space, App, Facade> {
   readonly kv: Kv;
@@ -31,6 +34,8 @@ interface DeviceHost<Space, App, Facade> {
   /** Keeps other tabs from using the same invite at the same time. */
   whileJoining?(app: App, task: () => Promise<string>, signal: AbortSignal): Promise<string>;
   close(): Promise<void>;
+  /** Closes without waiting for anything, and deletes the storage. */
+  erase(): Promise<void>;
 }
 
 /** Starts the runtime if the relay is known. Closes the device if that fails. */
@@ -100,7 +105,7 @@ export async function deviceFacade<
     throw error;
   }
 
-  return {
+  const facade: BrowserSkein<Facade> = {
     spaces: () => spaces(),
     space: (wanted) => pick("space", spaces(), wanted),
     async createSpace(title, { token = options.token, ranked = false, signal } = {}) {
@@ -149,6 +154,19 @@ export async function deviceFacade<
       }, signal),
     close: () => (closing ??= close()),
   };
+  const join: typeof facade.join = async (link, given) => {
+    const before = app === undefined ? [] : spacesOf<Space>(app);
+    const isUsed = await life.run(() => links.has(link));
+    const joined = await facade.join(link, given);
+    const space = before.find(({ tag }) => tag === joined.id);
+    if (space !== undefined && !isUsed && space.myRole.get() !== "owner") {
+      const problem = (await loadTools().catch(() => undefined))?.unchangedRole(space, link);
+      if (problem !== undefined) space.core.device.onBug(problem);
+    }
+    return joined;
+  };
+  const erase = (): Promise<void> => (closing = host.erase());
+  return { ...facade, join, ...lazyDeviceTools({ ...host, facade, start, erase }) };
 }
 
 export function givenRelay(given: string | undefined): RelayOrigin | undefined {
@@ -165,6 +183,3 @@ export async function ownRelay(kv: Kv): Promise<RelayOrigin | undefined> {
   const records = (await new SpaceRecords(kv).all()).map(({ value }) => value);
   return records.toSorted((a, b) => a.sinceMs - b.sinceMs)[0]?.relays[0];
 }
-
-export const spacesOf = <Space extends SdkSpace>(app: SdkApp<Space>): Space[] =>
-  app.spaces.get().flatMap(({ tag }) => app.space(tag) ?? []);

@@ -1,9 +1,10 @@
 /** Runs the app's runtime on a device folder. Shared by the SDK and the headless peer. */
 import { randomBytes } from "node:crypto";
+import { resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { nodePeerSockets } from "../node/node-peer-socket.ts";
 import { type NodePlatform, nodePlatform } from "../node/node-platform.ts";
-import type { PeerFolder } from "../node/peer-folder.ts";
+import { eraseFolder, type PeerFolder } from "../node/peer-folder.ts";
 import { type LiveApp, openApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { DeviceSettingsRecord } from "../runtime/core/device-settings.ts";
@@ -13,7 +14,8 @@ import type { SkeinOptions } from "./types.ts";
 import { CopyTurns } from "../node/copy-turns.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import { LaterConversations, staleCopy } from "./later-conversations.ts";
-import { ownRelay, spacesOf } from "./device-facade.ts";
+import { ownRelay } from "./device-facade.ts";
+import { spacesOf } from "./joined-spaces.ts";
 
 /** Time for sockets to close cleanly, so that others see at once that this device is gone. */
 const goodbyeMs = 200;
@@ -24,6 +26,8 @@ const pollMs = 20;
 
 export class NodeDevice {
   readonly #folder: PeerFolder;
+  /** Absolute, because the working directory can change. */
+  readonly #path: string;
   readonly #options: SkeinOptions;
   readonly #isBrief: boolean;
   readonly #later: LaterConversations | undefined;
@@ -35,6 +39,7 @@ export class NodeDevice {
   constructor(folder: PeerFolder, options: SkeinOptions, isBrief = false) {
     this.#isBrief = isBrief;
     this.#folder = folder;
+    this.#path = resolve(options.data);
     this.#options = options;
     this.#later = options.credential === undefined ? undefined : new LaterConversations();
   }
@@ -100,11 +105,21 @@ export class NodeDevice {
     }
     if (started.status === "fulfilled" && started.value)
       await this.#later?.untilSettled(started.value);
+    await this.#stop();
+    if (!this.#folder.isReader) await pause(goodbyeMs);
+  }
+
+  async erase(): Promise<void> {
+    await this.#stop();
+    eraseFolder(this.#path);
+  }
+
+  async #stop(): Promise<void> {
+    const [started] = await Promise.allSettled([this.#starting]);
     this.#isClosed = true;
     this.#platform?.leave();
     if (started.status === "fulfilled") started.value?.close();
     await this.#folder.close();
-    if (!this.#folder.isReader) await pause(goodbyeMs);
   }
 }
 

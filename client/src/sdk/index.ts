@@ -12,6 +12,7 @@ export {
 } from "./errors.ts";
 export type * from "./full-types.ts";
 export type * from "./provider-types.ts";
+export type * from "./tool-types.ts";
 export type * from "./types.ts";
 
 /** Opens a device folder and starts syncing. One process can hold a folder at a time. */

@@ -12,7 +12,7 @@ import type { EngineDevice, Platform } from "../runtime/core/engine-device.ts";
 import { PersonalSettings } from "../runtime/core/settings.ts";
 import type { EngineCore } from "../runtime/core/engine-core.ts";
 import type { OwnReplica } from "../runtime/core/space-records.ts";
-import { isListed } from "../runtime/devices/own-spaces.ts";
+import { isListed } from "../runtime/devices/space-list.ts";
 import { SkeinError } from "./errors.ts";
 
 const waitMsMax = 10_000;

@@ -37,6 +37,7 @@ export async function openDevice(unchecked: SkeinOptions, isBrief = false): Prom
     start: (origin) => device.start(origin),
     facadeOf: (app, space) => spaceFacade(app, space, life),
     close: () => device.close(),
+    erase: () => device.erase(),
   });
   const facade: FullSkein = {
     ...base,

@@ -1,7 +1,8 @@
 /** Resolves the ids and names that programs pass in. */
 import { SkeinError } from "./errors.ts";
 
-const fold = (name: string): string => name.normalize().trim().replace(/^#/, "").toLowerCase();
+export const fold = (name: string): string =>
+  name.normalize().trim().replace(/^#/, "").toLowerCase();
 const listedMax = 10;
 
 /** Finds the one item with this id or name. Without `wanted` there must be only one item. */

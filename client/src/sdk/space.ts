@@ -17,8 +17,9 @@ import { noteTreeFacade } from "./note-tree.ts";
 import { documentsFacade } from "./documents.ts";
 import { inTurn } from "./turns.ts";
 import { search } from "./search.ts";
-import { baseSpaceFacade, checkJoined } from "./base-space.ts";
+import { baseSpaceFacade } from "./base-space.ts";
 import { withChecks } from "./checks.ts";
+import { checkJoined } from "./joined-spaces.ts";
 
 interface SpaceRuntime {
   readonly app: LiveApp;

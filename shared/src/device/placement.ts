@@ -14,6 +14,7 @@ import { setKind } from "../space/setting.ts";
 import type { KeptOperation } from "./operation-rows.ts";
 import type { ReadyEntry } from "./store.ts";
 import type { TailUpdate } from "./tail-rows.ts";
+import { addFileKind, deleteFileKind } from "../space/space-file-kinds.ts";
 
 /** An Automerge change. */
 export const changeKind = 0x20;
@@ -51,6 +52,7 @@ const table: readonly KindRule[] = [
   { kinds: [introduce, genesis, invite, revoke, join], placement: "whole", inManifest: true },
   { kinds: [epoch, remove, role, name, setKind], placement: "whole", inManifest: true },
   { kinds: [seen, close, witness, revokeDevice, policy, ranked, charter], placement: "whole" },
+  { kinds: [addFileKind, deleteFileKind], placement: "whole" },
 ];
 
 const rules = new Map(table.flatMap((rule) => rule.kinds.map((kind) => [kind, rule] as const)));

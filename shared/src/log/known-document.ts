@@ -11,7 +11,7 @@ const documentLabel = "skein/document";
 export function knownDocument(
   suite: VerifyingSuite,
   space: SpaceTag,
-  name: KnownDocument,
+  name: KnownDocument | "files",
 ): DocumentId {
   const hash = suite.hash(documentLabel, bytesOfId(space), new TextEncoder().encode(name));
   return documentId(hash.subarray(0, idBytes.document));

@@ -17,7 +17,7 @@ import { t } from "../../language/t.ts";
 import { newPerson } from "../devices/beginnings.ts";
 import type { Device } from "../app-core/device.ts";
 import { identityRecords, type OwnIdentity, restoreIdentity } from "../core/identity.ts";
-import { keysOf, openedBy } from "../devices/own-spaces.ts";
+import { keysOf, openedBy } from "../devices/space-list.ts";
 import { newReplica, type SpaceRecord, spaceRecords } from "../core/space-records.ts";
 import { migrations } from "../../storage/schema.ts";
 import { isIntactOrRepaired, type LogRepairer } from "../../model/backup/holes.ts";

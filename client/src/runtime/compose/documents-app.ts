@@ -22,6 +22,8 @@ import { syncStateOf } from "../peers/sync-state.ts";
 import { BaseSpace } from "../spaces/base-space.ts";
 import { OpenSpaces } from "../spaces/open-spaces.ts";
 import { DocumentsRole } from "./documents-leader.ts";
+import type { EngineDirectory } from "../core/space-directory.ts";
+import { usesRecovery } from "../devices/recovery-use.ts";
 
 /** It starts no worker for cryptography, because a worker's URL would need the bundler's help. */
 export async function documentsDevice(
@@ -43,8 +45,8 @@ export class DocumentsSpace extends BaseSpace {
   readonly sync: Observable<SyncState>;
   readonly summary: Observable<SpaceSummary>;
 
-  constructor(core: EngineCore, link: EngineLink) {
-    super(core, link, new Cell(undefined));
+  constructor(core: EngineCore, link: EngineLink, personal: EngineDirectory["personal"]) {
+    super(core, link, new Cell(undefined), personal);
     this.link = link;
     this.peers = new NotePeers(core.device.suite, core.replica, core.nonce);
     this.sync = syncStateOf(core, link.status, new Cell({ silent: 0 }));
@@ -58,7 +60,10 @@ export class DocumentsSpace extends BaseSpace {
 }
 
 class DocumentsTab extends EngineTab<OpenSpaces<DocumentsSpace>> {
-  readonly role: DocumentsRole = new DocumentsRole(this.roleOptions);
+  onSignedOut: (() => Promise<void>) | undefined;
+  readonly role: DocumentsRole = new DocumentsRole(this.roleOptions, this, async () =>
+    this.onSignedOut?.(),
+  );
 }
 
 export class DocumentsApp extends EngineApp<DocumentsSpace> {
@@ -68,20 +73,25 @@ export class DocumentsApp extends EngineApp<DocumentsSpace> {
   readonly unsaved: App["unsaved"];
   protected readonly tab: DocumentsTab;
 
-  constructor(device: EngineDevice) {
+  /** @param onSignedOut erases the database. */
+  constructor(device: EngineDevice, onSignedOut?: () => Promise<void>) {
     super();
     this.tab = new DocumentsTab(
       device,
       EngineLink,
       (options, tab) =>
         new OpenSpaces(
-          { ...options, newSpace: (core) => new DocumentsSpace(core, tab.link) },
+          {
+            ...options,
+            newSpace: (core) => new DocumentsSpace(core, tab.link, this.tab.held.personal),
+          },
           async (tag, record) => {
             const secret = await device.suite.restoreSigningKey(record.replica.secret);
             return new EngineCore(device, tag, record, options.me, secret, () => undefined);
           },
         ),
     );
+    this.tab.onSignedOut = onSignedOut;
     this.me = this.tab.account.me;
     this.spaces = this.tab.held.summaries;
     this.troubles = device.troubles.all;
@@ -102,9 +112,11 @@ export class DocumentsApp extends EngineApp<DocumentsSpace> {
     });
   }
 
-  /** The user has no other devices to tell. */
-  override rename(name: string): Promise<void> {
-    return this.tab.account.called(name);
+  override async rename(name: string): Promise<void> {
+    const { held, account } = this.tab;
+    await held.personal.get()?.ready;
+    const tellsOtherDevices = usesRecovery(held) && held.personal.get()?.core.mayWrite;
+    return tellsOtherDevices ? super.rename(name) : account.called(name);
   }
 
   async leave(space: SpaceTag): Promise<void> {

@@ -4,12 +4,26 @@ import { compactDocuments } from "../documents/compaction.ts";
 import { documentSnapshots } from "../documents/document-snapshots.ts";
 import { engineHandlers } from "../leader/answers.ts";
 import { EngineLeader } from "../leader/engine-leader.ts";
-import { EngineRole, type NewLeader } from "../leader/engine-role.ts";
+import { EngineRole, type EngineRoleOptions, type NewLeader } from "../leader/engine-role.ts";
 import { type EngineHost, EngineSpace, loadEngineStart } from "../leader/engine-space.ts";
 import { LeaderTab } from "../leader/leader-tab.ts";
 import { EngineSnapshots } from "../spaces/engine-snapshots.ts";
+import { nested } from "../../platform/observable.ts";
+import type { RetryingTask } from "../../platform/scheduler.ts";
+import type { FileCommand, FileKeeper } from "../blobs/file-keeper.ts";
+import { fileOperations } from "../blobs/file-operations.ts";
+import { schedulerOf } from "../core/engine-device.ts";
+import { usesRecovery } from "../devices/recovery-use.ts";
+import type { EngineTab } from "../leader/engine-tab.ts";
+
+/** Tabs repeat a command that had no effect. */
+const fileCommandsMax = 1_000;
 
 class LedDocuments extends EngineSpace {
+  #files: FileKeeper | undefined;
+  readonly #commands: FileCommand[] = [];
+  #startFiles: RetryingTask | undefined;
+
   static async begin(
     this: void,
     core: EngineCore,
@@ -22,11 +36,66 @@ class LedDocuments extends EngineSpace {
       (options) => new EngineSnapshots(options, documentSnapshots(core)),
     );
     space.services.plugIn(compactDocuments(core, epoch, () => host.onDeposed()));
+    const task = schedulerOf(core.device).retrying(() => space.#runFiles(host));
+    space.#startFiles = task;
+    space.services.plugIn({ connected: task.request, close: () => task.close() });
     return space;
+  }
+
+  moveFiles(command: FileCommand): void {
+    if (this.#commands.length < fileCommandsMax) this.#commands.push(command);
+    this.#startFiles?.request();
+  }
+
+  /** Loads the file service if the space has files, and passes it the waiting commands. */
+  async #runFiles(host: EngineHost): Promise<boolean> {
+    if (this.#files === undefined) {
+      if (this.#commands.length === 0 && (await fileOperations(this.core)).length === 0)
+        return true;
+      const { startFiles } = await import("./documents-services.ts");
+      if (this.#startFiles?.isClosed) return true;
+      this.#files = startFiles(this.core, this.services, host);
+    }
+    for (const command of this.#commands.splice(0)) this.#files.move(command);
+    return true;
   }
 }
 
 export class DocumentsRole extends EngineRole {
+  readonly #tab: EngineTab;
+  readonly #erase: () => Promise<void>;
+  #stopSharing: (() => void) | undefined;
+
+  /** @param erase called when the user has signed this device out. */
+  constructor(options: EngineRoleOptions, tab: EngineTab, erase: () => Promise<void>) {
+    super(options);
+    this.#tab = tab;
+    this.#erase = erase;
+  }
+
+  /** Shares the spaces with the user's other devices, as soon as there can be any. */
+  protected override onLeading(_leader: unknown, epoch: number): void {
+    const { device, held } = this.#tab;
+    let sharing: { close(): void } | undefined;
+    const { request } = schedulerOf(device).retrying(async () => {
+      if (sharing !== undefined || !usesRecovery(held)) return true;
+      const { shareSpaces } = await import("./documents-services.ts");
+      if (this.leadsIn(epoch)) sharing = shareSpaces(this.#tab, this.#erase);
+      return true;
+    });
+    const stop = nested(held.personal, (personal) => personal?.changed).subscribe(request);
+    request();
+    this.#stopSharing = () => {
+      stop();
+      sharing?.close();
+    };
+  }
+
+  protected override onFollowing(): void {
+    this.#stopSharing?.();
+    this.#stopSharing = undefined;
+  }
+
   protected async loadLeader(): Promise<NewLeader<EngineLeader>> {
     return (options) =>
       new EngineLeader(options, new LeaderTab(options, LedDocuments.begin), engineHandlers);

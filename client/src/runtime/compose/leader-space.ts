@@ -8,7 +8,7 @@ import { LeaderExpiry } from "../chat/leader-expiry.ts";
 import { type StateComparison, stateComparisonOf } from "../comparison/state-comparison.ts";
 import type { LeaderFeature } from "../core/leader-feature.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import type { LeaderCommand } from "../core/tabs.ts";
+import type { FileCommand } from "../blobs/file-keeper.ts";
 import { runDeletionTask } from "../erasure/deletion-task.ts";
 import { LeaderFiles } from "../files/leader-files.ts";
 import type { EngineStart } from "../leader/engine-services.ts";
@@ -118,13 +118,8 @@ export class LeaderSpace extends EngineSpace<LeaderSnapshots, SpaceCore> {
     this.#states.compare(isNew);
   }
 
-  moveFiles(
-    wish: Extract<LeaderCommand, { kind: "send files" | "fetch file" | "leave file" }>,
-  ): void {
-    const { transfers } = this.#files;
-    if (wish.kind === "send files") this.services.effects.start(transfers.send(), () => {});
-    else if (wish.kind === "fetch file") transfers.fetch(wish.object);
-    else transfers.leave(wish.object);
+  moveFiles(wish: FileCommand): void {
+    this.#files.move(wish);
   }
 
   tryFilesAgain(): void {

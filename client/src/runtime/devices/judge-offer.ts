@@ -4,7 +4,7 @@ import { blockKey, withoutEarlier } from "../../model/settings/blocking.ts";
 import type { EngineDevice } from "../core/engine-device.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
-import { listedIn } from "./own-spaces.ts";
+import { listedIn } from "./space-list.ts";
 
 export interface Offer {
   readonly tag: SpaceTag;

@@ -38,7 +38,7 @@ import {
 } from "../core/identity.ts";
 import { fits } from "../invites/invites.ts";
 import { Cell } from "../../platform/observable.ts";
-import { keysOf, openedBy } from "./own-spaces.ts";
+import { keysOf, openedBy } from "./space-list.ts";
 import { newReplica, type SpaceRecord, spaceRecords } from "../core/space-records.ts";
 import { bringOwn } from "../core/relay-admission.ts";
 import type { LinkingView, Linking, LinkingRefusal } from "../api/devices.ts";

@@ -7,12 +7,10 @@
  * loses nothing.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
-import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { verifyCertificateChain } from "@skein/shared/protocol/access.ts";
 import type { InviteKeys } from "@skein/shared/space/invite-bundle.ts";
 import {
-  decodeOwnSpace,
   encodeOwnSpace,
   isAhead,
   type OwnSpace,
@@ -20,11 +18,10 @@ import {
   tagOfOwnSpace,
 } from "@skein/shared/space/own-space.ts";
 import { isDeletedLocally, nextStep } from "@skein/shared/space/parting.ts";
-import { relayOrigin } from "../../transport/address.ts";
 import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import { copySeeds, fits } from "../invites/invites.ts";
-import { addressesToHand, keysToHand, shownKeys, withKeysOfRelay } from "../core/key-record.ts";
+import { withKeysOfRelay } from "../core/key-record.ts";
 import { type Observable, sameValue } from "../../platform/observable.ts";
 import { awaitsAddress, movedRecord } from "../relays/moved-record.ts";
 import { publishDeviceInfo } from "./own-devices.ts";
@@ -45,6 +42,7 @@ import { type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { markIfNew } from "./own-revocations.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { keysOf, listedIn, recordOf } from "./space-list.ts";
 
 /** The setting that holds the user's display name for all their devices. */
 const nameKey = "name";
@@ -341,21 +339,6 @@ function trustedListing(
   return isHere && !isLeft && isByRevoked(personal, ownSpaceKey(tag)) ? undefined : listing;
 }
 
-/**
- * The keys that open a space, as far as the relay knows them. Excludes the replica's secret and the
- * invite links.
- */
-export function keysOf(record: SpaceRecord): InviteKeys {
-  const shown = shownKeys(record);
-  return {
-    seeds: shown.seeds,
-    ...keysToHand({ ...record, ...shown }),
-    addresses: addressesToHand(record.relays),
-    // The receiving device belongs to an existing member, so it needs no invite.
-    inviteSeed: new Uint8Array(32),
-  };
-}
-
 function withOwnKeys(record: SpaceRecord, keys: InviteKeys): SpaceRecord {
   const { seeds, certificates, contentKeys } = keys;
   const isThere = (certificate: Uint8Array) =>
@@ -376,61 +359,5 @@ export function ownSpaceOf(record: SpaceRecord): Extract<OwnSpace, { state: "in"
   return { state: "in", kind, name, sinceMs, within, keys: keysOf(record) };
 }
 
-/** Returns a space's entry in the user's list, or `unknown` if a newer version wrote it. */
-export function listedIn(
-  personal: PersonalSettings,
-  tag: SpaceTag,
-): OwnSpace | "unknown" | undefined {
-  const bytes = personal.bytesOf(ownSpaceKey(tag));
-  const space = bytes && decodeOwnSpace(bytes);
-  return isMalformed(space) ? "unknown" : space;
-}
-
-/**
- * Whether the list has all of the record's keys, so that the space can be reopened without the
- * record. `isAnew` marks a join that is not listed yet.
- */
-export function isListed(
-  personal: PersonalSettings | undefined,
-  tag: SpaceTag,
-  record: SpaceRecord,
-): boolean {
-  const listing = personal && listedIn(personal, tag);
-  if (listing === "unknown") return true;
-  return (
-    listing?.state === "in" && record.isAnew !== true && !isAhead(keysOf(record), listing.keys)
-  );
-}
-
-/** Builds the record with which this device joins a space from the user's list. */
-export function recordOf(
-  device: EngineDevice,
-  { kind, name, sinceMs, within, keys }: Extract<OwnSpace, { state: "in" }>,
-): Omit<SpaceRecord, "replica"> {
-  return {
-    kind,
-    name,
-    sinceMs,
-    ...openedBy(device, keys),
-    // The user is already a member, so the device only has to introduce itself.
-    admission: { kind: "named" },
-    links: [],
-    ...(within !== undefined && { within }),
-  };
-}
-
-/**
- * Copies the keys for a record, because they are views into the buffer that they were decoded from.
- */
-export function openedBy(
-  { relay }: EngineDevice,
-  { seeds, certificates, contentKeys, addresses }: InviteKeys,
-): Pick<SpaceRecord, "seeds" | "certificates" | "contentKeys" | "relays"> {
-  const relays = addresses.flatMap((address) => relayOrigin(address) ?? []);
-  return {
-    seeds: copySeeds(seeds),
-    certificates: certificates.map((bytes) => bytes.slice()),
-    contentKeys: contentKeys.map((bytes) => bytes.slice()),
-    relays: relays.length === 0 ? [relay] : relays,
-  };
-}
+/** @public These have moved. */
+export { isListed, keysOf, listedIn, openedBy, recordOf } from "./space-list.ts";

@@ -7,7 +7,6 @@ import { advanceYjs } from "@skein/shared/device/snapshot/yjs-state.ts";
 import { hasOnlyDocuments } from "../core/only-documents.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import type { SnapshotContent } from "../spaces/engine-snapshots.ts";
-import { reclaimSnapshots } from "./reclaim-snapshots.ts";
 
 export function documentSnapshots(core: EngineCore): SnapshotContent {
   const { catalog } = core.documents;
@@ -21,7 +20,11 @@ export function documentSnapshots(core: EngineCore): SnapshotContent {
           : advanceYjs(core.device.suite, document, snapshot, updates),
     }),
     hasDocuments: () => hasOnlyDocuments(core),
-    reclaim: (relay) => reclaimSnapshots(core, relay),
+    async reclaim(relay) {
+      // If the module cannot be loaded, nothing is deleted this time.
+      const loaded = await import("./reclaim-snapshots.ts").catch(() => undefined);
+      await loaded?.reclaimSnapshots(core, relay);
+    },
     canReplay: () => hasOnlyDocuments(core),
     // An owner prunes only what its own snapshot covers, which here is never a disappearing message.
     limitPruning: async (_, pruning) => pruning,

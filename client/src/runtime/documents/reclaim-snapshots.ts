@@ -1,4 +1,4 @@
-/** Lets the relay delete replaced snapshots, as files/reclaim.ts does in the app. */
+/** Lets the relay delete replaced snapshots and deleted files, as files/reclaim.ts does in the app. */
 import { seqOf } from "@skein/shared/clock/version-vector.ts";
 import { referenceDigest } from "@skein/shared/protocol/relay-storage.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
@@ -6,8 +6,9 @@ import { hasOnlyDocuments } from "../core/only-documents.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { relayStorage } from "../relays/relay-storage.ts";
 import { publishedIn, renewalOf, renewSnapshots } from "../relays/renew-snapshots.ts";
+import { programFiles } from "../blobs/program-files.ts";
 
-/** Does nothing in a space that may have files or note histories, which this device cannot list. */
+/** Does nothing in a space that may have attachments or note histories, which this device cannot list. */
 export async function reclaimSnapshots(core: EngineCore, session: Session): Promise<void> {
   const { device, tag } = core;
   const { store } = device;
@@ -17,12 +18,16 @@ export async function reclaimSnapshots(core: EngineCore, session: Session): Prom
   const { vector, version } = await store.applied(tag);
   if (heads.some(({ replica, to }) => seqOf(vector, replica) < to)) return;
   if ((await store.isPartial(tag)) || !(await hasOnlyDocuments(core))) return;
+  const files = await programFiles(core);
   if ((await store.applied(tag)).version !== version) return;
   const published = await publishedIn(core, registers);
   if (published === undefined) return;
   const { board, names } = published;
-  if (board.notices.size === 0 || [...board.pasts.values()].some(({ index }) => index)) return;
+  if (board.notices.size === 0 && files.length === 0) return;
+  if ([...board.pasts.values()].some(({ index }) => index)) return;
   const relay = await relayStorage(core);
+  const chunks = files.flatMap(({ object, isDeleted }) => (isDeleted ? [] : object.chunks));
+  if ((await relay.renew(chunks)) === "unreachable") return;
   if (!(await renewSnapshots(renewalOf(core, board, session, relay))) || session.isClosed) return;
   const digest = referenceDigest(heads, registers, names);
   await relay.reclaim({ startedMs, graceMs: 0, registers: names, digest });

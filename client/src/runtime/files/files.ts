@@ -5,21 +5,12 @@
  */
 import { type AttachedFile, objectsOf } from "@skein/shared/chat/file.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
-import {
-  type Blob as SealedPiece,
-  objectKeyBytes,
-  type ObjectRef,
-  objectChunkBytes,
-  chunkDecryptor,
-  chunkEncryptor,
-  objectChunkCount,
-} from "@skein/shared/crypto/sealed-object.ts";
+import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import { DraftFiles } from "@skein/shared/read-models/draft-files.ts";
-import { DeviceFileStore, isWhole, chunksPerPart } from "@skein/shared/device/file-shelf.ts";
+import { DeviceFileStore, isWhole } from "@skein/shared/device/file-shelf.ts";
 import type { StallReason, Transfer } from "@skein/shared/device/file-transfers.ts";
 import type { OrderKey } from "@skein/shared/crdt/order-key.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
-import { fileChunkIdOf } from "@skein/shared/log/blob.ts";
 import { changesFiles, filesIn, filesOf, filesWhere, hasAny, largestFiles } from "./file-lists.ts";
 import type { LeaderLink } from "../app-core/leader-link.ts";
 import { Cell, derived, Events, type Observable, sameValue } from "../../platform/observable.ts";
@@ -36,6 +27,7 @@ import type {
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { Scheduler } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../core/engine-device.ts";
+import { LocalFiles } from "../blobs/local-files.ts";
 
 /** @public */
 export type { Readable } from "../api/files.ts";
@@ -47,6 +39,7 @@ export class SpaceFiles implements SpaceFilesApi {
   readonly #core: SpaceCore;
   readonly #link: LeaderLink;
   readonly #blobStore: DeviceFileStore;
+  readonly #local: LocalFiles;
   readonly #drafts: DraftFiles;
   readonly scheduler: Scheduler;
   readonly changes = new Cell(0);
@@ -64,6 +57,7 @@ export class SpaceFiles implements SpaceFilesApi {
     this.#link = link;
     this.scheduler = schedulerOf(core.device);
     this.#blobStore = new DeviceFileStore(core.device.kv, core.tag);
+    this.#local = new LocalFiles(core);
     this.#drafts = new DraftFiles(core.device.kv, core.tag);
     // These subscriptions are never removed: a space lives as long as the tab.
     core.onFile.on((name) => {
@@ -97,37 +91,8 @@ export class SpaceFiles implements SpaceFilesApi {
     });
   }
 
-  async keep(file: Readable, onBytes: (bytes: number) => void, signal: AbortSignal) {
-    // On some file systems a dropped folder has size 0. Its slices are empty, and only reading it
-    // whole fails.
-    if (file.size === 0 && file instanceof Blob) await file.arrayBuffer();
-    const { env, suite } = this.#core.device;
-    const key = env.random.bytes(objectKeyBytes);
-    const seal = await chunkEncryptor(suite, key, file.size);
-    const chunks: BlobId[] = [];
-    const object: ObjectRef = { key, size: file.size, chunks };
-    try {
-      let pieces: SealedPiece[] = [];
-      for (let index = 0; index < objectChunkCount(file.size); index++) {
-        const begin = index * objectChunkBytes;
-        const plain = await file.slice(begin, begin + objectChunkBytes).arrayBuffer();
-        signal.throwIfAborted();
-        const piece = await seal(index, new Uint8Array(plain));
-        chunks.push(piece.id);
-        pieces.push(piece);
-        if (pieces.length < chunksPerPart) continue;
-        await this.#blobStore.putPart(pieces, env.clock.now());
-        pieces = [];
-        onBytes(begin + plain.byteLength);
-      }
-      await this.#blobStore.keepChosen(object, pieces, env.clock.now());
-      signal.throwIfAborted();
-    } catch (error) {
-      await this.#blobStore.dropParts(object);
-      await this.#blobStore.drop(object, "chosen");
-      throw error;
-    }
-    return object;
+  keep(file: Readable, onBytes: (bytes: number) => void, signal: AbortSignal): Promise<ObjectRef> {
+    return this.#local.keep(file, onBytes, signal);
   }
 
   async draft(channel: DocumentId): Promise<readonly AttachedFile[]> {
@@ -265,59 +230,12 @@ export class SpaceFiles implements SpaceFilesApi {
     this.onLeft.emit(nameOfObject(object));
   }
 
-  async open(object: ObjectRef, type: string): Promise<Blob | undefined> {
-    const parts: Blob[] = [];
-    const pieces = this.read(object);
-    for (;;) {
-      const { done, value } = await pieces.next();
-      if (done !== true) {
-        // The browser may keep blobs on disk, so a video need not fit into memory.
-        parts.push(new Blob([value.slice()]));
-        continue;
-      }
-      if (value === "lacking") await this.#discardCorrupted(object);
-      return value === "whole" ? new Blob(parts, { type }) : undefined;
-    }
+  open(object: ObjectRef, type: string): Promise<Blob | undefined> {
+    return this.#local.open(object, type, () => this.#cellOf(nameOfObject(object)).set(false));
   }
 
-  async *read(
-    object: ObjectRef,
-  ): AsyncGenerator<Uint8Array, "whole" | "lacking" | "something else"> {
-    const open = await chunkDecryptor(this.#core.device.suite, object);
-    for (const [index, id] of object.chunks.entries()) {
-      const sealed = await this.#verifiedChunk(id);
-      if (sealed === undefined) return "lacking";
-      const piece = await open(index, sealed);
-      // The chunk matches its hash but does not decrypt. Downloading it again would not help, and
-      // it may belong to another file, so it is kept.
-      if (piece === undefined) return "something else";
-      yield piece;
-    }
-    return "whole";
-  }
-
-  async #verifiedChunk(id: BlobId): Promise<Uint8Array | undefined> {
-    const sealed = await this.#blobStore.piece(id);
-    return sealed && (await fileChunkIdOf(this.#core.device.suite, sealed)) === id
-      ? sealed
-      : undefined;
-  }
-
-  /**
-   * Discards corrupted or missing chunks so that they are downloaded again, unless this device has
-   * the only copy.
-   */
-  async #discardCorrupted(object: ObjectRef): Promise<void> {
-    const pieces = new Set(object.chunks);
-    const outgoing = this.#core.outgoing.get();
-    const isOnlyHere = (await this.#blobStore.outgoing()).some(
-      (own) => outgoing.has(nameOfObject(own)) && own.chunks.some((id) => pieces.has(id)),
-    );
-    for (const id of isOnlyHere ? [] : pieces) {
-      if ((await this.#verifiedChunk(id)) !== undefined) continue;
-      await this.#blobStore.spoilt(object, id, this.#core.device.env.clock.now());
-    }
-    this.#cellOf(nameOfObject(object)).set(false);
+  read(object: ObjectRef): ReturnType<LocalFiles["read"]> {
+    return this.#local.read(object);
   }
 
   async list(channel: DocumentId, before?: OrderKey): Promise<FilePage> {

@@ -1,274 +1,137 @@
-/**
- * Manages a space's files in the leader tab. It uploads and downloads them
- * (shared/device/file-transfers.ts), and deletes the files of deleted messages. A relay keeps a
- * file's encrypted chunks (blobs) under a time-limited lease, which this class renews while a
- * message refers to them.
- */
+/** Adds the files of messages and notes to a space's `FileKeeper`, in the leader tab. */
 import { understandAmendment } from "@skein/shared/chat/amendment.ts";
 import { fileKind, fileOf, objectsOf, type PlacedFile } from "@skein/shared/chat/file.ts";
-import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import { type ChannelFile, filesAfter } from "@skein/shared/read-models/file-rows.ts";
+import { filesAfter } from "@skein/shared/read-models/file-rows.ts";
 import { DraftFiles } from "@skein/shared/read-models/draft-files.ts";
-import { DeviceFileStore, isWhole, type StoredFile } from "@skein/shared/device/file-shelf.ts";
-import { FileTransfers } from "@skein/shared/device/file-transfers.ts";
-import { Records } from "@skein/shared/device/records.ts";
+import type { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
+import type { FileTransfers } from "@skein/shared/device/file-transfers.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
-import { blobListMax } from "@skein/shared/log/blob.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
-import { backoffMs } from "../../platform/scheduler.ts";
 import type { LeaderFeature } from "../core/leader-feature.ts";
-import { storageTask } from "../core/engine-device.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { SpaceStatus } from "../core/status.ts";
 import { setHasRelayBlobs } from "./relay-blobs-flag.ts";
+import {
+  type FileCommand,
+  FileKeeper,
+  type FileKeeperOptions,
+  type FileReference,
+} from "../blobs/file-keeper.ts";
 
-const dayMs = 24 * 3_600_000;
-/** Leases last thirty days, and relays up to 0.2.0 delete a blob as soon as its lease ends. */
-const renewEveryMs = dayMs;
-/** The delay after connecting. Syncing comes first, but many sessions are short. */
-const renewAfterMs = 10_000;
-/** How often to check whether a renewal is due while connected. */
-const checkEveryMs = 3_600_000;
-/**
- * The delay before uploading lost files again. Deletions that this device has missed usually arrive
- * by then.
- */
-const restoreAfterMs = 500;
-/** How many of a file's last chunks are checked: as many as are uploaded in parallel. */
-const checkedPieces = 4;
+/** @public It has moved. */
+export { lackingAt } from "../blobs/file-keeper.ts";
+
 /**
  * The attempts to let the relay delete unneeded blobs. Any write to the space cancels an attempt.
  */
 const reclaimAttemptsMax = 3;
 const scanBatchSize = 64;
-/**
- * When abandoned files are deleted. `chosen`: attached but in no draft, because its tab died.
- * `coming`: partly downloaded, and nobody has or wants the rest.
- */
-const abandonedAfterMs = { chosen: dayMs, coming: 30 * dayMs } as const;
 /** The operation kind of a message deletion. */
 const deleteKind = 0x32;
 
-/** The key under which the time of the last complete renewal is stored. */
-const renewalKeyOf = ({ tag }: SpaceCore): string => `files/${tag}`;
-
-export interface LeaderFilesOptions {
+export interface LeaderFilesOptions extends FileKeeperOptions {
   readonly core: SpaceCore;
-  readonly sessions: () => Iterable<Session>;
-  /** Whether every stored entry that can be applied has been. */
-  readonly isAtRest: () => boolean;
-  /**
-   * Renews the space's other leased blobs along with its files. Resolves with false if it must be
-   * retried.
-   */
-  readonly renewMore: (relay: Session) => Promise<boolean>;
-  readonly onChanged: () => void;
-  /** The relay lacks a file that it once stored. */
-  readonly onLoss?: () => void;
 }
 
 export class LeaderFiles implements LeaderFeature {
   readonly shelf: DeviceFileStore;
   readonly transfers: FileTransfers;
-  readonly #options: LeaderFilesOptions;
-  readonly #renewals: Records<string, number>;
-  readonly #undo: () => void;
-  readonly #checkedRelays = new WeakSet<Session>();
-  #stopKeeping: () => void = () => {};
-  #renewAtMs = Number.POSITIVE_INFINITY;
-  /** The number of renewals since connecting that may have missed files. */
-  #partialRenewals = 0;
-  #closed = false;
+  readonly #core: SpaceCore;
+  readonly #keeper: FileKeeper;
+  readonly #stop: () => void;
 
   constructor(options: LeaderFilesOptions) {
-    const { core, sessions, onChanged } = options;
+    const { core } = options;
     const { device, tag } = core;
-    this.#options = options;
-    this.shelf = new DeviceFileStore(device.kv, tag);
-    this.#renewals = new Records(device.kv, "meta", { form: 1, upgrade: () => 0 });
-    this.transfers = new FileTransfers({
-      clock: device.env.clock,
-      suite: device.suite,
-      shelf: this.shelf,
-      sessions,
-      onDone: (object, way, source) => {
-        // The file came from a peer. Its author now considers it sent and may never upload it to a
-        // relay, so make a renewal due.
-        if (source?.withRelay === false)
-          this.#inBackground(() => this.#renewals.update(renewalKeyOf(core), () => 0));
-        if (way === "in") this.#announceTransfer(object, way);
-        else
-          this.#inBackground(() =>
-            this.shelf.sent(object).then(() => this.#announceTransfer(object, way)),
-          );
-      },
-      onShared: (object) => {
-        const atMs = device.env.clock.now();
-        this.#inBackground(async () => {
-          // The file may have been deleted before a retry.
-          if ((await this.shelf.kept(nameOfObject(object))) === undefined) return;
-          await this.shelf.keep({ object, as: "shared", atMs });
-          this.#announceTransfer(object, "out");
-        });
-      },
-      onChanged,
-      onBug: device.onBug,
+    this.#core = core;
+    this.#keeper = new FileKeeper(options, {
+      batches: () => this.#batches(),
+      drafted: () => new DraftFiles(device.kv, tag).names(),
+      onDropped: () => setHasRelayBlobs(device.kv, tag, true),
+      onRenewed: (relay) => this.#reclaim(relay),
     });
-    const undo = [
-      core.onApplied.on((entries) => this.#inBackground(() => this.#dropDeleted(entries))),
-      core.onHollow.on(({ objects }) => this.#inBackground(() => this.#dropGone(objects))),
-    ];
-    this.#undo = () => undo.forEach((each) => each());
-    this.#inBackground(() => this.transfers.send());
-    this.#inBackground(() => this.#deleteAbandoned());
-    if (device.platform.keepsFiles === true) {
-      this.#stopKeeping = core.onApplied.on((all) => this.#fetchAll(all.flatMap(objectsIn)));
-      this.#inBackground(() => this.#fetchMissing());
-    }
-  }
-
-  /** Called when a relay or peer connects. */
-  connected(): void {
-    this.transfers.connected();
-    this.#partialRenewals = 0;
-    this.#renewWithin(renewAfterMs);
-    for (const session of this.#options.sessions()) {
-      if (!session.withRelay || session.mode !== "write" || this.#checkedRelays.has(session))
-        continue;
-      this.#checkedRelays.add(session);
-      this.#inBackground(() => this.#checkForLoss(session));
-    }
-  }
-
-  /**
-   * The relay may have been wiped, restored or replaced. Asks for the pieces of each stored file that
-   * are uploaded last, and brings the daily renewal forward if one is missing.
-   */
-  async #checkForLoss(relay: Session): Promise<void> {
-    const { core, onChanged } = this.#options;
-    const unsent = new Set((await this.shelf.outgoing()).map(nameOfObject));
-    const ends = (await this.shelf.all())
-      .filter(
-        ({ as, object }) =>
-          (as === "whole" || as === "shared") && !unsent.has(nameOfObject(object)),
-      )
-      .map(({ object }) => ({ ...object, chunks: object.chunks.slice(-checkedPieces) }));
-    const lacking = await lackingAt(relay, ends);
-    if (lacking === undefined || lacking.size === 0 || this.#closed) return;
-    await this.#renewals.update(renewalKeyOf(core), () => 0);
-    this.#renewWithin(restoreAfterMs);
-    this.#options.onLoss?.();
-    onChanged();
-  }
-
-  onChunkRequested(chunk: BlobId): void {
-    this.transfers.lent(chunk);
-  }
-
-  status(): Partial<SpaceStatus> {
-    return { transfers: this.transfers.facts };
-  }
-
-  async renewalDueMs(): Promise<number> {
-    const { core } = this.#options;
-    const lastMs = (await this.#renewals.get(renewalKeyOf(core))) ?? 0;
-    return Math.min(lastMs, core.device.env.clock.now()) + renewEveryMs;
-  }
-
-  #renewWithin(ms: number): void {
-    this.#renewAtMs = Math.min(this.#renewAtMs, this.#options.core.device.env.clock.now() + ms);
-  }
-
-  wakeAtMs(): number {
-    return Math.min(this.transfers.wakeAtMs(), this.#renewAtMs);
-  }
-
-  tick(): void {
-    this.transfers.tick();
-    const now = this.#options.core.device.env.clock.now();
-    if (now < this.#renewAtMs) return;
-    this.#renewAtMs = now + checkEveryMs;
-    this.#inBackground(() => this.#renew());
+    this.shelf = this.#keeper.shelf;
+    this.transfers = this.#keeper.transfers;
+    this.#stop = core.onApplied.on((entries) => {
+      this.#keeper.inBackground(() => this.#dropDeleted(entries));
+      if (device.platform.keepsFiles === true) this.#keeper.fetchAll(entries.flatMap(objectsIn));
+    });
   }
 
   close(): void {
-    this.#closed = true;
-    this.#undo();
-    this.#stopKeeping();
-    this.transfers.close();
+    this.#stop();
+    this.#keeper.close();
   }
 
-  #announceTransfer(object: ObjectRef, way: "in" | "out"): void {
-    const { core } = this.#options;
-    const file = nameOfObject(object);
-    core.fileMoved(file, way);
-    core.device.tabs.post({ kind: "file moved", space: core.tag, file, way });
+  connected(): void {
+    this.#keeper.connected();
+  }
+
+  move(command: FileCommand): void {
+    this.#keeper.move(command);
+  }
+
+  onChunkRequested(chunk: BlobId): void {
+    this.#keeper.onChunkRequested(chunk);
+  }
+
+  status(): Partial<SpaceStatus> {
+    return this.#keeper.status();
+  }
+
+  renewalDueMs(): Promise<number> {
+    return this.#keeper.renewalDueMs();
+  }
+
+  wakeAtMs(): number {
+    return this.#keeper.wakeAtMs();
+  }
+
+  tick(): void {
+    this.#keeper.tick();
+  }
+
+  free(objects: readonly ObjectRef[]): Promise<readonly BlobId[] | undefined> {
+    return this.#keeper.free(objects);
+  }
+
+  dropUnnamed(objects: readonly ObjectRef[]): Promise<void> {
+    return this.#keeper.dropUnnamed(objects);
   }
 
   /**
-   * Downloads the objects, small ones first. An object that no peer has completely stays queued.
+   * Deletes the files of entries that are about to be erased, unless a remaining message has them
+   * too.
    */
-  #fetchAll(objects: readonly ObjectRef[]): void {
-    for (const object of objects) this.transfers.fetch(object);
+  async dropOf(entries: readonly OpenedEntry[]): Promise<void> {
+    const objects = entries.flatMap(({ plain }) => (plain ? objectsIn(plain) : []));
+    if (objects.length === 0) return;
+    const erasing = new Set(entries.map(({ replica, seq }) => `${replica}:${seq}`));
+    await this.#keeper.dropUnnamed(objects, erasing);
   }
 
-  async #fetchMissing(): Promise<void> {
-    for await (const files of this.#allFiles()) {
-      for (const placed of files) {
-        const objects = objectsOf(placed.file);
-        const kept = await Promise.all(objects.map((each) => this.shelf.kept(nameOfObject(each))));
-        if (kept.every(isWhole) || (await this.#isDeleted(placed.channel, placed))) continue;
-        this.#fetchAll(objects);
-      }
-    }
-  }
-
-  /** Yields all of the space's files in batches. */
-  async *#allFiles(): AsyncGenerator<readonly ChannelFile[]> {
-    const { device, tag } = this.#options.core;
-    let after: Parameters<typeof filesAfter>[2];
-    while (!this.#closed) {
-      const from = after;
-      const files = await device.kv.read([stores.files], (tx) =>
-        filesAfter(tx, tag, from, scanBatchSize),
-      );
-      const last = files.at(-1);
-      if (last === undefined) return;
-      yield files;
-      after = [last.channel, orderKey(last)];
-    }
-  }
-
-  /** Deletes abandoned attachments and partial downloads. */
-  async #deleteAbandoned(): Promise<void> {
-    const { device, tag } = this.#options.core;
-    const now = device.env.clock.now();
-    const drafted = await new DraftFiles(device.kv, tag).names();
-    const isAbandoned = ({ object, as, atMs }: StoredFile): boolean => {
-      if (as !== "chosen" && as !== "coming") return false;
-      const name = nameOfObject(object);
-      // The user may have just resumed the download.
-      const isWanted = drafted.has(name) || this.transfers.facts.has(name);
-      return !isWanted && now - atMs > abandonedAfterMs[as];
-    };
-    const all = await this.shelf.all();
-    if (!all.some(isAbandoned)) return;
-    const others = chunksExcept(all, isAbandoned);
-    for (const kept of all)
-      if (isAbandoned(kept)) await this.shelf.drop(kept.object, kept.as, others);
+  /**
+   * Deletes the files of notes that are about to be erased, unless another note or a message has
+   * them.
+   */
+  async dropPlaced(files: readonly PlacedFile[]): Promise<void> {
+    if (files.length === 0) return;
+    const erasing = new Set(files.map(({ id }) => `${id.replica}:${id.seq}`));
+    const objects = files.flatMap(({ file }) => objectsOf(file));
+    await this.#keeper.dropUnnamed(objects, erasing);
   }
 
   /** Deletes the files of messages that these entries delete, and cancels their transfers. */
   async #dropDeleted(entries: readonly ReadyEntry[]): Promise<void> {
-    const { device, tag } = this.#options.core;
+    const { device, tag } = this.#core;
     const deleted: ObjectRef[] = [];
     for (const { document, operations } of entries) {
       for (const operation of operations) {
@@ -282,84 +145,8 @@ export class LeaderFiles implements LeaderFeature {
     await this.dropUnnamed(deleted);
   }
 
-  /** Deletes the objects that only deleted messages refer to. */
-  async dropUnnamed(objects: readonly ObjectRef[]): Promise<void> {
-    if (objects.length > 0) await this.#drop(await this.#unreferenced(objects));
-  }
-
-  /**
-   * Returns the objects that share no chunk with a remaining message. A member could refer to
-   * someone else's file and then delete that message.
-   */
-  async #unreferenced(
-    objects: readonly ObjectRef[],
-    erasing: ReadonlySet<string> = new Set(),
-  ): Promise<readonly ObjectRef[]> {
-    const pieces = new Set(objects.flatMap(({ chunks }) => chunks));
-    const named = new Set<BlobId>();
-    for await (const files of this.#allFiles()) {
-      for (const placed of files) {
-        if (erasing.has(`${placed.id.replica}:${placed.id.seq}`)) continue;
-        const chunks = objectsOf(placed.file).flatMap((object) => object.chunks);
-        const common = chunks.filter((id) => pieces.has(id));
-        if (common.length === 0 || (await this.#isDeleted(placed.channel, placed))) continue;
-        for (const id of common) named.add(id);
-      }
-    }
-    // The scan was interrupted, so nothing is known to be unreferenced.
-    if (this.#closed) return [];
-    return objects.filter(({ chunks }) => !chunks.some((id) => named.has(id)));
-  }
-
-  /**
-   * Deletes the files of entries that are about to be erased, unless a remaining message has them
-   * too.
-   */
-  async dropOf(entries: readonly OpenedEntry[]): Promise<void> {
-    const objects = entries.flatMap(({ plain }) => (plain ? objectsIn(plain) : []));
-    if (objects.length === 0) return;
-    const erasing = new Set(entries.map(({ replica, seq }) => `${replica}:${seq}`));
-    await this.#drop(await this.#unreferenced(objects, erasing));
-  }
-
-  /**
-   * Deletes the files of notes that are about to be erased, unless another note or a message has
-   * them.
-   */
-  async dropPlaced(files: readonly PlacedFile[]): Promise<void> {
-    if (files.length === 0) return;
-    const erasing = new Set(files.map(({ id }) => `${id.replica}:${id.seq}`));
-    const objects = files.flatMap(({ file }) => objectsOf(file));
-    await this.#drop(await this.#unreferenced(objects, erasing));
-  }
-
-  /**
-   * Deletes the local files of messages that are gone. Files that may be sent again (`chosen`) are
-   * kept, but no longer uploaded.
-   */
-  async #dropGone(objects: readonly ObjectRef[]): Promise<void> {
-    const kept = await Promise.all(objects.map((object) => this.shelf.kept(nameOfObject(object))));
-    for (const [at, object] of objects.entries()) {
-      if (kept[at]?.as !== "chosen") continue;
-      this.transfers.leave(object);
-      this.#announceTransfer(object, "out");
-    }
-    const left = objects.filter((_, at) => kept[at] !== undefined && kept[at].as !== "chosen");
-    if (left.length > 0) await this.#drop(await this.#unreferenced(left));
-  }
-
-  async #drop(objects: readonly ObjectRef[]): Promise<void> {
-    for (const object of objects) {
-      this.transfers.leave(object);
-      await this.shelf.drop(object);
-      this.#announceTransfer(object, "out");
-    }
-    const { device, tag } = this.#options.core;
-    if (objects.length > 0) await setHasRelayBlobs(device.kv, tag, true);
-  }
-
   async #isDeleted(channel: DocumentId, { id, lamport, file }: PlacedFile): Promise<boolean> {
-    const { core } = this.#options;
+    const core = this.#core;
     const { models } = core.device;
     const stamp = { id: { ...id, index: id.index - file.back }, lamport };
     const [message, amendments] = await Promise.all([
@@ -371,161 +158,43 @@ export class LeaderFiles implements LeaderFeature {
     );
   }
 
-  /**
-   * Renews the leases of all of the space's files, and uploads those that the relay has lost. Every
-   * device of every member does this. A writer that is in sync then lets the relay reclaim all
-   * other blobs.
-   */
-  async #renew(): Promise<void> {
-    const { core, sessions, isAtRest, renewMore, onChanged } = this.#options;
-    const { clock } = core.device.env;
-    const name = renewalKeyOf(core);
-    // Use the absolute difference, because the clock may have been set back.
-    if (Math.abs(clock.now() - ((await this.#renewals.get(name)) ?? 0)) < renewEveryMs) return;
-    const relay = [...sessions()].find(({ withRelay, isClosed }) => withRelay && !isClosed);
-    if (relay === undefined) return;
-    // Entries and snapshot parts that have not arrived yet may refer to files too.
-    const knowsAll =
-      relay.isFollowing &&
-      relay.missing === 0 &&
-      isAtRest() &&
-      (await core.device.models.pending(core.tag)).length === 0;
-    for await (const files of this.#allFiles()) {
-      if (!(await this.#renewAll(relay, files))) return;
-    }
-    const isDone = !this.#closed && (await renewMore(relay)) && knowsAll;
-    if (this.#closed) return;
-    if (isDone) {
-      await this.#renewals.update(name, () => clock.now());
-      await this.#reclaim(relay);
-      return;
-    }
-    this.#renewWithin(
-      backoffMs({ first: renewAfterMs, max: renewEveryMs }, this.#partialRenewals++),
-    );
-    // `wakeAtMs` has changed.
-    onChanged();
-  }
-
   async #reclaim(relay: Session): Promise<void> {
     // If the module cannot be loaded, nothing is deleted today.
     const loaded = await import("./reclaim.ts").catch(() => undefined);
-    for (let count = 0; count < reclaimAttemptsMax && !this.#closed && !relay.isClosed; count++) {
-      if (await loaded?.reclaim(this.#options.core, relay, () => this.#neededChunks())) return;
+    for (
+      let count = 0;
+      count < reclaimAttemptsMax && !this.#keeper.isClosed && !relay.isClosed;
+      count++
+    ) {
+      if (await loaded?.reclaim(this.#core, relay, () => this.#keeper.neededChunks())) return;
     }
   }
 
-  /** Undefined if this was closed before all files were read. */
-  async #neededChunks(): Promise<readonly BlobId[] | undefined> {
-    const needed: ObjectRef[] = [];
-    for await (const files of this.#allFiles()) {
-      for (const placed of files) {
-        if (!(await this.#isDeleted(placed.channel, placed)))
-          needed.push(...objectsOf(placed.file));
-      }
+  async *#batches(): AsyncGenerator<readonly FileReference[]> {
+    const { device, tag } = this.#core;
+    let after: Parameters<typeof filesAfter>[2];
+    for (;;) {
+      const from = after;
+      const files = await device.kv.read([stores.files], (tx) =>
+        filesAfter(tx, tag, from, scanBatchSize),
+      );
+      const last = files.at(-1);
+      if (last === undefined) return;
+      yield files.map((placed) => ({
+        id: placed.id,
+        objects: objectsOf(placed.file),
+        isDeleted: () => this.#isDeleted(placed.channel, placed),
+      }));
+      after = [last.channel, orderKey(last)];
     }
-    return this.#closed ? undefined : needed.flatMap(({ chunks }) => chunks);
-  }
-
-  /**
-   * Deletes the local copies of the objects that the relay has completely, and returns their names.
-   * Returns undefined if no relay replies.
-   */
-  async free(objects: readonly ObjectRef[]): Promise<readonly BlobId[] | undefined> {
-    const relay = [...this.#options.sessions()].find(({ withRelay }) => withRelay);
-    const lacking = relay && (await lackingAt(relay, objects));
-    if (lacking === undefined) return undefined;
-    const freed = objects.filter(({ chunks }) => !chunks.some((id) => lacking.has(id)));
-    const names = new Set(freed.map(nameOfObject));
-    const others = chunksExcept(await this.shelf.all(), ({ object }) =>
-      names.has(nameOfObject(object)),
-    );
-    for (const object of freed) await this.shelf.drop(object, undefined, others);
-    return [...names];
-  }
-
-  /** Returns false if the relay did not reply. */
-  async #renewAll(relay: Session, files: readonly ChannelFile[]): Promise<boolean> {
-    const [objects, deleted]: [ObjectRef[], ObjectRef[]] = [[], []];
-    for (const placed of files) {
-      const isDeleted = await this.#isDeleted(placed.channel, placed);
-      (isDeleted ? deleted : objects).push(...objectsOf(placed.file));
-    }
-    // The tab that applied the deletion may have died before it deleted the files.
-    await this.#dropGone(deleted);
-    const lacking = await lackingAt(relay, objects);
-    if (lacking === undefined) return false;
-    if (relay.mode !== "write") return true;
-    const { membership, me } = this.#options.core;
-    const own = files.filter(({ id }) => membership.get().memberByReplica.get(id.replica) === me);
-    const ownNames = new Set(own.flatMap(({ file }) => objectsOf(file).map(nameOfObject)));
-    for (const object of objects) {
-      if (!object.chunks.some((id) => lacking.has(id))) continue;
-      const kept = await this.shelf.kept(nameOfObject(object));
-      if (kept?.as === "whole" && ownNames.has(nameOfObject(object))) await this.#markUnsent(kept);
-      if (isWhole(kept)) this.transfers.bringAgain(object);
-    }
-    return true;
-  }
-
-  /**
-   * Marks the user's own file as not uploaded, so that its message stops saying "Sent" until the
-   * relay has it again.
-   */
-  async #markUnsent({ object, atMs }: StoredFile): Promise<void> {
-    const { core } = this.#options;
-    if ((await this.shelf.say([object], atMs)).length > 0) return;
-    const files = [nameOfObject(object)];
-    core.filesGoOut(files);
-    core.device.tabs.post({ kind: "wish", wish: { kind: "send files", space: core.tag, files } });
-  }
-
-  /** Runs work in the background, and repeats it after a storage failure. */
-  #inBackground(work: () => Promise<unknown>): void {
-    const { device, tag } = this.#options.core;
-    storageTask(device, `files ${tag}`, async () => {
-      try {
-        if (!this.#closed) await work();
-      } catch (error) {
-        if (!this.#closed) throw error;
-      }
-    }).request();
   }
 }
-
-/**
- * The chunks of the files that are kept. A member may have built a file that is being deleted from
- * the same chunks.
- */
-const chunksExcept = (
-  all: readonly StoredFile[],
-  isExcluded: (file: StoredFile) => boolean,
-): Set<BlobId> => new Set(all.flatMap((file) => (isExcluded(file) ? [] : file.object.chunks)));
 
 const objectsIn = ({ operations }: Pick<ReadyEntry, "operations">): readonly ObjectRef[] =>
   operations.flatMap((operation) => {
     const file = operation.kind === fileKind ? fileOf(operation) : undefined;
     return file === undefined ? [] : objectsOf(file);
   });
-
-/**
- * Renews the objects' leases, and returns the chunks that the relay lacks. Returns undefined if it
- * does not reply.
- */
-export async function lackingAt(
-  relay: Session,
-  objects: readonly ObjectRef[],
-): Promise<ReadonlySet<BlobId> | undefined> {
-  const chunks = objects.flatMap((object) => object.chunks);
-  const lacking = new Set<BlobId>();
-  for (let at = 0; at < chunks.length; at += blobListMax) {
-    const blobs = chunks.slice(at, at + blobListMax);
-    const answer = await relay.askForBlob({ type: "keep", blobs });
-    if (answer.type !== "lacking") return undefined;
-    for (const id of answer.blobs) lacking.add(id);
-  }
-  return lacking;
-}
 
 function deletedAt(operation: RawOperation): number | undefined {
   if (operation.kind !== deleteKind) return undefined;

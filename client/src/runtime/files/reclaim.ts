@@ -18,6 +18,7 @@ import { setHasRelayBlobs } from "./relay-blobs-flag.ts";
 import { relayStorage } from "../relays/relay-storage.ts";
 import { publishedIn } from "../relays/renew-snapshots.ts";
 import { renewPublished } from "./renew-published.ts";
+import { fileAddedBy } from "../blobs/program-files.ts";
 
 const readBytesMax = 262_144;
 
@@ -81,6 +82,7 @@ async function unappliedChunks(
       if (entries.length === 0) return undefined;
       seq += entries.length;
       for (const operation of entries.flatMap(({ plain }) => plain?.operations ?? [])) {
+        chunks.push(...(fileAddedBy(operation)?.object.chunks ?? []));
         const file = operation.kind === fileKind ? fileOf(operation) : undefined;
         if (file !== undefined) chunks.push(...objectsOf(file).flatMap((each) => each.chunks));
       }

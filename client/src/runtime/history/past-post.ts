@@ -31,7 +31,7 @@ import { Records } from "@skein/shared/device/records.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import { lackingAt } from "../files/leader-files.ts";
+import { lackingAt } from "../blobs/file-keeper.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { lacksHistory, historyToShare, mergeSharedHistory } from "./handed-versions.ts";
 

@@ -11,9 +11,17 @@ import { type WorkReport, workReportOf } from "../core/pending-work.ts";
 import type { Admit } from "../spaces/space-entry.ts";
 import type { ManagedSpace, OpenSpaces } from "../spaces/open-spaces.ts";
 import type { EngineTab } from "./engine-tab.ts";
+import type { EngineDirectory } from "../core/space-directory.ts";
 
 export abstract class EngineApp<Opened extends ManagedSpace> {
   protected abstract get tab(): EngineTab<OpenSpaces<Opened>>;
+
+  /** @internal For the parts of the SDK that load on demand. */
+  get engine(): Pick<EngineTab, "device" | "account" | "link"> & {
+    readonly held: EngineDirectory;
+  } {
+    return this.tab;
+  }
 
   /** @internal For tests, which wait until nothing is pending. */
   workReport(): WorkReport {

@@ -47,7 +47,7 @@ export class Joining {
   }
 
   async bringBack(tag: SpaceTag): Promise<boolean> {
-    const { listedIn, recordOf } = await import("../devices/own-spaces.ts");
+    const { listedIn, recordOf } = await import("../devices/space-list.ts");
     const space = listedIn(personalSpace(this.#held)[1], tag);
     if (space === "unknown" || space?.state !== "in") return false;
     await this.#held.enterOwn(tag, recordOf(this.#device, space));

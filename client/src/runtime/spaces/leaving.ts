@@ -6,7 +6,7 @@ import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { StallReason } from "@skein/shared/device/file-transfers.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
-import { isListed } from "../devices/own-spaces.ts";
+import { isListed } from "../devices/space-list.ts";
 import { leave } from "../keys/key-change.ts";
 import { derived, nested, type Observable, until } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";

@@ -8,6 +8,7 @@ import { SkeinError } from "../errors.ts";
 import { hostPage } from "./page.ts";
 import type { BrowserOptions } from "./types.ts";
 import { checkOrigin } from "../origin-check.ts";
+import { eraseStorage, marksUnless } from "./erase-storage.ts";
 
 interface BrowserDevice {
   readonly kv: Kv;
@@ -15,11 +16,12 @@ interface BrowserDevice {
   readonly start: (relay: RelayOrigin) => Promise<DocumentsApp>;
   readonly checkRelay: (relay: RelayOrigin) => Promise<void>;
   readonly close: () => Promise<void>;
+  readonly erase: () => Promise<void>;
 }
 
 export async function openBrowserDevice(options: BrowserOptions): Promise<BrowserDevice> {
   // oxlint-disable-next-line no-console -- The default must not look like an uncaught error.
-  const { data, relayOnly, onError = console.error } = options;
+  const { data, relayOnly, persist = true, onError = console.error } = options;
   // The app's names have no colon. Lock names append to this one after a slash.
   const name = `skein:${encodeURIComponent(data.toWellFormed())}`;
   const page = hostPage();
@@ -27,9 +29,13 @@ export async function openBrowserDevice(options: BrowserOptions): Promise<Browse
   let app: DocumentsApp | undefined;
   let starting: Promise<DocumentsApp> | undefined;
   let isClosed = false;
+  let isErased = false;
   const opening = await ofPage.openKv({
     name,
-    onEnd: (end) => app?.databaseEnded(end),
+    onEnd(end) {
+      isErased ||= end === "erased";
+      app?.databaseEnded(end);
+    },
     onLost: (reopened) => app?.databaseLost(reopened),
     isIntact: async (kv) => app?.ownsDatabase(kv) ?? true,
     onBlocked: () => {},
@@ -44,9 +50,21 @@ export async function openBrowserDevice(options: BrowserOptions): Promise<Browse
     if (!isClosed) queueMicrotask(() => onError(error));
   };
 
+  const erase = (): Promise<void> => {
+    isErased = true;
+    return eraseStorage(name, ofPage.marks);
+  };
+  const close = async (): Promise<void> => {
+    await Promise.allSettled([starting]);
+    isClosed = true;
+    stopReloading();
+    (app ?? kv).close();
+  };
+
   const start = async (relay: RelayOrigin): Promise<DocumentsApp> => {
     const platform = {
       ...ofPage,
+      marks: ofPage.marks && marksUnless(() => isErased, ofPage.marks),
       origin: relay,
       replica: undefined,
       // It shows no chat, so the ticks of messages must not wait for it. Documents ignore traits.
@@ -55,7 +73,13 @@ export async function openBrowserDevice(options: BrowserOptions): Promise<Browse
       loadAutomerge: async (): Promise<void> => {},
       loadNotifications: undefined,
     };
-    app = new DocumentsApp(await documentsDevice({ name, platform, kv, relay, onBug }));
+    app = new DocumentsApp(await documentsDevice({ name, platform, kv, relay, onBug }), erase);
+    if (persist) {
+      const stop = app.me.subscribe(() => {
+        stop();
+        platform.storage.persist().catch(() => {});
+      });
+    }
     reportProblems(app, onBug);
     if (relayOnly !== undefined) await app.setRelayOnly(relayOnly);
     await app.begin();
@@ -67,12 +91,8 @@ export async function openBrowserDevice(options: BrowserOptions): Promise<Browse
     kv,
     start: (relay) => (starting ??= start(relay)),
     checkRelay: (relay) => checkOrigin(ofPage, relay),
-    async close() {
-      await Promise.allSettled([starting]);
-      isClosed = true;
-      stopReloading();
-      (app ?? kv).close();
-    },
+    close,
+    erase: () => close().then(erase),
   };
 }
 
@@ -89,7 +109,7 @@ function reportProblems({ troubles }: DocumentsApp, report: (error: SkeinError) 
 
 const storageProblems: Partial<Record<Trouble["kind"], string>> = {
   "storage full": "The browser's storage is full.",
-  "storage evicted": "The browser has erased this device's database.",
+  "storage evicted": "The browser or another tab has erased this device's database.",
   "update needed": "A newer version of Skein uses this database. Reload the page.",
 };
 

@@ -12,6 +12,7 @@ export {
 } from "../errors.ts";
 export type * from "../full-types.ts";
 export type * from "../provider-types.ts";
+export type * from "../tool-types.ts";
 /** @public */
 export type { InviteOptions, Member, Role, WaitOptions } from "../types.ts";
 export type * from "./types.ts";

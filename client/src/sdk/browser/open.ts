@@ -1,7 +1,7 @@
 /** Checks the page's environment, and builds the objects that `skein/browser` returns. */
-import { baseSpaceFacade, checkJoined } from "../base-space.ts";
+import { baseSpaceFacade } from "../base-space.ts";
 import { baseDeviceSignatures, baseSpaceSignatures, checkOptions, withChecks } from "../checks.ts";
-import { deviceFacade, givenRelay, spacesOf } from "../device-facade.ts";
+import { deviceFacade, givenRelay } from "../device-facade.ts";
 import { documentsFacade } from "../documents.ts";
 import { commitBackups } from "../documents/edit-backup.ts";
 import { SkeinError } from "../errors.ts";
@@ -10,6 +10,7 @@ import { openBrowserDevice } from "./device.ts";
 import type { DocumentsApp, DocumentsSpace } from "../../runtime/compose/documents-app.ts";
 import type { FullBrowserSkein, FullBrowserSpace } from "../full-types.ts";
 import type { BrowserOptions } from "./types.ts";
+import { checkJoined, spacesOf } from "../joined-spaces.ts";
 
 export async function openInBrowser(unchecked: BrowserOptions): Promise<FullBrowserSkein> {
   const options = checkOptions(unchecked, "a name for the database");

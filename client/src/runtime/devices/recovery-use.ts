@@ -1,0 +1,12 @@
+import type { EngineDirectory } from "../core/space-directory.ts";
+
+/** The personal setting that the SDK writes before it reveals the recovery words. */
+export const recoveryKey = "recovery";
+
+/** Whether a program's user can have other devices, which need the keys of this one's spaces. */
+export function usesRecovery(held: EngineDirectory): boolean {
+  const personal = held.personal.get();
+  return (
+    personal?.core.identity().isFurther === true || personal?.bytesOf(recoveryKey) !== undefined
+  );
+}

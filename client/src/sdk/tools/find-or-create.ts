@@ -1,0 +1,40 @@
+/** Finds a space by name, or creates it once, however many calls and tabs ask. */
+import { usesRecovery } from "../../runtime/devices/recovery-use.ts";
+import type { BrowserSpace } from "../browser/types.ts";
+import { spacesOf } from "../joined-spaces.ts";
+import { fold } from "../pick.ts";
+import type { SdkApp } from "../runtime-types.ts";
+import type { DeviceContext } from "./context.ts";
+import { exclusively, personalOf, untilArrived, untilListed } from "./personal-space.ts";
+import { isRemoved } from "./waits.ts";
+
+export async function findOrCreateSpace<Space extends BrowserSpace>(
+  { start, facade }: DeviceContext<Space>,
+  name: string,
+  options: { readonly signal: AbortSignal },
+): Promise<Space> {
+  const { signal } = options;
+  const app = await start();
+  // Waiting for the relay happens outside the lock, so that it delays no call that can work offline.
+  const mustAsk = await exclusively(app, signal, async () => {
+    if (app.me.get() !== undefined) await personalOf(app);
+    return usesRecovery(app.engine.held) && oldestNamed(app, name) === undefined;
+  });
+  if (mustAsk) await untilArrived(app, signal);
+  return exclusively(app, signal, async () => {
+    const found = oldestNamed(app, name);
+    if (found !== undefined) return facade.space(found);
+    const created = await facade.createSpace(name, options);
+    const space = spacesOf(app).find(({ tag }) => tag === created.id);
+    if (space !== undefined) await untilListed(app, space, signal);
+    return created;
+  });
+}
+
+/** All of a person's devices agree on the order, and a space that is joined later never wins. */
+function oldestNamed(app: SdkApp, name: string): string | undefined {
+  return spacesOf(app)
+    .filter((space) => fold(space.name.get()) === fold(name) && !isRemoved(space.core))
+    .map(({ tag, core }) => ({ tag, sinceMs: core.record.get().sinceMs }))
+    .toSorted((a, b) => a.sinceMs - b.sinceMs || (a.tag < b.tag ? -1 : 1))[0]?.tag;
+}

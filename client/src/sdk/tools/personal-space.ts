@@ -1,0 +1,125 @@
+/** Waits for the personal space, in which a person's devices list their spaces and keys. */
+import { codes } from "@skein/shared/protocol/codes.ts";
+import { tagOfOwnSpace } from "@skein/shared/space/own-space.ts";
+import type { PersonalSettings } from "../../runtime/core/settings.ts";
+import { personalSpace } from "../../runtime/core/space-directory.ts";
+import { opensSpace } from "../../runtime/devices/own-spaces.ts";
+import { usesRecovery } from "../../runtime/devices/recovery-use.ts";
+import { isListed, listedIn } from "../../runtime/devices/space-list.ts";
+import { SkeinError } from "../errors.ts";
+import { unlessOriginRefused } from "../origin-check.ts";
+import type { SdkApp, SdkSpace } from "../runtime-types.ts";
+import type { DeviceContext } from "./context.ts";
+import { isCurrent, isDisconnected, isRemoved, isSent, poll, statusOf } from "./waits.ts";
+
+/** Changed keys can be withheld from the list for long (runtime/devices/safe-listing.ts). */
+const newKeysWithinMs = 5_000;
+
+/** Undefined on a new device without a relay. */
+export const startIfPossible = ({ start }: DeviceContext): Promise<SdkApp | undefined> =>
+  start().catch((error: unknown) => {
+    if (error instanceof SkeinError && error.code === "no-relay") return undefined;
+    throw error;
+  });
+
+/** Runs one task of the device at a time, after loading what other tabs have stored. */
+export function exclusively<Result>(
+  app: SdkApp,
+  signal: AbortSignal,
+  task: () => Promise<Result>,
+): Promise<Result> {
+  const { device, account } = app.engine;
+  return device.platform.locks.request(`${device.name}/account`, { signal }, async () => {
+    await account.readRecords();
+    return task();
+  });
+}
+
+export async function personalOf(app: SdkApp): Promise<PersonalSettings> {
+  const { held, account } = app.engine;
+  if (app.me.get() === undefined)
+    throw new SkeinError("not-found", "This device belongs to nobody yet. Call `recover` first.");
+  if (held.personal.get() === undefined) await held.foundPersonal(account.current);
+  const [core, personal] = personalSpace(held);
+  await Promise.all([core.ready, personal.ready]);
+  return personal;
+}
+
+export function checkNotRevoked({ core }: PersonalSettings): void {
+  if (isRemoved(core))
+    throw new SkeinError("refused", "This device was revoked. Call `erase`, and then `recover`.");
+}
+
+/** Waits for a condition that needs the personal space's relay. Rejects if the relay refuses. */
+export async function untilAtRelay(
+  app: SdkApp,
+  personal: PersonalSettings,
+  isDone: () => boolean,
+  signal: AbortSignal,
+): Promise<void> {
+  const { core } = personal;
+  const check = (): boolean => {
+    checkNotRevoked(personal);
+    if (isDone()) return true;
+    const network = statusOf(app, core)?.network;
+    // It is admitted after one of the person's spaces. After a revocation, the words open it in steps.
+    const mayEnd: readonly number[] = [codes.unknownSpace, codes.unproven];
+    if (network?.kind !== "refused" || mayEnd.includes(network.code)) return false;
+    throw new SkeinError(
+      "refused",
+      `${network.relay} refuses this person's list of spaces: ${network.reason}`,
+    );
+  };
+  if (check()) return;
+  const [relay = core.device.relay] = core.record.get().relays;
+  await unlessOriginRefused(core.device.platform, relay, poll(check, signal));
+}
+
+/** Waits until this device has opened every space that the relay's copy lists. */
+export async function untilArrived(app: SdkApp, signal: AbortSignal): Promise<void> {
+  const { device, held } = app.engine;
+  const personal = await personalOf(app);
+  const isKnown = (): boolean => {
+    const network = statusOf(app, personal.core)?.network;
+    // A private relay refuses a list that it has never stored.
+    const isAbsent = network?.kind === "refused" && network.code === codes.unknownSpace;
+    return isAbsent || isCurrent(app, personal.core);
+  };
+  await untilAtRelay(app, personal, isKnown, signal);
+  await personal.load();
+  const left = (await held.records()).filter(({ value }) => value.left !== undefined);
+  for (const tag of [...personal.bytes.keys()].flatMap((key) => tagOfOwnSpace(key) ?? [])) {
+    const listing = listedIn(personal, tag);
+    if (listing === "unknown" || listing?.state !== "in" || listing.within !== undefined) continue;
+    if (left.some(({ key }) => key === tag) || !(await opensSpace(device, listing.keys, tag)))
+      continue;
+    const isOpen = (): boolean => app.spaces.get().some((each) => each.tag === tag);
+    await untilAtRelay(app, personal, () => isOpen() || !isInList(personal, { tag }), signal);
+  }
+}
+
+function isInList(personal: PersonalSettings, { tag }: Pick<SdkSpace, "tag">): boolean {
+  const listing = listedIn(personal, tag);
+  return listing === "unknown" || listing?.state === "in";
+}
+
+/** Whether the words restore the space, or have no need to. */
+export const isRecoverable = (personal: PersonalSettings, { core }: SdkSpace): boolean =>
+  isRemoved(core) ||
+  core.record.get().left !== undefined ||
+  (isInList(personal, core) && isSent(personal.core));
+
+/** Waits until the words restore the space, if they are in use and their relay is reachable. */
+export async function untilListed(
+  app: SdkApp,
+  space: SdkSpace,
+  signal: AbortSignal,
+): Promise<void> {
+  if (!usesRecovery(app.engine.held)) return;
+  const personal = await personalOf(app);
+  const isFutile = (): boolean =>
+    [personal.core, space.core].some((core) => isDisconnected(app, core));
+  const hasNewKeys = (): boolean => isListed(personal, space.tag, space.core.record.get());
+  await poll(() => isFutile() || hasNewKeys(), signal, newKeysWithinMs);
+  await poll(() => isFutile() || isRecoverable(personal, space), signal);
+}

@@ -1,0 +1,102 @@
+/** Reveals, uses and deletes a person's recovery words. */
+import { parseCarried } from "@skein/shared/space/linking-secret.ts";
+import { seedOfWords } from "../../runtime/devices/custody.ts";
+import { recoveryKey } from "../../runtime/devices/recovery-use.ts";
+import type { BrowserSpace } from "../browser/types.ts";
+import { spacesOf } from "../joined-spaces.ts";
+import { SkeinError } from "../errors.ts";
+import type { SdkApp } from "../runtime-types.ts";
+import type { DeviceContext } from "./context.ts";
+import {
+  checkNotRevoked,
+  exclusively,
+  isRecoverable,
+  personalOf,
+  untilArrived,
+  untilAtRelay,
+} from "./personal-space.ts";
+import { isCurrent, isDisconnected, poll, statusOf } from "./waits.ts";
+
+export async function recoveryWords(
+  { start, life, options, defaultName }: DeviceContext,
+  signal: AbortSignal,
+): Promise<string> {
+  const app = await start();
+  if (app.me.get() === undefined)
+    await exclusively(app, signal, () =>
+      life.write(() => app.introduce(options.name ?? defaultName)),
+    );
+  const personal = await personalOf(app);
+  checkNotRevoked(personal);
+  const words = await app.engine.account.recoveryWords();
+  if (words === undefined)
+    throw new SkeinError("not-found", "This device does not store the recovery words.");
+  if (personal.bytesOf(recoveryKey) === undefined)
+    await life.write(() => personal.set(recoveryKey, "1"));
+  await untilAtRelay(
+    app,
+    personal,
+    () => {
+      const waiting = spacesOf(app).filter((space) => !isRecoverable(personal, space));
+      const needsToken = app.troubles.get().some(({ kind }) => kind === "token needed");
+      if (
+        waiting.length > 0 &&
+        needsToken &&
+        statusOf(app, personal.core)?.network.kind === "refused"
+      )
+        throw new SkeinError("refused", "The relay accepts new spaces only with a `token`.");
+      return waiting.length === 0;
+    },
+    signal,
+  );
+  return words;
+}
+
+export async function recover<Space extends BrowserSpace>(
+  { start, life, options, defaultName, facade }: DeviceContext<Space>,
+  words: string,
+  signal: AbortSignal,
+): Promise<readonly Space[]> {
+  // The error must not quote them, because errors are logged.
+  if (parseCarried(words).kind !== "recovery")
+    throw new SkeinError(
+      "invalid-input",
+      "`words` must be the twelve words from `recoveryWords`. Check their spelling and order.",
+    );
+  const app = await start();
+  await exclusively(app, signal, async () => {
+    if (app.me.get() === undefined) await life.write(() => app.engine.account.link(words));
+    if (!(await areOwnWords(app, words)))
+      throw new SkeinError(
+        "refused",
+        "This device belongs to another person. Call `erase` first, or use another `data`.",
+      );
+  });
+  await untilArrived(app, signal);
+  const stored = (await personalOf(app)).get("name").get();
+  const name = options.name ?? stored ?? defaultName;
+  await life.write(() => (name === stored ? app.engine.account.called(name) : app.rename(name)));
+  // A space may name a relay that is gone. The caller then needs it for `moveTo`.
+  for (const { core } of spacesOf(app))
+    await poll(() => isCurrent(app, core) || isDisconnected(app, core), signal);
+  return facade.spaces();
+}
+
+export async function forgetRecoveryWords({ start }: DeviceContext, words: string): Promise<void> {
+  const app = await start();
+  checkNotRevoked(await personalOf(app));
+  await checkOwnWords(app, words);
+  const { account } = app.engine;
+  if (account.custody.get() === "none") return;
+  await (
+    await account.manager()
+  ).protect(words, { here: { kind: "none" }, removesElsewhere: false });
+}
+
+export async function checkOwnWords(app: SdkApp, words: string): Promise<void> {
+  if (!(await areOwnWords(app, words)))
+    throw new SkeinError("invalid-input", "`words` are not this person's recovery words.");
+}
+
+const areOwnWords = async ({ engine }: SdkApp, words: string): Promise<boolean> =>
+  (await seedOfWords(engine.device, engine.account.current, words)) !== undefined;

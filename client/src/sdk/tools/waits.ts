@@ -1,0 +1,45 @@
+/** Waits for conditions that depend on several parts of the runtime. */
+import type { EngineCore } from "../../runtime/core/engine-core.ts";
+import type { SpaceStatus } from "../../runtime/core/status.ts";
+import { isChangingKeys } from "../../runtime/keys/outdated-keys.ts";
+import { pause } from "../pause.ts";
+import type { SdkApp } from "../runtime-types.ts";
+
+const pollMs = 25;
+
+/** Resolves with false after `limitMs`. */
+export async function poll(
+  isDone: () => boolean,
+  signal?: AbortSignal,
+  limitMs = Infinity,
+): Promise<boolean> {
+  const startMs = performance.now();
+  while (!isDone()) {
+    if (performance.now() - startMs >= limitMs) return false;
+    await pause(pollMs, signal);
+  }
+  return true;
+}
+
+export const statusOf = (app: SdkApp, { tag }: EngineCore): SpaceStatus | undefined =>
+  app.engine.link.status.get().spaces.get(tag);
+
+export const isRemoved = ({ record }: EngineCore): boolean => record.get().removed !== undefined;
+
+/** Whether the space is neither connected to its relay nor about to be. */
+export function isDisconnected(app: SdkApp, core: EngineCore): boolean {
+  const network = statusOf(app, core)?.network;
+  if (isRemoved(core) || core.isClosed) return true;
+  return network !== undefined && !network.kind.startsWith("connect") && !isChangingKeys(network);
+}
+
+export const isSent = ({ pending, sent, head }: EngineCore): boolean =>
+  pending === 0 && sent.get().storedTo >= head.get();
+
+/** Whether this device has applied all that the relay has. */
+export function isCurrent(app: SdkApp, core: EngineCore): boolean {
+  const status = statusOf(app, core);
+  if (status?.network.kind !== "connected") return false;
+  const hasAll = (status.equalsRelay ?? status.equal) || status.hasAll === true;
+  return hasAll && status.missing + status.snapshots.coming === 0;
+}

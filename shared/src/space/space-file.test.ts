@@ -1,0 +1,33 @@
+import { expect, it } from "vitest";
+import { fromHex, toHex } from "../bytes/bytes.ts";
+import { Malformed } from "../bytes/malformed.ts";
+import { manifestPlacementOf } from "../device/placement.ts";
+import { blobId } from "../id/id.ts";
+import {
+  decodeAddedFile,
+  decodeDeletedFile,
+  encodeAddedFile,
+  encodeDeletedFile,
+} from "./space-file.ts";
+
+const [key, chunk] = ["11".repeat(32), "22".repeat(32)];
+const id = blobId(fromHex(chunk));
+const file = { name: "a", type: "x/y", object: { key: fromHex(key), size: 5, chunks: [id] } };
+
+it("encodes an added file in its first format", () => {
+  const { kind, payload } = encodeAddedFile(file);
+  expect([kind, toHex(payload)]).toEqual([0x60, `016103782f79${key}0501${chunk}`]);
+  expect(decodeAddedFile(payload)).toEqual(file);
+  expect(decodeAddedFile(payload.subarray(0, -1))).toBeInstanceOf(Malformed);
+});
+
+it("encodes a deletion as the file's id", () => {
+  const { kind, payload } = encodeDeletedFile(id);
+  expect([kind, toHex(payload)]).toEqual([0x61, chunk]);
+  expect(decodeDeletedFile(payload)).toBe(id);
+  expect(decodeDeletedFile(payload.subarray(1))).toBeInstanceOf(Malformed);
+});
+
+it("stays deferred in snapshots, as older versions build them", () => {
+  expect([0x60, 0x61].map(manifestPlacementOf)).toEqual(["parked", "parked"]);
+});
