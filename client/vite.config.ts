@@ -10,6 +10,7 @@ import react from "@vitejs/plugin-react";
 import { defineConfig, type Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
 import { classicFirstLoad } from "./classic-first-load.ts";
+import { licensePlugins } from "./licenses.ts";
 import manifest from "./package.json" with { type: "json" };
 import { katexWithinPolicy, mermaidPage } from "./renderers.ts";
 import { translation } from "./translation/plugin.ts";
@@ -45,6 +46,8 @@ function emojiData(): Plugin {
     },
   };
 }
+
+const licenses = licensePlugins();
 
 let outDir = "";
 
@@ -114,7 +117,7 @@ export default defineConfig({
       },
     },
   },
-  worker: { format: "es" },
+  worker: { format: "es", plugins: () => [licenses.collect] },
   plugins: [
     translation(),
     reactAriaLanguage(),
@@ -123,6 +126,8 @@ export default defineConfig({
     mermaidPage(),
     react(),
     classicFirstLoad(),
+    licenses.collect,
+    licenses.write,
     VitePWA({
       // A custom service worker, into which the list of files to cache is injected.
       strategies: "injectManifest",
@@ -161,6 +166,7 @@ export default defineConfig({
       includeManifestIcons: false,
       injectManifest: {
         rollupFormat: "iife",
+        buildPlugins: { vite: [licenses.collect] },
         manifestTransforms: [(entries) => ({ manifest: entries.map(withIntegrity) })],
         globPatterns: ["**/*.{html,js,css,svg,png,wasm,woff2}", "{emoji,assets}/**/*.json"],
         // The WebAssembly is over a megabyte. The service worker caches it when the page is idle.

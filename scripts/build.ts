@@ -15,7 +15,7 @@ const inputs = hashFiles([
   "client/{*,src/**/*,public/**/*,locales/*.po,translation/*}",
   "shared/src/**/*",
   "pnpm-lock.yaml",
-  "scripts/{build,compress}.ts",
+  "scripts/{build,compress,package/notices}.ts",
 ]);
 if (!isCurrent(dist, inputs)) await build();
 

@@ -11,6 +11,7 @@ export const root = join(import.meta.dirname, "..");
 export interface Manifest {
   readonly name: string;
   readonly version: string;
+  readonly license?: string;
   readonly bin?: string | Record<string, string>;
   readonly exports?: Record<string, string>;
   readonly os?: readonly string[];

@@ -7,6 +7,7 @@ import { cpSync, existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { readManifest, root } from "../workspace.ts";
 import { dist } from "./compile.ts";
+import { noticeFiles } from "./notices.ts";
 import { adjustEntries, isNeeded, unusedPackages } from "./trim.ts";
 
 const { dependencies, optionalDependencies } = readManifest(root);
@@ -43,6 +44,7 @@ export function copyDependencies(packages: ReadonlyMap<string, string>): void {
       recursive: true,
       filter: (path) => isNeeded(name, relative(source, path).replaceAll("\\", "/")),
     });
+    for (const file of noticeFiles(source)) cpSync(join(source, file), join(copy, file));
     const needed = [
       ...Object.keys(manifest.dependencies ?? {}).filter((each) => !unusedPackages.has(each)),
       ...optional.filter((each) => lookUp(each, source, existsSync) !== undefined),

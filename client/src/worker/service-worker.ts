@@ -40,7 +40,10 @@ routeShares();
 // Every app route serves the same page. The relay's own endpoints go to the network.
 registerRoute(
   new NavigationRoute(createHandlerBoundToURL("index.html"), {
-    denylist: [/^\/(?:assets|sync|yjs|invites|spaces|blobs|push|healthz|readyz|metrics)(?:\/|$)/],
+    denylist: [
+      /^\/(?:assets|sync|yjs|invites|spaces|blobs|push|healthz|readyz|metrics)(?:\/|$)/,
+      /^\/licenses\.txt/,
+    ],
   }),
 );
 
