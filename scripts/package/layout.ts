@@ -7,7 +7,7 @@ import { createRequire } from "node:module";
 import { join, posix, relative } from "node:path";
 import { root } from "../workspace.ts";
 
-/** The paths that released packages offer, with the names that each exported up to 0.3.0. */
+/** The paths that released packages offer, with the names that each exported up to 0.4.0. */
 export const released: ReadonlyMap<string, readonly string[]> = new Map(
   readFileSync(join(import.meta.dirname, "released-exports.txt"), "utf8")
     .trim()

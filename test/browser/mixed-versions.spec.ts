@@ -5,9 +5,11 @@
 import { join } from "node:path";
 import { expect } from "@playwright/test";
 import { UserCommand } from "../support/command.ts";
-import { exportFrom, firstRelease } from "../upgrade/fixture.ts";
-import { buildRelease } from "../upgrade/release.ts";
+import { runProgram } from "../upgrade/documents.ts";
+import { exportFrom } from "../upgrade/fixture.ts";
+import { buildRelease, releaseCommits } from "../upgrade/release.ts";
 import { confirmSnapshot, prune } from "../upgrade/snapshots.ts";
+import { addPicture } from "./harness/add-picture.ts";
 import type { DeviceTab } from "./harness/device.ts";
 import { linkInto, renameThisDevice, revokeOther } from "./harness/own-devices.ts";
 import { test } from "./harness/test.ts";
@@ -17,8 +19,8 @@ import { postPoll, prepareForward } from "./harness/group-chat.ts";
 import { directList, startDirect } from "./harness/conversations.ts";
 import { createEditLink, moveNote } from "./harness/audiences.ts";
 
-const commits = { "0.2.0": "cf74387b", "0.3.0": "960c3210" };
-type Version = keyof typeof commits | "current";
+const releases = ["0.2.0", "0.3.0", "0.4.0"] as const;
+type Version = (typeof releases)[number] | "current";
 
 interface Feature {
   /** Runs on one device of each version. */
@@ -157,12 +159,16 @@ const features: Record<string, Feature> = {
 // The tests share one build.
 test.describe.configure({ mode: "default" });
 
-const checkouts = { current: join(import.meta.dirname, "../.."), "0.2.0": "", "0.3.0": "" };
-const releases = ["0.2.0", "0.3.0"] as const;
+const checkouts = {
+  current: join(import.meta.dirname, "../.."),
+  "0.2.0": "",
+  "0.3.0": "",
+  "0.4.0": "",
+};
 test.beforeAll(async () => {
   test.setTimeout(900_000);
   for (const release of releases)
-    checkouts[release] = await buildRelease(checkouts.current, commits[release]);
+    checkouts[release] = await buildRelease(checkouts.current, releaseCommits[release]);
 });
 
 // The owner gives the relay its orders, so their versions differ.
@@ -247,7 +253,7 @@ for (const { release, relayVersion, ownerVersion } of pairings) {
   });
 }
 
-for (const [release, commit] of Object.entries({ "0.1.0": firstRelease, ...commits })) {
+for (const [release, commit] of Object.entries(releaseCommits)) {
   test(`a ${release} peer and relay carry a program's document and confirm its snapshot`, async () => {
     // The first release is built here.
     test.slow();
@@ -256,6 +262,23 @@ for (const [release, commit] of Object.entries({ "0.1.0": firstRelease, ...commi
     expect(await new UserCommand(checkouts.current, words).output()).toContain("carries");
   });
 }
+
+test("0.4.0 and current programs edit the same Yjs and Automerge documents", async ({
+  browser,
+}) => {
+  await using relay = await startRelayOf(checkouts["0.4.0"]);
+  const owner = await openDeviceOf(checkouts.current, browser, relay, "Ana");
+  await owner.createSpace("Garden");
+  const link = await owner.invite();
+  const append = (version: Version, ...args: string[]) =>
+    runProgram(checkouts[version], [join(relay.data, version), ...args]);
+  await append("0.4.0", "one", link);
+  await append("current", "two", link);
+  expect(await append("0.4.0", "three")).toEqual({
+    plan: " one two three",
+    board: ["one", "two", "three"],
+  });
+});
 
 test("a 0.2.0 device writes in both parts of a merged conversation", async ({ browser }) => {
   await using relay = await startRelayOf(checkouts["0.2.0"]);
@@ -484,21 +507,13 @@ test("a 0.3.0 member follows pictures, a rename, a closed poll and a voice messa
   await exchange(ana, ben, "Before");
   const { page } = ana;
   const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
-  const add = async (noun: string) => {
-    const chooser = page.waitForEvent("filechooser");
-    await press(`Add ${noun}`);
-    await (await chooser).setFiles(join(checkouts.current, "client/public/icon-192.png"));
-    await press(`Use ${noun}`);
-    await expect(page.getByRole("button", { name: `Change ${noun}` })).toBeVisible();
-    await press("Close");
-  };
   await ana.openSettings("Profile");
-  await add("photo");
+  await addPicture(ana, "photo");
   await page.locator(".switcher").click();
   await page.getByRole("menuitem", { name: "Name and picture" }).click();
   await page.getByLabel("Space name").fill("Orchard");
   await press("Save");
-  await add("picture");
+  await addPicture(ana, "picture");
   await expect(ben.page.locator(".switcher")).toContainText("Orchard");
 
   await postPoll(ana, "Which day?", ["Friday", "Sunday"]);

@@ -15,6 +15,7 @@ import { findProgram } from "../support/local-server.ts";
 import { PostgresServer } from "../support/postgres.ts";
 import { PushService } from "../support/push-service.ts";
 import { blankPage, loadBrowserData } from "../upgrade/browser-data.ts";
+import { openPlan, readPlan, runProgram } from "../upgrade/documents.ts";
 import {
   exportFrom,
   type Files,
@@ -35,6 +36,7 @@ import { type DeviceTab, keepToRelays, openTab } from "./harness/device.ts";
 import { fullBrowser } from "./harness/launch.ts";
 import { press, protectWords, readWords, recoverWith, revokeOther } from "./harness/own-devices.ts";
 import { pushWorker, subscribingTo } from "./harness/push.ts";
+import { startSdkSite } from "./harness/sdk-site.ts";
 import { test } from "./harness/test.ts";
 
 // The tests share one port.
@@ -95,11 +97,11 @@ for (const release of releases) {
         Reflect.construct(target, args.length > 0 ? args : [Date.now()], newTarget),
     });
   }`;
+  const withClock = `--import=data:text/javascript,${encodeURIComponent(setClock)}`;
 
   const skein = (args: string[], environment = {}) => {
-    const clock = `--import=data:text/javascript,${encodeURIComponent(setClock)}`;
     const main = join(root, "scripts/cli/main.ts");
-    const options = args[0] === "serve" ? [clock, frequentSweeps(root)] : [clock];
+    const options = args[0] === "serve" ? [withClock, frequentSweeps(root)] : [withClock];
     const command = new UserCommand(
       folder,
       [process.execPath, ...options, main, ...args],
@@ -337,6 +339,41 @@ for (const release of releases) {
         "Fork",
         "Rake {{< icon >}}",
       ]);
+    });
+
+    // 0.3.0 had none of these features.
+    if (release === "960c3210") return;
+
+    test("a profile photo, and a note's spelling in a new folder", async ({ browser }) => {
+      writeFiles(join(folder, "data"), await fixture("audiences-sqlite"));
+      await serve();
+      const ana = await open(browser, "audiences-device");
+      await ana.openChannel();
+      const photo = ana.message("Which day?").locator(".avatar img");
+      await photo.evaluate((image: HTMLImageElement) => image.decode());
+      await skein(["sync", "notes", "--once", "--link", await ana.invite()]).output();
+      expect(readFileSync(join(folder, "notes/Shed/Tools.md"), "utf8")).toBe(typedNote);
+    });
+
+    test("connected documents, with a page's unsent and unsaved edits", async ({ context }) => {
+      const site = await startSdkSite();
+      cleanups.push(() => site.close());
+      await context.addInitScript(setClock);
+      const stored = await fixture("documents-page");
+      await loadBrowserData(context, site.origin, String(stored["browser.json"]));
+      const page = await openPlan(context, site.origin, origin);
+      const plan = "Hall kitchen unsent unsaved";
+      await expect.poll(() => readPlan(page)).toBe(plan);
+
+      writeFiles(join(folder, "data"), await fixture("documents-sqlite"));
+      writeFiles(join(folder, "program"), await fixture("documents-program"));
+      await serve({ SKEIN_APP_ORIGINS: site.origin });
+      await page.evaluate("space.sync()");
+      expect(await runProgram(root, [join(folder, "program"), "attic"], [withClock])).toEqual({
+        plan: `${plan} attic`,
+        board: ["kitchen", "attic"],
+      });
+      await expect.poll(() => readPlan(page)).toBe(`${plan} attic`);
     });
   });
 }

@@ -12,17 +12,20 @@ import { type BrowserContextOptions, chromium, expect as baseExpect } from "@pla
 import type * as Postgres from "@skein/server/store/postgres.ts";
 import type * as Sqlite from "@skein/server/store/sqlite.ts";
 import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
+import { addPicture } from "../browser/harness/add-picture.ts";
 import { createEditLink, moveNote } from "../browser/harness/audiences.ts";
 import { type DeviceTab, keepToRelays, openTab } from "../browser/harness/device.ts";
 import { postPoll } from "../browser/harness/group-chat.ts";
 import { linkInto, openAdvanced, press, revokeOther } from "../browser/harness/own-devices.ts";
 import { subscribeToPush } from "../browser/harness/push.ts";
+import type * as Site from "../browser/harness/sdk-site.ts";
 import { UserCommand } from "../support/command.ts";
 import { untilIdle } from "../support/idle.ts";
 import { findProgram } from "../support/local-server.ts";
 import { PostgresServer } from "../support/postgres.ts";
 import { PushService } from "../support/push-service.ts";
 import { makeKeysExtractable, saveBrowserData } from "./browser-data.ts";
+import { appendToPlan, openPlan, readPlan, runProgram } from "./documents.ts";
 import {
   exportFrom,
   type Files,
@@ -52,6 +55,7 @@ const postgres = await PostgresServer.start();
 
 try {
   mkdirSync(target, { recursive: true });
+  await withDocuments();
   await withSqlite();
   await withPostgres();
   await withAudiences();
@@ -141,7 +145,7 @@ async function withPostgres(): Promise<void> {
   await saveFacts("postgres", url, await PostgresStore.open({ url, clock: Date }));
 }
 
-/** A private note, a guest link, a poll, a revoked device and a synced folder, in a space of their own. */
+/** A private note, a guest link, a poll, a photo, a revoked device and a synced folder, in a space of their own. */
 async function withAudiences(): Promise<void> {
   const relay = await startRelay({ SKEIN_DATA: "audiences" });
   const [ana, phone, guest] = [await arrive("Ana"), await arrive(), await arrive("Gus")];
@@ -149,6 +153,8 @@ async function withAudiences(): Promise<void> {
   await ana.openChannel();
   await postPoll(ana, "Which day?", ["Friday", "Sunday"]);
   await ana.message("Which day?").getByRole("button", { name: "Sunday" }).click();
+  await ana.openSettings("Profile");
+  await addPicture(ana, "photo");
   await linkInto(ana, phone);
   await phone.openChannel();
   await expect(phone.message("Which day?")).toBeVisible();
@@ -167,7 +173,9 @@ async function withAudiences(): Promise<void> {
   const link = await createEditLink(ana);
   await guest.join(link);
   await expect(guest.editor).toContainText("Monday");
+  await expect(guest.editor).toHaveAttribute("contenteditable", "true");
   await guest.type(", Gus on Friday");
+  await expect(guest.editor).toContainText("Gus on Friday");
   await expect(ana.editor).toContainText("Gus on Friday");
   writeFileSync(join(target, "guest-link.txt"), `${link}\n`);
 
@@ -188,6 +196,34 @@ async function withAudiences(): Promise<void> {
   await Promise.all([ana, phone, guest].map(({ page }) => page.close()));
   await relay.stop();
   await save("audiences-sqlite", readFiles(join(scratch, "audiences")));
+}
+
+/** Connected documents. The page's last two edits are only in its database and its `localStorage`. */
+async function withDocuments(): Promise<void> {
+  const { startSdkSite } = (await import(
+    join(checkout, "test/browser/harness/sdk-site.ts")
+  )) as typeof Site;
+  const site = await startSdkSite();
+  const relay = await startRelay({ SKEIN_DATA: "documents", SKEIN_APP_ORIGINS: site.origin });
+  const context = await browser.newContext();
+  await makeKeysExtractable(context);
+  const page = await openPlan(context, site.origin, origin);
+  await appendToPlan(page, "Hall", "sent");
+  const link = await page.evaluate<string>("space.invite()");
+  await runProgram(checkout, [join(scratch, "program"), "kitchen", link]);
+  await expect.poll(() => readPlan(page)).toBe("Hall kitchen");
+  await relay.stop();
+
+  await appendToPlan(page, " unsent", "saved");
+  await page.evaluate("provider.disconnect()");
+  await appendToPlan(page, " unsaved");
+  await page.goto("about:blank");
+  const data = await saveBrowserData(context, site.origin);
+  site.close();
+  expect(data).toContain("/unsaved/");
+  await save("documents-page", { "browser.json": Buffer.from(data) });
+  await save("documents-program", readFiles(join(scratch, "program")));
+  await save("documents-sqlite", readFiles(join(scratch, "documents")));
 }
 
 /** The order to prune is not due yet, so the store has both the snapshot and the entries. */

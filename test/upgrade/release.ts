@@ -3,12 +3,32 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { UserCommand } from "../support/command.ts";
 
+export const releaseCommits = {
+  "0.1.0": "c4390acb",
+  "0.2.0": "cf74387b",
+  "0.3.0": "960c3210",
+  "0.4.0": "5fdb4257",
+} as const;
+
 /** Returns the folder, which is reused by later runs. Not safe to call concurrently. */
 export async function buildRelease(repository: string, commit: string): Promise<string> {
   const folder = join(repository, "build/releases", commit);
   const stamp = join(folder, ".built");
   if (existsSync(stamp)) return folder;
 
+  await extractRelease(repository, commit, folder);
+  await new UserCommand(folder, ["npm", "run", "build"]).output();
+  writeFileSync(stamp, "");
+  return folder;
+}
+
+/** Replaces `folder` with the commit's files, or with those below `paths`. */
+export async function extractRelease(
+  repository: string,
+  commit: string,
+  folder: string,
+  paths: readonly string[] = [],
+): Promise<void> {
   const lookup = new UserCommand(repository, ["git", "cat-file", "-e", `${commit}^{commit}`]);
   if ((await lookup.closed) !== 0) {
     throw new Error(
@@ -19,10 +39,13 @@ export async function buildRelease(repository: string, commit: string): Promise<
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
   const archive = join(folder, "source.tar");
-  await new UserCommand(repository, ["git", "archive", `--output=${archive}`, commit]).output();
+  await new UserCommand(repository, [
+    "git",
+    "archive",
+    `--output=${archive}`,
+    commit,
+    ...paths,
+  ]).output();
   await new UserCommand(folder, ["tar", "-xf", archive]).output();
   rmSync(archive);
-  await new UserCommand(folder, ["npm", "run", "build"]).output();
-  writeFileSync(stamp, "");
-  return folder;
 }
