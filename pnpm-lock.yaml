@@ -16,7 +16,7 @@ importers:
         specifier: ^1.0.6
         version: 1.0.7(yjs@13.6.33)
       yjs:
-        specifier: ^13.6.20
+        specifier: ^13.6.23
         version: 13.6.33
     devDependencies:
       '@automerge/automerge':

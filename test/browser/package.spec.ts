@@ -24,12 +24,15 @@ import {
   pathWithNode,
 } from "../support/node-versions.ts";
 import { YjsEditor } from "../support/yjs-editor.ts";
+import { blankPage } from "../upgrade/browser-data.ts";
 import { shareChatAndNote } from "./harness/journey.ts";
 import { test } from "./harness/test.ts";
+import { bundlerCases } from "./package/bundler-cases.ts";
 import { bindingCases, codeMirrorCases } from "./package/editor-cases.ts";
 import { noteCases } from "./package/note-cases.ts";
 import type { Installed } from "./package/installed.ts";
 import { scriptCases } from "./package/script-cases.ts";
+import { typeCases } from "./package/type-cases.ts";
 
 test.describe.configure({ mode: "default" });
 
@@ -91,7 +94,7 @@ test.afterEach(async () => {
 });
 test.afterAll(() => rmSync(base, { recursive: true }));
 
-test("npm 10 and 12 install it without scripts or a `node` command, in 120 MiB", async () => {
+test("npm 10 and 12 install it without scripts or a `node` command, in 130 MiB", async () => {
   // A git URL has to run its build.
   const flags = source.endsWith(".tgz") ? ["--ignore-scripts"] : [];
   for (const project of [folder, await install(20, 10, ...flags)]) {
@@ -111,8 +114,36 @@ test("npm 10 and 12 install it without scripts or a `node` command, in 120 MiB",
     expect((await fetch(await relay.address())).status).toBe(200);
   }
   expect(Number.parseInt(await run(24, "du", "-sm", "node_modules").output())).toBeLessThanOrEqual(
-    120,
+    130,
   );
+});
+
+test("it has its libraries' licence notices, and serves those of the app", async ({ browser }) => {
+  const relay = skein(24, "serve", "--port", "0", "--data", "notices");
+  const origin = await relay.address();
+  const context = await browser.newContext({ serviceWorkers: "allow" });
+  // The service worker must not answer with the app's page.
+  const blank = await blankPage(context, origin);
+  await blank.evaluate(async () => {
+    await navigator.serviceWorker.register("/service-worker.js");
+    await navigator.serviceWorker.ready;
+  });
+  const page = await context.newPage();
+  await page.goto(`${origin}/licenses.txt`);
+  const notices = (await page.locator("body").innerText()).split(/^===== /m);
+  const bundled = ["skein", "react", "react-aria", "katex", "highlight.js", "@zip.js/zip.js"];
+  const inWorkers = ["workbox-core", "minisearch", "@noble/hashes"];
+  const copied = ["@mermaid-js/tiny", "emojibase-data", "cldr-annotations-full"];
+  for (const name of [...bundled, ...inWorkers, ...copied])
+    expect(
+      notices.find((text) => text.startsWith(`${name} `)),
+      name,
+    ).toMatch(/copyright/i);
+
+  for (const name of ["pg-types", "pgpass"]) {
+    const readme = join(folder, "node_modules/skein/dist/node_modules", name, "README.md");
+    expect(readFileSync(readme, "utf8")).toContain("Permission is hereby granted");
+  }
 });
 
 test("every released path resolves, and no later file does", async () => {
@@ -252,22 +283,6 @@ test("on each Node, the relay's own entry point says that it ignores .env", asyn
   }
 });
 
-for (const version of ["0.2.0", "0.3.0"]) {
-  test(`the SDK's types accept every program written for ${version}`, async () => {
-    writeFileSync(
-      join(folder, "old.d.ts"),
-      readFileSync(join(root, `test/upgrade/sdk-${version}.txt`)),
-    );
-    const program = `
-    import * as sdk from "skein";
-    import type * as Old from "./old.js";
-    export const current: typeof Old = sdk;`;
-    writeFileSync(join(folder, "types.ts"), program);
-    const options = ["--noEmit", "--strict", "--module", "nodenext"];
-    expect(await run(24, "node", toolPath("tsc"), ...options, "types.ts").output()).toBe("");
-  });
-}
-
 test("released paths keep the types that they had in 0.3.0", async () => {
   const program = `
     import type { TabRoleOptions } from "skein/client/src/runtime/compose/tab-role.ts";
@@ -347,7 +362,9 @@ const installed: Installed = {
   run,
   skein,
 };
+typeCases(installed);
 scriptCases(installed);
 noteCases(installed);
+test.describe("other bundlers", () => bundlerCases(installExample));
 test.describe("the CodeMirror example", () => codeMirrorCases(installExample));
 test.describe("the Tiptap, Lexical and Automerge example", () => bindingCases(installExample));

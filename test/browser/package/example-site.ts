@@ -45,6 +45,11 @@ export class ExampleSite implements AsyncDisposable {
 
   /** Opens the page on a new device. */
   async visit(browser: Browser, name: string, url = this.origin): Promise<Page> {
+    return this.openTab(await this.newDevice(browser, name), url);
+  }
+
+  /** Its pages answer prompts with `name`. */
+  async newDevice(browser: Browser, name: string): Promise<BrowserContext> {
     const context = await browser.newContext();
     context.on("dialog", (dialog) => void dialog.accept(name));
     context.on("weberror", (error) =>
@@ -60,7 +65,7 @@ export class ExampleSite implements AsyncDisposable {
         this.problems.push(`${name}: ${message.text()}`);
     });
     await context.addInitScript(recordConnections);
-    return this.openTab(context, url);
+    return context;
   }
 
   async openTab(context: BrowserContext, url = this.origin): Promise<Page> {
