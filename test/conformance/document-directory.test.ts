@@ -73,7 +73,7 @@ describe("the list", () => {
 describe("a deletion", () => {
   it("ends open and paused providers, whose documents keep their content", async () => {
     const { ana, ben } = await pages.pair();
-    const [a, b, onDeleted] = [ana.edit(), ben.edit(), vi.fn()];
+    const [a, b, onDeleted] = [ana.edit(), ben.edit(), vi.fn<() => void>()];
     a.provider.on("deleted", onDeleted);
     a.text.insert(0, "Hall");
     await settle();

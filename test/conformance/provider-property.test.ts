@@ -58,10 +58,11 @@ async function run(pages: DocumentPages, steps: readonly (readonly [Action, numb
     a = ana.edit("plan", newDocument());
   };
   /** The page crashes first, so that it cannot make its claim true afterwards. */
-  const compare = async (isCaughtUp = false) => {
+  const compare = async () => {
+    // Updates with missing dependencies are not part of the content yet.
     const { pendingStructs, pendingDs } = a.doc.store;
     Object.assign(a.doc.store, { pendingStructs: null, pendingDs: null });
-    const [claimed, content] = [Y.encodeStateAsUpdate(a.doc), contentOf(a.doc)];
+    const claimed = Y.encodeStateAsUpdate(a.doc);
     Object.assign(a.doc.store, { pendingStructs, pendingDs });
     expect(a.errors).toEqual([]);
     ana.crash();
@@ -70,11 +71,11 @@ async function run(pages: DocumentPages, steps: readonly (readonly [Action, numb
     await provider.whenSynced;
     newcomer.crash();
     const received = contentOf(doc);
-    if (isCaughtUp) expect(received).toEqual(content);
     // The relay can also have edits that Ana's page had not applied.
     Y.applyUpdate(doc, claimed);
     expect(received).toEqual(contentOf(doc));
     await reopen(() => {});
+    return received;
   };
   const perform: Record<Action, (number: number) => unknown> = {
     edit(number) {
@@ -122,7 +123,8 @@ async function run(pages: DocumentPages, steps: readonly (readonly [Action, numb
   await a.provider.waitFor("sent");
   await sleep(2_000);
   await a.provider.waitFor("sent");
-  await compare(true);
+  const content = contentOf(a.doc);
+  expect(await compare()).toEqual(content);
 }
 
 const weights = {
