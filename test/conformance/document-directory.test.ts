@@ -101,7 +101,10 @@ describe("a deletion", () => {
     const b = offline.edit();
     b.text.insert(0, "saved");
     await b.provider.waitFor("saved");
-    b.text.insert(0, "backed up");
+    // Another Yjs client, so that this edit depends on nothing that is deleted.
+    const other = new Y.Doc();
+    other.getText().insert(0, "backed up");
+    Y.applyUpdate(b.doc, Y.encodeStateAsUpdate(other));
     offline.navigateAway();
     await ana.space.deleteDocument("plan");
     ana.edit().text.insert(0, "Attic");

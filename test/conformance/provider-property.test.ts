@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Whenever a provider says `sent`, a new member gets the document's content from the relay. */
 import { setTimeout as sleep } from "node:timers/promises";
 import fc from "fast-check";
