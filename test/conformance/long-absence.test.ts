@@ -193,3 +193,15 @@ it.each([
     await expectReturn(ben, ana);
   },
 );
+
+it("readmits a member through a new invite while nobody is online", async () => {
+  const { ana, ben } = await benGoesAway();
+  await rotate(ana.space, 24);
+  const link = await inviteFrom(ana.space);
+  await untilIdle(ana.browser);
+  ana.tab.close();
+  await ben.tab.app.setOffline(false);
+  await expect.poll(() => ben.space.sync.get().network.kind, patiently).toBe("refused");
+  await untilAt(await joined(ben.tab, link), relay);
+  await expectReturn(ben, await another(ana));
+});
