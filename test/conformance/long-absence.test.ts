@@ -5,7 +5,7 @@
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { pillState } from "@skein/client/features/sync/pill-words.ts";
-import { withKeysAhead } from "@skein/client/runtime/core/key-record.ts";
+import { withKeysAhead, withKeysOfRelay } from "@skein/client/runtime/core/key-record.ts";
 import { changeMember, handBack } from "@skein/client/runtime/keys/key-change.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
@@ -23,6 +23,7 @@ import {
   type Talker,
   talking,
   textsIn,
+  untilMembers,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 import { recoverAt, restart, untilAt, untilHas, untilSays, wipe } from "../support/hosting.ts";
@@ -204,4 +205,32 @@ it("readmits a member through a new invite while nobody is online", async () => 
   await expect.poll(() => ben.space.sync.get().network.kind, patiently).toBe("refused");
   await untilAt(await joined(ben.tab, link), relay);
   await expectReturn(ben, await another(ana));
+});
+
+it("reads what a device wrote between getting the newest keys and reading their rotations", async () => {
+  const { ana, ben } = await benGoesAway();
+  const eves = await joined((await arrive(world, "Eve")).tab, await inviteFrom(ana.space));
+  await ben.tab.app.setOffline(false);
+  await untilMembers(ana.space, 3);
+  await ana.space.removeMember(eves.core.me);
+  await untilIdle(ana.browser, ben.browser);
+  await ben.tab.app.setOffline(true);
+  await rotate(ana.space, 13);
+  const { certificates, seeds, contentKeys } = ana.space.core.record.get();
+  ana.tab.close();
+  const newest = {
+    certificates: certificates.slice(1),
+    seeds: seedsForRole(seeds, "editor"),
+    contentKeys,
+  };
+  await ben.space.core.changeRecord((record) => withKeysOfRelay(record, 0, newest));
+  await untilIdle(ben.browser);
+  // Ben combines the newest key with the last one that he knows to exclude Eve.
+  expect(contentKeys).not.toContainEqual(ben.space.core.record.get().contentKeys.at(-1));
+  await ben.channel.post("Back");
+  await ben.tab.app.setOffline(false);
+  await untilAt(ben.space, relay);
+  await untilIdle(ben.browser);
+  ben.tab.close();
+  await untilSays((await another(ana)).space, ["Unsent", "Back"]);
 });

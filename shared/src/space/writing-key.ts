@@ -319,6 +319,24 @@ export function allJoinedKeys(
   return combinations(suite, [...distinct.values()].slice(-combinedMax), () => true);
 }
 
+/**
+ * Twelve keys, each combined with each earlier one. A device writes with such a pair while it
+ * has a relay's keys but is still reading the log, however far behind it is.
+ * @param round selects the twelve: first the newest, then those before, in a cycle.
+ */
+export function pairedKeys(
+  suite: VerifyingSuite,
+  epochs: readonly Epoch[],
+  contentKeys: readonly Uint8Array[],
+  round: number,
+): readonly Uint8Array[] {
+  const keys = [...new Set(withKeys(suite, epochs, contentKeys).map(({ key }) => key))].reverse();
+  const from = (round % Math.ceil(keys.length / combinedMax)) * combinedMax;
+  return keys
+    .slice(from, from + combinedMax)
+    .flatMap((newer, at) => keys.slice(from + at + 1).map((older) => join(suite, [newer, older])));
+}
+
 function combinations(
   suite: VerifyingSuite,
   parts: readonly EpochKey[],

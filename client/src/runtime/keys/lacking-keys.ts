@@ -15,7 +15,12 @@ import type { KeyContent, LackOfKeys } from "@skein/shared/gossip/whisper-conten
 import { bytesOfId, type EpochId, type MemberId, type ReplicaId } from "@skein/shared/id/id.ts";
 import type { Epoch, Epochs } from "@skein/shared/space/epochs.ts";
 import { contentKeyOf, openGrants } from "@skein/shared/space/rotation.ts";
-import { allJoinedKeys, isVouchedFor, joinedKeys } from "@skein/shared/space/writing-key.ts";
+import {
+  allJoinedKeys,
+  isVouchedFor,
+  joinedKeys,
+  pairedKeys,
+} from "@skein/shared/space/writing-key.ts";
 import { hashOf, withKeysToRead } from "../core/key-record.ts";
 import { keysAside } from "../core/keys-aside.ts";
 import type { EngineCore } from "../core/engine-core.ts";
@@ -186,8 +191,10 @@ export class LackingKeys {
    */
   #derivable(epochs: Epochs): readonly Uint8Array[] {
     const { device, record } = this.#options.core;
-    const joined = allJoinedKeys(device.suite, epochs.all, record.get().contentKeys);
-    return [...this.#all(epochs), ...joined];
+    const { contentKeys } = record.get();
+    const joined = allJoinedKeys(device.suite, epochs.all, contentKeys);
+    const paired = pairedKeys(device.suite, epochs.all, contentKeys, this.#attempts - 1);
+    return [...this.#all(epochs), ...joined, ...paired];
   }
 
   /** The keys that this device has, and those derived from them. */
