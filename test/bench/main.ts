@@ -31,6 +31,7 @@ import { snapshotBench } from "./snapshot.ts";
 import { syncBench } from "./sync.ts";
 import { tableBench } from "./table.ts";
 import { tasksBench } from "./tasks.ts";
+import { turnoverBench } from "./turnover.ts";
 import { typingBench } from "./typing.ts";
 import { yjsBench } from "./yjs.ts";
 import { teamBench } from "./team.ts";
@@ -56,6 +57,7 @@ const benches: readonly Bench[] = [
     newcomerBench,
     roomfulBench,
     teamBench,
+    turnoverBench,
     crdtBench,
     gossipBench,
     meshBench,
