@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
+import { toHex } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
 import { compareStamps, type RawOperation, type Stamp } from "../crdt/crdt.ts";
 import { nobleSuite } from "../crypto/noble-suite.ts";
@@ -132,4 +133,10 @@ it("keeps a checkpoint whose bridges a later one lacks", async () => {
     await checkpoint(later.at(-1) ?? founding),
   ]);
   expect(await retiredIn(...(await retireGrants(suite, early)), epoch(numbered(1)))).toContain(1);
+});
+
+it("keeps the stored bytes of a checkpoint and of the operations that it retires", async () => {
+  const retired = await retireGrants(suite, logOf([...epochs, signed]));
+  const lines = retired.map(({ payload }) => `${toHex(payload)}\n`).join("");
+  await expect(lines).toMatchFileSnapshot("./key-checkpoint.test.txt");
 });
