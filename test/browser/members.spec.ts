@@ -54,13 +54,14 @@ test("who joins by a link to read along finds no place to write, forges nothing,
   await ben.tab.page.close();
   const { page } = ana.tab;
   const letIn = page.getByRole("button", { name: "Restore access for Ben" });
-  const removeAndSay = async (text: string, hasOpenLink: boolean) => {
+  const removeAndSay = async (text: string, keepsLinks: boolean) => {
     await page.getByRole("button", { name: "Options for Ben" }).click();
     await page.getByRole("menuitem", { name: "Remove from the space" }).click();
     const dialog = page.getByRole("dialog", { name: "Remove Ben" });
     await expect(dialog).toBeVisible();
+    if (keepsLinks) await dialog.getByText("End all open links").click();
     await expect(dialog.getByText("Any invite link that still works")).toHaveCount(
-      hasOpenLink ? 1 : 0,
+      keepsLinks ? 1 : 0,
     );
     await page.getByRole("button", { name: "Remove", exact: true }).click();
     await expect(letIn).toBeVisible();

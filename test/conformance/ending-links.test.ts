@@ -19,6 +19,8 @@ import {
 } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 import { untilIdle } from "../support/idle.ts";
+import { append, sharingOf, untilReads, written } from "../support/note-places.ts";
+import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
 
 let world: AppWorld;
 beforeEach(() => {
@@ -77,6 +79,7 @@ it("deletes the links that an offline remover missed before the relay gets new k
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   ana.browser.online.set(false);
   await remove(ana, cleo);
+  await expect.poll(() => ana.space.invites.get(), eventually).toMatchObject([{ isEnding: true }]);
   const link = await inviteFrom(ben.space);
   const { url } = (await ben.space.createInvite(approval)) as InviteLink;
   await joined((await arrive(world, "Dan")).tab, link);
@@ -146,4 +149,62 @@ it("recognizes an earlier version's approval link only by its creator's request 
   await idle(ana, ben);
   await remove(ana, ben);
   expect(await served(...links)).toEqual([true, false]);
+});
+
+async function publish({ space }: Person, title: string): Promise<void> {
+  await space.publishing.publish(await space.createNote(title), undefined);
+}
+const publishedOn = ({ space }: Person) =>
+  space.notes.get().flatMap(({ title, published }) => (published ? title : []));
+
+it("stops publishing notes, also unsynced ones, but not those published afterwards", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  await publish(ben, "Known");
+  await idle(ana, ben);
+  ana.browser.online.set(false);
+  await publish(ben, "At the relay");
+  await idle(ben);
+  ben.browser.online.set(false);
+  await publish(ben, "Unsent");
+  expect(publishedOn(ana)).toEqual(["Known"]);
+  await remove(ana, cleo);
+  await expect.poll(() => publishedOn(ana), eventually).toEqual([]);
+  await publish(ana, "Later");
+  ana.browser.online.set(true);
+  await vi.waitUntil(() => ana.space.core.record.get().endingsUnpublished, eventually);
+  expect([ana.space.notes.get().length, publishedOn(ana)]).toEqual([3, ["Later"]]);
+  ben.browser.online.set(true);
+  await expect.poll(() => publishedOn(ben), eventually).toEqual(["Later"]);
+  expect(ben.space.publishing.carriers.get().size).toBe(0);
+});
+
+it("ends a guest link for new guests only, and lets its host replace it", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  const plan = await written(ben, ben.space, "Plan", "Dig");
+  const sharing = await sharingOf(ben, plan);
+  const link = await sharing.createLink("reader");
+  const device = await arrive(world, "Gus");
+  const gus = { ...device, space: await joined(device.tab, link) };
+  await idle(ana, ben, gus);
+  await remove(ana, cleo);
+  await untilNewKeys(gus.space, 2);
+  await idle(ana, ben, gus);
+  const later = [
+    await sharing.renewLink(sharing.links.get()[0]!),
+    await sharing.createLink("reader"),
+  ];
+  await append(ben, plan, "Sow");
+  await untilReads(gus, { space: gus.space.tag, note: guestNoteId(gus.space.tag) }, "Dig", "Sow");
+  await idle(ana, ben, gus);
+  expect(await served(link, ...later)).toEqual([false, true, true]);
+});
+
+it("shows the space's new name in existing links", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const link = await inviteFrom(ben.space);
+  await ana.space.rename("River rowers");
+  const { tab } = await arrive(world, "Cleo");
+  await expect
+    .poll(() => tab.app.readInvite(link), { interval: 500, timeout: 5_000 })
+    .toMatchObject({ space: "River rowers" });
 });

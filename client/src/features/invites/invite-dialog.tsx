@@ -7,7 +7,7 @@ import { Copy, Share2 } from "lucide-react";
 import { mayInvite } from "@skein/shared/space/membership.ts";
 import { t } from "../../language/t.ts";
 import type { InviteRow } from "../../runtime/api/invites.ts";
-import type { Role } from "../../runtime/api/members.ts";
+import type { InviteOrigin, Role } from "../../runtime/api/members.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { copyShown } from "../../ui/clipboard.ts";
@@ -15,9 +15,15 @@ import { Choice, TextField } from "../../ui/field.tsx";
 import { showNotice } from "../../ui/notices.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Dialog } from "../../ui/dialog.tsx";
-import { formatInviteExpiry } from "../../ui/time-words.ts";
+import { formatDateTime, formatInviteExpiry } from "../../ui/time-words.ts";
 import { InvitePolicy } from "./invite-policy.tsx";
-import { inviteState, inviteSummary, inviteUses, reusableInvite } from "./invite-words.ts";
+import {
+  inviteState,
+  inviteSummary,
+  inviteUses,
+  isEnding,
+  reusableInvite,
+} from "./invite-words.ts";
 import { QrCode } from "../../ui/qr-code.tsx";
 import { roleWords } from "../common/role-words.ts";
 import { FormError } from "../../ui/form.tsx";
@@ -75,6 +81,14 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
       .then((relay) => relay.missingInvites())
       .then(setMissing, () => {});
   }, [space, nowMs]);
+  const [origins, setOrigins] = useState<ReadonlyMap<string, InviteOrigin>>();
+  useEffect(() => {
+    if (showsOptions)
+      space.memberHistory().then(
+        (history) => setOrigins(history.invites),
+        () => {},
+      );
+  }, [space, showsOptions, invites]);
 
   const fail = (detail: string): void => {
     setProblem(failureText(detail));
@@ -159,6 +173,7 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
                     <InviteLine
                       key={invite.id}
                       invite={invite}
+                      origin={origins?.get(invite.id)}
                       isMissing={missing.includes(invite.id)}
                       nowMs={nowMs}
                       onShow={show}
@@ -237,12 +252,13 @@ function LinkCard({ url, name, summary, onOptions }: LinkCardProps) {
 
 interface InviteLineProps {
   readonly invite: InviteRow;
+  readonly origin: InviteOrigin | undefined;
   readonly isMissing: boolean;
   readonly nowMs: number;
   readonly onShow: (id: string) => void;
 }
 
-function InviteLine({ invite, isMissing, nowMs, onShow }: InviteLineProps) {
+function InviteLine({ invite, origin, isMissing, nowMs, onShow }: InviteLineProps) {
   const space = useSpace();
   const [busy, setBusy] = useState(false);
   const { primary, managesOwners } = useObservable(space.ownership);
@@ -254,7 +270,9 @@ function InviteLine({ invite, isMissing, nowMs, onShow }: InviteLineProps) {
     : formatInviteExpiry(invite.expiresMs, nowMs);
   const stateText = {
     open: validity,
-    revoked: t("revoked", { context: "invite" }),
+    revoked: isEnding(invite, nowMs)
+      ? t("works until this device has synced")
+      : t("revoked", { context: "invite" }),
     expired: t("expired"),
     "used up": t("used up", { context: "invite" }),
   }[state];
@@ -264,6 +282,12 @@ function InviteLine({ invite, isMissing, nowMs, onShow }: InviteLineProps) {
         <span>
           {roleWords(invite.role)}, {invite.asks ? t("needs approval") : inviteUses(invite)}
         </span>
+        {origin && (
+          <span className="text-aside">
+            {t("Created by {name}", { name: origin.creator })}
+            {origin.createdMs !== undefined && ` · ${formatDateTime(origin.createdMs, nowMs)}`}
+          </span>
+        )}
         <span className="text-aside">
           {stateText}
           {invite.usesAllowed !== undefined &&

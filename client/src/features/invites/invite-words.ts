@@ -14,6 +14,10 @@ export function inviteState(
   return usesAllowed !== undefined && usesMade >= usesAllowed ? "used up" : "open";
 }
 
+/** Whether a link that a removal has ended may still work, because the relay does not know yet. */
+export const isEnding = (invite: InviteRow, nowMs: number): boolean =>
+  invite.isEnding === true && inviteState({ ...invite, revoked: false }, nowMs) === "open";
+
 /** The invites that may be offered for copying. */
 export const openInvites = (invites: readonly InviteRow[], nowMs: number): InviteRow[] =>
   invites.filter((invite) => inviteState(invite, nowMs) === "open");

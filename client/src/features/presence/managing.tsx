@@ -5,7 +5,8 @@ import type { MemberId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { MemberRow, Role } from "../../runtime/api/members.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
-import { inviteState } from "../invites/invite-words.ts";
+import { isEnding } from "../invites/invite-words.ts";
+import { EndLinksOption } from "./end-links-option.tsx";
 import { rich } from "../../ui/rich.tsx";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
@@ -13,7 +14,7 @@ import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";
 import { Disclosure } from "../../ui/disclosure.tsx";
 import type { MenuEntry } from "../../ui/menu.tsx";
 import { showNotice } from "../../ui/notices.tsx";
-import { useNow, useObservable } from "../../ui/observable.ts";
+import { useObservable } from "../../ui/observable.ts";
 import { Switch } from "../../ui/field.tsx";
 import { requireModeration } from "../../runtime/api/moderation.ts";
 import "./members-panel.css";
@@ -134,18 +135,28 @@ export function RemoveMemberDialog({
   const [name] = useState(() => space.members.get().find(({ id }) => id === member)?.name ?? "");
   const { reversible } = useObservable(space.ownership);
   const where = conversation === undefined ? spaceName : conversation.name;
-  const nowMs = useNow(60_000);
-  const hasOpenLinks = useObservable(space.invites).some(
-    (invite) => !invite.asks && inviteState(invite, nowMs) === "open",
-  );
+  const { show } = useAppNavigation();
+  const [endInvites, setEndInvites] = useState(true);
   const [deletes, setDeletes] = useState(false);
   const isLoading = useObservable(space.sync).coming > 0;
   const remove = async (): Promise<void> => {
     // On a retry, the member may already be removed, with only the messages left to delete.
     if (!space.removedMembers.get().some(({ id }) => id === member))
-      await space.removeMember(member);
+      await space.removeMember(member, { endInvites });
     if (deletes) await (await requireModeration(space)).deleteMessagesOf(member);
-    showNotice(t("{name} was removed.", { name }));
+    const removed = t("{name} was removed.", { name });
+    if (!endInvites || conversation !== undefined) return showNotice(removed);
+    const isPending =
+      space.sync.get().network.kind !== "connected" ||
+      space.invites.get().some((invite) => isEnding(invite, Date.now()));
+    if (isPending)
+      return showNotice(
+        `${removed} ${t("The links keep working until this device has synced with the relay.")}`,
+      );
+    showNotice(`${removed} ${t("Open invite links have ended.")}`, {
+      label: t("Create a new link"),
+      run: () => show({ kind: "invite" }),
+    });
   };
   return (
     <ConfirmDialog
@@ -164,13 +175,7 @@ export function RemoveMemberDialog({
               name: <bdi>{name}</bdi>,
             })}
       </p>
-      {hasOpenLinks && (
-        <p className="panel-quiet">
-          {t(
-            "Any invite link that still works would let them read again. Revoke those that they may know under Invite, Options.",
-          )}
-        </p>
-      )}
+      <EndLinksOption isOn={endInvites} onChange={setEndInvites} />
       {reversible.includes(member) && (
         <p className="panel-quiet">
           {conversation === undefined

@@ -36,6 +36,8 @@ export function ProblemsBar({
   readonly open?: Space;
 }) {
   const waiting = useObservable(useSpace().waitingForFirst);
+  const isRemoved = useObservable(useSpace().isRemoved);
+  const isRefused = useShown(useSpace().sync, (sync) => sync.network.kind === "refused");
   const logsUsed = useShown(useSpace().sync, (sync) => sync.logsUsed);
   const hasRevoked = useMaybeObservable(open?.hasRevokedDevices) === true;
   return (
@@ -44,7 +46,7 @@ export function ProblemsBar({
       <ElsewhereLine />
       <Meanwhile>{open && hasRevoked && <RevocationLine space={open} />}</Meanwhile>
       {isTalking && <NewDevicesLine />}
-      {waiting && (
+      {waiting && !isRemoved && !isRefused && (
         <p className="trouble trouble-calm">
           <Shape of="clock" />
           <span className="trouble-words">

@@ -84,6 +84,8 @@ export interface InviteRow {
   readonly usesAllowed: number | undefined;
   readonly usesMade: number;
   readonly revoked: boolean;
+  /** A removal has ended the invite, but the relay may serve it until this device has synced. */
+  readonly isEnding?: boolean | undefined;
   /** Set if a member was removed after the invite was created. It cannot readmit them. */
   readonly predatesRemoval?: boolean;
   readonly asks: boolean;

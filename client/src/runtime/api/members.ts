@@ -29,6 +29,14 @@ export interface MemberHistory {
   readonly events: readonly MemberEvent[];
   /** Current members, then former ones, each in joining order. */
   readonly people: readonly MemberTrace[];
+  /** By the invite's id. */
+  readonly invites?: ReadonlyMap<string, InviteOrigin>;
+}
+
+export interface InviteOrigin {
+  readonly creator: string;
+  /** By the creator's clock. Undefined if unknown. */
+  readonly createdMs: number | undefined;
 }
 
 /** `name` is the affected member, and `by` the member who acted. */

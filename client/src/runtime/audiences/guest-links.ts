@@ -22,9 +22,11 @@ import {
 import {
   type LinkRecord,
   readCloser,
+  readEndings,
   readRecords,
   recordClosed,
   recordCloser,
+  recordEndings,
   recordHostLeaving,
   recordLink,
   untilReadable,
@@ -32,6 +34,7 @@ import {
 } from "./records.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { schedulerOf } from "../core/engine-device.ts";
+import { readerEndings } from "../core/reader-endings.ts";
 
 const connectMsMax = 20_000;
 const closeMsMax = 20_000;
@@ -73,6 +76,7 @@ export async function createGuestLink(
     if (space === undefined) throw new Error(`The space ${tag} is not open on this device.`);
     await space.catalog.createNotes([{ id: guestNoteId(tag), title: row.title }]);
     await (await import("./guest-copy.ts")).syncGuestCopy(source, space, role);
+    await endExposedInvites(source.space, space);
     await recordLink(core, tag, { note: source.note, role });
     return await inviteGuests(space, role);
   } catch (error) {
@@ -97,7 +101,33 @@ export async function renewGuestLink(
   const guests = held.space(space);
   if (guests === undefined || !hostsGuests(guests.core))
     throw new SharingRefused(t("Only the member who created a link can replace it."));
+  await endExposedInvites(source.space, guests);
   return inviteGuests(guests, role);
+}
+
+/** Ends the invites from before a removal that ends links. Guests who have joined stay. */
+export async function endExposedInvites(source: NoteSpace, guests: NoteSpace): Promise<void> {
+  const { core } = guests;
+  const count = readerEndings(source.core).length;
+  if (count === 0) return;
+  // Without the lock, a second run could revoke the replacement that follows the first.
+  await core.device.platform.locks.request(`${core.device.name}/endings/${core.tag}`, async () => {
+    if ((await readEndings(core)) >= count) return;
+    // Someone can have fetched the keys without joining.
+    if (await revokeInvites(guests)) await changeMember(core, undefined, true);
+    await recordEndings(core, count);
+  });
+}
+
+/** Returns false if none was left. */
+async function revokeInvites(space: NoteSpace): Promise<boolean> {
+  const { core } = space;
+  const invites = core.membership.get().invites.filter(({ revoked }) => !revoked);
+  for (const { invite: id } of invites) {
+    if ((await space.revokeInvite(id)).kind === "failed")
+      await core.appendMembership({ kind: "revoke", publicKey: fromHex(id) });
+  }
+  return invites.length > 0;
 }
 
 function checkShareable(parent: NoteSpace, { space, note }: NoteRef): CatalogNote {
@@ -196,17 +226,13 @@ async function acceptLastEntries({ core }: NoteSpace, isOverdue: boolean): Promi
  */
 export async function dismissGuests(space: NoteSpace): Promise<boolean> {
   const { core } = space;
-  const invites = core.membership.get().invites.filter(({ revoked }) => !revoked);
-  for (const { invite: id } of invites) {
-    if ((await space.revokeInvite(id)).kind === "failed")
-      await core.appendMembership({ kind: "revoke", publicKey: fromHex(id) });
-  }
+  const hadInvites = await revokeInvites(space);
   const [last, ...others] = space.members.get().filter(({ isMe }) => !isMe);
   for (const { id } of others) await core.appendMembership({ kind: "remove", member: id, cut: [] });
   await untilReadable(core);
   // Someone can have fetched the keys without joining.
   const hasRotated =
-    (last !== undefined || invites.length > 0) &&
+    (last !== undefined || hadInvites) &&
     (await changeMember(core, last && { kind: "remove", member: last.id, cut: [] }, true));
   await untilReadable(core);
   return hasRotated;

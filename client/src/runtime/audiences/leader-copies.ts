@@ -10,7 +10,7 @@ import { schedulerOf } from "../core/engine-device.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { startCopyJob } from "./copy-job.ts";
-import { closeLink, dismissGuests } from "./guest-links.ts";
+import { closeLink, dismissGuests, endExposedInvites } from "./guest-links.ts";
 import { forwardLateEdits } from "./late-edits.ts";
 import {
   findOriginal,
@@ -203,6 +203,7 @@ export class LeaderCopies {
               ).subscribe(onChange),
             ]
           : [
+              ...[space, parent].map(({ core }) => core.membership.subscribe(onChange)),
               watchDocument(space.core, grant.note, onChange),
               watchDocument(target.core, guestNoteId(target.tag), onChange),
               listingOf({ space, note: grant.note }).subscribe(onChange),
@@ -212,6 +213,7 @@ export class LeaderCopies {
         if (target.core.record.get().left !== undefined || !target.core.mayWrite) return true;
         if (grant === undefined || !space.core.mayWrite)
           return closeLink(this.#held, space, target);
+        await endExposedInvites(space, target);
         await space.catalog.catchUp();
         const tree = space.tree.get();
         const nowMs = space.core.device.env.clock.now();

@@ -137,6 +137,26 @@ export async function readCloser(
 export const recordCloser = (core: SpaceCore): Promise<void> =>
   write(core, "closer", String(core.device.env.clock.now()));
 
+/**
+ * How many link-ending removals the user knew of when they last invited guests, or ended the
+ * invites. It is the setting `endings` in the guests' space.
+ */
+export async function readEndings(core: SpaceCore): Promise<number> {
+  await core.ready;
+  const operations = await core.device.models.operations(core.tag, core.documents.settings);
+  const counts = operations.map((operation) => {
+    const setting = understandSetting(operation);
+    const isOwn = core.memberOf(operation.id.replica) === core.me;
+    return isOwn && setting.kind === "known" && setting.op.key === "endings"
+      ? Number(new TextDecoder().decode(setting.op.value))
+      : 0;
+  });
+  return counts.reduce((a, b) => Math.max(a, b), 0);
+}
+
+export const recordEndings = (core: SpaceCore, count: number): Promise<void> =>
+  write(core, "endings", String(count));
+
 async function write(core: SpaceCore, key: string, text: string): Promise<void> {
   const value = new TextEncoder().encode(text);
   await core.append(core.documents.settings, () => [encodeSetting({ key, value })]);

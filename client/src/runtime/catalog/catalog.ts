@@ -4,7 +4,6 @@
  * holds the Automerge document, is loaded by the leader when the catalog changes, and by any tab in
  * which the user edits the catalog. Such a tab then renders from the engine.
  */
-import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { encodeChannelFields } from "@skein/shared/chat/announcements.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type {
@@ -21,7 +20,6 @@ import {
   emptyCatalogView,
   type Published,
   staysField,
-  yjsRoomBytes,
 } from "@skein/shared/catalog/catalog-view.ts";
 import {
   type ChannelFields,
@@ -41,6 +39,7 @@ import type { SpaceCore } from "../app-core/space-core.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import { backoffMs, type CoalescedTask, type Timer } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../core/engine-device.ts";
+import { newRoom } from "./room-names.ts";
 
 /** Changes within this interval are shown and stored as one batch. */
 const refreshEveryMs = 100;
@@ -238,8 +237,8 @@ export class SpaceCatalog {
 
   /** Publishes the note in a new room, which this device syncs with the note. */
   publishNote(note: DocumentId, token: string | undefined): Promise<void> {
-    const { device, replica } = this.#core;
-    const room = toHex(device.env.random.bytes(yjsRoomBytes));
+    const { replica } = this.#core;
+    const room = newRoom(this.#core);
     return this.#edit((catalog, timeMs) =>
       catalog.publishNote(note, { room, token, by: replica }, timeMs),
     );

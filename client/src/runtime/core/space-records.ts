@@ -105,6 +105,8 @@ export interface SpaceRecord extends Stay {
   >;
   /** The succession of primary owners that this device has accepted (leader-terms.ts). */
   readonly terms?: readonly KeptTerm[];
+  /** How many of its own link-ending removals this device has unpublished notes for (ended-rooms.ts). */
+  readonly endingsUnpublished?: number;
   /** Invite links created on this device. No other device can show them again. */
   readonly links: readonly OwnLink[];
 }
@@ -147,6 +149,8 @@ export interface OwnLink {
    * lost it.
    */
   readonly underKeys?: number;
+  /** The name that the uploaded preview shows. Absent in links from earlier versions. */
+  readonly spaceName?: string;
   /** The `inviteVersion` of the uploaded invite. */
   readonly version?: string;
   /** Uses that the relay no longer counts, because it lost the invite. */

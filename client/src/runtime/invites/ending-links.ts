@@ -4,7 +4,7 @@ import { deskKey } from "@skein/shared/space/asking.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { schedulerOf } from "../core/engine-device.ts";
-import { codeOfGiven } from "./invite-rows.ts";
+import { codeOfGiven, isWithdrawing } from "./invite-rows.ts";
 
 /** A relay stores no more invites than this for one space. */
 const sparedMax = 256;
@@ -27,12 +27,6 @@ export async function sparedCodes(core: EngineCore): Promise<string[]> {
       ({ by, invite, revoked }) => !revoked && written.has(`${by} ${deskKey(invite)}`),
     );
   return [codeOfGiven, ...links.slice(-sparedMax).map(({ codeHash }) => codeHash)].map(toHex);
-}
-
-/** Whether the relay has yet to get this device's new keys, or to delete the links that they end. */
-export function isWithdrawing({ record }: EngineCore): boolean {
-  const { undelivered, isToWithdraw } = record.get();
-  return (undelivered ?? isToWithdraw) !== undefined;
 }
 
 /** Waits for the relay, unless this device is offline, and at most 15 seconds. */

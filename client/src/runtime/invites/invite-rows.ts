@@ -11,6 +11,7 @@ import { derived, type Observable, sameValue } from "../../platform/observable.t
 import { shownMs } from "../core/shown-ms.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
+import { hasApprovalKey } from "@skein/shared/space/link-endings.ts";
 
 /**
  * The placeholder code hash of an invite that no relay stores, because it was issued to one
@@ -20,6 +21,12 @@ export const codeOfGiven = new Uint8Array(16);
 
 export const isGiven = ({ codeHash }: Pick<Invite, "codeHash">): boolean =>
   equalBytes(codeHash, codeOfGiven);
+
+/** Whether the relay has yet to get this device's new keys, or to delete the links that they end. */
+export function isWithdrawing({ record }: EngineCore): boolean {
+  const { undelivered, isToWithdraw } = record.get();
+  return (undelivered ?? isToWithdraw) !== undefined;
+}
 
 export function inviteRows(
   core: EngineCore,
@@ -44,7 +51,9 @@ export function inviteRows(
           usesAllowed,
           usesMade,
           revoked,
+          isEnding: stamp.isEnded && !stamp.closed && isWithdrawing(core),
           asks:
+            hasApprovalKey({ ...stamp, invite }) ||
             desks.some((desk) => desk.invite === invite) ||
             links.some((each) => each.invite === invite && each.asks === true),
           url: links.find((each) => each.invite === invite)?.url,

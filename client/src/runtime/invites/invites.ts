@@ -144,6 +144,7 @@ export async function createInvite(
     invite: id,
     url,
     underKeys,
+    spaceName: sealed.spaceName,
     version: inviteVersion(preview),
     ...(asks ? { asks } : { seed }),
   };
@@ -261,7 +262,7 @@ export async function sealInvite(
   const codeHash = inviteCodeHash(suite, token.code);
   // Nobody joins with this key, so it can show members that the link needs approval (link-endings.ts).
   if (desk !== undefined) publicKey.set(codeHash);
-  return { token, inviteSeed, codeHash, publicKey, preview, keys, desk };
+  return { token, inviteSeed, codeHash, publicKey, preview, keys, desk, spaceName: name };
 }
 
 export async function revokeInvite(

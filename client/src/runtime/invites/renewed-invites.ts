@@ -1,7 +1,7 @@
 /**
- * Keeps invite links working after a key rotation. Links created on this device are uploaded again
- * with the current keys, and keep their use counts. Links that a removed member may have kept are
- * deleted at the relay, both by the removing owner and by their creator.
+ * Keeps invite links current. After a key rotation or a rename, links created on this device are
+ * uploaded again, and keep their use counts. Links that a removed member may have kept are deleted
+ * at the relay, both by the removing owner and by their creator.
  */
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import { inviteVersion } from "@skein/shared/protocol/relay-reports.ts";
@@ -37,7 +37,9 @@ export async function renewInvites(
     const underKeys = certificates.length;
     const token = parseInviteLink(url);
     const offered = offerOf(core, link);
-    if (token.kind === "refusal" || before === underKeys || link.isWithdrawn === true) continue;
+    const { spaceName: name = link.spaceName } = core.membership.get();
+    const isCurrent = before === underKeys && (link.spaceName ?? name) === name;
+    if (token.kind === "refusal" || isCurrent || link.isWithdrawn === true) continue;
     if (inviteSeed === undefined && !asks) continue;
     if (offered === undefined || isSpent(core.membership.get(), offered)) continue;
     const { env } = core.device;
@@ -51,7 +53,12 @@ export async function renewInvites(
     // A link that needs approval gets a new anteroom (where join requests wait), so that former
     // members cannot read new requests.
     const made = { token, inviteSeed, asks, without: keptFromLinks(aside()) };
-    const { codeHash, preview, keys, desk } = await sealInvite(core, role, expiresMs, made);
+    const { codeHash, preview, keys, desk, spaceName } = await sealInvite(
+      core,
+      role,
+      expiresMs,
+      made,
+    );
     const relay = token.origin === undefined ? undefined : relayOrigin(token.origin);
     if (desk !== undefined && relay !== undefined) {
       if ((await bringAnteroom(core.device, relay, desk, core)).kind === "refused") break;
@@ -66,7 +73,7 @@ export async function renewInvites(
     });
     if (answer.kind === "refused") continue;
     if (desk !== undefined) await publishJoinRequestKeys(core, offered.invite, desk);
-    await updateLink(core, invite, { underKeys, version: inviteVersion(preview) });
+    await updateLink(core, invite, { underKeys, spaceName, version: inviteVersion(preview) });
   }
   return true;
 }

@@ -43,6 +43,12 @@ export async function memberHistory(core: SpaceCore): Promise<MemberHistory> {
         link: wasLetIn ? undefined : invite && { madeMs: timeOf(invite), uses: invite.usesMade },
       };
     }),
+    invites: new Map(
+      invites.map((each) => [
+        each.invite,
+        { creator: core.nameOf(each.by), createdMs: timeOf(each) },
+      ]),
+    ),
     people: [...members.values()]
       .map(({ id, role, hasLeft, replicas }): MemberTrace => ({
         id,

@@ -21,6 +21,8 @@ import { Cell, sameValue } from "../../platform/observable.ts";
 import type { OpenNotes } from "./open-notes.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { schedulerOf } from "../core/engine-device.ts";
+import { isRoomEnded } from "../catalog/room-names.ts";
+import { EndedRooms } from "./ended-rooms.ts";
 
 /**
  * The delay before retrying after yielding to another carrier, if the catalog still assigns the
@@ -52,13 +54,16 @@ export class PublishedNotes implements Publishing {
   readonly #options: PublishedNotesOptions;
   readonly #carried = new Map<DocumentId, Carried>();
   readonly #unsubscribers: readonly (() => void)[];
+  readonly #ended: EndedRooms;
   #leads = false;
 
   constructor(options: PublishedNotesOptions) {
     this.#options = options;
     const { core, link, catalog } = options;
     const { tabs } = core.device;
+    this.#ended = new EndedRooms(core, catalog);
     this.#unsubscribers = [
+      core.membership.subscribe(() => this.#reconcile()),
       catalog.changed.subscribe(() => this.#reconcile()),
       // A member who becomes read-only stops carrying notes.
       core.record.subscribe(() => this.#reconcile()),
@@ -133,8 +138,10 @@ export class PublishedNotes implements Publishing {
     // change.
     const mayCarry = this.#leads && core.mayWrite && catalog.hasPublished;
     for (const { id, published, trashed } of mayCarry ? catalog.notes.get() : []) {
-      if (published?.by === core.replica && !trashed) mine.set(id, published);
+      if (published?.by === core.replica && !trashed && !isRoomEnded(core, published.address.room))
+        mine.set(id, published);
     }
+    if (this.#leads && core.mayWrite) this.#ended.check();
     for (const [id, carried] of this.#carried) {
       if (mine.get(id)?.address.room === carried.address.room) continue;
       this.#carried.delete(id);

@@ -14,6 +14,11 @@ import { useApp, useSpace, useAppNavigation } from "../../common/app-context.ts"
 import { useMayWrite } from "../../common/may-write.ts";
 import { openInvites } from "../../invites/invite-words.ts";
 import { problemOf } from "./use-sharing.ts";
+import { until } from "../../../platform/observable.ts";
+
+const offlineText = t(
+  "The link stops working when this device is online. Guests keep what they have received.",
+);
 
 export function GuestLinks({ sharing }: { readonly sharing: NoteSharing }): ReactNode {
   const { invitableRole } = useObservable(spaceOfNotes(useApp(), useSpace()).ownership);
@@ -73,20 +78,31 @@ export function LinkList(props: LinkListProps): ReactNode {
       {links.map((link) => (
         <LinkRow key={link.space} link={link} {...props} />
       ))}
-      {closing.map(({ space, role, creator }) => (
-        <p key={space}>
-          {role === "reader"
-            ? t(
-                "Revocation pending. The link to read still opens the guests’ copy until {creator} is online and has received the revocation.",
-                { creator },
-              )
-            : t(
-                "Revocation pending. The link to edit still opens the guests’ copy until {creator} is online and has received the revocation.",
-                { creator },
-              )}
-        </p>
+      {closing.map((link) => (
+        <ClosingRow key={link.space} link={link} />
       ))}
     </>
+  );
+}
+
+function ClosingRow({ link: { space, role, creator } }: { readonly link: GuestLink }): ReactNode {
+  const app = useApp();
+  // The host leaves the guests' space just before this row disappears.
+  const [isOwn] = useState(() => app.space(space)?.within !== undefined);
+  const isOnline = useObservable(useSpace().sync).network.kind === "connected";
+  if (isOwn) return <output>{isOnline ? t("Revoking the link …") : offlineText}</output>;
+  return (
+    <p>
+      {role === "reader"
+        ? t(
+            "Revocation pending. The link to read still opens the guests’ copy until {creator} is online and has received the revocation.",
+            { creator },
+          )
+        : t(
+            "Revocation pending. The link to edit still opens the guests’ copy until {creator} is online and has received the revocation.",
+            { creator },
+          )}
+    </p>
   );
 }
 
@@ -97,6 +113,7 @@ interface LinkRowProps extends LinkListProps {
 function LinkRow({ link, sharing, mayRenew, isCreating }: LinkRowProps): ReactNode {
   const { app, go, show } = useAppNavigation();
   const mayWrite = useMayWrite();
+  const { sync, guestLinks } = useSpace();
   const held = app.space(link.space);
   const own = held?.within === undefined ? undefined : held;
   const [isRenewing, setIsRenewing] = useState(false);
@@ -123,10 +140,22 @@ function LinkRow({ link, sharing, mayRenew, isCreating }: LinkRowProps): ReactNo
       .catch((error: unknown) => showNotice(problemOf(error)))
       .finally(() => setIsRenewing(false));
   };
-  const revoke = (): void => {
-    sharing.revokeLink(link.space).then(
-      () => showNotice(revokedText(link, own !== undefined)),
-      (error: unknown) => showNotice(problemOf(error)),
+  const revoke = async (): Promise<void> => {
+    await sharing.revokeLink(link.space);
+    if (own === undefined) {
+      const stops = t(
+        "The link stops working when {creator} is online. Guests keep what they have received.",
+        { creator },
+      );
+      return showNotice(revokedText(stops, link, false));
+    }
+    if (sync.get().network.kind !== "connected") showNotice(revokedText(offlineText, link, true));
+    await until(
+      guestLinks,
+      () => guestLinks.get()?.find(({ space }) => space === link.space)?.state === "ended",
+    );
+    showNotice(
+      revokedText(t("The link has ended. Guests keep what they have received."), link, true),
     );
   };
   return (
@@ -166,7 +195,11 @@ function LinkRow({ link, sharing, mayRenew, isCreating }: LinkRowProps): ReactNo
           </Button>
         )}
         {mayWrite && (
-          <Button size="small" look="danger" onPress={revoke}>
+          <Button
+            size="small"
+            look="danger"
+            onPress={() => void revoke().catch((error: unknown) => showNotice(problemOf(error)))}
+          >
             {t("Revoke")}
           </Button>
         )}
@@ -175,12 +208,7 @@ function LinkRow({ link, sharing, mayRenew, isCreating }: LinkRowProps): ReactNo
   );
 }
 
-function revokedText({ creator, role }: GuestLink, isOwn: boolean): string {
-  const stops = isOwn
-    ? t("The link stops working when this device is online. Guests keep what they have received.")
-    : t("The link stops working when {creator} is online. Guests keep what they have received.", {
-        creator,
-      });
+function revokedText(stops: string, { creator, role }: GuestLink, isOwn: boolean): string {
   const edits = isOwn
     ? t("Edits that have not reached the note go to your private notes.")
     : t("Edits that have not reached the note go to {creator}’s private notes.", { creator });
@@ -197,6 +225,8 @@ function endedText(role: GuestRole, guests: readonly string[]): string {
     role === "reader"
       ? t("{names} {count, plural, =1 {can} other {can}} still read the note.", { names, count })
       : t("{names} {count, plural, =1 {can} other {can}} still edit the note.", { names, count });
-  const reason = t("Links end after a year, or when you revoke a device.");
+  const reason = t(
+    "Links end after a year, when you revoke a device, or when a member is removed.",
+  );
   return [ended, reason, ...(count > 0 ? [remaining] : [])].join(" ");
 }

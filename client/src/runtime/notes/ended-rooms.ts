@@ -1,0 +1,66 @@
+/** Stops publishing the notes whose addresses a removed member knows. Runs in the leader tab. */
+import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCatalog } from "../catalog/catalog.ts";
+import { isRoomEnded } from "../catalog/room-names.ts";
+import { schedulerOf } from "../core/engine-device.ts";
+import { readerEndings } from "../core/reader-endings.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
+import type { NoteRow } from "../api/notes.ts";
+
+/**
+ * A device unpublishes the notes that it carries. Older versions do not, so the remover unpublishes
+ * everyone's until it has synced. Later it must not, because their new rooms look ended too.
+ */
+export class EndedRooms {
+  readonly #core: SpaceCore;
+  readonly #catalog: SpaceCatalog;
+  readonly #task: CoalescedTask;
+
+  constructor(core: SpaceCore, catalog: SpaceCatalog) {
+    this.#core = core;
+    this.#catalog = catalog;
+    const report = (error?: unknown): void =>
+      core.device.troubles.storage(`unpublishing ${core.tag}`, error);
+    this.#task = schedulerOf(core.device).coalesce(
+      0,
+      () => this.#unpublish().then(report, report),
+      "unpublishing",
+    );
+  }
+
+  check(): void {
+    const canFinish = this.#isRemover && this.#core.catchUp.isInSyncWithRelay.get();
+    if (canFinish || this.#due.length > 0) this.#task.request();
+  }
+
+  get #ownEndings(): number {
+    const own = [this.#core.log, this.#core.outer?.()?.log];
+    return readerEndings(this.#core).filter(({ id }) => own.includes(id.replica)).length;
+  }
+
+  get #isRemover(): boolean {
+    return this.#ownEndings > (this.#core.record.get().endingsUnpublished ?? 0);
+  }
+
+  get #due(): readonly NoteRow[] {
+    const core = this.#core;
+    return (this.#catalog.hasPublished ? this.#catalog.notes.get() : []).filter(
+      ({ published }) =>
+        published &&
+        (published.by === core.replica || this.#isRemover) &&
+        isRoomEnded(core, published.address.room),
+    );
+  }
+
+  async #unpublish(): Promise<void> {
+    const core = this.#core;
+    // A partly loaded membership would make current rooms look ended.
+    await Promise.all([core.ready, core.outer?.()?.ready]);
+    if (core.isClosed) return;
+    const endingsUnpublished = this.#ownEndings;
+    const isLast = this.#isRemover && core.catchUp.equalsRelayNow;
+    await this.#catalog.untilCurrent();
+    for (const { id } of this.#due) await this.#catalog.unpublishNote(id);
+    if (isLast) await core.changeRecord((record) => ({ ...record, endingsUnpublished }));
+  }
+}
