@@ -263,6 +263,12 @@ for (const [release, commit] of Object.entries(releaseCommits)) {
   });
 }
 
+test("a removal ends the unsynced link of a 0.4.0 program, which lists the same members", async () => {
+  test.slow();
+  const words = [process.execPath, "test/upgrade/mixed-links.ts", checkouts["0.4.0"]];
+  expect(await new UserCommand(checkouts.current, words).output()).toContain("agree");
+});
+
 test("0.4.0 and current programs edit the same Yjs and Automerge documents", async ({
   browser,
 }) => {

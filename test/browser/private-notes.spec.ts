@@ -258,6 +258,7 @@ test("only a note's audience holds its title, its text and its keys", async ({
   await expect(guest.page.getByTestId("note-level")).toHaveText("Saved, waiting to send");
   await openAudience(ben);
   await dialog.getByRole("button", { name: "Revoke" }).click();
+  await expect(ben.page.getByText("The link has ended.")).toBeVisible();
   await expect(cleo.page.getByRole("complementary")).toContainText(
     /Show in the text: Gus.*Gus \(via guest link\)\s*Quote me/,
   );

@@ -53,7 +53,7 @@ test("a removed member cannot return by any earlier link, even under a new name,
     }
   }
   await cleo.tab.page.getByRole("button", { name: "Not now" }).click();
-  await cleo.tab.openChannel();
+  await cleo.tab.page.getByRole("link", { name: "general" }).click();
   await expect.poll(() => cleo.tab.messages()).toHaveLength(3);
   await expect(page.getByRole("button", { name: "Members (2)" })).toBeVisible();
 

@@ -202,7 +202,7 @@ it("ends a guest link for new guests only, and lets its host replace it", async 
 it("shows the space's new name in existing links", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const link = await inviteFrom(ben.space);
-  await ana.space.rename("River rowers");
+  await ana.space.core.appendMembership({ kind: "name", spaceName: "River rowers" });
   const { tab } = await arrive(world, "Cleo");
   await expect
     .poll(() => tab.app.readInvite(link), { interval: 500, timeout: 5_000 })

@@ -21,6 +21,7 @@ import {
 import { AppWorld } from "../support/app-world.ts";
 import { untilIdle } from "../support/idle.ts";
 import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
+import { rejoin } from "@skein/client/runtime/invites/rejoin.ts";
 
 let world: AppWorld;
 beforeEach(() => {
@@ -120,4 +121,20 @@ it("readmits after more rotations than an invite has certificates", async () => 
   await joined(ben.tab, await inviteFrom(ana.space));
   await ben.channel.post("Back");
   await expect.poll(() => textsIn(ana.channel), eventually).toEqual(["Back"]);
+});
+
+it("keeps its keys if the invite's chain has a gap and the relay does not confirm it", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await remove(ana, ben);
+  ana.browser.online.set(false);
+  for (const _ of [1, 2]) await changeMember(ana.space.core, undefined, true);
+  const { core } = ben.space;
+  const [before, unsent] = [core.record.get(), ana.space.core.record.get()];
+  const certificates = unsent.certificates.toSpliced(1, 2);
+  const invited = { ...unsent, certificates, admission: before.admission };
+  expect(await rejoin(core, invited, undefined)).toBe("unknown or revoked");
+  expect(core.record.get()).toMatchObject({
+    certificates: before.certificates,
+    contentKeys: before.contentKeys,
+  });
 });

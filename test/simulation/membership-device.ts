@@ -77,6 +77,8 @@ export interface Link {
   readonly codeHash: Uint8Array;
   readonly by: Device;
   readonly firstKeys: HeldKeys;
+  /** How far its maker knew the rulings in each log. */
+  readonly rulings: VersionVector;
   /** As its maker has put them at the relay last. */
   keys: HeldKeys;
   /** What it is sealed under, where the code that ships keeps it up. */
@@ -241,13 +243,28 @@ export class Device {
   async invite(role: Role): Promise<void> {
     const pair = await this.#world.suite.newSigningPair();
     const { suite, dice, fault, links } = this.#world;
-    const token = fault.tricks === true ? newInviteToken(dice) : undefined;
+    const token =
+      fault.tricks === true || fault.endsInvites === true ? newInviteToken(dice) : undefined;
     const codeHash = token === undefined ? dice.bytes(16) : inviteCodeHash(suite, token.code);
     const keys = this.#keysFor(role);
     // Nobody can hand on more than they hold, whatever they may.
     if (keys === undefined) return;
     const renewedWith = new Set<string>();
-    links.push({ pair, role, codeHash, by: this, keys, firstKeys: keys, token, renewedWith });
+    const rulings = new Map(this.gate.membership.words).set(
+      this.replica,
+      this.heldTo(this.replica),
+    );
+    links.push({
+      rulings,
+      pair,
+      role,
+      codeHash,
+      by: this,
+      keys,
+      firstKeys: keys,
+      token,
+      renewedWith,
+    });
     if (token !== undefined) this.keys.keepUp(inviteId(pair.publicKey), token);
     await this.word({
       ...{ kind: "invite", publicKey: pair.publicKey, role, codeHash },
@@ -264,8 +281,8 @@ export class Device {
 
   /** Links outlive a change of keys (renewed-invites.ts). */
   renewLinks(): void {
-    if (this.keys.held.ahead !== undefined || this.#world.fault.tricks === true) return;
-    for (const link of this.#world.links) {
+    if (this.keys.held.ahead !== undefined) return;
+    for (const link of this.#world.links.filter(({ token }) => token === undefined)) {
       const { invites } = this.gate.membership;
       const invite = invites.find(({ codeHash }) => toHex(codeHash) === toHex(link.codeHash));
       if (link.by === this && invite?.revoked === false)
@@ -292,7 +309,12 @@ export class Device {
       if (this.mayWrite) await this.#write();
     } else if (what < 0.6) {
       if (!mayRemove(membership, member, whom)) return;
-      if (!(await this.keys.change({ kind: "remove", member: whom, cut: [] }))) return;
+      const spared = this.#world.endingDice?.chance(0.75) === true ? [] : undefined;
+      if (!(await this.keys.change({ kind: "remove", member: whom, cut: [], spared }))) return;
+      const removal = this.#world.logs
+        .get(this.replica)
+        ?.findLast(({ plain }) => plain?.operations[0]?.kind === membershipKinds.remove);
+      if (spared && removal) this.#world.endings.add(nameOf(removal));
       if (this.gate.membership.members.get(whom)?.hasLeft !== true) {
         throw new Broken("who is removed stays");
       }

@@ -50,6 +50,7 @@ const quietMs = 15_000;
 const unloggedKeysMs = 30_000;
 /** Its dice are its own, so that what it learns leaves other worlds as they are. */
 export const forgerSeed = 0x5eed;
+const endingSeed = 0xe4d5;
 
 /** Mistakes that devices can make, each of which has to be noticed. */
 export interface MembershipFault {
@@ -68,6 +69,8 @@ export interface MembershipFault {
   readonly ranks?: boolean;
   /** A second attacker has stolen an honest member's device, which is later revoked. */
   readonly steals?: boolean;
+  /** Most removals also end links, which the shipped code keeps up. Needs keys. */
+  readonly endsInvites?: boolean;
   readonly withSight?: typeof withSight;
   readonly unsaidSight?: typeof unsaidSight;
   readonly closingFor?: typeof closingBy;
@@ -79,6 +82,7 @@ export async function runMembership(
   fault: MembershipFault = {},
 ): Promise<string | undefined> {
   const world = await World.begin(new Prng(seed), fault, new Prng(seed + forgerSeed));
+  if (fault.endsInvites === true) world.endingDice = new Prng(seed + endingSeed);
   try {
     await world.run();
     return undefined;
@@ -134,6 +138,10 @@ export class World {
   readonly owners = new Set<MemberId>();
   /** Certificates, in hexadecimal, that the attacker made while no honest device doubted that it was an owner. */
   readonly #forgedByOwner = new Set<string>();
+  /** Decides which removals end links. */
+  endingDice: Prng | undefined;
+  /** The entries of those removals. */
+  readonly endings = new Set<string>();
   #judged: Membership | undefined;
   /** Found between two looks at everything. */
   #wrong: string | undefined;
@@ -305,8 +313,13 @@ export class World {
     const { members, events = [] } = this.#witness?.gate.membership ?? {};
     const isOut = ({ person }: Device) => members?.get(person.member)?.removedBy !== undefined;
     const removed = this.devices.find((device) => device.person.cheats && isOut(device));
+    const ending = events.findLast(
+      ({ kind, id }) => kind === "removed" && this.endings.has(nameOf(id)),
+    );
     const link =
-      this.links.find(({ by }) => by === removed) ?? [...(removed?.person.links ?? [])][0];
+      (ending && this.#revokedBy(ending).at(-1)) ??
+      this.links.find(({ by }) => by === removed) ??
+      [...(removed?.person.links ?? [])][0];
     // Owners close links; of who is one since all others left, or by their word, no word counts against an older one
     // (docs/security.md).
     const wasMade = (id: MemberId, before = events.length): boolean => {
@@ -578,8 +591,13 @@ export class World {
     }
   }
 
-  /** Links by which somebody came, as far as whoever removed them knew. All others let in whoever has them. */
+  /**
+   * For a removal that ends links, all that were made without knowledge of it. Otherwise those that the remover knew
+   * its target to have used.
+   */
   #revokedBy({ id }: Stamp): readonly Link[] {
+    if (this.endings.has(nameOf(id)))
+      return this.links.filter(({ rulings }) => (rulings.get(id.replica) ?? 0) < id.seq);
     const operations = this.logs.get(id.replica)?.[id.seq - 1]?.plain?.operations ?? [];
     return this.links.filter(({ pair: { publicKey } }) => {
       const { payload } = encodeMembershipOperation({ kind: "revoke", publicKey });

@@ -6,7 +6,7 @@ import { linking, recovery, revocation } from "./actions/devices.ts";
 import { exporting } from "./actions/export.ts";
 import { files } from "./actions/files.ts";
 import { guests } from "./actions/guests.ts";
-import { invites, roles } from "./actions/members.ts";
+import { endingLinks, invites, roles } from "./actions/members.ts";
 import { blocking, moderation } from "./actions/moderation.ts";
 import { notes } from "./actions/notes.ts";
 import { polls } from "./actions/polls.ts";
@@ -30,6 +30,7 @@ const allFeatures: readonly Feature[] = [
   // Add new features here.
   polls,
   tasks,
+  endingLinks,
 ];
 
 export const featuresOf = (seed: number): readonly Feature[] =>

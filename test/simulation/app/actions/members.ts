@@ -66,18 +66,30 @@ function mayRule({ model, person }: Turn, target: Person, role: Role | undefined
   return person === model.people[0] || (isOwner(person) && !isOwner(target) && role !== "owner");
 }
 
-async function changeRole(turn: Turn, role: Role | undefined): Promise<void> {
+async function changeRole(turn: Turn, role: Role | undefined, endInvites = false): Promise<void> {
   await turn.prepareRuling();
   const { model } = turn;
   const [target, space] = [turn.otherMember(), turn.space(model.workspace)];
   const verdict = mayRule(turn, target, role) ? "yes" : "no";
   await turn.attempt(
-    role ? space.setRole(target.id, role) : space.removeMember(target.id),
+    role ? space.setRole(target.id, role) : space.removeMember(target.id, { endInvites }),
     verdict,
   );
   const act = turn.did(role ? `makes ${target.name} ${role}` : `removes ${target.name}`);
   model.rule(act, model.workspace, target, role, () => verdict);
+  if (endInvites) model.endings.push(act);
 }
+
+export const endingLinks: Feature = {
+  removeAndEndLinks: {
+    weight: 1.5,
+    by: mostlyOwners,
+    async run(turn) {
+      if (turn.sim.isConnected(turn.device)) await invite(turn, "reader");
+      await changeRole(turn, undefined, true);
+    },
+  },
+};
 
 export const roles: Feature = {
   setRole: {

@@ -133,6 +133,8 @@ export class Model {
   readonly messages: Message[] = [];
   readonly notes: Note[] = [];
   readonly lines: Line[] = [];
+  /** The removals that end links. */
+  readonly endings: Act[] = [];
   readonly invites: (Invite & { readonly id: string })[] = [];
   readonly links: Link[] = [];
   readonly revocations = new Map<Device, Act>();

@@ -100,9 +100,17 @@ export function isLinkOpen(model: Model, { note, created, isRevoked }: Link): Ve
 }
 
 /** Whether an address is free of the revocations that close it: its own, and its creator's devices'. */
-export function isUnrevoked(model: Model, { created, isRevoked }: Invite): Verdict {
+export function isUnrevoked(model: Model, invite: Invite): Verdict {
+  const { created, isRevoked } = invite;
+  const audience = model.links.find(({ invites }) => invites.includes(invite))?.note.audience;
+  const ends = model.endings.map((act): Verdict => {
+    if (created.sees.has(act)) return "no";
+    // In a conversation, a guest link ends only if the target has ever been a participant.
+    const isShared = (audience ?? model.workspace) === model.workspace;
+    return surelyIf(isShared && act.sees.has(created) && !act.mayBeLost);
+  });
   const closes = [...model.revocations]
     .filter(([device]) => device.person === created.device.person)
     .map(([, act]): Verdict => (created.sees.has(act) ? "no" : surelyIf(act.sees.has(created))));
-  return not(any(endsTrue(isRevoked), ...closes));
+  return not(any(endsTrue(isRevoked), ...closes, ...ends));
 }
