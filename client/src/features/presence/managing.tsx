@@ -5,7 +5,6 @@ import type { MemberId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { MemberRow, Role } from "../../runtime/api/members.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
-import { isEnding } from "../invites/invite-words.ts";
 import { EndLinksOption } from "./end-links-option.tsx";
 import { rich } from "../../ui/rich.tsx";
 import { attempt } from "../../ui/attempt.ts";
@@ -146,10 +145,7 @@ export function RemoveMemberDialog({
     if (deletes) await (await requireModeration(space)).deleteMessagesOf(member);
     const removed = t("{name} was removed.", { name });
     if (!endInvites || conversation !== undefined) return showNotice(removed);
-    const isPending =
-      space.sync.get().network.kind !== "connected" ||
-      space.invites.get().some((invite) => isEnding(invite, Date.now()));
-    if (isPending)
+    if (space.isEndingLinks?.() === true)
       return showNotice(
         `${removed} ${t("The links keep working until this device has synced with the relay.")}`,
       );

@@ -239,6 +239,8 @@ export interface Space {
   importMessages(job: MessageImport): Promise<void>;
   /** Owners only. The member can read nothing newer. Resolves once committed locally. */
   removeMember(member: MemberId, options?: RemovalOptions): Promise<void>;
+  /** Whether the relay may still serve links that a removal on this device has ended. */
+  isEndingLinks?(): boolean;
   /** Owners only. */
   setRole(member: MemberId, role: Role): Promise<void>;
   /** The history of joins, departures and devices. */

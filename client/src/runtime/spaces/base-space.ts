@@ -14,6 +14,7 @@ import { ownership } from "../members/ownership.ts";
 import { Ending } from "./ending.ts";
 import { spaceNameOf, storeName } from "./space-summary.ts";
 import { SpaceConnections } from "../peers/space-connections.ts";
+import { isWithdrawing } from "../invites/invite-rows.ts";
 
 export class BaseSpace<Core extends EngineCore = EngineCore> {
   protected readonly network: SpaceConnections;
@@ -60,6 +61,10 @@ export class BaseSpace<Core extends EngineCore = EngineCore> {
 
   removeMember(member: MemberId, options?: RemovalOptions): Promise<void> {
     return removeMember(this.core, member, options);
+  }
+
+  isEndingLinks(): boolean {
+    return isWithdrawing(this.core);
   }
 
   setRole(member: MemberId, role: Role): Promise<void> {
