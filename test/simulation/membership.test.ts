@@ -71,6 +71,20 @@ it.each([{}, { forges: true }, { steals: true }, { steals: true, forges: true }]
   180_000,
 );
 
+it.each([
+  [6, { onlyAtRelay: true }],
+  [11, { tricks: true }],
+  [12, {}],
+  [13, { ranks: true, steals: true, forges: true }],
+  [20, {}],
+])(
+  "gives neither keys nor membership through an ended link in seed %i with %o",
+  async (seed, fault) => {
+    expect(await runMembership(seed, { ...fault, endsInvites: true })).toBeUndefined();
+  },
+  180_000,
+);
+
 it("lets any owner remove an editor whose join through an owner link is void", async () => {
   const fault = { withoutKeys: true, ranks: true, steals: true, forges: true };
   expect(await runMembership(708100, fault)).toBeUndefined();

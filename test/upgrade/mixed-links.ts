@@ -13,9 +13,9 @@ import { UserCommand } from "../support/command.ts";
 import { freePort } from "../support/free-port.ts";
 
 const [release = ""] = process.argv.slice(2);
-const released: typeof current = await import(
+const released = (await import(
   pathToFileURL(join(release, "client/src/sdk/index.ts")).href
-);
+)) as typeof current;
 const signal = AbortSignal.timeout(150_000);
 const port = await freePort();
 await using folder = await mkdtempDisposable(join(tmpdir(), "skein-mixed-"));
