@@ -16,6 +16,7 @@ import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { Switch } from "../../ui/field.tsx";
 import { requireModeration } from "../../runtime/api/moderation.ts";
+import { Cell, until } from "../../platform/observable.ts";
 import "./members-panel.css";
 
 const roles: readonly Role[] = ["owner", "editor", "reader"];
@@ -134,7 +135,7 @@ export function RemoveMemberDialog({
   const [name] = useState(() => space.members.get().find(({ id }) => id === member)?.name ?? "");
   const { reversible } = useObservable(space.ownership);
   const where = conversation === undefined ? spaceName : conversation.name;
-  const { show } = useAppNavigation();
+  const { go, show } = useAppNavigation();
   const [endInvites, setEndInvites] = useState(true);
   const [deletes, setDeletes] = useState(false);
   const isLoading = useObservable(space.sync).coming > 0;
@@ -145,14 +146,22 @@ export function RemoveMemberDialog({
     if (deletes) await (await requireModeration(space)).deleteMessagesOf(member);
     const removed = t("{name} was removed.", { name });
     if (!endInvites || conversation !== undefined) return showNotice(removed);
-    if (space.isEndingLinks?.() === true)
-      return showNotice(
+    const { isEndingLinks = new Cell(false) } = space;
+    if (isEndingLinks.get())
+      showNotice(
         `${removed} ${t("The links keep working until this device has synced with the relay.")}`,
       );
-    showNotice(`${removed} ${t("Open invite links have ended.")}`, {
-      label: t("Create a new link"),
-      run: () => show({ kind: "invite" }),
-    });
+    void until(isEndingLinks, () => !isEndingLinks.get()).then(() =>
+      showNotice(`${removed} ${t("Open invite links have ended.")}`, {
+        label: t("Create a new link"),
+        run: () => {
+          // The user may have opened another space since.
+          if (!location.hash.includes(space.tag))
+            go({ kind: "space", space: space.tag, list: undefined });
+          show({ kind: "invite" });
+        },
+      }),
+    );
   };
   return (
     <ConfirmDialog

@@ -240,7 +240,7 @@ export interface Space {
   /** Owners only. The member can read nothing newer. Resolves once committed locally. */
   removeMember(member: MemberId, options?: RemovalOptions): Promise<void>;
   /** Whether the relay may still serve links that a removal on this device has ended. */
-  isEndingLinks?(): boolean;
+  readonly isEndingLinks?: Observable<boolean>;
   /** Owners only. */
   setRole(member: MemberId, role: Role): Promise<void>;
   /** The history of joins, departures and devices. */

@@ -43,7 +43,6 @@ import type { AttentionReporter } from "../core/attention-desk.ts";
 import type { LeaderLink } from "../app-core/leader-link.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { askerRows, inviteRows } from "../invites/invite-rows.ts";
-import { admit } from "../keys/member-changes.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import {
   furtherDevices,
@@ -458,7 +457,8 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
 
   // Members and invites
 
-  admit(members: readonly MemberId[]): Promise<void> {
+  async admit(members: readonly MemberId[]): Promise<void> {
+    const { admit } = await import("../keys/member-changes.ts");
     return admit(this.core, members);
   }
 

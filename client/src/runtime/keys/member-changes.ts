@@ -1,10 +1,12 @@
-/** Admits and removes members and changes their roles, loading key rotation on demand. */
+/** Admits and removes members and changes their roles. */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { outranks } from "@skein/shared/space/membership.ts";
 import { t } from "../../language/t.ts";
 import type { RemovalOptions, Role } from "../api/members.ts";
 import { prepareRuling } from "../core/rulings.ts";
 import type { EngineCore } from "../core/engine-core.ts";
+import { sparedCodes, untilWithdrawn } from "../invites/ending-links.ts";
+import { changeMember } from "./key-change.ts";
 
 /** A newly appointed owner receives the owner keys shortly. */
 const noKeys = (): Error =>
@@ -22,8 +24,6 @@ export async function removeMember(
   member: MemberId,
   { endInvites }: RemovalOptions = {},
 ): Promise<void> {
-  const { changeMember } = await import("./key-change.ts");
-  const { sparedCodes, untilWithdrawn } = await import("../invites/ending-links.ts");
   await prepare(core, member);
   const spared = endInvites ? await sparedCodes(core) : undefined;
   if (!(await changeMember(core, { kind: "remove", member, cut: [], spared }))) throw noKeys();
@@ -31,7 +31,6 @@ export async function removeMember(
 }
 
 export async function setRole(core: EngineCore, member: MemberId, role: Role): Promise<void> {
-  const { changeMember } = await import("./key-change.ts");
   await prepare(core, member, role);
   if (!(await changeMember(core, { kind: "role", member, role }))) throw noKeys();
 }

@@ -1,12 +1,11 @@
 /** The part of an open space that does not depend on its content: its name, members and invites. */
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { Observable } from "../../platform/observable.ts";
+import { derived, type Observable } from "../../platform/observable.ts";
 import type { InviteLink, InviteOptions } from "../api/invites.ts";
 import type { MemberRow, Ownership, RemovalOptions, Role } from "../api/members.ts";
 import type { SpaceEnding } from "../api/space.ts";
 import type { EngineLink } from "../core/engine-link.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { removeMember, setRole } from "../keys/member-changes.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { memberRows } from "../members/members.ts";
 import { ownRole, waitingForFirst } from "../members/own-standing.ts";
@@ -59,15 +58,17 @@ export class BaseSpace<Core extends EngineCore = EngineCore> {
     ];
   }
 
-  removeMember(member: MemberId, options?: RemovalOptions): Promise<void> {
+  async removeMember(member: MemberId, options?: RemovalOptions): Promise<void> {
+    const { removeMember } = await import("../keys/member-changes.ts");
     return removeMember(this.core, member, options);
   }
 
-  isEndingLinks(): boolean {
-    return isWithdrawing(this.core);
+  get isEndingLinks(): Observable<boolean> {
+    return derived([this.core.record], () => isWithdrawing(this.core));
   }
 
-  setRole(member: MemberId, role: Role): Promise<void> {
+  async setRole(member: MemberId, role: Role): Promise<void> {
+    const { setRole } = await import("../keys/member-changes.ts");
     return setRole(this.core, member, role);
   }
 

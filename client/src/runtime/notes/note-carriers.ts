@@ -1,0 +1,175 @@
+/** Runs the carriers of the published notes that this device syncs, while its tab is the leader. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { CarrierState, Loss, PublishedNote, RoomAddress } from "../api/notes.ts";
+import type { Carrier } from "../bridge/carrier.ts";
+import { isRoomEnded } from "../catalog/room-names.ts";
+import { schedulerOf } from "../core/engine-device.ts";
+import { EndedRooms } from "./ended-rooms.ts";
+import type { PublishedNotesOptions } from "./published-notes.ts";
+
+/**
+ * The delay before retrying after yielding to another carrier, if the catalog still assigns the
+ * note to this device.
+ */
+const retryAfterMs = 30_000;
+
+interface Carried {
+  readonly address: RoomAddress;
+  /**
+   * Whether, since coming online, this device has caught up with the relay and checked who carries
+   * the note. Until then, edits that another device wrote to the room would look deleted here, and
+   * that device may have taken over.
+   */
+  met: "no" | "reading" | "yes";
+  carrier?: Carrier;
+  close(): void;
+}
+
+type OnStates = (states: ReadonlyMap<DocumentId, CarrierState>) => void;
+
+export class NoteCarriers {
+  readonly #options: PublishedNotesOptions;
+  readonly #onStates: OnStates;
+  readonly #carried = new Map<DocumentId, Carried>();
+  readonly #ended: EndedRooms;
+  readonly #unsubscribers: readonly (() => void)[];
+  #isClosed = false;
+
+  constructor(options: PublishedNotesOptions, onStates: OnStates) {
+    this.#options = options;
+    this.#onStates = onStates;
+    const { core, link, catalog } = options;
+    const { tabs } = core.device;
+    this.#ended = new EndedRooms(core, catalog);
+    this.#unsubscribers = [
+      core.membership.subscribe(() => this.#reconcile()),
+      catalog.changed.subscribe(() => this.#reconcile()),
+      // A member who becomes read-only stops carrying notes.
+      core.record.subscribe(() => this.#reconcile()),
+      link.status.subscribe(() => this.#reconcile()),
+      tabs.on("settle", ({ space, note, loss }) => {
+        if (space === core.tag) this.settle(note, loss);
+      }),
+      // A visible tab pings every second, which drives the carriers while a hidden leader's timers
+      // are throttled.
+      tabs.on("ping", () => {
+        for (const { carrier } of this.#carried.values()) carrier?.look();
+      }),
+    ];
+    this.#reconcile();
+  }
+
+  settle(note: DocumentId, loss: Loss): void {
+    this.#carried.get(note)?.carrier?.settle(loss);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const undo of this.#unsubscribers) undo();
+    for (const carried of this.#carried.values()) carried.close();
+    this.#carried.clear();
+  }
+
+  /** Starts and stops carriers to match the catalog. */
+  #reconcile(): void {
+    if (this.#isClosed) return;
+    const { core, link, catalog } = this.#options;
+    const mine = new Map<DocumentId, PublishedNote>();
+    // Most spaces publish nothing, so avoid rebuilding a tree of thousands of notes on every
+    // change.
+    const mayCarry = core.mayWrite && catalog.hasPublished;
+    for (const { id, published, trashed } of mayCarry ? catalog.notes.get() : []) {
+      if (published?.by === core.replica && !trashed && !isRoomEnded(core, published.address.room))
+        mine.set(id, published);
+    }
+    if (core.mayWrite) this.#ended.check();
+    for (const [id, carried] of this.#carried) {
+      if (mine.get(id)?.address.room === carried.address.room) continue;
+      this.#carried.delete(id);
+      carried.close();
+    }
+    for (const [id, { address }] of mine) {
+      if (!this.#carried.has(id)) this.#carried.set(id, this.#carry(id, address));
+    }
+    const space = link.status.get().spaces.get(core.tag);
+    const isOnline = space?.network.kind === "connected";
+    for (const carried of this.#carried.values()) {
+      if (!isOnline) carried.met = "no";
+      else if (space.equal && carried.met === "no") this.#confirmCarrier(carried);
+      carried.carrier?.setOnline(carried.met === "yes");
+    }
+    this.#updateStates();
+  }
+
+  #confirmCarrier(carried: Carried): void {
+    carried.met = "reading";
+    void this.#options.catalog.untilCurrent().then(() => {
+      if (carried.met !== "reading") return;
+      carried.met = "yes";
+      this.#reconcile();
+    });
+  }
+
+  #carry(id: DocumentId, address: RoomAddress): Carried {
+    const { core, notes } = this.#options;
+    const { env, platform, onBug } = core.device;
+    let isClosed = false;
+    const end: (() => void)[] = [];
+    const carried: Carried = {
+      address,
+      met: "no",
+      close() {
+        isClosed = true;
+        for (const each of end.splice(0)) each();
+      },
+    };
+    const begin = async (): Promise<void> => {
+      const [note, { Carrier: Begun }] = await Promise.all([
+        notes.carry(id),
+        import("../bridge/carrier.ts"),
+      ]);
+      end.push(() => void note.close());
+      if (isClosed) return carried.close();
+      const carrier = new Begun({
+        note,
+        address,
+        env,
+        onBug,
+        scheduler: schedulerOf(core.device),
+        newSocket: (to) => platform.newSocket(to),
+      });
+      carried.carrier = carrier;
+      core.device.troubles.storage(`publishing ${id}`, undefined);
+      end.unshift(
+        carrier.state.subscribe(() => {
+          if (carrier.state.get().kind === "left") this.#tryAgain(id, carried);
+          this.#updateStates();
+        }),
+        () => carrier.close(),
+      );
+      this.#reconcile();
+    };
+    begin().catch((error: unknown) => {
+      core.device.troubles.storage(`publishing ${id}`, error);
+      this.#tryAgain(id, carried);
+    });
+    return carried;
+  }
+
+  #tryAgain(id: DocumentId, carried: Carried): void {
+    schedulerOf(this.#options.core.device).after(retryAfterMs, () => {
+      if (this.#carried.get(id) !== carried) return;
+      this.#carried.delete(id);
+      carried.close();
+      this.#reconcile();
+    });
+  }
+
+  #updateStates(): void {
+    if (this.#isClosed) return;
+    const states = [...this.#carried].map(
+      ([id, { carrier }]) => [id, carrier?.state.get() ?? { kind: "connecting" }] as const,
+    );
+    this.#onStates(new Map<DocumentId, CarrierState>(states));
+  }
+}
