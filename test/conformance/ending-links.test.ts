@@ -66,6 +66,15 @@ it("ends the links of an offline creator, and keeps approval links, members and 
   await untilNewKeys(ana.space, 2);
 });
 
+it("waits for the relay across the reconnection that new keys cause", async () => {
+  world.stallsMsMax = 150;
+  const [ana, ...others] = await together(world, "Ana", "Ben", "Cleo", "Dan");
+  for (const other of others) {
+    await remove(ana, other);
+    expect(ana.space.isEndingLinks.get()).toBe(false);
+  }
+});
+
 it("leaves other links open without the option", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const link = await inviteFrom(ana.space);

@@ -9,6 +9,8 @@ import { codeOfGiven, isWithdrawing } from "./invite-rows.ts";
 /** A relay stores no more invites than this for one space. */
 const sparedMax = 256;
 const pollMs = 50;
+/** New keys end the session, so the device is briefly offline on the way. */
+const reconnectMs = { atStart: 500, later: 3_000 };
 const withdrawnMsMax = 15_000;
 
 /** The code hashes of the links that need approval, and of the invites that approvals have issued. */
@@ -30,9 +32,11 @@ export async function sparedCodes(core: EngineCore): Promise<string[]> {
 }
 
 /** Waits for the relay, unless this device is offline, and at most 15 seconds. */
-export const untilWithdrawn = (core: EngineCore): Promise<boolean> =>
-  schedulerOf(core.device).poll(
-    pollMs,
-    () => !core.catchUp.isOnline || !isWithdrawing(core),
-    withdrawnMsMax,
-  );
+export async function untilWithdrawn(core: EngineCore): Promise<void> {
+  let patienceMs = reconnectMs.atStart;
+  const isOver = (): boolean => {
+    patienceMs = core.catchUp.isOnline ? reconnectMs.later : patienceMs - pollMs;
+    return patienceMs <= 0 || !isWithdrawing(core);
+  };
+  await schedulerOf(core.device).poll(pollMs, isOver, withdrawnMsMax);
+}
