@@ -51,8 +51,9 @@ await ben.close();
 
 const prompt = { idleAfterMs: 0, spreadMs: 0, againAfterMs: 200 };
 const policy = pathToFileURL(join(release, "shared/src/device/snapshot/policy.ts"));
+// With `publishBytes`, the peer would start from the snapshot instead of replaying the entries.
 const script = `import { snapshotPolicy } from ${JSON.stringify(policy)};
-  Object.assign(snapshotPolicy, ${JSON.stringify(prompt)});`;
+  Object.assign(snapshotPolicy, ${JSON.stringify(prompt)}, { publishBytes: undefined });`;
 
 // Each version spans several entries and replaces the last, so the document is compacted.
 const versions = 6;
