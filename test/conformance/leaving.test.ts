@@ -211,6 +211,8 @@ it("a space that is left on one device goes where it is put away, or is about to
   await untilNewKeys(ana.space, 2);
   await vi.waitFor(() => expect(second.tab.app.away.get()).toEqual([]), eventually);
   third.browser.online.set(true);
+  await vi.waitFor(() => expect(third.space.isLeftElsewhere.get()).toBe(true), eventually);
+  await third.tab.app.leave(tag);
   await vi.waitFor(() => expect(third.tab.app.space(tag)).toBeUndefined(), eventually);
   expect(third.tab.app.away.get()).toEqual([]);
 });

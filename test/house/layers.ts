@@ -15,7 +15,7 @@ const order: readonly string[] = [
     "client/src/runtime",
     `api crypto core app-core messages search catalog backfill invites relays devices members outbox peers blobs files receipts
      bridge notes comments history comparison mentions tasks unread push chat moderation erasure conversations keys lock backup export
-     import audiences profiles spaces documents leader compose`,
+     import audiences departure profiles spaces documents leader compose`,
   ),
   ...within("client/src", "node sdk ui"),
   ...within(

@@ -115,7 +115,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
                       "You are the only member, so no one will be able to open this space again. It will be deleted from all your devices. The relay keeps only unreadable encrypted data.",
                     )
                   : t(
-                      "The space and its private conversations will be deleted from all your devices. Others will see that you left and keep what you wrote. Changes the relay rejects and unsent changes on your other devices will be lost. You will need an invite to rejoin.",
+                      "The space and its private conversations will be deleted from all your devices. Others will see that you left and keep what you wrote. Changes the relay rejects will be lost. Another device with unsent changes asks you first. You will need an invite to rejoin.",
                     )}
               {hasPrivate && ` ${t("Your private notes will be deleted too.")}`}
               {blocked > 0 &&
@@ -144,8 +144,9 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
               <h3>{t("Delete for everybody")}</h3>
               <p className="parting-words">
                 {t(
-                  "Members are notified now, and their devices delete the space in seven days, with everyone’s private notes. Until then, any owner can cancel and members can export it. The relay deletes its encrypted copy a few weeks later. This cannot delete copies people made, or data on devices that stay offline for more than five weeks.",
-                )}
+                  "Members are notified now, and their devices delete the space in seven days. Until then, any owner can cancel and members can export it. The relay deletes its encrypted copy a few weeks later. This cannot delete copies people made, or data on devices that stay offline for more than five weeks.",
+                )}{" "}
+                {t("Everyone keeps their private notes.")}
               </p>
             </div>
             <Button look="danger" isDisabled={busy !== undefined} onPress={end}>

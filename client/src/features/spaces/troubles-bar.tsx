@@ -40,8 +40,13 @@ export function ProblemsBar({
   const isRefused = useShown(useSpace().sync, (sync) => sync.network.kind === "refused");
   const logsUsed = useShown(useSpace().sync, (sync) => sync.logsUsed);
   const hasRevoked = useMaybeObservable(open?.hasRevokedDevices) === true;
+  const space = useSpace();
+  const isLeft = useMaybeObservable(space.isLeftElsewhere);
+  const isOpenLeft = useMaybeObservable(open?.isLeftElsewhere);
+  const left = isLeft ? space : isOpenLeft && open;
   return (
     <ProblemList hasDetails>
+      <Meanwhile>{left && <LeftElsewhereLine key={left.tag} space={left} />}</Meanwhile>
       <SpaceDeletionLine />
       <ElsewhereLine />
       <Meanwhile>{open && hasRevoked && <RevocationLine space={open} />}</Meanwhile>
@@ -81,6 +86,9 @@ const StorageActions = later<{ readonly isErased: boolean }>(() =>
   ),
 );
 const StrandedActions = later(async () => (await import("./stranded-actions.tsx")).StrandedActions);
+const LeftElsewhereLine = later(
+  async () => (await import("./left-elsewhere-line.tsx")).LeftElsewhereLine,
+);
 const stopsSaving = ({ kind }: Trouble): boolean =>
   kind.startsWith("storage") || kind === "update needed";
 const DataLossWarning = later(() =>
@@ -173,7 +181,7 @@ function SpaceDeletionLine() {
             : t("An owner is deleting this space for everyone.")}
         </b>{" "}
         {removalText(ending.atMs, nowMs)}{" "}
-        {t("That includes your private notes. Export what you want to keep.")}
+        {t("You keep your private notes. Export anything else that you want to keep.")}
       </span>
       <Button size="small" onPress={() => show({ kind: "export" })}>
         {t("Export")}

@@ -131,6 +131,8 @@ export interface Space {
   restrictInvites(ownersOnly: boolean): Promise<void>;
   /** The user was removed, and has read-only access to the data on this device. */
   readonly isRemoved: Observable<boolean>;
+  /** The user left on another device. This one keeps its unsent changes until `App.leave`. */
+  readonly isLeftElsewhere?: Observable<boolean>;
   /** True until the first data from another member arrives ("Waiting for a member's device"). */
   readonly waitingForFirst: Observable<boolean>;
   readonly sync: Observable<SyncState>;

@@ -259,7 +259,9 @@ export class LiveApp extends EngineApp<LiveSpace> implements App {
 
   async leave(space: SpaceTag): Promise<void> {
     await this.space(space)?.prepareToLeave();
-    await (await import("./leader.ts")).dismissGuestsOf(this.#services.held, space);
+    const { dismissGuestsOf, recordLeaving } = await import("./leader.ts");
+    await dismissGuestsOf(this.#services.held, space);
+    await recordLeaving(this.#services.held, space);
     return this.#services.held.part(space, "leave");
   }
 

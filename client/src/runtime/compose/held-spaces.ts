@@ -42,6 +42,10 @@ export class HeldSpaces extends OpenSpaces<LiveSpace> {
     await this.idle.begin(records);
   }
 
+  async beforeDeleting(tag: SpaceTag): Promise<void> {
+    await (await import("./leader.ts")).keepPrivateNotes(this, tag);
+  }
+
   async enterHandedOver(tag: SpaceTag, entrance: Entrance): Promise<void> {
     await this.takeOffer({ tag, entrance, readmission: undefined });
   }

@@ -17,6 +17,9 @@ export type { SpaceAwareness } from "../core/engine-link.ts";
 // Loaded together with the leader, so that it sees the first message that is sent.
 export { LeaderPush } from "../push/leader-push.ts";
 export { LeaderCopies } from "../audiences/leader-copies.ts";
+export { recordLeaving } from "../departure/departure-record.ts";
+export { keepPrivateNotes } from "../departure/kept-notes.ts";
+export { keepIfUnsent } from "../departure/left-elsewhere.ts";
 export { dismissGuestsOf } from "../audiences/guest-links.ts";
 // Every tab loads this file after the first paint.
 export { LiveChatList } from "../conversations/chat-list.ts";

@@ -104,6 +104,7 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
   readonly furtherDevices: Observable<readonly FurtherDevice[]>;
   readonly hasRevokedDevices: Observable<boolean>;
   readonly isRemoved: Observable<boolean>;
+  readonly isLeftElsewhere: Observable<boolean>;
   readonly sync: Observable<SyncState>;
   readonly outbox: Observable<readonly OutboxItem[]>;
   readonly connections: Observable<readonly DeviceConnections[]>;
@@ -182,6 +183,7 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
     this.furtherDevices = furtherDevices(core);
     this.hasRevokedDevices = hasRevokedDevices(core);
     this.isRemoved = derived([core.record], ({ removed }) => removed !== undefined);
+    this.isLeftElsewhere = derived([core.record], (record) => record.isLeftElsewhere === true);
     this.invites = inviteRows(core, link.status);
     this.askers = askerRows(core, link.status);
     this.sharesReads = derived([device.privacy.sharing(tag)], (sharing) => sharing?.shares ?? true);

@@ -52,7 +52,7 @@ export class TabRole extends EngineRole<Leader> {
   protected async loadLeader(): Promise<NewLeader<Leader>> {
     const { link, person } = this.#options;
     this.#code = await loadLeader();
-    const { Leader: LeadingTab } = this.#code;
+    const { Leader: LeadingTab, keepIfUnsent } = this.#code;
     return (options) =>
       new LeadingTab({
         ...options,
@@ -66,6 +66,7 @@ export class TabRole extends EngineRole<Leader> {
           ...person,
           personal: this.#spaces.personal,
           enter: (tag, record) => this.#spaces.enterOwn(tag, record),
+          keepIfUnsent: (tag) => keepIfUnsent(this.#spaces, tag),
           follow: (tag) => this.#spaces.part(tag, "listed as left"),
           status: link.status,
         },

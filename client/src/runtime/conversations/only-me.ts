@@ -22,6 +22,7 @@ export async function onlyMe(held: SpaceDirectory<OpenSpace>, within: SpaceTag):
       .filter(
         ({ core }) => kindOf(core) === "private notes" && core.mayWrite && !core.record.get().left,
       )
+      .filter(({ core }) => !core.record.get().isLeftElsewhere)
       .map(({ tag }) => tag)
       .sort();
     const more = { within, relays: record.get().relays };

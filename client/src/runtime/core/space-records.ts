@@ -103,6 +103,8 @@ export interface SpaceRecord extends Stay {
   readonly olderDevices?: Readonly<
     Record<ReplicaId, { readonly progress: number; readonly sinceMs: number }>
   >;
+  /** The user left on another device, but this one has unsent changes (left-elsewhere.ts). */
+  readonly isLeftElsewhere?: boolean | undefined;
   /** The succession of primary owners that this device has accepted (leader-terms.ts). */
   readonly terms?: readonly KeptTerm[];
   /** How many of its own link-ending removals this device has unpublished notes for (ended-rooms.ts). */

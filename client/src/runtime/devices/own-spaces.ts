@@ -32,6 +32,7 @@ import {
   mustSignOut,
   updateCustody,
 } from "./device-requests.ts";
+import { detachSpace } from "./detach-space.ts";
 import { updateAdminKey } from "./personal-keys.ts";
 import { reopenSpace, retainSpace } from "./retained-spaces.ts";
 import { mayListKeys } from "./safe-listing.ts";
@@ -52,6 +53,8 @@ export interface OwnSpacesHost {
   me(): OwnIdentity;
   /** Joins a space that another of the user's devices is in. */
   enter(tag: SpaceTag, record: Omit<SpaceRecord, "replica">): Promise<void>;
+  /** Whether a space that another device has left must stay for now, because of unsent changes. */
+  keepIfUnsent?(tag: SpaceTag): Promise<boolean>;
   /** Leaves a space that the list marks as left, by this or another device. */
   follow(tag: SpaceTag): Promise<void>;
   /** Adopts the user's name from the settings. */
@@ -104,11 +107,16 @@ export class OwnSpaces {
 
   #follow(): void {
     const ask = () => this.#check.request();
+    const askIfKeeping = (): void => {
+      if (this.#cores.get().some(({ record }) => record.get().isLeftElsewhere)) ask();
+    };
     for (const core of this.#cores.get()) {
       if (this.#followed.has(core)) continue;
       const stops = [
         core.record.subscribe(ask),
         core.membership.subscribe(ask),
+        core.sent.subscribe(askIfKeeping),
+        core.outgoing.subscribe(askIfKeeping),
         core.onApplied.on((entries) => {
           if (entries.some(({ document }) => document === core.documents.membership))
             this.#retryWithheld();
@@ -185,6 +193,11 @@ export class OwnSpaces {
       const listing = trustedListing(personal, tag, record);
       // Leave values that a newer version wrote unchanged.
       if (record?.kind === "personal" || listing === "unknown") continue;
+      if (record?.kind === "direct" && record.within !== undefined && isTopLevel(listing)) {
+        await detachSpace(this.#device, this.#cores.get(), tag, listing.name);
+        await this.#reload();
+        return this.#compareSpaces(personal, isOut);
+      }
       const within = record?.within ?? (listing?.state === "in" ? listing.within : undefined);
       const step = nextStep(record, listing?.state ?? "nothing", within && recordByTag.get(within));
       if (step === "enter" && listing?.state === "in" && !isOut) {
@@ -192,6 +205,7 @@ export class OwnSpaces {
         else await this.#reopen(tag, listing.keys);
       }
       if (record === undefined || record.retained !== undefined) continue;
+      if (step === "follow" && (await this.#host.keepIfUnsent?.(tag))) continue;
       if (step === "list") await this.#syncKeys(personal, tag, record, listing);
       else if (step === "list as left") await this.#listAsLeft(personal, tag, record);
       // Retaining a space (closing it but keeping its data, after an unsigned departure) also
@@ -261,6 +275,9 @@ export class OwnSpaces {
         const moved = { ...listing, keys: { ...listing.keys, addresses } };
         if (!(await this.#list(personal, tag, record, moved))) return;
       }
+      if (here.within === undefined && listing.within !== undefined) {
+        if (!(await this.#list(personal, tag, record, { ...here, keys: listing.keys }))) return;
+      }
       await this.#adoptKeys(tag, listing.keys);
       // A new device can enter a space from the list before the rest of the list has arrived.
       const { relay } = this.#device;
@@ -275,8 +292,12 @@ export class OwnSpaces {
         sameValue(held.relays, record.relays) ? { ...held, isMoveUnlisted: undefined } : held,
       );
     }
-    if (record.isAnew !== true) return;
-    await core?.changeRecord((held) => ({ ...held, isAnew: undefined }));
+    if (record.isAnew !== true && record.isLeftElsewhere !== true) return;
+    await core?.changeRecord((held) => ({
+      ...held,
+      isAnew: undefined,
+      isLeftElsewhere: undefined,
+    }));
   }
 
   /** Adopts newer keys that another of the user's devices received after a rotation. */
@@ -314,6 +335,11 @@ export class OwnSpaces {
     return true;
   }
 }
+
+const isTopLevel = (
+  listing: OwnSpace | undefined,
+): listing is OwnSpace & { state: "in"; kind: "shared" } =>
+  listing?.state === "in" && listing.kind === "shared" && listing.within === undefined;
 
 export async function opensSpace(
   device: EngineDevice,

@@ -5,6 +5,8 @@ import type { EngineDirectory } from "../core/space-directory.ts";
 
 interface Spaces extends Pick<EngineDirectory, "all"> {
   part(tag: SpaceTag, event: "leave"): Promise<void>;
+  /** Moves out of the space what must outlive it. */
+  beforeDeleting?(tag: SpaceTag): Promise<void>;
 }
 
 interface Leader {
@@ -30,8 +32,10 @@ export class DueDeletions {
     try {
       for (const { tag, within, ending, core } of this.#spaces.all.get()) {
         const { atMs = Number.POSITIVE_INFINITY } = ending.get() ?? {};
-        const isOver = within !== undefined || core.record.get().left !== undefined;
+        const { left, isLeftElsewhere } = core.record.get();
+        const isOver = within !== undefined || left !== undefined || isLeftElsewhere === true;
         if (isOver || env.clock.now() < atMs || !(await leader.isToEnd(tag))) continue;
+        await this.#spaces.beforeDeleting?.(tag);
         const inner = this.#spaces.all.get().filter((each) => each.within === tag);
         for (const each of inner) await leader.end(each.tag);
         if (await leader.end(tag)) await this.#spaces.part(tag, "leave");

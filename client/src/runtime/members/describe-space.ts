@@ -117,12 +117,12 @@ const unlisted = ({
  * who got the keys but was never added does not.
  */
 export function isParticipant(core: EngineCore): boolean {
-  const { left, admission } = core.record.get();
+  const { left, admission, isLeftElsewhere } = core.record.get();
   const me = core.membership.get().members.get(core.me);
   if (left !== undefined) return false;
   return me === undefined
     ? admission.kind === "founder"
-    : !me.hasLeft || me.removedBy !== undefined;
+    : !me.hasLeft || me.removedBy !== undefined || isLeftElsewhere === true;
 }
 
 interface Others {

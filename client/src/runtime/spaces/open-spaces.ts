@@ -137,7 +137,8 @@ export class OpenSpaces<Space extends ManagedSpace> {
       if (this.idle?.remains(key, value) === true) continue;
       const open = this.core(key);
       if (open !== undefined && this.#isOtherCopy(open, value)) {
-        // The user left and returned. Either this tab missed that, or `records` predates it.
+        // The user left and returned, or the space was detached from its parent. Either this tab
+        // missed that, or `records` predates it.
         const stored = await spaceRecords(this.#device.kv).get(key);
         if (stored === undefined || !this.#isOtherCopy(open, stored)) continue;
         await this.#closeAndDelete(open);
@@ -276,8 +277,11 @@ export class OpenSpaces<Space extends ManagedSpace> {
     return Promise.all(this.all.get().map((space) => space.catalog?.painted ?? Promise.resolve()));
   }
 
-  #isOtherCopy(core: Space["core"], { replica }: SpaceRecord): boolean {
-    return core.replica !== replicaIdOf(this.#device.suite, replica.publicKey);
+  #isOtherCopy(core: Space["core"], { replica, within }: SpaceRecord): boolean {
+    return (
+      core.replica !== replicaIdOf(this.#device.suite, replica.publicKey) ||
+      this.space(core.tag)?.within !== within
+    );
   }
 
   async #closeAndDelete(core: Space["core"]): Promise<void> {
@@ -285,7 +289,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
     if (space?.core !== core) return;
     this.all.set(this.all.get().filter((other) => other !== space));
     this.cores.set(this.cores.get().filter((other) => other !== core));
-    this.#parentOf(core)?.inner?.remove(space);
+    if (space.within !== undefined) this.space(space.within)?.inner?.remove(space);
     this.#opening.delete(core.tag);
     this.#summarise();
     space.close();

@@ -63,15 +63,15 @@ function reportRefusal(
     (trouble) =>
       (trouble.kind === "access ended" || trouble.kind === "token needed") &&
       trouble.space === space &&
-      trouble.kind !== kind,
+      (trouble.kind !== kind || core.record.get().isLeftElsewhere === true),
   );
   // Do not report a conversation that the user cannot see.
   if (network.kind !== "refused" || !isSeen) return;
   const { code, relay, reason: detail } = network;
   const atMs = env.clock.now();
-  const { kind: spaceKind, admission, removed, left } = core.record.get();
+  const { kind: spaceKind, admission, removed, left, isLeftElsewhere } = core.record.get();
   // Losing access is expected when the user is leaving.
-  if (kind === "access ended" && left !== "leaving" && left !== "gone") {
+  if (kind === "access ended" && left !== "leaving" && left !== "gone" && !isLeftElsewhere) {
     const by = removed?.by && core.nameOf(removed.by);
     const why = isRevoked ? "revoked" : removed !== undefined ? "removed" : "new keys";
     const reason = code === codes.unproven ? ({ why, ...(by && { by }) } as const) : {};

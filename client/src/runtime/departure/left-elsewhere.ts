@@ -1,0 +1,64 @@
+/**
+ * Decides whether this device may delete a space that another of the user's devices has left. If
+ * that would lose changes, the space stays until they are sent or the user deletes it here too.
+ */
+import { outgoingFiles } from "@skein/shared/device/file-shelf.ts";
+import { openHeld } from "@skein/shared/device/opening.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { clockKind, type Plain } from "@skein/shared/log/plain.ts";
+import type { EngineCore } from "../core/engine-core.ts";
+import { schedulerOf } from "../core/engine-device.ts";
+import { untilWritten } from "../core/until-written.ts";
+import { isUnshared, loadFamily, readDeparture, type Spaces } from "./departure-record.ts";
+import { followDeletion } from "./kept-notes.ts";
+
+const readBytesMax = 65_536;
+const writtenWithinMs = 3_000;
+
+/** Resolves with true, and marks the space's record, if the space must stay. */
+export async function keepIfUnsent(spaces: Spaces, tag: SpaceTag): Promise<boolean> {
+  await followDeletion(spaces, tag);
+  const cores = (await loadFamily(spaces, tag)).map(({ core }) => core);
+  const core = cores.find((each) => each.tag === tag);
+  if (core === undefined) return false;
+  if (core.device.troubles.saving.get())
+    await untilWritten(cores, writtenWithinMs, schedulerOf(core.device));
+  const atRisk = await Promise.all(cores.map((each) => wouldLoseChanges(spaces, each)));
+  if (!atRisk.includes(true)) return false;
+  const { isLeftElsewhere, left } = core.record.get();
+  if (isLeftElsewhere && left === undefined) return true;
+  await core.changeRecord((record) => ({
+    ...record,
+    isLeftElsewhere: true,
+    // Putting a space away waits until its changes are sent, which may never happen now.
+    left: record.left === "putting away" ? undefined : record.left,
+  }));
+  return true;
+}
+
+async function wouldLoseChanges(spaces: Spaces, core: EngineCore): Promise<boolean> {
+  const { device, tag, keyring, log } = core;
+  if ((await outgoingFiles(device.kv, tag)).length > 0) return true;
+  for (let seq = accountedTo(spaces, core) + 1; seq <= core.head.get();) {
+    const entries = await openHeld({ keyring, store: device.store }, log, seq, readBytesMax);
+    if (entries.length === 0 || entries.some(({ plain }) => isContent(core, plain))) return true;
+    seq += entries.length;
+  }
+  return core.pending > 0;
+}
+
+/** The last entry of this device that other members get, or that the user chose to delete. */
+function accountedTo(spaces: Spaces, core: EngineCore): number {
+  const { within } = core.record.get();
+  const departure = readDeparture(spaces, core.tag) ?? (within && readDeparture(spaces, within));
+  if (departure === undefined || !isUnshared(core)) return core.sent.get().sentTo;
+  // Members who leave a deleted space first make it look unshared.
+  if (departure.isDeleted && core.membership.get().members.size > 1) return core.sent.get().sentTo;
+  return departure.seen.get(core.tag)?.get(core.log) ?? 0;
+}
+
+const isContent = ({ documents }: EngineCore, plain: Plain | undefined): boolean =>
+  plain !== undefined &&
+  plain.document !== documents.membership &&
+  plain.document !== documents.settings &&
+  plain.operations.some(({ kind }) => kind !== clockKind);

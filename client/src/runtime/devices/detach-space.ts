@@ -1,0 +1,22 @@
+/** Turns the private notes of a deleted space into a top-level space on this device. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { EngineCore } from "../core/engine-core.ts";
+import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
+import { SpaceRecords } from "../core/space-records.ts";
+import { untilWritten } from "../core/until-written.ts";
+
+const writtenWithinMs = 3_000;
+
+/** Each tab reopens the space when it reads the record. The caller reloads this tab's records. */
+export async function detachSpace(
+  device: EngineDevice,
+  cores: readonly EngineCore[],
+  tag: SpaceTag,
+  name: string,
+): Promise<void> {
+  await untilWritten(cores, writtenWithinMs, schedulerOf(device));
+  await new SpaceRecords(device.kv).change(tag, ({ within, ...record }) =>
+    within === undefined ? record : { ...record, kind: "shared", name },
+  );
+  device.tabs.post({ kind: "records" });
+}
