@@ -35,6 +35,7 @@ import { conversationOf, idle, newcomer } from "../support/chatting.ts";
 import { PeerHub } from "../support/peer-hub.ts";
 import { planText } from "../support/program-documents.ts";
 import { asText, recoverableAtRelay, recoverableOnDevice } from "../support/recoverable.ts";
+import { alsoOn } from "../support/second-device.ts";
 
 let world: AppWorld;
 let relay: RelayHost;
@@ -374,47 +375,182 @@ async function cutOff(ana: Talker, ben: Talker, how: string) {
   else await ana.space.setRole(ben.space.core.me, "reader");
 }
 
-it.each(["removed", "made a reader"])(
-  "replaces a note that an owner erased while being %s",
-  async (how) => {
+const settle = () => new Promise((done) => setTimeout(done, 20_000));
+
+async function shown({ space }: Talker, note: DocumentId) {
+  const [open, comments, history] = await Promise.all([
+    space.openNote(note),
+    space.openComments(note),
+    space.openHistory(note),
+  ]);
+  await new Promise((done) => setTimeout(done, 500));
+  const state = {
+    text: open.doc.getXmlFragment(open.fragment).toJSON(),
+    comments: comments.threads.get().flatMap(({ messages }) => messages.map(({ text }) => text)),
+    versions: history.versions.get().map(({ name, people }) => [name, people.length]),
+  };
+  comments.close();
+  history.close();
+  await open.close();
+  return state;
+}
+
+it.each([
+  ["removed", "reader"],
+  ["made a reader", "reader"],
+  ["removed", "editor"],
+] as const)(
+  "restores a note that an owner erased while being %s, also for an online %s",
+  async (how, role) => {
     const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
-    await ana.space.setRole(cleo.space.core.me, "reader");
-    const folder = await ben.space.createFolder("Committee");
-    const note = await noteOf(ben, "Contacts", secret, folder);
+    const note = await noteOf(cleo, "Contacts", secret);
+    await idle(ana, ben, cleo);
+    world.aheadMs += 3_600_000;
     const file = await attach(ben, note);
-    const trashed = await noteOf(ana, "Old", "discarded");
-    await ana.space.trashNote(trashed, true);
+    const comments = await cleo.space.openComments(note);
+    for (const text of ["Ask Dora", "Regretted"]) await comments.add(text, undefined);
+    await settle();
+    const thread = comments.threads.get()[1]!;
+    comments.remove(thread, thread.messages[0]!.key);
+    await destroy(ana, await noteOf(ana, "Old", "discarded"));
+    await settle();
+    comments.close();
+    if (role === "reader") await ana.space.setRole(cleo.space.core.me, role);
     await cutOff(ana, ben, how);
     await write(ana, note, "written offline");
-    await ana.space.createNote("Phones", note);
-    await ben.space.createNote("Late");
-    for (const each of [folder, trashed]) await destroy(ben, each);
-    await expectReadable([ben, cleo], [secret, "discarded"], []);
+    const before = await shown(ana, note);
+    expect(before.comments).toContain("Ask Dora");
+    expect(before.versions.length).toBeGreaterThan(1);
+    await destroy(ben, note);
+    await expectReadable([ben, cleo], [secret, "Ask Dora"], []);
 
     await ana.tab.app.setOffline(false);
-    await expect.poll(() => ana.space.deletedNotes.get().size, eventually).toBe(2);
+    await settle();
     const dan = await newcomer(world, "Dan", ana);
-    await expectListed([ana, cleo, dan], ["Committee", "Contacts", "Phones"]);
+    await settle();
     for (const person of [ana, cleo, dan]) {
-      expect(await exported(person)).toMatch(/Treasurer 555 0142.*written offline/s);
-      const tree = person.space.tree.get();
-      const { id } = tree.childrenOf(folder)[0]!;
-      expect(tree.childrenOf(id)).toMatchObject([{ title: "Phones" }]);
-      const found = await new NoteFiles(person.space.core, id).find(nameOfObject(file));
-      expect(found).toMatchObject({ object: file });
+      // An editor makes the late changes count, including the move to the trash.
+      expect(person.space.notes.get()).toMatchObject([{ id: note, trashed: role === "editor" }]);
+      expect(await shown(person, note)).toEqual(before);
+      expect(await new NoteFiles(person.space.core, note).find(nameOfObject(file))).toBeDefined();
     }
-    await expectReadable([ana, cleo, dan], ["discarded"], []);
-    await idle(ana, cleo, dan);
+    await expectReadable([ana, cleo, dan], [secret, "Regretted", "discarded"], [secret]);
     const { devices } = await compared(ana.space);
     const others = devices.filter(({ replica }) => replica !== ben.space.core.replica);
     expect(others.map(({ verdict }) => verdict)).toEqual(["same", "same"]);
 
     await ana.space.setRole(ben.space.core.me, "editor");
-    await expectListed([ana, dan], ["Committee", "Contacts", "Late", "Phones"]);
-    await idle(ana, dan);
-    await expectReadable([ana, dan], [secret], [secret]);
+    await settle();
+    ben.tab.app.connectNow();
+    await settle();
+    for (const person of [ana, ben]) expect(await shown(person, note)).toEqual(before);
+    await destroy(ana, note);
+    await expectReadable([ana, ben, cleo, dan], [secret], []);
   },
+  600_000,
 );
+
+it("saves an edit that no owner could restore in a copy", async () => {
+  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  const note = await noteOf(ana, "Contacts", secret);
+  await cutOff(ana, ben, "removed");
+  await write(cleo, note, "unknown to Ana");
+  await idle(ben, cleo);
+  await goOffline(cleo);
+  await destroy(ben, note);
+  await expectReadable([ben], [secret], []);
+  for (const { tab } of [ana, cleo]) {
+    await tab.app.setOffline(false);
+    await settle();
+  }
+  await expectListed([ana, cleo], ["Contacts", "Contacts"]);
+  expect(await exported(ana)).toContain("unknown to Ana");
+  await write(cleo, note, "afterwards");
+  await idle(ana, cleo);
+  expect((await shown(ana, note)).text).toMatch(/Treasurer.*afterwards/);
+}, 600_000);
+
+it("restores a note on a device that started from a snapshot, and in later snapshots", async () => {
+  const { ana, ben: cleo, note } = await withSnapshot();
+  const ben = await newcomer(world, "Bob", ana);
+  const dan = await newcomer(world, "Dan", ana);
+  const { text, comments } = await shown(ana, note);
+  await cutOff(ana, ben, "removed");
+  await destroy(ben, note);
+  await settle();
+  for (const { space } of [cleo, dan])
+    expect(await recoverableOnDevice(space.core)).not.toContain(secret);
+  await ana.tab.app.setOffline(false);
+  await settle();
+  world.snapshots = { ...eager, worthEntries: 5 };
+  const eve = await newcomer(world, "Eve", ana);
+  for (let count = 0; count < 12; count++) await ana.channel.post("filler");
+  await settle();
+  for (const person of [ana, cleo, dan, eve]) {
+    expect(await shown(person, note)).toMatchObject({ text, comments });
+    expect(person.tab.app.troubles.get()).toEqual([]);
+  }
+}, 600_000);
+
+it("replaces a note by a copy if the owner has it only from a snapshot", async () => {
+  const { ana, note } = await withSnapshot();
+  const ben = await newcomer(world, "Bob", ana);
+  world.snapshots = { ...eager, worthEntries: 5 };
+  const phone = await alsoOn(world, ana);
+  await cutOff(ana, ben, "removed");
+  await goOffline(phone);
+  await destroy(ben, note);
+  await settle();
+  // Only the phone acts on the removal.
+  vi.spyOn(ana.space.core.rules.deletions, "mayDelete", "get").mockReturnValue(false);
+  await ana.tab.app.setOffline(false);
+  await settle();
+  await phone.tab.app.setOffline(false);
+  await settle();
+  const [copy, ...others] = ana.space.notes.get();
+  expect([copy!.id === note, others]).toEqual([false, []]);
+  expect((await shown(ana, copy!.id)).text).toContain(secret);
+}, 600_000);
+
+it("replaces a note by a copy if the relay cannot restore entries", async () => {
+  Object.assign(relay.store, { restoreBodies: undefined });
+  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  await ana.space.setRole(cleo.space.core.me, "reader");
+  const folder = await ben.space.createFolder("Committee");
+  const note = await noteOf(ben, "Contacts", secret, folder);
+  const file = await attach(ben, note);
+  const trashed = await noteOf(ana, "Old", "discarded");
+  await ana.space.trashNote(trashed, true);
+  await cutOff(ana, ben, "removed");
+  await write(ana, note, "written offline");
+  await ana.space.createNote("Phones", note);
+  await ben.space.createNote("Late");
+  for (const each of [folder, trashed]) await destroy(ben, each);
+  await expectReadable([ben, cleo], [secret, "discarded"], []);
+
+  await ana.tab.app.setOffline(false);
+  await expect.poll(() => ana.space.deletedNotes.get().size, eventually).toBe(2);
+  const dan = await newcomer(world, "Dan", ana);
+  await expectListed([ana, cleo, dan], ["Committee", "Contacts", "Old", "Phones"]);
+  for (const person of [ana, cleo, dan]) {
+    expect(await exported(person)).toMatch(/Treasurer 555 0142.*written offline/s);
+    const tree = person.space.tree.get();
+    const { id } = tree.childrenOf(folder)[0]!;
+    expect(tree.childrenOf(id)).toMatchObject([{ title: "Phones" }]);
+    const found = await new NoteFiles(person.space.core, id).find(nameOfObject(file));
+    expect(found).toMatchObject({ object: file });
+  }
+  expect(dan.space.notes.get().filter((row) => row.trashed)).toMatchObject([{ title: "Old" }]);
+  await idle(ana, cleo, dan);
+  const { devices } = await compared(ana.space);
+  const others = devices.filter(({ replica }) => replica !== ben.space.core.replica);
+  expect(others.map(({ verdict }) => verdict)).toEqual(["same", "same"]);
+
+  await ana.space.setRole(ben.space.core.me, "editor");
+  await expectListed([ana, dan], ["Committee", "Contacts", "Late", "Old", "Phones"]);
+  await idle(ana, dan);
+  await expectReadable([ana, dan], [secret], [secret]);
+});
 
 it("ignores a removed owner's late erasures that the relay did not carry out", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");

@@ -14,6 +14,12 @@ import {
   bodyDropStatement,
   encodeBodyDrop,
 } from "@skein/shared/log/body-drop.ts";
+import {
+  bodyRestoreLabel,
+  bodyRestoreStatement,
+  encodeBodyRestore,
+} from "@skein/shared/log/body-restore.ts";
+import { labels } from "@skein/shared/log/chain.ts";
 import { branchIdOf } from "@skein/shared/log/branch.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { Exchange } from "@skein/shared/sync/exchange.ts";
@@ -150,6 +156,30 @@ describe.each([
       kind: "done",
     });
     expect(world.bugs).toEqual([]);
+  });
+
+  it("restores an erased entry only for an owner, and only with its own body", async () => {
+    const { world, store, seeds, author, send } = await begin();
+    const { suite, space } = world;
+    const log = author.tab.replicaId;
+    const body = async () => (await store.read(space.tag, log, 1, 1_000_000))!.entries[0]!.body;
+    const original = await body();
+    if (original.kind !== "sealed") throw new Error("The entry is already erased.");
+    const [hash] = await store.hashes(space.tag, log, 1, 1);
+    const bodyHash = suite.hash(labels.body, original.sealed);
+    await store.dropBodies(space.tag, log, [{ seq: 1, hash: hash!, bodyHash }]);
+    const restore = async ({ secret }: Pick<SigningPair, "secret">, sealed = original.sealed) => {
+      const statement = { suite: suite.id, space: space.tag, log, bodies: [{ seq: 1, sealed }] };
+      const signature = await suite.sign(secret, bodyRestoreLabel, bodyRestoreStatement(statement));
+      const answer = await send(encodeBodyRestore({ ...statement, signature }));
+      return [answer?.kind, (await body()).kind];
+    };
+    const admin = await suite.signingPairFromSeed(seeds.admin);
+    for (const key of [author.tab.sealer, await suite.signingPairFromSeed(seeds.write)])
+      expect(await restore(key)).toEqual(["refused", "hollow"]);
+    expect(await restore(admin, original.sealed.toReversed())).toEqual(["done", "hollow"]);
+    await restore(admin);
+    expect(await body()).toEqual(original);
   });
 
   it("that leaves a log no place to begin is refused, and holds up nobody's", async () => {

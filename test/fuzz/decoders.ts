@@ -59,6 +59,8 @@ import {
 import { blobId, epochId, replicaId, type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
 import { encodeBlobDrop, parseBlobDrop } from "@skein/shared/log/blob-drop.ts";
 import { encodeBodyDrop, parseBodyDrop } from "@skein/shared/log/body-drop.ts";
+import { encodeBodyRestore, parseBodyRestore } from "@skein/shared/log/body-restore.ts";
+import { decodeDeparture } from "@skein/shared/space/departure.ts";
 import { readBlobIds, writeBlobIds } from "@skein/shared/log/blob.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
 import { decodePlain, encodePlain } from "@skein/shared/log/plain.ts";
@@ -729,6 +731,19 @@ export const decoders: readonly TargetEntry[] = [
     seeds: () => vectorsOf("body-drops.json"),
     decode: parseBodyDrop,
     encode: encodeBodyDrop,
+  }),
+  target({
+    name: "body-restore",
+    about: "a command to restore erased entries",
+    seeds: () => [Uint8Array.of(6, 1, ...new Uint8Array(32), 1, 5, 2, 7, 7, ...new Uint8Array(64))],
+    decode: parseBodyRestore,
+    encode: encodeBodyRestore,
+  }),
+  target({
+    name: "departure",
+    about: "why a device left a space, and which changes it had",
+    seeds: () => [Uint8Array.of(1, 1, 1, ...new Uint8Array(32), 5)],
+    decode: decodeDeparture,
   }),
   target({
     name: "blob-pass",

@@ -152,6 +152,7 @@ const mutatingMethods: ReadonlySet<PropertyKey> = new Set([
   "begin",
   "split",
   "dropBodies",
+  "restoreBodies",
   "putRegisters",
   "putCertificate",
   "putRotation",

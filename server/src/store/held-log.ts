@@ -5,9 +5,10 @@
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { beginsAfter } from "@skein/shared/log/branch.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
-import { hashBytes } from "@skein/shared/log/entry.ts";
+import { bodyBytes, type EntryBody, hashBytes } from "@skein/shared/log/entry.ts";
+import { limits } from "@skein/shared/protocol/limits.ts";
 import { type PackedEntries, packEntries, type RunRow, unpackEntries } from "./packing.ts";
-import type { DroppedBody } from "./store.ts";
+import type { BodyChange } from "./store.ts";
 
 /** Entries `from`..`to`, and the hashes at both ends. */
 export interface HeldLog {
@@ -82,21 +83,32 @@ export function hashAtEnd(log: HeldLog, seq: number): Uint8Array | undefined {
   return seq === log.from - 1 ? log.base : undefined;
 }
 
-/** The run's entries with the given bodies erased, or undefined if it contains none of them. */
+/** The run's entries with the given bodies erased or restored, or undefined if none changes. */
 export function withoutBodies(
   { first, items, hashes }: Pick<RunRow, "first" | "items" | "hashes">,
-  bodies: readonly DroppedBody[],
+  bodies: readonly BodyChange[],
 ): PackedEntries | undefined {
   const entries = unpackEntries(first, items);
   let isChanged = false;
-  for (const { seq, hash, bodyHash } of bodies) {
+  for (const change of bodies) {
+    const { seq, hash } = change;
     const entry = entries[seq - first];
-    if (entry?.body.kind !== "sealed" || !equalBytes(hashIn(hashes, seq - first), hash)) continue;
-    const { length } = entry.body.sealed;
-    entries[seq - first] = { ...entry, body: { kind: "hollow", hash: bodyHash, length } };
+    if (entry === undefined || !equalBytes(hashIn(hashes, seq - first), hash)) continue;
+    const body = bodyAfter(entry.body, change);
+    if (body === undefined) continue;
+    entries[seq - first] = { ...entry, body };
+    // A run is sent in one frame.
+    if (body.kind === "sealed" && bodyBytes({ entries }) > limits.runBytesMax) return undefined;
     isChanged = true;
   }
   return isChanged ? packEntries(first, entries) : undefined;
+}
+
+function bodyAfter(body: EntryBody, change: BodyChange): EntryBody | undefined {
+  if ("sealed" in change)
+    return body.kind === "hollow" ? { kind: "sealed", sealed: change.sealed } : undefined;
+  if (body.kind === "hollow") return undefined;
+  return { kind: "hollow", hash: change.bodyHash, length: body.sealed.length };
 }
 
 /** One hash from a concatenation of hashes. */

@@ -17,6 +17,7 @@ import type {
 } from "@skein/shared/log/store.ts";
 import type { ReclaimScope } from "../blobs/leased-blobs.ts";
 import { isFinalOrder } from "./final-order.ts";
+import { limits } from "@skein/shared/protocol/limits.ts";
 import {
   blobCost,
   type DroppedBody,
@@ -34,6 +35,8 @@ import {
   type PutBlob,
   type PutInvite,
   QuotaExceeded,
+  type RestoredBody,
+  restoredBytes,
   registerCost,
   type RelayStore,
   rotationBytesPerSpaceMax,
@@ -179,6 +182,15 @@ export class MemoryRelayStore implements RelayStore {
     if (!mayGrow(this.#bounds, this.#space(space), cost, 0)) return off;
     const [kept] = await this.#logs.append(space, [proof]);
     return kept?.kind === "held" ? { ...off, proven: kept.head } : off;
+  }
+
+  restoreBodies(space: SpaceTag, log: ReplicaId, bodies: readonly RestoredBody[]): Promise<void> {
+    return this.#inOrder(async () => {
+      const counters = this.#space(space);
+      if (!mayGrow(this.#bounds, counters, restoredBytes(bodies), 0)) throw new QuotaExceeded();
+      for (const body of bodies)
+        counters.bytes += this.#logs.restoreBody(space, log, body, limits.runBytesMax);
+    });
   }
 
   dropBodies(space: SpaceTag, log: ReplicaId, bodies: readonly DroppedBody[]): Promise<void> {

@@ -5,7 +5,7 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { bodyBytes } from "@skein/shared/log/entry.ts";
 import type { Rate } from "../limits/rate.ts";
-import { blobCost, entryCost, registerCost, type RelayStore } from "./store.ts";
+import { blobCost, entryCost, registerCost, type RelayStore, restoredBytes } from "./store.ts";
 
 export class SpaceTooFast extends Error {
   override readonly name = "SpaceTooFast";
@@ -76,6 +76,12 @@ export function pacedStore(
     sweepBlobs: (nowMs, countMax) => store.sweepBlobs(nowMs, countMax),
     ...(store.reclaimBlobs && { reclaimBlobs: store.reclaimBlobs.bind(store) }),
     dropBodies: (space, log, bodies) => store.dropBodies(space, log, bodies),
+    ...(store.restoreBodies && {
+      async restoreBodies(space, log, bodies) {
+        await admit(space, restoredBytes(bodies));
+        await store.restoreBodies?.(space, log, bodies);
+      },
+    }),
     putOrder: (space, order) => store.putOrder(space, order),
     order: (space) => store.order(space),
     dueOrders: (nowMs, countMax, after) => store.dueOrders(nowMs, countMax, after),

@@ -14,7 +14,7 @@ import { LogAppendBatch } from "./postgres-append.ts";
 import { type Database, type Session, statement } from "./postgres-database.ts";
 import { insertLogs, lockLogs } from "./postgres-log-rows.ts";
 import type { Quotas } from "./postgres-usage.ts";
-import type { DroppedBody } from "./store.ts";
+import type { BodyChange } from "./store.ts";
 
 /** The most runs deleted in one transaction, during which appends to the log wait. */
 const droppedRunsMax = 5_000;
@@ -136,7 +136,7 @@ export async function dropBodies(
   session: Session,
   tag: SpaceTag,
   replica: ReplicaId,
-  bodies: readonly DroppedBody[],
+  bodies: readonly BodyChange[],
 ): Promise<void> {
   const [space, id] = [bytesOfId(tag), bytesOfId(replica)];
   const [log] = await lockLogs(session, [space], [id]);

@@ -48,7 +48,7 @@ import { prepareDatabase } from "./postgres-schema.ts";
 import { KnownUsages, Quotas, readUsage } from "./postgres-usage.ts";
 import { type Write, writeAll, type Written } from "./postgres-writes.ts";
 import {
-  type DroppedBody,
+  type BodyChange,
   type DueOrder,
   type FoundInvite,
   type Invite,
@@ -57,6 +57,8 @@ import {
   type PutBlob,
   type PutInvite,
   QuotaExceeded,
+  type RestoredBody,
+  restoredBytes,
   type RelayStore,
   type SpaceBounds,
   type StoredCertificate,
@@ -199,7 +201,17 @@ export class PostgresStore implements RelayStore {
     );
   }
 
-  dropBodies(space: SpaceTag, log: ReplicaId, bodies: readonly DroppedBody[]): Promise<void> {
+  async restoreBodies(
+    space: SpaceTag,
+    log: ReplicaId,
+    bodies: readonly RestoredBody[],
+  ): Promise<void> {
+    const { bytes } = await this.usage(space);
+    if (bytes + restoredBytes(bodies) > this.#bounds.bytesMax) throw new QuotaExceeded();
+    await this.dropBodies(space, log, bodies);
+  }
+
+  dropBodies(space: SpaceTag, log: ReplicaId, bodies: readonly BodyChange[]): Promise<void> {
     return this.#cut(space, 0, () =>
       this.#database.transact((session) => dropBodies(session, space, log, bodies)),
     );

@@ -8,7 +8,7 @@ import { type Log, headOf, findLog, insertLog, hashAt, runFrom } from "./sqlite-
 import { appendRun } from "./sqlite-logs.ts";
 import { blob, integer, type Rows } from "./sqlite-rows.ts";
 import { count, makeSpace, overQuota } from "./sqlite-spaces.ts";
-import { type DroppedBody, entryCost, type SpaceBounds } from "./store.ts";
+import { type BodyChange, entryCost, type SpaceBounds } from "./store.ts";
 
 export interface BaseRow {
   readonly replica: Uint8Array;
@@ -112,7 +112,7 @@ export function dropBodies(
   rows: Rows,
   space: Uint8Array,
   replica: Uint8Array,
-  bodies: readonly DroppedBody[],
+  bodies: readonly BodyChange[],
 ): void {
   const log = findLog(rows, space, replica);
   if (log === undefined) return;

@@ -61,7 +61,7 @@ import { usageOf, type OverQuota } from "./sqlite-spaces.ts";
 import { clearSponsor, sponsorSpace } from "./sqlite-sponsors.ts";
 import { appendToRooms, compactRoom, readRoom, totalOfRooms } from "./sqlite-yjs.ts";
 import type {
-  DroppedBody,
+  BodyChange,
   FoundInvite,
   Invite,
   PutInvite,
@@ -111,7 +111,7 @@ export class Tables {
     return splitLog(this.#rows, this.#bounds, space, split);
   }
 
-  dropBodies(space: Uint8Array, replica: Uint8Array, bodies: readonly DroppedBody[]): void {
+  dropBodies(space: Uint8Array, replica: Uint8Array, bodies: readonly BodyChange[]): void {
     dropBodies(this.#rows, space, replica, bodies);
   }
 

@@ -49,6 +49,8 @@ import {
   type PutBlob,
   type PutInvite,
   QuotaExceeded,
+  type RestoredBody,
+  restoredBytes,
   type RelayStore,
   type StoredCertificate,
   type StoredOrder,
@@ -78,6 +80,7 @@ export class SqliteStore implements RelayStore {
   readonly registry: Registry;
   readonly #thread: StoreThread;
   readonly #blobs: LeasedBlobs;
+  readonly #bytesMax: number;
   #closed: Promise<void> | undefined;
 
   /** Opens the store in `folder`, or returns the reason why it cannot. */
@@ -88,12 +91,14 @@ export class SqliteStore implements RelayStore {
     const opened =
       (await checkStore(registryOf(thread), bucket)) ??
       (await openBlobs(thread, { folder, bucket, env, ...(onLost && { onLost }) }));
-    if (!(opened instanceof StoreRefused)) return new SqliteStore(thread, opened);
+    if (!(opened instanceof StoreRefused))
+      return new SqliteStore(thread, opened, options.bounds?.bytesMax);
     await thread.close();
     return opened;
   }
 
-  private constructor(thread: StoreThread, { blobs, upkeep }: SqliteBlobs) {
+  private constructor(thread: StoreThread, { blobs, upkeep }: SqliteBlobs, bytesMax = Infinity) {
+    this.#bytesMax = bytesMax;
     this.#thread = thread;
     this.#blobs = blobs;
     this.registry = registryOf(thread);
@@ -240,6 +245,21 @@ export class SqliteStore implements RelayStore {
 
   sweepBlobs(nowMs: number, countMax: number): Promise<number> {
     return this.#blobs.sweep(nowMs, countMax);
+  }
+
+  async restoreBodies(
+    space: SpaceTag,
+    log: ReplicaId,
+    bodies: readonly RestoredBody[],
+  ): Promise<void> {
+    const { bytes } = await this.usage(space);
+    if (bytes + restoredBytes(bodies) > this.#bytesMax) throw new QuotaExceeded();
+    const rows = bodies.map(({ seq, hash, sealed }) => ({
+      seq,
+      hash: hash.slice(),
+      sealed: sealed.slice(),
+    }));
+    await this.#thread.call("dropBodies", [bytesOfId(space), bytesOfId(log), rows]);
   }
 
   async dropBodies(space: SpaceTag, log: ReplicaId, bodies: readonly DroppedBody[]): Promise<void> {

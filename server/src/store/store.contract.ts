@@ -582,6 +582,40 @@ export function relayStoreContract(
         expect(await read(again)).toEqual([...left, 40]);
       });
 
+      test("can be restored, once and only under their entry's hash", async () => {
+        const { store, reopen } = await fresh();
+        if (store.restoreBodies === undefined) return;
+        const log = new TestLog(ana);
+        for (const count of [2, 2]) await store.append(spaceA, [log.run(count, { bodyBytes: 40 })]);
+        const erased = await named(store, [1, 2, 4]);
+        await store.dropBodies(spaceA, ana, erased);
+        const bodies = erased.map(({ seq, hash }) => ({
+          seq,
+          hash: seq === 2 ? new Uint8Array(32) : hash,
+          sealed: new Uint8Array(40),
+        }));
+        await store.restoreBodies(spaceA, ana, bodies);
+        await store.restoreBodies(spaceA, ana, bodies);
+        expect(await store.usage(spaceA)).toMatchObject({ bytes: entryCost(4, 120) });
+        const again = reopen === undefined ? store : await reopen("crash");
+        expect(await read(again)).toEqual([40, [40, 2], 40, 40]);
+      });
+
+      test("are not restored beyond the quota, or beyond the size of a run", async () => {
+        const store = await freshStore({ bytesMax: 300_000 });
+        if (store.restoreBodies === undefined) return;
+        await store.append(spaceA, [new TestLog(ana).run(1, { bodyBytes: 40 })]);
+        const erased = await named(store, [1]);
+        await store.dropBodies(spaceA, ana, erased);
+        const sized = (bytes: number) =>
+          erased.map(({ seq, hash }) => ({ seq, hash, sealed: new Uint8Array(bytes) }));
+        await expect(store.restoreBodies(spaceA, ana, sized(300_000))).rejects.toMatchObject(
+          quotaExceeded,
+        );
+        await store.restoreBodies(spaceA, ana, sized(200_000));
+        expect(await read(store)).toEqual([[40, 1]]);
+      });
+
       test("are those of the entries that are named, once", async () => {
         const store = await freshStore();
         await store.append(spaceA, [new TestLog(ana).run(3, { bodyBytes: 40 })]);

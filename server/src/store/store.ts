@@ -95,6 +95,16 @@ export interface DroppedBody {
   readonly bodyHash: Uint8Array;
 }
 
+export interface RestoredBody extends Pick<DroppedBody, "seq" | "hash"> {
+  /** The caller has checked it against the erased body's hash. */
+  readonly sealed: Uint8Array;
+}
+
+export type BodyChange = DroppedBody | RestoredBody;
+
+export const restoredBytes = (bodies: readonly RestoredBody[]): number =>
+  bodies.reduce((sum, { sealed }) => sum + sealed.length, 0);
+
 /** An encrypted invite (docs/protocol/invites.md). */
 export interface Invite {
   /** 16 bytes. */
@@ -244,6 +254,12 @@ export interface RelayStore extends LogStore {
 
   /** Erases these entries' bodies where stored, and frees their quota. Sort `bodies` by seq. */
   dropBodies(space: SpaceTag, log: ReplicaId, bodies: readonly DroppedBody[]): Promise<void>;
+
+  /**
+   * Undoes `dropBodies`, except in a run that would then exceed `limits.runBytesMax`. Sort `bodies` by
+   * seq. Rejects with `QuotaExceeded`.
+   */
+  restoreBodies?(space: SpaceTag, log: ReplicaId, bodies: readonly RestoredBody[]): Promise<void>;
 
   /** Marks the order as executed, unless a newer one has replaced it. */
   orderDone(space: SpaceTag, number: number): Promise<void>;

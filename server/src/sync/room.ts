@@ -11,6 +11,7 @@ import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { blobIdOf, framedBlobBytesMax } from "@skein/shared/log/blob.ts";
 import { signerOf } from "@skein/shared/log/branch.ts";
 import { bodyDropVersion } from "@skein/shared/log/body-drop.ts";
+import { bodyRestoreVersion } from "@skein/shared/log/body-restore.ts";
 import { isRefusal, type Refusal } from "@skein/shared/log/refusal.ts";
 import { lastSeq } from "@skein/shared/log/entry.ts";
 import type { LogHead, StoredRegister, VerifiedRun } from "@skein/shared/log/store.ts";
@@ -27,6 +28,7 @@ import { Exchange, type ExchangeHost, type LogsSplit } from "@skein/shared/sync/
 import type { BlobShelf } from "@skein/shared/sync/blob-line.ts";
 import { Session } from "@skein/shared/sync/session.ts";
 import { dropBodies } from "./body-drops.ts";
+import { restoreBodies } from "./body-restores.ts";
 import type { Bus, Subscription } from "../bus/bus.ts";
 import { decodePublication, encodePublication, type Publication } from "../bus/publication.ts";
 import { StorePoller, nextPollMs } from "../bus/catching-up.ts";
@@ -290,17 +292,15 @@ export class Room implements ExchangeHost {
       const { code, detail } = explain(error);
       answer(code, detail);
     };
-    if (frame.order[0] === bodyDropVersion) {
+    if (frame.order[0] === bodyDropVersion || frame.order[0] === bodyRestoreVersion) {
       if (this.#dropping.has(session)) {
         return answer(codes.unavailable, "the previous command is still running");
       }
       this.#dropping.add(session);
-      const dropped = dropBodies(
-        { store, suite },
-        tag,
-        frame.order.slice(),
-        env.clock.now(),
-      ).finally(() => this.#dropping.delete(session));
+      const execute = frame.order[0] === bodyDropVersion ? dropBodies : restoreBodies;
+      const dropped = execute({ store, suite }, tag, frame.order.slice(), env.clock.now()).finally(
+        () => this.#dropping.delete(session),
+      );
       const done = (outcome: Refusal | "early" | undefined): void => {
         if (outcome === undefined) answer(0, "");
         else if (outcome === "early")

@@ -7,7 +7,7 @@ import { bytesOfId, type DocumentId, documentId, idBytes } from "../id/id.ts";
 import { encodeSetting, understandSetting } from "../space/setting.ts";
 
 const key = "delete-notes";
-const steps = ["cancel", "request", "confirm", "erase"] as const;
+const steps = ["cancel", "request", "confirm", "erase", "restore"] as const;
 const notesMax = 2_000;
 
 export type DeletionStep = (typeof steps)[number];
@@ -47,6 +47,8 @@ export function noteDeletionOf(operation: Stamp & RawOperation): NoteDeletion | 
 export function deletionsByNote(all: readonly NoteDeletion[]): Map<DocumentId, NoteDeletion> {
   const byNote = new Map<DocumentId, NoteDeletion>();
   for (const deletion of all.toSorted(compareStamps)) {
+    // It repairs an erasure that was never in effect.
+    if (deletion.step === "restore") continue;
     for (const note of deletion.notes) {
       const before = byNote.get(note)?.step ?? "cancel";
       if (steps.indexOf(deletion.step) > steps.indexOf(before)) byNote.set(note, deletion);

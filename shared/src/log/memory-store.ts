@@ -6,7 +6,7 @@
 import { beginsAfter, type Branch, ifBranch, ifHeldBranch, ownFirst } from "./branch.ts";
 import { compareBytes, equalBytes } from "../bytes/bytes.ts";
 import type { RegisterName, ReplicaId, SpaceTag } from "../id/id.ts";
-import { type Entry, lastSeq, type Run, runEntriesMax } from "./entry.ts";
+import { bodyBytes, type Entry, lastSeq, type Run, runEntriesMax } from "./entry.ts";
 import { zeroHash } from "./chain.ts";
 import type {
   Appended,
@@ -109,6 +109,29 @@ export class MemoryLogStore implements LogStore {
       body: { kind: "hollow", hash: bodyHash, length },
     });
     return length;
+  }
+
+  /** Undoes `dropBody`, unless the entry's run would get too large. Returns the bytes added. */
+  restoreBody(
+    space: SpaceTag,
+    replica: ReplicaId,
+    {
+      seq,
+      hash,
+      sealed,
+    }: { readonly seq: number; readonly hash: Uint8Array; readonly sealed: Uint8Array },
+    runBytesMax: number,
+  ): number {
+    const log = this.#open(space)?.logs.get(replica);
+    const entry = log?.entries[seq - log.from];
+    if (log === undefined || entry?.body.kind !== "hollow") return 0;
+    if (!equalBytes(hashAt(log, seq), hash)) return 0;
+    const first = Math.max(log.from, (log.heads.findLast((head) => head.seq < seq)?.seq ?? 0) + 1);
+    const last = log.heads.find((head) => head.seq >= seq)?.seq ?? seq;
+    const entries = log.entries.slice(first - log.from, last - log.from + 1);
+    if (bodyBytes({ entries }) + sealed.length > runBytesMax) return 0;
+    log.entries[seq - log.from] = ownEntry({ ...entry, body: { kind: "sealed", sealed } });
+    return sealed.length;
   }
 
   registers(space: SpaceTag): Promise<readonly StoredRegister[]> {

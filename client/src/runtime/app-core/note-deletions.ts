@@ -3,7 +3,9 @@
  * log operations: request, then cancel or confirm, then erase.
  */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
-import type { OpId, Stamp } from "@skein/shared/crdt/crdt.ts";
+import { keyOfId, type OpId, type Stamp } from "@skein/shared/crdt/crdt.ts";
+import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
+import type { Manifest } from "@skein/shared/device/snapshot/manifest.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import {
@@ -14,6 +16,14 @@ import {
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 
+/** What restoring a note needs from the leader tab. */
+interface RestoringLeader {
+  request(request: RelayRequest): Promise<Answer>;
+  /** Applies the logs again, from the start or from a suitable snapshot. False if it cannot yet. */
+  reapply(isSuitable?: (manifest: Manifest) => boolean): Promise<boolean>;
+  republish(): void;
+}
+
 export class NoteDeletions {
   /** The operation in effect for each note. */
   readonly byNote: Observable<ReadonlyMap<DocumentId, NoteDeletion>>;
@@ -23,12 +33,18 @@ export class NoteDeletions {
   readonly refused = new Cell<readonly NoteDeletion[]>([]);
   /** The leader tab's deletion tasks that have work left. */
   readonly unfinished = new Set<object>();
+  readonly restorations: Observable<readonly NoteDeletion[]>;
+  /** Set while this tab leads. */
+  leader: RestoringLeader | undefined;
   readonly #valid = new Cell<readonly NoteDeletion[]>([]);
   readonly #core: EngineCore;
 
   constructor(core: EngineCore) {
     this.#core = core;
     this.byNote = derived([this.#valid], deletionsByNote);
+    this.restorations = derived([this.#valid], (all) =>
+      all.filter(({ step }) => step === "restore"),
+    );
     this.erased = derived([this.#valid], (all) => {
       const erased = new Map<DocumentId, OpId[]>();
       for (const { id, notes } of all.filter(({ step }) => step === "erase")) {
@@ -45,6 +61,22 @@ export class NoteDeletions {
     const { membership, me, mayWrite, hasLeft, record } = this.#core;
     const isOwner = membership.get().members.get(me)?.role === "owner";
     return mayWrite && !hasLeft && isOwner && record.get().kind !== "personal";
+  }
+
+  /** The `restore` steps that this device has not carried out yet. */
+  get newRestorations(): NoteDeletion[] {
+    const { restorations: done = [] } = this.#core.record.get();
+    return this.restorations.get().filter(({ id }) => !done.includes(keyOfId(id)));
+  }
+
+  wasRestored(note: DocumentId): boolean {
+    return this.restorations.get().some(({ notes }) => notes.includes(note));
+  }
+
+  /** Whether a void step's device may no longer write, or its notes were restored for that reason. */
+  isLate({ id: { replica }, notes }: Pick<NoteDeletion, "id" | "notes">): boolean {
+    const next = this.#core.gate.passes({ replica, seq: Number.MAX_SAFE_INTEGER });
+    return next === "built on" || notes.some((note) => this.wasRestored(note));
   }
 
   notesAt(...steps: readonly DeletionStep[]): DocumentId[] {

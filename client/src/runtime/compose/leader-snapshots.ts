@@ -1,5 +1,6 @@
 /** The app's snapshots: the engine's, with note histories and disappearing messages. */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
+import type { Manifest } from "@skein/shared/device/snapshot/manifest.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { readErasures } from "@skein/shared/read-models/erasing.ts";
 import { SnapshotKeeper } from "@skein/shared/read-models/snapshot/keeper.ts";
@@ -7,6 +8,8 @@ import { LeaderBackfill } from "../backfill/leader-backfill.ts";
 import { mayOrderDrops } from "../chat/body-drops.ts";
 import { enginesOf } from "../comparison/state-comparison.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
+import { schedulerOf } from "../core/engine-device.ts";
+import { betweenReads } from "../core/steady-reads.ts";
 import { kindOf } from "../core/space-kind.ts";
 import { LeaderHistories } from "../history/leader-pasts.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
@@ -29,9 +32,16 @@ export interface LeaderSnapshotsOptions extends EngineSnapshotsOptions {
   readonly onBackfilled?: (entries: readonly ReadyEntry[]) => void;
 }
 
+const replayPollMs = 20;
+const replayMsMax = 120_000;
+/** A restoration that waits for an absent owner's snapshot must not stop leases from being renewed. */
+const pauseMsMax = 600_000;
+
 export class LeaderSnapshots extends EngineSnapshots {
   readonly backfill: LeaderBackfill;
   readonly #histories: LeaderHistories;
+  readonly #options: LeaderSnapshotsOptions;
+  #restoringSinceMs: number | undefined;
 
   constructor(options: LeaderSnapshotsOptions) {
     const { core, desk, replica, onChanged } = options;
@@ -53,6 +63,7 @@ export class LeaderSnapshots extends EngineSnapshots {
         const loaded = await import("../backfill/prune-limit.ts").catch(() => undefined);
         return loaded?.limitPruning(core, relays, pruning);
       },
+      isPaused: () => this.#isRestoring(),
       isPending: () => this.backfill.isPending,
       beforeInstalling: async (vector) => {
         await storeHistories(core);
@@ -69,6 +80,7 @@ export class LeaderSnapshots extends EngineSnapshots {
       onKept: (job) => this.#histories.kept(job),
       onChanged: () => this.#histories.look(),
     });
+    this.#options = options;
     this.backfill = new LeaderBackfill({
       core,
       exchange: replica.exchange,
@@ -100,6 +112,37 @@ export class LeaderSnapshots extends EngineSnapshots {
    */
   notesErased(): void {
     this.#histories.kept("renewed");
+  }
+
+  /** Applies the logs again after entries were restored. False if that is not possible yet. */
+  async reapply(
+    isAtRest: () => boolean,
+    isSuitable?: (manifest: Manifest) => boolean,
+  ): Promise<boolean> {
+    const { core, desk, shelf } = this.#options;
+    const hadPublished = desk.notice.published !== undefined;
+    if (isSuitable !== undefined) await storeHistories(core);
+    let isDone = false;
+    await betweenReads(core, async () => {
+      const rewinding = this.keeper.rewind(() => true, isSuitable);
+      isDone = (await rewinding.catch((error: unknown) => this.keeper.onFailed(error))) === true;
+      await schedulerOf(core.device).poll(replayPollMs, isAtRest, replayMsMax);
+    });
+    if (isSuitable !== undefined) this.keeper.wantSnapshot(!isDone);
+    if (!isDone) return false;
+    // This device's checkpoint was built without the entries.
+    if (isSuitable === undefined) await shelf.keep(undefined);
+    if (hadPublished) this.keeper.republish();
+    return true;
+  }
+
+  /** Until it has the restored entries, this device would reject correct snapshots. */
+  #isRestoring(): boolean {
+    const { rules, device } = this.#options.core;
+    const nowMs = device.env.clock.now();
+    const isDue = rules.deletions.newRestorations.length > 0;
+    this.#restoringSinceMs = isDue ? (this.#restoringSinceMs ?? nowMs) : undefined;
+    return this.#restoringSinceMs !== undefined && nowMs < this.#restoringSinceMs + pauseMsMax;
   }
 
   override close(): void {

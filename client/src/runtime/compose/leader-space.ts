@@ -78,6 +78,11 @@ export class LeaderSpace extends EngineSpace<LeaderSnapshots, SpaceCore> {
       onDue: () => host.onDue(),
     });
     this.handing = new Handing(core, sessions);
+    core.rules.deletions.leader = {
+      request: (request) => host.request(request),
+      reapply: (isSuitable) => snapshots.reapply(() => replica.isAtRest, isSuitable),
+      republish: () => snapshots.keeper.republish(),
+    };
     this.services.plugIn(...this.#features());
   }
 
@@ -105,6 +110,7 @@ export class LeaderSpace extends EngineSpace<LeaderSnapshots, SpaceCore> {
       maintainOutline(core),
       new LeaderModeration(core, () => replica.exchange.sessions),
       { close: runDeletionTask(core, "erasing notes", (isClosed) => this.#eraseNotes(isClosed)) },
+      { close: () => (core.rules.deletions.leader = undefined) },
       { close: indexEarlierAnswers(core) },
     ];
   }

@@ -105,6 +105,12 @@ export interface SpaceRecord extends Stay {
   >;
   /** The user left on another device, but this one has unsent changes (left-elsewhere.ts). */
   readonly isLeftElsewhere?: boolean | undefined;
+  /** The late erasures whose notes this device has supplied, and when first and last (supply-bodies.ts). */
+  readonly suppliedFor?: { readonly ids: string; readonly sinceMs: number; readonly atMs: number };
+  /** The ids of the `restore` steps that this device has carried out (fetch-bodies.ts). */
+  readonly restorations?: readonly string[];
+  /** Set from restoring entries until the logs have been applied again. */
+  readonly mustReapply?: boolean | undefined;
   /** The succession of primary owners that this device has accepted (leader-terms.ts). */
   readonly terms?: readonly KeptTerm[];
   /** How many of its own link-ending removals this device has unpublished notes for (ended-rooms.ts). */

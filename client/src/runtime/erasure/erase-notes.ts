@@ -50,12 +50,22 @@ interface Progress {
 const initial: Progress = { documents: [], scannedTo: new Map(), scannedAtRelay: [] };
 const readBytesMax = 65_536;
 
+const progressKey = ({ tag }: SpaceCore): string[] => [tag, "erased notes"];
+
+/** The documents that this device has erased, even if their deletion has become void since. */
+export async function erasedOnDevice(core: SpaceCore): Promise<ReadonlySet<DocumentId>> {
+  const row = await core.device.kv.read([stores.expiries], (tx) =>
+    tx.get(stores.expiries, progressKey(core)),
+  );
+  return new Set((row as Progress | undefined)?.documents);
+}
+
 /** Resolves with false if it has to be tried again. */
 export async function eraseNotes(options: EraseOptions): Promise<boolean> {
   const { core, files, sessions, isClosed, onErased } = options;
   const { kv, store, suite } = core.device;
   const erased = core.rules.deletions.erased.get();
-  const key = [core.tag, "erased notes"];
+  const key = progressKey(core);
   const stored = await kv.write([stores.expiries], "relaxed", async (tx) => {
     const row = (await tx.get(stores.expiries, key)) as Progress | undefined;
     if (row === undefined) tx.put(stores.expiries, key, initial);

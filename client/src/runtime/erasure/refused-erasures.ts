@@ -1,6 +1,7 @@
 /**
  * Handles notes that an owner erased before that owner's demotion was known. The demotion voids
- * ("refuses") the erasure, but the text cannot be brought back, so a current owner issues it again.
+ * ("refuses") the erasure, so a current owner issues it again. If its author may no longer write at
+ * all, the note is restored instead (late-erasures.ts).
  */
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
@@ -23,7 +24,7 @@ export async function repeatRefused(
   for (const { id, step, notes } of deletions.mayDelete ? deletions.refused.get() : []) {
     const author = authorsIn(core).memberOf(id.replica);
     const formerOwner = core.membership.get().owners.find((owner) => owner === author);
-    if (step !== "erase" || formerOwner === undefined) continue;
+    if (step !== "erase" || formerOwner === undefined || deletions.isLate({ id, notes })) continue;
     const due: DocumentId[] = [];
     for (const note of notes.filter((each) => deletions.byNote.get().get(each)?.step !== "erase")) {
       const isGone =
@@ -45,7 +46,7 @@ export async function repeatRefused(
   return isDone;
 }
 
-export async function isGoneAtRelay(
+async function isGoneAtRelay(
   core: SpaceCore,
   note: DocumentId,
   by: MemberId,

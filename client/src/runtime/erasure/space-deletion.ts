@@ -48,14 +48,16 @@ export class SpaceDeletion {
       ),
       runDeletionTask(
         core,
-        "completing late erasures",
+        "repairing late erasures",
         async () =>
-          (await import("./late-erasures.ts")).completeLateErasures({ core, catalog, openNotes }),
+          (await import("./late-erasures.ts")).repairLateErasures({ core, catalog, openNotes }),
         {
           isInSync: core.catchUp.isInSyncWithRelay,
-          isDue: () => core.rules.deletions.mayDelete && core.membership.get().reach.size > 0,
+          isDue: () =>
+            core.rules.deletions.newRestorations.length > 0 ||
+            (core.rules.deletions.mayDelete && core.membership.get().reach.size > 0),
           // The record changes when the relay accepts new keys. Until then more can be erased.
-          triggers: [core.record],
+          triggers: [core.record, core.rules.deletions.restorations],
         },
       ),
     ];

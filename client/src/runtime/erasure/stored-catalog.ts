@@ -33,3 +33,17 @@ export async function readStoredCatalog(core: SpaceCore): Promise<StoredCatalog>
     ]),
   };
 }
+
+/** Leaves out folders, deleted notes, and the ids of channels and built-in documents. */
+export async function restorableAmong(
+  core: SpaceCore,
+  ids: readonly DocumentId[],
+): Promise<DocumentId[]> {
+  const { tree, channels } = await readStoredCatalog(core);
+  const excluded = new Set([
+    ...channels,
+    ...Object.values<DocumentId>({ ...core.documents }),
+    ...core.rules.deletions.notesAt("confirm", "erase"),
+  ]);
+  return [...new Set(ids)].filter((id) => !excluded.has(id) && tree.get(id)?.kind !== "folder");
+}

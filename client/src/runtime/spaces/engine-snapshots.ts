@@ -81,6 +81,8 @@ export interface SnapshotContent extends Pick<KeeperHost, ContentHooks> {
   reclaim?(relay: Session): Promise<void>;
   /** Whether content that the installed snapshot omits is still being fetched. */
   isPending?(): boolean;
+  /** Whether publishing and verifying must wait. */
+  isPaused?(): boolean;
   onArrived?(): void;
   onChanged?(): void;
 }
@@ -130,7 +132,7 @@ export class EngineSnapshots {
       ...(kindOf(core) === "workspace" && { documents: this.#documentPorts() }),
       host: {
         ...content,
-        isIdle: () => env.clock.now() >= this.idleAtMs(),
+        isIdle: () => env.clock.now() >= this.idleAtMs() && !content.isPaused?.(),
         mayWrite: () => core.record.get().seeds.role !== "reader",
         isOwner: () => core.record.get().seeds.role === "owner",
         memberOf: this.memberOf,

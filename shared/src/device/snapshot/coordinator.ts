@@ -213,6 +213,11 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
     this.#maintenance.checkAgain();
   }
 
+  /** Publishes a snapshot even if none is due, because the offered ones may lack restored entries. */
+  republish(): void {
+    this.#maintenance.mustPublish = true;
+  }
+
   /** Called when this device has invited someone, who should find a snapshot. */
   onInvited(): void {
     this.#maintenance.skipPublishDelay();
@@ -421,9 +426,17 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
   }
 
   /** Undoes late entries (rewind.ts). False if that is not possible now, or no longer wanted. */
-  async rewind(isWanted: () => boolean): Promise<boolean> {
+  async rewind(
+    isWanted: () => boolean,
+    isSuitable?: (manifest: Manifest) => boolean,
+  ): Promise<boolean> {
     const isFree = (): boolean => this.phase === "settled" && !this.#maintenance.busy;
-    const from = await rewind(this.#options, this.#foundations, () => isFree() && isWanted());
+    const from = await rewind(
+      this.#options,
+      this.#foundations,
+      () => isFree() && isWanted(),
+      isSuitable,
+    );
     if (from === "snapshot") this.#onFoundationInstalled();
     return from !== undefined;
   }

@@ -8,6 +8,7 @@ import type { AppliedState, Dependency } from "../store.ts";
 import type { KeeperOptions } from "./coordinator.ts";
 import type { Foundations } from "./fork-snapshots.ts";
 import type { Installation } from "./installation.ts";
+import type { Manifest } from "./manifest.ts";
 
 /**
  * Only the frontier is searched. Any other late entry precedes one there, which is either late too,
@@ -21,11 +22,13 @@ export const lateEntriesIn = (
 /**
  * Resolves with where delivery has restarted, or with undefined if nothing was changed.
  * @param isWanted is asked just before the commit.
+ * @param isSuitable selects the snapshot to start from, even if the logs are complete.
  */
 export async function rewind(
   { env, gate, keyring, leaderEpoch, replica, store }: KeeperOptions,
   foundations: Foundations,
   isWanted: () => boolean,
+  isSuitable?: (manifest: Manifest) => boolean,
 ): Promise<"start" | "snapshot" | undefined> {
   let isStuck = false;
   const restartFrom = async (foundation?: Installation): Promise<boolean> => {
@@ -37,9 +40,13 @@ export async function rewind(
     });
     return installed === "applied";
   };
-  if (await restartFrom()) return "start";
-  if (!isStuck) return undefined;
-  const found = await foundations.find((manifest) => lateEntriesIn(manifest, gate).length === 0);
+  if (isSuitable === undefined) {
+    if (await restartFrom()) return "start";
+    if (!isStuck) return undefined;
+  }
+  const found = await foundations.find(
+    isSuitable ?? ((manifest) => lateEntriesIn(manifest, gate).length === 0),
+  );
   if (found === undefined) return undefined;
   return (await restartFrom({ ...found, appliedAtMs: env.clock.now() })) ? "snapshot" : undefined;
 }

@@ -75,7 +75,7 @@ export class SnapshotStore implements SnapshotBlobs {
     return (await this.#row())?.held;
   }
 
-  async keep(checkpoint: Uint8Array): Promise<void> {
+  async keep(checkpoint: Uint8Array | undefined): Promise<void> {
     await this.#change((row) => ({ held: undefined, ...row, checkpoint }));
   }
 

@@ -1,0 +1,113 @@
+/** Finds the entries of some notes that are erased at the relay but not here, and the reverse. */
+import { seqOf } from "@skein/shared/clock/version-vector.ts";
+import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import { openEntries, type Opening } from "@skein/shared/device/opening.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import { restores, type SuppliedBody } from "@skein/shared/log/body-restore.ts";
+import { zeroHash } from "@skein/shared/log/chain.ts";
+import { type Entry, lastSeq, type Run } from "@skein/shared/log/entry.ts";
+import { commentsOn } from "@skein/shared/note/comments-channel.ts";
+import { limits } from "@skein/shared/protocol/limits.ts";
+import { disappears } from "@skein/shared/read-models/expiring.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
+import { fetchEntries } from "../backfill/relay-reads.ts";
+import { schedulerOf } from "../core/engine-device.ts";
+
+export interface ComparedEntry extends OpenedEntry, SuppliedBody {
+  /** The note that it edits or comments on. */
+  readonly note: DocumentId;
+  readonly erasedAt: "device" | "relay" | undefined;
+}
+
+export const relayOf = (core: SpaceCore): Session | undefined =>
+  [...core.catchUp.sessions()].find(({ withRelay, isFollowing }) => withRelay && isFollowing);
+
+/**
+ * The notes' applied entries that both sides store, ascending within each log. Disappearing entries
+ * are left out. Undefined if the relay has to be asked again.
+ */
+export async function compareBodies(
+  core: SpaceCore,
+  notes: readonly DocumentId[],
+): Promise<ComparedEntry[] | undefined> {
+  const { store, suite } = core.device;
+  const relay = relayOf(core);
+  if (relay === undefined) return undefined;
+  const noteByDocument = new Map<DocumentId | undefined, DocumentId>();
+  for (const note of notes) noteByDocument.set(note, note).set(commentsOn(suite, note), note);
+  const noteOf = (entry: OpenedEntry): DocumentId | undefined =>
+    disappears(entry) ? undefined : noteByDocument.get(entry.plain?.document);
+
+  const found: ComparedEntry[] = [];
+  const { vector } = await store.applied(core.tag);
+  for (const { replica, from } of await store.heads(core.tag)) {
+    const last = Math.min(seqOf(vector, replica), relay.holdsTo(replica));
+    for (let seq = Math.max(from, relay.holdsFrom(replica)); seq <= last;) {
+      const run = await store.read(core.tag, replica, seq, limits.runBytesMax);
+      const entries = run?.entries.slice(0, last - seq + 1) ?? [];
+      const compared = run && (await compareRun(core, relay, { ...run, entries }, noteOf));
+      if (compared === undefined) return undefined;
+      found.push(...compared);
+      seq += entries.length;
+    }
+  }
+  return found;
+}
+
+async function compareRun(
+  core: SpaceCore,
+  relay: Session,
+  ours: Run,
+  noteOf: (entry: OpenedEntry) => DocumentId | undefined,
+): Promise<ComparedEntry[] | undefined> {
+  if (!ours.entries.some(isErased) && !(await open(core, ours)).some(noteOf)) return [];
+  const theirs = await fetchAll(core, relay, ours.replica, ours.first, lastSeq(ours));
+  if (theirs === undefined) return undefined;
+  const entries = ours.entries.map((entry, at) => {
+    const body = theirs[at]?.body;
+    const fits = body?.kind === "sealed" && restores(core.device.suite, body.sealed, entry.body);
+    return fits ? { ...entry, body } : entry;
+  });
+  return (await open(core, { ...ours, entries })).flatMap((entry, at): ComparedEntry[] => {
+    const [note, body] = [noteOf(entry), entries[at]?.body];
+    if (note === undefined || body?.kind !== "sealed") return [];
+    const atRelay = isErased(theirs[at]) ? "relay" : undefined;
+    const erasedAt = isErased(ours.entries[at]) ? "device" : atRelay;
+    return [{ ...entry, note, sealed: body.sealed, erasedAt }];
+  });
+}
+
+const isErased = (entry: Entry | undefined): boolean => entry?.body.kind === "hollow";
+
+async function fetchAll(
+  { device }: SpaceCore,
+  relay: Session,
+  log: ReplicaId,
+  first: number,
+  last: number,
+): Promise<Entry[] | undefined> {
+  const entries: Entry[] = [];
+  while (first + entries.length <= last) {
+    if (relay.reader !== undefined) return undefined;
+    const run = await fetchEntries(schedulerOf(device), relay, log, first + entries.length, last);
+    if (run === undefined) {
+      // The log may have been pruned since the relay listed it.
+      relay.refresh();
+      return undefined;
+    }
+    entries.push(...run.entries);
+  }
+  return entries;
+}
+
+async function open(
+  { device, keyring, tag }: SpaceCore,
+  run: Run,
+): Promise<readonly OpenedEntry[]> {
+  const { store } = device;
+  const stored = await store.hashes(tag, run.replica, Math.max(1, run.first - 1), lastSeq(run));
+  const [previous = zeroHash, ...hashes] = run.first === 1 ? [zeroHash, ...stored] : stored;
+  const opening: Opening = { keyring, sessionNonce: (log, at) => store.sessionNonce(tag, log, at) };
+  return (await openEntries(opening, { ...run, previous, hashes }, new Map())).opened;
+}

@@ -1,0 +1,33 @@
+/** Saves the text of a note whose erased entries cannot be restored. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { SpaceCore } from "../app-core/space-core.ts";
+import type { SpaceCatalog } from "../catalog/catalog.ts";
+import type { OpenNotes } from "../notes/open-notes.ts";
+
+export interface NotesContext {
+  readonly core: SpaceCore;
+  readonly catalog: SpaceCatalog;
+  readonly openNotes: OpenNotes;
+}
+
+/** Lists a copy after the note. Undefined if it has content that this version cannot copy. */
+export async function copyNote(
+  { catalog, openNotes }: NotesContext,
+  note: DocumentId,
+): Promise<DocumentId | undefined> {
+  const { duplicateNote } = await import("../notes/duplicate-note.ts");
+  const tree = catalog.tree.get();
+  const row = tree.get(note);
+  if (row === undefined) return undefined;
+  const copy = catalog.newNoteId();
+  const open = await openNotes.carry(copy);
+  try {
+    if ((await duplicateNote(openNotes, note, async () => copy)) === undefined) return undefined;
+    await open.commit?.();
+  } finally {
+    await open.close();
+  }
+  const parent = tree.parentOf(note);
+  await catalog.createNotes([{ ...row, id: copy, parent, place: { after: note } }]);
+  return copy;
+}
