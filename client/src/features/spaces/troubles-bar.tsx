@@ -11,8 +11,7 @@ import { isElsewhere } from "../../ui/attention.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { afterFrames } from "../../ui/frames.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
-import { useMaybeObservable, useNow, useObservable, useShown } from "../../ui/observable.ts";
-import { formatDay, sameDay } from "../../ui/time-words.ts";
+import { useMaybeObservable, useObservable, useShown } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
 import { waitingUpdate } from "../common/updates.ts";
 import { BarLine } from "../common/bar-line.tsx";
@@ -43,11 +42,11 @@ export function ProblemsBar({
   const space = useSpace();
   const isLeft = useMaybeObservable(space.isLeftElsewhere);
   const isOpenLeft = useMaybeObservable(open?.isLeftElsewhere);
-  const left = isLeft ? space : isOpenLeft && open;
+  const left = isLeft ? space : isOpenLeft ? open : undefined;
+  const ending = useObservable(space.ending);
   return (
     <ProblemList hasDetails>
-      <Meanwhile>{left && <LeftElsewhereLine key={left.tag} space={left} />}</Meanwhile>
-      <SpaceDeletionLine />
+      <Meanwhile>{(left || ending) && <DepartureLine left={left} />}</Meanwhile>
       <ElsewhereLine />
       <Meanwhile>{open && hasRevoked && <RevocationLine space={open} />}</Meanwhile>
       {isTalking && <NewDevicesLine />}
@@ -86,9 +85,7 @@ const StorageActions = later<{ readonly isErased: boolean }>(() =>
   ),
 );
 const StrandedActions = later(async () => (await import("./stranded-actions.tsx")).StrandedActions);
-const LeftElsewhereLine = later(
-  async () => (await import("./left-elsewhere-line.tsx")).LeftElsewhereLine,
-);
+const DepartureLine = later(async () => (await import("./departure-line.tsx")).DepartureLine);
 const stopsSaving = ({ kind }: Trouble): boolean =>
   kind.startsWith("storage") || kind === "update needed";
 const DataLossWarning = later(() =>
@@ -163,41 +160,6 @@ function NotifyLine() {
   );
 }
 
-/** Warns that an owner is deleting the space. It cannot be dismissed, so nobody is surprised. */
-function SpaceDeletionLine() {
-  const { show } = useAppNavigation();
-  const space = useSpace();
-  const ending = useObservable(space.ending);
-  const role = useObservable(space.myRole);
-  const nowMs = useNow(60_000);
-  if (ending === undefined) return null;
-  return (
-    <BarLine weight="serious">
-      <Shape of="alert" />
-      <span className="trouble-words">
-        <b>
-          {ending.by
-            ? t("{name} is deleting this space for everyone.", { name: ending.by })
-            : t("An owner is deleting this space for everyone.")}
-        </b>{" "}
-        {removalText(ending.atMs, nowMs)}{" "}
-        {t("You keep your private notes. Export anything else that you want to keep.")}
-      </span>
-      <Button size="small" onPress={() => show({ kind: "export" })}>
-        {t("Export")}
-      </Button>
-      {role === "owner" && (
-        <Button
-          size="small"
-          onPress={() => attempt(space.setEnding(false), t("That could not be saved."))}
-        >
-          {t("Keep the space")}
-        </Button>
-      )}
-    </BarLine>
-  );
-}
-
 /**
  * Announces members' new devices until it is dismissed. It appears above every channel and
  * conversation, because a device that only reads would not show up in any of them.
@@ -228,11 +190,6 @@ function NewDevicesLine() {
     </BarLine>
   );
 }
-
-const removalText = (atMs: number, nowMs: number): string =>
-  atMs <= nowMs || sameDay(atMs, nowMs)
-    ? t("It will be removed from your devices today.")
-    : t("It will be removed from your devices on {day}.", { day: formatDay(atMs, nowMs) });
 
 export interface ProblemListProps {
   readonly hasDetails: boolean;

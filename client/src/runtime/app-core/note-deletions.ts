@@ -21,7 +21,7 @@ interface RestoringLeader {
   request(request: RelayRequest): Promise<Answer>;
   /** Applies the logs again, from the start or from a suitable snapshot. False if it cannot yet. */
   reapply(isSuitable?: (manifest: Manifest) => boolean): Promise<boolean>;
-  republish(): void;
+  republish(): Promise<void>;
 }
 
 export class NoteDeletions {
@@ -67,16 +67,6 @@ export class NoteDeletions {
   get newRestorations(): NoteDeletion[] {
     const { restorations: done = [] } = this.#core.record.get();
     return this.restorations.get().filter(({ id }) => !done.includes(keyOfId(id)));
-  }
-
-  wasRestored(note: DocumentId): boolean {
-    return this.restorations.get().some(({ notes }) => notes.includes(note));
-  }
-
-  /** Whether a void step's device may no longer write, or its notes were restored for that reason. */
-  isLate({ id: { replica }, notes }: Pick<NoteDeletion, "id" | "notes">): boolean {
-    const next = this.#core.gate.passes({ replica, seq: Number.MAX_SAFE_INTEGER });
-    return next === "built on" || notes.some((note) => this.wasRestored(note));
   }
 
   notesAt(...steps: readonly DeletionStep[]): DocumentId[] {

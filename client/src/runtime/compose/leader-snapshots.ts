@@ -132,8 +132,14 @@ export class LeaderSnapshots extends EngineSnapshots {
     if (!isDone) return false;
     // This device's checkpoint was built without the entries.
     if (isSuitable === undefined) await shelf.keep(undefined);
-    if (hadPublished) this.keeper.republish();
+    if (hadPublished) await this.republish();
     return true;
+  }
+
+  /** Makes a snapshot due, by naming an entry that the published one cannot cover. */
+  republish(): Promise<void> {
+    const { log, head } = this.#options.core;
+    return this.keeper.publishUpTo({ replica: log, seq: head.get() + 1, index: 0 });
   }
 
   /** Until it has the restored entries, this device would reject correct snapshots. */

@@ -81,7 +81,7 @@ export class LeaderSpace extends EngineSpace<LeaderSnapshots, SpaceCore> {
     core.rules.deletions.leader = {
       request: (request) => host.request(request),
       reapply: (isSuitable) => snapshots.reapply(() => replica.isAtRest, isSuitable),
-      republish: () => snapshots.keeper.republish(),
+      republish: () => snapshots.republish(),
     };
     this.services.plugIn(...this.#features());
   }

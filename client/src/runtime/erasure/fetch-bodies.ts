@@ -80,7 +80,7 @@ async function follow(context: NotesContext, steps: readonly NoteDeletion[]): Pr
     withContent.every((note) => manifest.parts.some(({ document }) => document === note));
   const { mustReapply } = core.record.get();
   if (mustReapply && !(await leader.reapply(needsSnapshot ? hasNotes : undefined))) return false;
-  if (steps.some(({ id }) => id.replica === core.log)) leader.republish();
+  if (steps.some(({ id }) => id.replica === core.log)) await leader.republish();
   return true;
 }
 

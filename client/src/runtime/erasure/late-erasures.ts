@@ -17,6 +17,7 @@ import { appendDeletions } from "../moderation/owner-actions.ts";
 import { isErasedAtRelay } from "../moderation/review-deletions.ts";
 import type { NotesContext } from "./copy-note.ts";
 import { fetchBodies } from "./fetch-bodies.ts";
+import { isLate } from "./refused-erasures.ts";
 import { supplyBodies } from "./supply-bodies.ts";
 
 const readBytesMax = 65_536;
@@ -32,7 +33,7 @@ async function actAsOwner(context: NotesContext): Promise<boolean> {
   const { deletions } = core.rules;
   if (!deletions.mayDelete) return true;
   if (!core.catchUp.equalsRelayNow) return false;
-  const steps: NoteDeletion[] = deletions.refused.get().filter((step) => deletions.isLate(step));
+  const steps: NoteDeletion[] = deletions.refused.get().filter((step) => isLate(core, step));
   for await (const { replica, seq, plain } of deferredEntries(core)) {
     if (plain === undefined) continue;
     const { document, lamport, operations } = plain;

@@ -3,6 +3,7 @@
  * ("refuses") the erasure, so a current owner issues it again. If its author may no longer write at
  * all, the note is restored instead (late-erasures.ts).
  */
+import type { NoteDeletion } from "@skein/shared/catalog/note-deletion.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
@@ -12,6 +13,18 @@ import { appendStep } from "./owner-steps.ts";
 import { readStoredCatalog } from "./stored-catalog.ts";
 
 type Sessions = () => Iterable<Session>;
+
+export const wasRestored = ({ rules }: SpaceCore, note: DocumentId): boolean =>
+  rules.deletions.restorations.get().some(({ notes }) => notes.includes(note));
+
+/** Whether a void step's device may no longer write, or its notes were restored for that reason. */
+export function isLate(
+  core: SpaceCore,
+  { id, notes }: Pick<NoteDeletion, "id" | "notes">,
+): boolean {
+  const next = core.gate.passes({ replica: id.replica, seq: Number.MAX_SAFE_INTEGER });
+  return next === "built on" || notes.some((note) => wasRestored(core, note));
+}
 
 /** Resolves with false if the relay has to be asked again. */
 export async function repeatRefused(
@@ -24,7 +37,7 @@ export async function repeatRefused(
   for (const { id, step, notes } of deletions.mayDelete ? deletions.refused.get() : []) {
     const author = authorsIn(core).memberOf(id.replica);
     const formerOwner = core.membership.get().owners.find((owner) => owner === author);
-    if (step !== "erase" || formerOwner === undefined || deletions.isLate({ id, notes })) continue;
+    if (step !== "erase" || formerOwner === undefined || isLate(core, { id, notes })) continue;
     const due: DocumentId[] = [];
     for (const note of notes.filter((each) => deletions.byNote.get().get(each)?.step !== "erase")) {
       const isGone =

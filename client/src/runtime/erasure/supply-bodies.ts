@@ -23,6 +23,7 @@ import { compareBodies, type ComparedEntry, relayOf } from "./compare-bodies.ts"
 import { copyNote, type NotesContext } from "./copy-note.ts";
 import { erasedOnDevice } from "./erase-notes.ts";
 import { appendStep } from "./owner-steps.ts";
+import { wasRestored } from "./refused-erasures.ts";
 import { restorableAmong } from "./stored-catalog.ts";
 
 /** A device that obeyed the erasure may pass it on to the relay only when it next connects. */
@@ -79,7 +80,7 @@ async function supplyNotes(context: NotesContext, notes: readonly DocumentId[]):
   const restored: DocumentId[] = [];
   for (const [note, state] of states) {
     const wasLost = lost.some((entry) => entry.note === note);
-    if (!wasLost && deletions.wasRestored(note)) continue;
+    if (!wasLost && wasRestored(core, note)) continue;
     if (rebuildsNote(core, note, state, available.get(note) ?? [])) {
       restored.push(note);
       continue;

@@ -213,11 +213,6 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
     this.#maintenance.checkAgain();
   }
 
-  /** Publishes a snapshot even if none is due, because the offered ones may lack restored entries. */
-  republish(): void {
-    this.#maintenance.mustPublish = true;
-  }
-
   /** Called when this device has invited someone, who should find a snapshot. */
   onInvited(): void {
     this.#maintenance.skipPublishDelay();
