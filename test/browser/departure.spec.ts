@@ -1,0 +1,37 @@
+/** Leaving a space on one device while another has unsent changes. */
+import { expect } from "@playwright/test";
+import { press } from "./harness/own-devices.ts";
+import { alsoOn, arrive } from "./harness/people.ts";
+import { test } from "./harness/test.ts";
+
+test("offers to export unsent changes after the user has left on another device", async ({
+  browser,
+  relay,
+}) => {
+  const ana = await arrive(browser, relay, "Ana");
+  await ana.tab.createSpace("Garden");
+  await ana.tab.openChannel();
+  const { tab } = await alsoOn(browser, ana);
+  await tab.openChannel();
+  await press(ana.tab, /^Garden/);
+  await ana.tab.page.getByRole("menuitem", { name: "Leave or delete this space" }).click();
+  const switchOffline = async () => {
+    await tab.openOutbox();
+    await tab.page.getByRole("switch", { name: "Work offline" }).press("Space");
+  };
+  await switchOffline();
+  await tab.say("Written on the train");
+  await press(ana.tab, "Leave");
+  await expect(ana.tab.page.getByRole("dialog")).toHaveCount(0);
+  await switchOffline();
+
+  const warning = tab.page.getByText(/You left .*Garden.* on another device/);
+  await expect(warning).toBeVisible({ timeout: 30_000 });
+  await expect(tab.message("Written on the train")).toBeVisible();
+  await press(tab, "Export");
+  await expect(tab.page.getByRole("switch", { name: /^Include my private/ })).toBeChecked();
+  await tab.page.keyboard.press("Escape");
+  await press(tab, "Delete here");
+  await tab.page.getByRole("dialog").getByRole("button", { name: "Delete here" }).click();
+  await expect(warning).toHaveCount(0);
+});
