@@ -8,45 +8,27 @@
 import { nameOfObject } from "../crypto/sealed-object.ts";
 import type { Blob, ObjectRef } from "../crypto/sealed-object.ts";
 import type { BlobId, SpaceTag } from "../id/id.ts";
-import type { BlobShelf } from "../sync/blob-line.ts";
 import { beginningWith } from "./key.ts";
 import type { Kv } from "./kv.ts";
 import { stores } from "./stores.ts";
+import { FileReads, isWhole, type StoredFile, withFileChunks } from "./file-reads.ts";
 
 /** @public */
 export { outgoingFiles } from "./outgoing-files.ts";
-
-/** A row of `keptFiles`. */
-export interface StoredFile {
-  readonly object: ObjectRef;
-  /**
-   * The file's state. `chosen`: attached to an unsent message. `coming`: partly downloaded.
-   * `whole`: complete. `shared`: complete, and another device has reported a complete copy too.
-   */
-  readonly as: "chosen" | "coming" | "whole" | "shared";
-  /** When the file was last stored or viewed. */
-  readonly atMs: number;
-}
+/** @public */
+export { isWhole, type StoredFile, withFileChunks };
 
 /** Chunks written per transaction while a file is being attached. */
 export const chunksPerPart = 4;
 
-export const isWhole = (kept: StoredFile | undefined): boolean =>
-  kept !== undefined && kept.as !== "coming";
-
-export class DeviceFileStore {
+export class DeviceFileStore extends FileReads {
   readonly #kv: Kv;
   readonly #space: SpaceTag;
 
   constructor(kv: Kv, space: SpaceTag) {
+    super(kv, space);
     this.#kv = kv;
     this.#space = space;
-  }
-
-  piece(id: BlobId): Promise<Uint8Array | undefined> {
-    return this.#kv.read([stores.pieces], async (tx) => {
-      return (await tx.get(stores.pieces, [this.#space, id])) as Uint8Array | undefined;
-    });
   }
 
   /** Stores a file's next chunks in order. Durability is relaxed, as they can be fetched again. */
@@ -86,12 +68,6 @@ export class DeviceFileStore {
     for (const part of partsOf(object)) await this.drop(part, "chosen");
   }
 
-  /** Given all chunks of one file, returns none if the file is complete here, and otherwise all. */
-  async lacking(pieces: readonly BlobId[]): Promise<readonly BlobId[]> {
-    if (pieces.length === 0) return [];
-    return isWhole(await this.kept(nameOfObject({ chunks: pieces }))) ? [] : pieces;
-  }
-
   /**
    * Counts the file's leading chunks that are stored. Each is checked, because a later one may be
    * here only as part of another file.
@@ -125,13 +101,6 @@ export class DeviceFileStore {
   async keep(file: StoredFile): Promise<void> {
     await this.#kv.write([stores.keptFiles], "strict", async (tx) => {
       tx.put(stores.keptFiles, [this.#space, nameOfObject(file.object)], file);
-    });
-  }
-
-  async kept(name: BlobId): Promise<StoredFile | undefined> {
-    return this.#kv.read([stores.keptFiles], async (tx) => {
-      const row = await tx.get(stores.keptFiles, [this.#space, name]);
-      return row as StoredFile | undefined;
     });
   }
 
@@ -221,22 +190,6 @@ function* partsOf({ chunks }: Pick<ObjectRef, "chunks">): Generator<Pick<ObjectR
     yield { chunks: chunks.slice(at, at + chunksPerPart) };
   }
 }
-
-/** The blob store that serves other devices: snapshot chunks and file chunks. */
-export const withFileChunks = (
-  snapshots: BlobShelf,
-  files: DeviceFileStore,
-  onChunkRequested: (piece: BlobId) => void,
-): BlobShelf => ({
-  put: (bytes) => snapshots.put(bytes),
-  get: async (blob) => {
-    const held = await snapshots.get(blob);
-    if (held !== undefined) return held;
-    onChunkRequested(blob);
-    return files.piece(blob);
-  },
-  keep: (blobs) => files.lacking(blobs),
-});
 
 /** @public Former names, for programs written against earlier releases. */
 export {

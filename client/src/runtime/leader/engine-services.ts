@@ -2,7 +2,7 @@
  * Creates and connects the engine's services for one space in the leader tab: logs, sync, keys,
  * membership, snapshots, presence and receipts. Everything else plugs in as a feature.
  */
-import { DeviceFileStore, withFileChunks } from "@skein/shared/device/file-shelf.ts";
+import { FileReads, withFileChunks } from "@skein/shared/device/file-reads.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { readOnlySnapshotBlobs } from "@skein/shared/device/snapshot/coordinator.ts";
 import { SnapshotStore } from "@skein/shared/device/snapshot/shelf.ts";
@@ -193,7 +193,7 @@ export class EngineServices<
         registers: this.desk,
         shelf: withFileChunks(
           readOnlySnapshotBlobs(shelf),
-          new DeviceFileStore(device.kv, tag),
+          new FileReads(device.kv, tag),
           (chunk) => this.features.forEach((each) => each.onChunkRequested?.(chunk)),
         ),
         turnToStore: () => device.typing.next(),

@@ -1,5 +1,5 @@
 /** Deletes a space's data from this device. */
-import { outgoingFiles } from "@skein/shared/device/file-shelf.ts";
+import { outgoingFiles } from "@skein/shared/device/outgoing-files.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { BlobId, SpaceTag } from "@skein/shared/id/id.ts";
