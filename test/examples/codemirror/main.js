@@ -16,7 +16,7 @@ const skein = await openSkein({ data: "shared-editor", name, relay, onError: sho
 // After the first visit, both branches work offline.
 const space = location.hash.startsWith("#/join/")
   ? await skein.join(location.href)
-  : (skein.spaces().at(-1) ?? (await skein.createSpace("Studio")));
+  : await skein.findOrCreateSpace("Studio");
 
 const doc = new Y.Doc();
 const provider = space.connect("floor plan", doc);
