@@ -33,6 +33,7 @@ import { noteCases } from "./package/note-cases.ts";
 import type { Installed } from "./package/installed.ts";
 import { scriptCases } from "./package/script-cases.ts";
 import { typeCases } from "./package/type-cases.ts";
+import { reactCases } from "./package/react-cases.ts";
 
 test.describe.configure({ mode: "default" });
 
@@ -368,3 +369,4 @@ noteCases(installed);
 test.describe("other bundlers", () => bundlerCases(installExample));
 test.describe("the CodeMirror example", () => codeMirrorCases(installExample));
 test.describe("the Tiptap, Lexical and Automerge example", () => bindingCases(installExample));
+test.describe("the React example", () => reactCases(installExample));

@@ -10,6 +10,8 @@ export class ExampleSite implements AsyncDisposable {
   readonly relay: RelayProcess;
   /** Uncaught errors and console warnings of all pages. */
   readonly problems: string[] = [];
+  /** The selector that shows that a page has loaded. */
+  ready = "[contenteditable=true]";
   readonly #project: string;
   readonly #commands: UserCommand[] = [];
 
@@ -71,7 +73,7 @@ export class ExampleSite implements AsyncDisposable {
   async openTab(context: BrowserContext, url = this.origin): Promise<Page> {
     const page = await context.newPage();
     await page.goto(url);
-    await expect(page.locator("[contenteditable=true]").first()).toBeVisible();
+    await expect(page.locator(this.ready).first()).toBeVisible();
     return page;
   }
 
