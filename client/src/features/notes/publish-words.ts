@@ -3,6 +3,9 @@ import { t } from "../../language/t.ts";
 import type { MemberRow } from "../../runtime/api/members.ts";
 import type { CarrierState, PublishedNote, RoomAddress } from "../../runtime/api/notes.ts";
 import type { ShapeName } from "../../ui/shape.tsx";
+import { trashedMessage } from "./trashed-message.ts";
+
+export { trashedMessage };
 
 export interface PublishingStatus {
   readonly glyph: ShapeName;
@@ -77,20 +80,6 @@ const refusalMessages = {
   "newer version": t("A newer version of Skein edited this note. Reload to resume publishing."),
   bug: t("The copy could not be kept up to date. Reload to try again."),
 } as const;
-
-/** Warns about a published copy, because a user may assume that nobody can read a trashed note. */
-export function trashedMessage(
-  quotedTitle: string | undefined,
-  published: PublishedNote | undefined,
-): string {
-  const trashed =
-    quotedTitle === undefined
-      ? t("This note is in the trash.")
-      : t("{quotedTitle} is in the trash.", { quotedTitle });
-  return published === undefined
-    ? trashed
-    : `${trashed} ${t("Its published copy stays open on the relay until somebody empties it.")}`;
-}
 
 /** Returns example code for connecting an editor to the copy. */
 export function connectionExample({ server, room, token }: RoomAddress): string {

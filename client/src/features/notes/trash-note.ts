@@ -4,7 +4,7 @@ import { t } from "../../language/t.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";
-import { trashedMessage } from "./publish-words.ts";
+import { trashedMessage } from "./trashed-message.ts";
 
 export const setTrashed = (space: Space, id: DocumentId, isTrashed: boolean): void =>
   attempt(space.trashNote(id, isTrashed), t("The note could not be moved. Please try again."));
