@@ -15,7 +15,7 @@ import { findProgram } from "../support/local-server.ts";
 import { PostgresServer } from "../support/postgres.ts";
 import { PushService } from "../support/push-service.ts";
 import { blankPage, loadBrowserData } from "../upgrade/browser-data.ts";
-import { openPlan, readPlan, runProgram } from "../upgrade/documents.ts";
+import { eraseAndRecover, openPlan, readPlan, runProgram } from "../upgrade/documents.ts";
 import {
   exportFrom,
   type Files,
@@ -356,7 +356,7 @@ for (const release of releases) {
     });
 
     test("connected documents, with a page's unsent and unsaved edits", async ({ context }) => {
-      const site = await startSdkSite();
+      const site = await startSdkSite({ withLazyChunks: true });
       cleanups.push(() => site.close());
       await context.addInitScript(setClock);
       const stored = await fixture("documents-page");
@@ -374,6 +374,7 @@ for (const release of releases) {
         board: ["kitchen", "attic"],
       });
       await expect.poll(() => readPlan(page)).toBe(`${plan} attic`);
+      expect(await eraseAndRecover(page, origin)).toEqual({ leftovers: [], plan: `${plan} attic` });
     });
   });
 }

@@ -15,6 +15,7 @@ const main = `
 export async function buildSdkPage(
   bundle: Output,
   external = /^@automerge/,
+  withLazyChunks = false,
 ): Promise<Rolldown.OutputChunk[]> {
   const folder = mkdtempSync(join(root, "node_modules/.sdk-site-"));
   try {
@@ -29,7 +30,8 @@ export async function buildSdkPage(
       logLevel: "error",
       build: { write: false, rolldownOptions: { input, external } },
     });
-    return initialChunks((result as Rolldown.RolldownOutput).output);
+    const { output } = result as Rolldown.RolldownOutput;
+    return withLazyChunks ? output.filter((file) => file.type === "chunk") : initialChunks(output);
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -8,6 +8,7 @@ import { UserCommand } from "../support/command.ts";
 
 declare const Y: typeof Yjs;
 declare const openSkein: typeof sdk.openSkein;
+declare const device: sdk.FullBrowserSkein;
 declare const provider: sdk.Provider;
 
 /** Runs documents-program.ts. Evaluated code resolves its imports from the working directory. */
@@ -22,7 +23,7 @@ export async function runProgram(
   return JSON.parse(await program.output());
 }
 
-/** Opens the Yjs document at an `SdkSite`, and sets the globals `space` and `provider`. */
+/** Opens the Yjs document at an `SdkSite`, and sets the globals `device`, `space` and `provider`. */
 export async function openPlan(
   context: BrowserContext,
   site: string,
@@ -34,7 +35,11 @@ export async function openPlan(
     const data = "user:ana@example.org";
     const skein = await openSkein({ data, name: "Ana", relay, relayOnly: true });
     const space = skein.spaces()[0] ?? (await skein.createSpace("Studio"));
-    Object.assign(globalThis, { space, provider: space.connect("plan", new Y.Doc()) });
+    Object.assign(globalThis, {
+      device: skein,
+      space,
+      provider: space.connect("plan", new Y.Doc()),
+    });
     await provider.whenLoaded;
   }, relayOrigin);
   return page;
@@ -52,3 +57,15 @@ export const appendToPlan = (page: Page, text: string, until?: "saved" | "sent")
     },
     [text, until] as const,
   );
+
+/** Erases the device of `openPlan`, and reads the document on a new one, from the recovery words. */
+export const eraseAndRecover = (page: Page, relayOrigin: string): Promise<unknown> =>
+  page.evaluate(async (relay) => {
+    const words = await device.recoveryWords();
+    await device.erase();
+    const leftovers = [...(await indexedDB.databases()), ...Object.keys(localStorage)];
+    const [space] = await (await openSkein({ data: "new", relay, relayOnly: true })).recover(words);
+    const plan = space!.connect("plan", new Y.Doc());
+    await plan.whenLoaded;
+    return { leftovers, plan: plan.doc.getText().toJSON() };
+  }, relayOrigin);

@@ -10,9 +10,9 @@ export interface SdkSite {
   close(): void;
 }
 
-/** It serves no chunk that loads on demand, so tests show that a page needs none. */
-export async function startSdkSite(): Promise<SdkSite> {
-  const chunks = await buildSdkPage(await bundleBrowser());
+/** By default it serves no chunk that loads on demand, so tests show that a page needs none. */
+export async function startSdkSite({ withLazyChunks = false } = {}): Promise<SdkSite> {
+  const chunks = await buildSdkPage(await bundleBrowser(), undefined, withLazyChunks);
   const page = `<script type="module" src="/${chunks[0]!.fileName}"></script>Hello`;
   const server = createServer(({ url }, response) => {
     const chunk = chunks.find(({ fileName }) => url === `/${fileName}`);
