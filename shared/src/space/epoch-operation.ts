@@ -84,7 +84,12 @@ export const denialsAmong = (grants: readonly Grant[]): Denial[] =>
   });
 
 /** The recipient of grants that carry no keys, which versions up to 0.4.0 ignore. */
-export const nobody: DeviceId = deviceId(new Uint8Array(idBytes.device));
+const nobody: DeviceId = deviceId(new Uint8Array(idBytes.device));
+
+/** Whether an encoded operation has exactly one grant, to nobody. It decodes nothing else. */
+export const grantsToNobody = (payload: Uint8Array): boolean =>
+  payload[accessCertificateBytes] === 1 &&
+  bytesOfId(nobody).every((byte, at) => payload[accessCertificateBytes + 1 + at] === byte);
 
 /** Takes the place of the grants that a key checkpoint has dropped (key-checkpoint.ts). */
 export const retiredGrant: Grant = {

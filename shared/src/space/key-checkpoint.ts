@@ -18,7 +18,7 @@ import {
   parseAccessCertificate,
 } from "../protocol/access.ts";
 import { certificatesIn, type ChainLink, linksOf } from "../protocol/certificate-chain.ts";
-import { decodeEpoch, encodeEpoch, nobody, retiredGrant } from "./epoch-operation.ts";
+import { decodeEpoch, encodeEpoch, grantsToNobody, retiredGrant } from "./epoch-operation.ts";
 import { membershipKinds } from "./membership-operation.ts";
 
 const label = "skein/key-checkpoint/1";
@@ -57,12 +57,11 @@ export function parseKeyCheckpoint(
   suite: VerifyingSuite,
   { kind, payload }: RawOperation,
 ): Checkpoint | undefined {
-  // Avoid decoding the large operations: a checkpoint has exactly one grant.
-  if (kind !== membershipKinds.epoch || payload[accessCertificateBytes] !== 1) return undefined;
+  if (kind !== membershipKinds.epoch || !grantsToNobody(payload)) return undefined;
   const epoch = decodeEpoch(payload);
   if (isMalformed(epoch)) return undefined;
   const [[newest], [grant]] = [linksOf(suite, [epoch.certificate]), epoch.grants];
-  if (newest === undefined || grant?.recipient !== nobody) return undefined;
+  if (newest === undefined || grant === undefined) return undefined;
   const { sealed } = grant;
   if (sealed.length % accessCertificateBytes !== signatureBytes) return undefined;
   const signature = sealed.subarray(0, signatureBytes);

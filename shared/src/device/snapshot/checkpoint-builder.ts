@@ -32,7 +32,7 @@ import { chainHashes, zeroHash } from "../../log/chain.ts";
 import { DamagedEntries } from "../../log/damage.ts";
 import { bodyBytes, lastSeq, type Run } from "../../log/entry.ts";
 import type { LogHead } from "../../log/store.ts";
-import { retireGrants } from "../../space/key-checkpoint.ts";
+import { grantsToNobody } from "../../space/epoch-operation.ts";
 import { parentOf } from "../branch-parent.ts";
 import { type DeliveredEntry, Delivery, type OpenedEntry, readyOf } from "../delivery.ts";
 import type { Gate } from "../gate.ts";
@@ -548,7 +548,11 @@ class Step {
   ): Promise<readonly SnapshotOperation[]> {
     const replicas = [...this.#delivery.state.vector.keys()];
     const before = held ? this.#read(decodeOperations(await this.#open(held), replicas)) : [];
-    return retireGrants(this.#ports.keyring.suite, [...before, ...operations].sort(compareStamps));
+    const all = [...before, ...operations].sort(compareStamps);
+    if (!all.some(({ payload }) => grantsToNobody(payload))) return all;
+    // Only a space with many rotations has key checkpoints.
+    const { retireGrants } = await import("../../space/key-checkpoint.ts");
+    return retireGrants(this.#ports.keyring.suite, all);
   }
 
   // Objects
