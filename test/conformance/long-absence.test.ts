@@ -103,7 +103,9 @@ it("gives the keys to a device that is recovered from words", async () => {
   const { ana, ben } = await benGoesAway();
   await rotate(ana.space, 16);
   await ana.channel.post("Meanwhile");
-  await untilSays(await untilHas(await recoverAt(world, ben.tab, relay), ana.space), ["Meanwhile"]);
+  const recovered = await untilHas(await recoverAt(world, ben.tab, relay), ana.space);
+  await untilSays(recovered, ["Meanwhile"]);
+  expect(recovered.core.me).toBe(ben.space.core.me);
 });
 
 it("tells a member who was removed meanwhile, and gives them no keys", async () => {

@@ -64,7 +64,7 @@ export class ExampleSite implements AsyncDisposable {
         message.text(),
       );
       if (!isNetwork && !message.location().url.endsWith("/favicon.ico"))
-        this.problems.push(`${name}: ${message.text()}`);
+        this.problems.push(`${name}: ${message.text()} (${message.location().url})`);
     });
     await context.addInitScript(recordConnections);
     return context;

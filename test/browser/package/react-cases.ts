@@ -94,6 +94,8 @@ export function reactCases(install: (name: string) => Promise<string>): void {
       await expectEverything(ana, "Our last Plan");
     });
     // A relay answers 409 to a `reclaim` that races with a write, and Chromium logs that.
-    expect(site.problems.filter((problem) => !problem.includes("status of 409"))).toEqual([]);
+    expect(site.problems.filter((problem) => !/status of 409.*\/reclaim\)$/.test(problem))).toEqual(
+      [],
+    );
   });
 }

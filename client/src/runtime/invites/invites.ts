@@ -385,7 +385,10 @@ export async function acceptInvite(
   return tag;
 }
 
-/** Fetches the keys, which counts as one use. */
+/**
+ * Fetches the keys, which counts as one use.
+ * @public
+ */
 export async function redeemInvite(
   device: EngineDevice,
   { preview, link, relay, keys: carried }: FoundInvite,
