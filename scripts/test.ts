@@ -12,6 +12,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { keepFileTimes } from "./test/file-times.ts";
 import { endLeftovers, runFolder } from "./test/processes.ts";
 import { failure, nothing, report, type Result, say, sayName } from "./test/report.ts";
 import { plan, type Step } from "./test/plan.ts";
@@ -59,6 +60,7 @@ async function main(): Promise<number> {
   }
   const ms = earlier.ms + performance.now();
   if (isQuick) writeFileSync(quickReport, JSON.stringify({ ms, results }));
+  keepFileTimes(results);
   const code = report(results, ms);
   if (code === 0) rmSync(runFolder, { recursive: true, force: true });
   return code;

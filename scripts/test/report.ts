@@ -14,6 +14,8 @@ export interface Outcome {
   readonly skipped: number;
   /** One entry per failure, repeated in the summary. */
   readonly failures: readonly string[];
+  /** The elapsed time of each file's tests, without loading the file. */
+  readonly files?: readonly { readonly path: string; readonly ms: number }[];
 }
 
 export const nothing: Outcome = { passed: 0, failed: 0, skipped: 0, failures: [] };

@@ -1,7 +1,7 @@
 /** Runs each kind of test tool and reads its report. */
 import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { basename, dirname, join, resolve, sep } from "node:path";
+import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { root, toolPath } from "../workspace.ts";
 import { run, runFolder } from "./processes.ts";
 import { failure, nothing, type Outcome, say, sayName, withCause } from "./report.ts";
@@ -108,6 +108,8 @@ interface VitestReport {
     readonly name: string;
     readonly status: string;
     readonly message: string;
+    readonly startTime: number;
+    readonly endTime: number;
     readonly assertionResults: readonly {
       readonly status: string;
       readonly fullName: string;
@@ -170,7 +172,11 @@ export function vitest(projects: readonly string[], workers?: number): Runner {
       failures.push(withCause(`${suite.name}: unhandled error`, error));
     }
     failures.push(...runFailures(suite, failures.length, code, found, late));
-    return { passed, failed: failures.length, skipped, failures };
+    const files = (found?.testResults ?? []).map(({ name, startTime, endTime }) => ({
+      path: relative(root, name),
+      ms: endTime - startTime,
+    }));
+    return { passed, failed: failures.length, skipped, failures, files };
   };
 }
 
@@ -187,7 +193,10 @@ interface PlaywrightSuite {
     readonly title: string;
     readonly tests: readonly {
       readonly status: string;
-      readonly results: readonly { readonly error?: { readonly stack?: string } }[];
+      readonly results: readonly {
+        readonly duration: number;
+        readonly error?: { readonly stack?: string };
+      }[];
     }[];
   }[];
 }
@@ -211,8 +220,18 @@ export function playwright(config: string): Runner {
     const failures = (found?.suites ?? []).flatMap((inner) => failedSpecs(inner, "test/browser"));
     failures.push(...runFailures(suite, failures.length, code, found, late));
     const { expected = 0, skipped = 0 } = found?.stats ?? {};
-    return { passed: expected, failed: failures.length, skipped, failures };
+    const files = (found?.suites ?? []).map((inner) => ({
+      path: inner.title,
+      ms: durationMs(inner),
+    }));
+    return { passed: expected, failed: failures.length, skipped, failures, files };
   };
+}
+
+function durationMs({ specs, suites = [] }: PlaywrightSuite): number {
+  const results = specs.flatMap(({ tests }) => tests).flatMap((test) => test.results);
+  const parts = [...results.map(({ duration }) => duration), ...suites.map(durationMs)];
+  return parts.reduce((sum, ms) => sum + ms, 0);
 }
 
 function failedSpecs(suite: PlaywrightSuite, path: string): string[] {
