@@ -32,7 +32,7 @@ const long = [
   ...["fleet", "balancing"],
   ...["fuzz", "headless-peer", "app-peers", "removal", "forks-in-snapshots", "snapshots-at-odds"],
   ...["folder-copies", "offline-chat", "restored-after-pruning", "backfill"],
-  ...["membership", "mutants", "revoked-devices"],
+  ...["fixed-seeds", "membership", "mutants", "revoked-devices"],
 ].map((name) => `/${name}.test.ts`);
 
 class LongestFirst extends BaseSequencer {

@@ -33,6 +33,8 @@ export interface CopiedKeys {
   readonly agreement: AgreementPair;
   readonly seed: Uint8Array | undefined;
   readonly spaces: readonly Keys[];
+  /** The nonces of entries that the relay has pruned. They are not secret. */
+  readonly prunedNonce?: DeviceStore["sessionNonce"];
 }
 
 /** The operations that it can decrypt, as one text. */
@@ -63,7 +65,7 @@ export async function readableWith(copy: CopiedKeys, store: RelayStore): Promise
       const keyring = new Keyring(suite, tag, contentKeys[0] ?? new Uint8Array());
       for (const key of contentKeys) keyring.add(key);
       const grants: Grant[] = [];
-      for (const operation of await operationsIn(keyring, store)) {
+      for (const operation of await operationsIn(keyring, store, copy)) {
         texts.push(asText(operation.payload));
         const epoch = operation.kind === membershipKinds.epoch && decodeEpoch(operation.payload);
         if (epoch && !isMalformed(epoch)) grants.push(...epoch.grants);
@@ -102,13 +104,17 @@ export async function readableWith(copy: CopiedKeys, store: RelayStore): Promise
 }
 
 /** Tries each entry by itself, also behind one that it cannot decrypt. */
-async function operationsIn(keyring: Keyring, relay: RelayStore): Promise<RawOperation[]> {
+async function operationsIn(
+  keyring: Keyring,
+  relay: RelayStore,
+  { prunedNonce }: CopiedKeys,
+): Promise<RawOperation[]> {
   const store = {
     read: relay.read.bind(relay),
     hashes: relay.hashes.bind(relay),
     async sessionNonce(space: SpaceTag, log: ReplicaId, seq: number) {
       const writer = (await relay.read(space, log, seq, 1))?.entries[0]?.writer;
-      return writer?.kind === "opens" ? writer.nonce : undefined;
+      return writer?.kind === "opens" ? writer.nonce : prunedNonce?.(space, log, seq);
     },
   } as DeviceStore;
   const operations: RawOperation[] = [];

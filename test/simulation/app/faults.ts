@@ -41,6 +41,7 @@ export const tabs: Feature = {
   },
   closeTab: {
     weight: 1,
+    needs: ["openTab"],
     by: (device) => device.tabs.length > 1,
     run(turn) {
       const how = turn.pick(["close", "die"] as const);
@@ -57,7 +58,7 @@ export const outages: Feature = {
     by: (device) => device.network.isUp,
     run(turn) {
       turn.log("goes offline");
-      turn.device.network.cut();
+      turn.sim.disconnect(turn.device);
     },
   },
   stopRelay: {

@@ -1,8 +1,10 @@
 /** Every feature and fault that a seed can use. */
+import { ageing } from "./actions/ageing.ts";
 import { audiences } from "./actions/audiences.ts";
 import { chat } from "./actions/chat.ts";
 import { deletion } from "./actions/deletion.ts";
 import { linking, recovery, revocation } from "./actions/devices.ts";
+import { documents } from "./actions/documents.ts";
 import { exporting } from "./actions/export.ts";
 import { files } from "./actions/files.ts";
 import { guests } from "./actions/guests.ts";
@@ -12,6 +14,7 @@ import { notes } from "./actions/notes.ts";
 import { polls } from "./actions/polls.ts";
 import { tasks } from "./actions/tasks.ts";
 import { profiles } from "./actions/profiles.ts";
+import { turnover } from "./actions/turnover.ts";
 import { crashes, fullDisks, outages, tabs } from "./faults.ts";
 import type { Feature } from "./turn.ts";
 
@@ -22,7 +25,7 @@ const baseFeatures: readonly Feature[] = [
   ...[tabs, outages, crashes, fullDisks],
 ];
 
-const baseSeedMax = 300;
+export const baseSeedMax = 300;
 
 const allFeatures: readonly Feature[] = [
   ...baseFeatures,
@@ -36,4 +39,11 @@ const allFeatures: readonly Feature[] = [
 export const featuresOf = (seed: number): readonly Feature[] =>
   seed <= baseSeedMax ? baseFeatures : allFeatures;
 
-export const actions: Feature = Object.fromEntries(allFeatures.flatMap(Object.entries));
+/** Every long seed uses these. They need many people, or enough entries for a snapshot. */
+export const longFeatures: readonly Feature[] = [turnover, ageing, documents];
+
+export const isLong = (seed: number): boolean => seed > baseSeedMax && seed % 10 === 0;
+
+export const actions: Feature = Object.fromEntries(
+  [...allFeatures, ...longFeatures].flatMap(Object.entries),
+);

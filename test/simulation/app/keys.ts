@@ -20,5 +20,12 @@ export async function copyKeys(sim: Simulation, device: Device): Promise<CopiedK
 
 /** All that a modified app could decrypt with those keys and the relay's store, as one text. */
 export async function decryptable(sim: Simulation, device: Device): Promise<string> {
-  return readableWith(await copyKeys(sim, device), sim.relay.store);
+  const prunedNonce: CopiedKeys["prunedNonce"] = async (space, log, seq) => {
+    for (const { app } of sim.inUse.flatMap(({ tabs }) => tabs)) {
+      const nonce = await app.space(space)?.core.device.store.sessionNonce(space, log, seq);
+      if (nonce !== undefined) return nonce;
+    }
+    return undefined;
+  };
+  return readableWith({ ...(await copyKeys(sim, device)), prunedNonce }, sim.relay.store);
 }

@@ -1,6 +1,12 @@
 /** Turns a seed into a plain list of steps. Each step has its own dice, so that others can be dropped. */
 import { Prng } from "@skein/shared/simulated/prng.ts";
-import { featuresOf } from "./features.ts";
+import {
+  actions as allActions,
+  baseSeedMax,
+  featuresOf,
+  isLong,
+  longFeatures,
+} from "./features.ts";
 import type { Action } from "./turn.ts";
 
 /** After the action, the run waits for some milliseconds, or until the devices are idle. */
@@ -13,6 +19,10 @@ export interface AppOptions {
   readonly people: number;
   readonly diskMsMax: number;
   readonly cryptoMsMax: number;
+  /** Devices publish a snapshot every few entries, and owners have the relay prune its logs. */
+  readonly snapshots?: boolean;
+  /** Devices also connect to each other directly. */
+  readonly peers?: boolean;
   readonly steps: readonly Step[];
   /** The name of a bug in planted.ts. */
   readonly planted?: string | undefined;
@@ -26,6 +36,7 @@ export function optionsOf(seed: number): AppOptions {
   const dice = new Prng(seed);
   const features = featuresOf(seed);
   const chosen = features.filter(() => dice.chance(featureChance));
+  if (isLong(seed)) chosen.push(...longFeatures);
   const actions = [...new Map([dice.pick(features), ...chosen].flatMap(Object.entries))];
   const isLarge = dice.chance(0.08);
   const syncChance = dice.pick([0.1, 0.3, 0.5]);
@@ -34,13 +45,34 @@ export function optionsOf(seed: number): AppOptions {
     dice.between(0, 9_999),
     dice.chance(syncChance) ? "sync" : dice.pick(pausesMs),
   ];
-  return {
+  const options = {
     seed,
     people: isLarge || dice.chance(0.2) ? 3 : 2,
     diskMsMax: dice.pick([0, 5, 40]),
     cryptoMsMax: dice.pick([0, 1, 5]),
     steps: Array.from({ length: isLarge ? dice.between(20, 35) : dice.between(6, 16) }, step),
   };
+  if (seed <= baseSeedMax) return options;
+  if (!isLong(seed)) return { ...options, steps: withNeeds(options.steps) };
+  return {
+    ...options,
+    people: dice.pick([3, 4, 4, 5, 6, 8]),
+    snapshots: dice.chance(0.8),
+    peers: dice.chance(0.3),
+    steps: withNeeds(Array.from({ length: dice.between(40, 60) }, step)),
+  };
+}
+
+/** An added step shares the dice of the one that needs it, so the same device usually takes both. */
+function withNeeds(steps: readonly Step[]): Step[] {
+  const all: Step[] = [];
+  for (const step of steps) {
+    const [name, dice] = step;
+    for (const need of allActions[name]?.needs ?? [])
+      if (all.every(([taken]) => taken !== need)) all.push([need, dice, "sync"]);
+    all.push(step);
+  }
+  return all;
 }
 
 function pickByWeight(dice: Prng, actions: readonly [string, Action][]): string {

@@ -2,6 +2,7 @@
 import { hash } from "node:crypto";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { onVirtualTime } from "../../support/virtual/time.ts";
+import { passDays } from "./actions/ageing.ts";
 import { invite, join } from "./actions/members.ts";
 import { checkConvergence, checkQuiet } from "./checks/convergence.ts";
 import { checkDelivery } from "./checks/delivery.ts";
@@ -36,9 +37,9 @@ const healingMs = 50_000;
 const stageMsMax = 600_000;
 
 export function runApp(options: AppOptions): Promise<AppOutcome> {
-  const { seed, cryptoMsMax, diskMsMax } = options;
+  const { seed, cryptoMsMax } = options;
   return onVirtualTime({ seed, cryptoMsMax }, async (kernel) => {
-    const sim = new Simulation(kernel, diskMsMax);
+    const sim = new Simulation(kernel, options);
     for (const name of Object.keys(actions)) sim.tally.tookEffect[name] = 0;
     const onRejection = (error: unknown): number => sim.world.bugs.push(error);
     process.on("unhandledRejection", onRejection);
@@ -128,6 +129,8 @@ async function finish(sim: Simulation, dice: Prng): Promise<void> {
   await sim.sync();
   await sim.kernel.sleep(healingMs);
   await sim.sync();
+  // A message that arrives after its expiry can be read for a day.
+  if (sim.world.aheadMs > 0) await passDays(sim, 2);
   const probes = await writeProbes(sim);
   await sim.sync();
 

@@ -1,17 +1,32 @@
 /** The state of one run: the relay, the devices, the model, and what has happened so far. */
+import { type SnapshotPolicy, snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { Tab, RelayHost } from "../../support/app-world.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { pendingWork } from "../../support/idle.ts";
+import { PeerHub } from "../../support/peer-hub.ts";
+import { serveStorage } from "../../support/relay-storage-routes.ts";
 import type { Kernel } from "../../support/virtual/kernel.ts";
 import { Device, type Profile } from "./device.ts";
 import { Model, type Person } from "./model/model.ts";
 import { Network } from "./network.ts";
+import type { AppOptions } from "./options.ts";
 import { emptyTally, increment, type Tally } from "./tally.ts";
 
 const pollMs = 250;
 /** Longer than the undo period of a deletion, and than an owner's turn to change the keys. */
 const calmMs = 10_000;
 const syncMsMax = 120_000;
+
+const frequentSnapshots: SnapshotPolicy = {
+  ...snapshotPolicy,
+  worthEntries: 15,
+  publishEntries: 20,
+  truncateEntries: 10,
+  witnesses: 1,
+  idleAfterMs: 1_000,
+  spreadMs: 3_000,
+  againAfterMs: 5_000,
+};
 
 /** Ends a run that cannot go on. */
 export class Violation extends Error {}
@@ -22,6 +37,7 @@ export class Simulation {
   readonly relay: RelayHost;
   readonly model = new Model();
   readonly devices: Device[] = [];
+  readonly devicesMax: number;
   readonly violations: string[] = [];
   readonly lines: string[] = [];
   readonly tally: Tally = emptyTally();
@@ -30,11 +46,18 @@ export class Simulation {
   #profiles = 0;
   #tokens = 0;
 
-  constructor(kernel: Kernel, diskMsMax: number) {
+  constructor(kernel: Kernel, { people, diskMsMax, snapshots, peers }: AppOptions) {
+    this.devicesMax = Math.max(7, people + 4);
     this.kernel = kernel;
     this.world.stallsMsMax = diskMsMax;
     this.world.relayTickMs = 1_000;
     this.relay = this.world.relay();
+    if (peers === true) this.world.peers = new PeerHub();
+    if (snapshots === true) {
+      // Only an owner's own snapshot leads to pruning, so the founder's first tab publishes sooner.
+      this.world.snapshots = { ...frequentSnapshots, publishEntries: 10 };
+      serveStorage(this.world, this.relay);
+    }
   }
 
   log(line: string): void {
@@ -59,7 +82,9 @@ export class Simulation {
   async newProfile(): Promise<Profile> {
     const browser = this.world.browser(`browser ${++this.#profiles}`);
     const network = new Network(browser, this.relay);
-    return { browser, network, tab: await browser.tab({ isUnattended: true }) };
+    const tab = await browser.tab({ isUnattended: true });
+    this.world.snapshots &&= frequentSnapshots;
+    return { browser, network, tab };
   }
 
   addDevice(person: Person, profile: Profile): Device {
@@ -89,6 +114,12 @@ export class Simulation {
 
   isConnected(device: Device): boolean {
     return device.isRunning && device.network.isUp && this.relay.isUp;
+  }
+
+  /** All direct connections break, and the other devices set theirs up again through the relay. */
+  disconnect(device: Device): void {
+    device.network.cut();
+    this.world.peers?.cut();
   }
 
   endTab(device: Device, tab: Tab, how: "close" | "die"): void {

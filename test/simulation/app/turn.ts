@@ -16,6 +16,8 @@ export interface Action {
   readonly weight: number;
   /** Which devices can take it. By default, those of current and former members. */
   readonly by?: (device: Device, model: Model, dice: Prng) => boolean;
+  /** Actions that give it something to act on. A seed that lacks them takes them first. */
+  readonly needs?: readonly string[];
   run(turn: Turn): Promise<void> | void;
 }
 

@@ -81,6 +81,7 @@ export const audiences: Feature = {
   },
   addToChannel: {
     weight: 1,
+    needs: ["startPrivateChannel", "addMember"],
     async run(turn) {
       await turn.prepareRuling();
       const [audience, person, { model }] = [pickPrivateChannel(turn), turn.otherMember(), turn];
@@ -92,6 +93,7 @@ export const audiences: Feature = {
   },
   leaveChannel: {
     weight: 1,
+    needs: ["startPrivateChannel"],
     async run(turn) {
       await turn.prepareRuling();
       await leave(turn, pickPrivateChannel(turn));

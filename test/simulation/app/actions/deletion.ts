@@ -8,6 +8,7 @@ import { listedNotes, pickNote, setTrashed } from "./notes.ts";
 export const deletion: Feature = {
   deleteMessage: {
     weight: 3,
+    needs: ["post"],
     run: (turn) =>
       withMessage(
         turn,

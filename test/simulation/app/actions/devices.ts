@@ -5,7 +5,6 @@ import { Violation } from "../simulation.ts";
 import { type Feature, members, Refused, skipUnless, type Turn } from "../turn.ts";
 import { createLink } from "./guests.ts";
 
-const devicesMax = 7;
 const backup = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1, lanes: 1 } };
 
 const managers = (device: Device): boolean => members(device) && device.isManaging;
@@ -17,7 +16,7 @@ function asLinking(result: Linking | LinkingRefusal | "restored"): Linking {
 
 async function linkDevice(turn: Turn): Promise<Device> {
   const { sim } = turn;
-  skipUnless(sim.devices.length < devicesMax && sim.isConnected(turn.device));
+  skipUnless(sim.devices.length < sim.devicesMax && sim.isConnected(turn.device));
   const profile = await sim.newProfile();
   const here = asLinking(await turn.app.link(undefined, { revocable: true }));
   const sides = [here, asLinking(await profile.tab.app.link(here.shown?.link))];
@@ -39,7 +38,9 @@ async function replaceDevice(
 ): Promise<void> {
   const { sim, model, device } = turn;
   const unsent = model.history.unpublishedBy(device);
-  skipUnless(sim.devices.length < devicesMax && !model.rulings.some((act) => unsent.includes(act)));
+  skipUnless(
+    sim.devices.length < sim.devicesMax && !model.rulings.some((act) => unsent.includes(act)),
+  );
   sim.lose(device);
   const profile = await sim.newProfile();
   await restore(profile);

@@ -81,6 +81,7 @@ export const guests: Feature = {
   },
   typeAsGuest: {
     weight: 3,
+    needs: ["visit"],
     by: ({ person }) => person.isGuest,
     async run(turn) {
       const isShown = ({ guests: copy }: Link): boolean =>
@@ -100,6 +101,7 @@ export const guests: Feature = {
   },
   replaceLink: {
     weight: 0.5,
+    needs: ["createLink", "revokeDevice"],
     run: (turn) =>
       withLink(turn, async (link, shown, sharing) => {
         const { guests: copy, invites, isRevoked } = link;

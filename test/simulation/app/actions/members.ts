@@ -1,17 +1,18 @@
 /** Inviting, joining, changing roles, removing and leaving. */
 import type { Role } from "@skein/client/runtime/api/members.ts";
 import { copyKeys } from "../keys.ts";
+import type { Act } from "../model/history.ts";
 import type { Audience, Invite, Person } from "../model/model.ts";
 import { Register } from "../model/register.ts";
 import { counts, hasRole } from "../model/rules.ts";
-import { all } from "../model/verdict.ts";
+import { all, type Verdict } from "../model/verdict.ts";
 import { Violation } from "../simulation.ts";
 import { type Feature, mostlyOwners, Refused, skipUnless, Turn } from "../turn.ts";
 
 /** The least time that a user needs to open a dialog and confirm it. */
 const dialogMs = 500;
 
-const names = ["Ana", "Ben", "Cleo", "Dan", "Eva"];
+const names = ["Ana", "Ben", "Cleo", "Dan", "Eva", "Finn", "Ida", "Jon"];
 
 export async function invite(turn: Turn, role: Role): Promise<Invite> {
   const { model } = turn;
@@ -66,16 +67,31 @@ function mayRule({ model, person }: Turn, target: Person, role: Role | undefined
   return person === model.people[0] || (isOwner(person) && !isOwner(target) && role !== "owner");
 }
 
-async function changeRole(turn: Turn, role: Role | undefined, endInvites = false): Promise<void> {
-  await turn.prepareRuling();
-  const { model } = turn;
-  const [target, space] = [turn.otherMember(), turn.space(model.workspace)];
-  const verdict = mayRule(turn, target, role) ? "yes" : "no";
+/** Gives a role, or removes the member. The caller records the outcome in the model. */
+export async function rule(
+  turn: Turn,
+  { id, name }: Person,
+  role: Role | undefined,
+  isAllowed: Verdict,
+  endInvites = false,
+): Promise<Act> {
+  const space = turn.space(turn.model.workspace);
   await turn.attempt(
-    role ? space.setRole(target.id, role) : space.removeMember(target.id, { endInvites }),
-    verdict,
+    role ? space.setRole(id, role) : space.removeMember(id, { endInvites }),
+    isAllowed,
   );
-  const act = turn.did(role ? `makes ${target.name} ${role}` : `removes ${target.name}`);
+  return turn.did(role ? `makes ${name} ${role}` : `removes ${name}`);
+}
+
+export async function changeRole(
+  turn: Turn,
+  role: Role | undefined,
+  endInvites = false,
+): Promise<void> {
+  await turn.prepareRuling();
+  const [target, { model }] = [turn.otherMember(), turn];
+  const verdict = mayRule(turn, target, role) ? "yes" : "no";
+  const act = await rule(turn, target, role, verdict, endInvites);
   model.rule(act, model.workspace, target, role, () => verdict);
   if (endInvites) model.endings.push(act);
 }

@@ -107,9 +107,14 @@ export async function setTrashed(turn: Turn, note: Note, isTrashed: boolean): Pr
 export const notes: Feature = {
   createNote: { weight: 2, run: async (turn) => void (await createNote(turn)) },
   type: { weight: 5, run: async (turn) => void (await type(turn, await pickNote(turn))) },
-  trashNote: { weight: 1, run: (turn) => setTrashed(turn, turn.pick(listedNotes(turn)), true) },
+  trashNote: {
+    weight: 1,
+    needs: ["createNote"],
+    run: (turn) => setTrashed(turn, turn.pick(listedNotes(turn)), true),
+  },
   restoreNote: {
     weight: 1,
+    needs: ["createNote", "trashNote"],
     run: (turn) => setTrashed(turn, turn.pick(listedNotes(turn, true)), false),
   },
 };

@@ -14,6 +14,7 @@ import { isSent, readScreen, type ShownNote } from "../screen.ts";
 import type { Simulation } from "../simulation.ts";
 import { readersOf, type Survey, type View } from "../survey.ts";
 import { holdsUnsendable } from "./convergence.ts";
+import { checkDocument } from "./documents.ts";
 import { checkAssignment } from "./tasks.ts";
 
 export async function checkDelivery(sim: Simulation, survey: Survey): Promise<void> {
@@ -21,6 +22,7 @@ export async function checkDelivery(sim: Simulation, survey: Survey): Promise<vo
   for (const note of sim.model.notes) checkNote(sim, survey, note);
   for (const line of sim.model.lines) await checkGuestLine(sim, line);
   for (const line of sim.model.lines) await checkAssignment(sim, survey, line);
+  await checkDocument(sim, survey);
 }
 
 function checkMessage(sim: Simulation, survey: Survey, message: Message): void {

@@ -19,6 +19,8 @@ export function countRaces(sim: Simulation): void {
   for (const line of model.lines) countWrite(line.act, lineCounts(model, line));
   for (const { created, audience } of model.notes)
     countWrite(created, counts(model, created, audience, "editor"));
+  for (const act of model.documentEdits.values())
+    countWrite(act, counts(model, act, model.workspace, "editor"));
 
   const countValues = (what: string, registers: readonly Register<unknown>[]): void => {
     for (const { final } of registers)

@@ -131,6 +131,10 @@ export class Model {
   readonly audiences: Audience[] = [];
   readonly channels: Channel[] = [];
   readonly messages: Message[] = [];
+  /** The messages that expire when the next month passes. */
+  readonly disappearing: Message[] = [];
+  /** The tokens added to the connected document. */
+  readonly documentEdits = new Map<string, Act>();
   readonly notes: Note[] = [];
   readonly lines: Line[] = [];
   /** The removals that end links. */
@@ -138,7 +142,7 @@ export class Model {
   readonly invites: (Invite & { readonly id: string })[] = [];
   readonly links: Link[] = [];
   readonly revocations = new Map<Device, Act>();
-  /** Membership changes. Each sees all earlier ones; the membership workload covers their races. */
+  /** Membership changes. Each sees all earlier ones, except the pairs of `ruleConcurrently`. */
   readonly rulings: Act[] = [];
 
   get workspace(): Audience {

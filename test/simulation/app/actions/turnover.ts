@@ -1,0 +1,92 @@
+/** Restoring a removed member's access, and membership changes that two owners make concurrently. */
+import type { Role } from "@skein/client/runtime/api/members.ts";
+import type { Device } from "../device.ts";
+import type { Model, Person } from "../model/model.ts";
+import { hasRole } from "../model/rules.ts";
+import { type Feature, skipUnless, Turn } from "../turn.ts";
+import { changeRole, rule } from "./members.ts";
+
+/** Of concurrent rulings on one member, the first in this list wins. */
+const outcomes: readonly (Role | undefined)[] = [undefined, "reader", "editor"];
+
+const founder = ({ person }: Device, { people }: Model): boolean => person === people[0];
+
+async function readmit(turn: Turn): Promise<void> {
+  const { model, sim } = turn;
+  skipUnless(sim.isConnected(turn.device));
+  await turn.prepareRuling();
+  const { removedMembers } = turn.space(model.workspace);
+  if (removedMembers.get().length === 0) await changeRole(turn, undefined);
+  await turn.prepareRuling();
+  const { id } = turn.pick(removedMembers.get());
+  const person = turn.pick(model.people.filter((each) => each.id === id));
+  const devices = sim.inUse.filter((device) => device.person === person);
+  skipUnless(devices.every((device) => sim.isConnected(device)));
+  const act = await rule(turn, person, "editor", "yes");
+  model.rule(act, model.workspace, person, "editor");
+  // A group conversation drops a removed member once one of its other members has synced.
+  for (const audience of model.audiences) {
+    const size = model.people.filter((each) => audience.roleOf(each).ever.some(Boolean)).length;
+    if (audience.kind === "private" || (audience.kind === "direct" && size > 2))
+      audience.roleOf(person).write(act, undefined, () => "maybe");
+  }
+  await sim.sync();
+  // A removed device stops asking for keys until its user retries or reopens the app.
+  for (const { app } of devices) app.connectNow();
+  await sim.sync();
+}
+
+/** A connected device of another owner, who is appointed if necessary. */
+async function secondOwner(turn: Turn): Promise<Turn> {
+  const { model, sim } = turn;
+  const person = turn.otherMember();
+  const device = turn.pick(
+    sim.inUse.filter((each) => each.person === person && sim.isConnected(each)),
+  );
+  if (hasRole(model.workspace, person, "owner") === "no")
+    model.rule(await rule(turn, person, "owner", "yes"), model.workspace, person, "owner");
+  await sim.sync();
+  return new Turn(sim, device, turn.dice);
+}
+
+async function ruleConcurrently(turn: Turn): Promise<void> {
+  const { model, sim } = turn;
+  const { workspace, people } = model;
+  skipUnless(sim.isConnected(turn.device));
+  await turn.prepareRuling();
+  const other = await secondOwner(turn);
+  const targets = people.filter(
+    (each) =>
+      hasRole(workspace, each, "reader") === "yes" && hasRole(workspace, each, "owner") === "no",
+  );
+  const pickRuling = (among: readonly Person[]): { target: Person; role: Role | undefined } => {
+    const target = turn.pick(among);
+    const current = workspace.roleOf(target).final;
+    return turn.pick(outcomes.flatMap((role) => (current.includes(role) ? [] : { target, role })));
+  };
+  const [ours, theirs] = [pickRuling([...targets, other.person]), pickRuling(targets)];
+
+  for (const { device } of [turn, other]) sim.disconnect(device);
+  const ourAct = await rule(turn, ours.target, ours.role, "yes");
+  const theirAct = await rule(other, theirs.target, theirs.role, "yes");
+  if (ours.target === theirs.target) {
+    const least = outcomes.find((role) => role === ours.role || role === theirs.role);
+    model.rule(ourAct, workspace, ours.target, least);
+  } else {
+    model.rule(ourAct, workspace, ours.target, ours.role);
+    // Losing the owner role voids a concurrent ruling.
+    if (ours.target !== other.person) model.rule(theirAct, workspace, theirs.target, theirs.role);
+  }
+  for (const { device } of turn.dice.chance(0.5) ? [turn, other] : [other, turn]) {
+    device.network.restore();
+    await sim.kernel.sleep(turn.pick([0, 2_000]));
+  }
+  // Owners wait 30 seconds before they replace keys from a void ruling.
+  await sim.kernel.sleep(45_000);
+  await sim.sync();
+}
+
+export const turnover: Feature = {
+  readmit: { weight: 2, by: founder, run: readmit },
+  ruleConcurrently: { weight: 2, by: founder, run: ruleConcurrently },
+};

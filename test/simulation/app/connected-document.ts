@@ -1,0 +1,30 @@
+/** Opens the Yjs document that programs have connected to the workspace. */
+import * as Y from "yjs";
+import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import { documentsFacade } from "@skein/client/sdk/documents.ts";
+import { Lifetime } from "@skein/client/sdk/lifetime.ts";
+
+/** Resolves with its tokens, once `added` is saved among them. */
+export async function useDocument(
+  { core, link, notePeers }: LiveSpace,
+  added?: string,
+): Promise<string[]> {
+  const doc = new Y.Doc();
+  const tokens = doc.getArray<string>("tokens");
+  const provider = documentsFacade({ core, link, peers: notePeers }, new Lifetime()).connect(
+    "board",
+    doc,
+  );
+  // The promises below report the same errors.
+  provider.on("error", () => {});
+  try {
+    await provider.whenLoaded;
+    if (added !== undefined) {
+      tokens.push([added]);
+      await provider.waitFor("saved");
+    }
+    return tokens.toArray();
+  } finally {
+    doc.destroy();
+  }
+}

@@ -1,0 +1,22 @@
+/** Runs 100 fixed seeds of the app workload, ten of them long, and prints what they covered. */
+import { afterAll, expect, it } from "vitest";
+import { neverEffective, sumOf, type Tally } from "./tally.ts";
+import { AppThread } from "./thread.ts";
+
+const seeds = Array.from({ length: 100 }, (_, index) => 301 + index);
+const thread = new AppThread(false);
+const tallies: Tally[] = [];
+afterAll(() => thread.close());
+
+it.each(seeds)("passes every check in seed %i", async (seed) => {
+  const { violations, lines, tally } = await thread.run({ seed });
+  tallies.push(tally);
+  expect(violations, lines.join("\n")).toEqual([]);
+});
+
+it("has every action take effect in those seeds", () => {
+  const total = sumOf(tallies);
+  process.stdout.write(`${JSON.stringify(total, undefined, 2)}\n`);
+  expect(tallies).toHaveLength(seeds.length);
+  expect(neverEffective(total)).toEqual([]);
+});
