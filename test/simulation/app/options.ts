@@ -23,6 +23,8 @@ export interface AppOptions {
   readonly snapshots?: boolean;
   /** Devices also connect to each other directly. */
   readonly peers?: boolean;
+  /** Lowers the limit above which the relay deletes a space's oldest key rotations. */
+  readonly rotationBytesMax?: number;
   readonly steps: readonly Step[];
   /** The name of a bug in planted.ts. */
   readonly planted?: string | undefined;
@@ -58,6 +60,7 @@ export function optionsOf(seed: number): AppOptions {
     ...options,
     people: dice.pick([3, 4, 4, 5, 6, 8]),
     snapshots: dice.chance(0.8),
+    rotationBytesMax: 14_000,
     peers: dice.chance(0.3),
     steps: withNeeds(Array.from({ length: dice.between(40, 60) }, step)),
   };

@@ -71,6 +71,9 @@ export const plantedBugs: Readonly<Record<string, readonly Reversal[]>> = {
       })`,
     },
   ],
+  "the relay forgets an absent member's certificate": [
+    { file: "/certificate-history.ts", fixed: "found.length > 0", reverted: "false" },
+  ],
   "an allowed action is always refused": [
     {
       file: "/compose/space.ts",

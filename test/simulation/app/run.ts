@@ -123,10 +123,7 @@ function judgeRefusal(turn: Turn, action: string, { message, isAllowed }: Refuse
 }
 
 async function finish(sim: Simulation, dice: Prng): Promise<void> {
-  sim.log("all faults end");
-  sim.relay.start();
-  for (const device of sim.devices.filter(({ isLost }) => !isLost)) await sim.repair(device);
-  await sim.sync();
+  await sim.endFaults();
   await sim.kernel.sleep(healingMs);
   await sim.sync();
   // A message that arrives after its expiry can be read for a day.

@@ -1,4 +1,6 @@
 /** The state of one run: the relay, the devices, the model, and what has happened so far. */
+import { MemoryRelayStore } from "@skein/server/store/memory.ts";
+import { noBounds } from "@skein/server/store/store.ts";
 import { type SnapshotPolicy, snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { Tab, RelayHost } from "../../support/app-world.ts";
 import { AppWorld } from "../../support/app-world.ts";
@@ -22,6 +24,7 @@ const frequentSnapshots: SnapshotPolicy = {
   worthEntries: 15,
   publishEntries: 20,
   truncateEntries: 10,
+  retireBytes: 1_000,
   witnesses: 1,
   idleAfterMs: 1_000,
   spreadMs: 3_000,
@@ -46,12 +49,20 @@ export class Simulation {
   #profiles = 0;
   #tokens = 0;
 
-  constructor(kernel: Kernel, { people, diskMsMax, snapshots, peers }: AppOptions) {
+  constructor(
+    kernel: Kernel,
+    { people, diskMsMax, snapshots, peers, rotationBytesMax }: AppOptions,
+  ) {
     this.devicesMax = Math.max(7, people + 4);
     this.kernel = kernel;
     this.world.stallsMsMax = diskMsMax;
     this.world.relayTickMs = 1_000;
     this.relay = this.world.relay();
+    if (rotationBytesMax !== undefined) {
+      this.relay.stop();
+      this.relay.store = new MemoryRelayStore(noBounds, rotationBytesMax);
+      this.relay.start();
+    }
     if (peers === true) this.world.peers = new PeerHub();
     if (snapshots === true) {
       // Only an owner's own snapshot leads to pruning, so the founder's first tab publishes sooner.
@@ -161,6 +172,13 @@ export class Simulation {
       if (waitedMs > syncMsMax) throw new Violation(`${promise}\n    ${detail()}`);
       await this.kernel.sleep(pollMs);
     }
+  }
+
+  async endFaults(): Promise<void> {
+    this.log("all faults end");
+    this.relay.start();
+    for (const device of this.devices.filter(({ isLost }) => !isLost)) await this.repair(device);
+    await this.sync();
   }
 
   async repair(device: Device): Promise<void> {

@@ -1,13 +1,17 @@
-/** Restoring a removed member's access, and membership changes that two owners make concurrently. */
+/** Restoring a removed member's access, two owners' concurrent rulings, and long absences. */
 import type { Role } from "@skein/client/runtime/api/members.ts";
+import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
+import { limits } from "@skein/shared/protocol/limits.ts";
 import type { Device } from "../device.ts";
 import type { Model, Person } from "../model/model.ts";
 import { hasRole } from "../model/rules.ts";
-import { type Feature, skipUnless, Turn } from "../turn.ts";
+import { type Feature, Refused, skipUnless, Turn } from "../turn.ts";
 import { changeRole, rule } from "./members.ts";
 
 /** Of concurrent rulings on one member, the first in this list wins. */
 const outcomes: readonly (Role | undefined)[] = [undefined, "reader", "editor"];
+
+const missedRotations = 12;
 
 const founder = ({ person }: Device, { people }: Model): boolean => person === people[0];
 
@@ -86,7 +90,46 @@ async function ruleConcurrently(turn: Turn): Promise<void> {
   await sim.sync();
 }
 
+/** Changes the keys as that many departures would. */
+async function rotate({ sim, tab, model }: Turn, count: number): Promise<void> {
+  const space = tab.app.space(model.workspace.tag);
+  skipUnless(space !== undefined);
+  const { core, sync } = space;
+  for (let done = 0; done < count; done++) {
+    if (!(await changeMember(core, undefined, true))) throw new Refused("no owner keys", "yes");
+    await core.untilApplied(core.head.get());
+    await sim.until(
+      "new keys do not reach the relay",
+      () => core.record.get().ahead === undefined && sync.get().network.kind === "connected",
+    );
+  }
+}
+
+/** A device whose certificates no longer fit in a hello misses more rotations than the relay stores. */
+async function missRotations(turn: Turn): Promise<void> {
+  const { sim, model } = turn;
+  const { certificates = [] } = turn.tab.app.space(model.workspace.tag)?.core.record.get() ?? {};
+  // This is slow, so it happens once in a run.
+  skipUnless(certificates.length < limits.certificatesMax);
+  const person = turn.otherMember();
+  const absent = turn.pick(sim.inUse.filter((device) => device.person === person));
+  await sim.endFaults();
+  await rotate(turn, limits.certificatesMax + 1 - certificates.length);
+  await sim.sync();
+  sim.disconnect(absent);
+  turn.log(`rotates the keys many times while ${absent.name} is away`);
+  await rotate(turn, missedRotations);
+  await sim.endFaults();
+  await sim.until(
+    "a returning member is locked out",
+    () => absent.app.space(model.workspace.tag)?.sync.get().network.kind === "connected",
+    () => absent.name,
+  );
+  await sim.sync();
+}
+
 export const turnover: Feature = {
+  missRotations: { weight: 0.5, by: founder, run: missRotations },
   readmit: { weight: 2, by: founder, run: readmit },
   ruleConcurrently: { weight: 2, by: founder, run: ruleConcurrently },
 };
