@@ -35,7 +35,7 @@ export async function createLink(turn: Turn): Promise<void> {
   await withSharing(turn, note, async (sharing) => {
     const url = await turn.attempt(
       sharing.createLink(role),
-      all(mayChange(turn, note), turn.reachesRelay),
+      all(mayChange(turn, note), turn.is("editor"), turn.reachesRelay),
     );
     const isNew = ({ space }: GuestLink): boolean =>
       model.audiences.every(({ tag }) => tag !== space);
