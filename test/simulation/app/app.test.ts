@@ -16,7 +16,7 @@ const withSteps = (...steps: Step[]): AppOptions => ({
   steps,
 });
 
-/** A change to the runtime's timing can move a race to a later seed, so each search goes on to seed 300. */
+/** A change to the runtime's timing can move a race to a later seed, so each search covers 300 seeds. */
 const findings: Record<string, readonly [seed: number, promise: RegExp]> = {
   "a blocked conversation's note says Only me": [8, /a reader is not named/],
   "an export omits a blocked conversation": [8, /an export silently omits/],
@@ -24,13 +24,14 @@ const findings: Record<string, readonly [seed: number, promise: RegExp]> = {
   "editors control an announcement channel": [39, /is not what the allowed actions made it/],
   "an old revocation closes a new guest link": [14, /a link has ended for no reason/],
   "the relay drops a note's content": [2, /from the relay alone, text of a note is missing/],
+  "the relay forgets an absent member's certificate": [320, /a returning member is locked out/],
   "an allowed action is always refused": [3, /an allowed action is refused: setTopic/],
   "a deleted message stays on disk": [18, /deleted text stays on a device/],
 };
 
 it.each(Object.keys(plantedBugs))("finds that %s", async (name) => {
   const [seed, promise] = findings[name]!;
-  const found = await thread.hunt(name, seed, 301 - seed);
+  const found = await thread.hunt(name, seed, 300);
   expect(found && promiseOf(found)).toMatch(promise);
 });
 
