@@ -455,6 +455,7 @@ export class SimKeys {
       onApplied: this.#applied,
       handed: this.#handed,
       board: {
+        missingKeys: new Set(),
         features: { get: () => ({ items: this.#stage.features.map((name) => utf8.encode(name)) }) },
       },
       onNewKeys: new Events<void>(),

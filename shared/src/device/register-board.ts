@@ -11,8 +11,9 @@ import { mergeVectors, type VersionVector } from "../clock/version-vector.ts";
 import type { Keyring } from "../crypto/keyring.ts";
 import { openRegister } from "../crypto/sealed-register.ts";
 import type { ReceiptPart } from "../gossip/receipt-part.ts";
-import type { DocumentId, RegisterName, ReplicaId } from "../id/id.ts";
+import type { DocumentId, EpochId, RegisterName, ReplicaId } from "../id/id.ts";
 import type { Plain } from "../log/plain.ts";
+import { parseRegister } from "../log/register.ts";
 import type { StoredRegister } from "../log/store.ts";
 import { decodeHandovers, type Handover } from "../space/handover-format.ts";
 import type { Profile } from "../space/member.ts";
@@ -91,6 +92,8 @@ export interface HeldIntroduction {
 
 const none: VersionVector = new Map();
 
+const missingKeysMax = 256;
+
 export class RegisterValues {
   /** Whether a replica's verdicts on snapshots count. Those of read-only members do not. */
   hasVoice: (replica: ReplicaId) => boolean = () => true;
@@ -99,6 +102,8 @@ export class RegisterValues {
   /** Profile photos, likewise. */
   readonly photos: RegisterValues["pushes"] = new Map();
   readonly features = new Map<ReplicaId, HeldItems>();
+  /** The ids of keys that were missing when a register needed them. */
+  readonly missingKeys = new Set<EpochId>();
 
   readonly #keyring: Keyring;
   readonly #topics = new Map<RegisterName, RegisterTopic>();
@@ -154,6 +159,7 @@ export class RegisterValues {
     const { replica, name, number, bodyHash, bytes } = register;
     const open = async (): Promise<Uint8Array | undefined> => {
       const opened = await openRegister(this.#keyring, bytes);
+      if (opened === "unknown epoch") this.#noteMissingKey(bytes);
       return opened instanceof Uint8Array ? opened : undefined;
     };
     // Do not cache handed-over keys, which must not outlast their register.
@@ -161,6 +167,12 @@ export class RegisterValues {
     const plain = await (cache?.get([replica, name, number, toHex(bodyHash)].join(), open) ??
       open());
     return plain !== undefined && this.#read(register, topic, plain);
+  }
+
+  #noteMissingKey(bytes: Uint8Array): void {
+    const parsed = parseRegister(bytes);
+    if (!isMalformed(parsed) && this.missingKeys.size < missingKeysMax)
+      this.missingKeys.add(parsed.epoch);
   }
 
   /** Takes in a verified addressed register, and returns the topics that it has changed. */

@@ -45,6 +45,7 @@ import {
 } from "./key-options.ts";
 import { KeyIntake } from "./key-intake.ts";
 import { KeyDelivery } from "./key-delivery.ts";
+import { RegisterKeys } from "./register-keys.ts";
 import { RelayReentry } from "./relay-reentry.ts";
 import type { RevocationDelivery } from "./revocation-delivery.ts";
 import { hasVoidRecipient, revocationPlan } from "./revocation-plan.ts";
@@ -77,6 +78,7 @@ export class LeaderKeys {
   readonly revocations: RevocationDelivery | undefined;
   readonly #options: LeaderKeysOptions;
   readonly #lacking: LackingKeys;
+  readonly #registerKeys: RegisterKeys;
   readonly #signed: SignedEpochs;
   readonly #intake: KeyIntake;
   readonly #delivery: KeyDelivery;
@@ -114,6 +116,7 @@ export class LeaderKeys {
     this.#options = options;
     this.revocations = options.revocations;
     this.#lacking = new LackingKeys(options);
+    this.#registerKeys = new RegisterKeys(core);
     this.#signed = new SignedEpochs(core);
     this.#intake = new KeyIntake(core, this.#signed);
     this.#delivery = new KeyDelivery(options, () => this.#isAtRelay);
@@ -214,6 +217,11 @@ export class LeaderKeys {
     this.#taking = this.#taking
       .then(() => this.#intake.take(rotation))
       .catch((error: unknown) => this.#failed(error));
+  }
+
+  /** Call this after a received register was read. */
+  onRegister(): void {
+    if (this.#options.core.board.missingKeys.size > 0) this.#look.request();
   }
 
   expectKeys(known?: number): void {
@@ -333,6 +341,7 @@ export class LeaderKeys {
       const epochs = await this.#epochs;
       await this.#intake.learn(epochs);
       await this.#intake.choose(epochs, this.#isAtRelay);
+      if (this.#isExplained(epochs)) await this.#registerKeys.derive(epochs);
       await this.#noteRemoval();
       await this.#noteEntrance();
       if (!this.#closed) await this.#delivery.takeOver();

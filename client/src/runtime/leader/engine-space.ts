@@ -274,6 +274,7 @@ export class EngineSpace<
     const { effects, broadcast, noticeName, snapshots, comingIn, registers } = this.services;
     effects.start(broadcast.registered(register), () => {
       if (register.name === noticeName) snapshots.keeper.onNotice();
+      this.keys.onRegister();
       if (this.core.hasLeft) comingIn.tick();
     });
     effects.start(registers.received(register, this.replica), () => this.#host.onDue());
