@@ -64,7 +64,7 @@ export const revocation: Feature = {
       await turn.prepareRuling();
       const manager = await turn.app.deviceManager();
       const result = await turn.attempt(manager.revoke(target.id), "yes");
-      if (result !== "revoked") throw new Refused(result, "yes");
+      if (result !== "revoked") throw new Refused(result, turn.reachesRelay);
       const act = turn.did(`revokes ${target.name}`);
       model.rulings.push(act);
       model.revocations.set(target, act);
