@@ -28,6 +28,7 @@ async function readmit(turn: Turn): Promise<void> {
   skipUnless(devices.every((device) => sim.isConnected(device)));
   const act = await rule(turn, person, "editor", "yes");
   model.rule(act, model.workspace, person, "editor");
+  model.readmitted.add(person);
   // A group conversation drops a removed member once one of its other members has synced.
   for (const audience of model.audiences) {
     const size = model.people.filter((each) => audience.roleOf(each).ever.some(Boolean)).length;

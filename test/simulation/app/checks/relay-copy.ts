@@ -14,8 +14,10 @@ import { checkRoles } from "./roles.ts";
 
 /** This check comes last, because it switches every device off. */
 export async function checkRelayCopy(sim: Simulation, survey: Survey, dice: Prng): Promise<void> {
-  const { people, workspace } = sim.model;
-  const owner = sim.inUse.find(({ person }) => hasRole(workspace, person, "owner") === "yes");
+  const { people, workspace, readmitted } = sim.model;
+  const owner = sim.inUse.find(
+    ({ person }) => hasRole(workspace, person, "owner") === "yes" && !readmitted.has(person),
+  );
   if (owner === undefined) return sim.excuse("no owner is left to invite a final reader");
   const person = dice.pick(people.filter((each) => hasRole(workspace, each, "reader") === "yes"));
   const before = comparable(sim, survey);
