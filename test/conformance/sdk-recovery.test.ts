@@ -1,6 +1,11 @@
 /** One person on several devices of the SDK: recovery, revocation and erasure. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import * as Y from "yjs";
+import { blockKey, blockValue } from "@skein/client/model/settings/blocking.ts";
+import { arrive, joined, spaceOf, talking } from "../support/app-people.ts";
+import { conversationOf } from "../support/chatting.ts";
+import { sharingOf, written } from "../support/note-places.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 import { serveStorage } from "../support/relay-storage-routes.ts";
 import { read, runtimes, SdkInWorld, write } from "../support/sdk-in-world.ts";
@@ -64,7 +69,100 @@ describe.each(runtimes)("%s", (runtime) => {
     const { words } = await person({ token: "secret" });
     expect(await (await sdk.open()).recover(words)).toHaveLength(1);
     const unknown = await (await sdk.open()).recoveryWords();
-    expect(await (await sdk.open()).recover(unknown)).toEqual([]);
+    await expect((await sdk.open()).recover(unknown)).rejects.toMatchObject({ code: "not-found" });
+  });
+
+  it("accepts the right words after words that the relay does not know", async () => {
+    const { words } = await person();
+    const next = await sdk.open();
+    const unknown = `${"abandon ".repeat(11)}about`;
+    for (let attempt = 0; attempt < 2; attempt++)
+      await expect(next.recover(unknown)).rejects.toMatchObject({ code: "not-found" });
+    expect(await next.recover(words)).toHaveLength(1);
+  });
+
+  it("recovers a person who has no space yet", async () => {
+    const ana = await sdk.open();
+    const words = await ana.recoveryWords();
+    await ana.close();
+    expect(await (await sdk.open()).recover(words)).toEqual([]);
+  });
+
+  it("rejects the calls that need a stopped relay, and still finds a stored space", async () => {
+    const { ana, space, words } = await person();
+    relay.stop();
+    const [fresh, ben] = [await sdk.open(), await sdk.open()];
+    await ben.createSpace("Offline");
+    await sleep(1_000);
+    const calls = [
+      fresh.recover(words),
+      ben.recoveryWords(),
+      ana.findOrCreateSpace("New"),
+      ben.findOrCreateSpace("New", { token: "secret" }),
+    ];
+    const codes = Promise.all(calls.map((call) => call.catch(({ code }) => code)));
+    expect(await Promise.race([codes, sleep(25_000)])).toEqual(calls.map(() => "unreachable"));
+    expect((await ana.findOrCreateSpace("Studio")).id).toBe(space.id);
+    relay.start();
+    expect(await fresh.recover(words)).toHaveLength(1);
+  });
+
+  it("rejects a removed member's used link, and accepts a new one", async () => {
+    const { space } = await person();
+    const [ben, link] = [await sdk.open({ name: "Ben" }), await space.invite()];
+    await ben.join(link);
+    await sleep(2_000);
+    await space.removeMember("Ben", { endInvites: true });
+    await sleep(10_000);
+    await expect(ben.join(link)).rejects.toMatchObject({ code: "invite-refused" });
+    expect(await read(await ben.join(await space.invite()))).toBe("one");
+  });
+
+  it("hides the cursor while another device has blocked a member", async () => {
+    const { ana, space, words } = await person();
+    const ben = await sdk.open();
+    const watching = (await ben.join(await space.invite())).connect("plan", new Y.Doc());
+    const key = blockKey(ben.app.me.get()!.member);
+    await ana.app.engine.account.setSetting(key, blockValue([]));
+    await space.sync();
+    const [recovered] = await (await sdk.open()).recover(words);
+    const { awareness } = recovered!.connect("plan", new Y.Doc());
+    const seenAfter = async (cursor: number) => {
+      await sleep(2_000);
+      awareness.setLocalState({ cursor });
+      await sleep(2_000);
+      return watching.awareness.getStates().get(awareness.clientID);
+    };
+    expect(await seenAfter(1)).toBeUndefined();
+    await ana.app.engine.account.setSetting(key, "");
+    expect(await seenAfter(2)).toEqual({ cursor: 2 });
+  });
+
+  it("revokes the app in its guest links, private notes and conversations", async () => {
+    const [ana, ben] = await talking(world, "Ana", "Ben");
+    const { app } = ana.tab;
+    await written(ana, await spaceOf(ana.tab, await app.onlyMe(ana.space.tag)), "Diary", "Plums");
+    await conversationOf("direct", ana, ben);
+    const sharing = await sharingOf(ana, await written(ana, ana.space, "Plan", "Dig"));
+    const link = await sharing.createLink("editor");
+    await joined((await arrive(world, "Gus")).tab, link);
+    await sleep(5_000);
+    const [words, { device }] = [await app.recoveryWords(), app.me.get()!];
+    ben.tab.app.close();
+    await app.setOffline(true);
+
+    const page = await sdk.open();
+    await page.recover(words!);
+    expect(await page.revokeDevice(device)).toEqual({ pendingSpaces: [] });
+    expect(page.spaces()).toHaveLength(1);
+    await page.close();
+    await expect((await sdk.open()).join(link)).rejects.toMatchObject({ code: "invite-refused" });
+    await app.setOffline(false);
+    await sleep(20_000);
+    const networks = [...app.engine.link.status.get().spaces.values()].map(
+      ({ network }) => network.kind,
+    );
+    expect(networks).toEqual(Array(5).fill("refused"));
   });
 
   it("rejects wrong words, and another person's, and changes nothing", async () => {
@@ -128,6 +226,8 @@ describe.each(runtimes)("%s", (runtime) => {
     expect(await read(phone.space())).toBe("one");
     expect((await phone.devices())[0]).toMatchObject({ isThis: true, state: "revoked" });
     await expect(phone.recover(words)).rejects.toThrow("revoked");
+    await expect(phone.space().sync()).rejects.toThrow("This device was revoked");
+    await expect(phone.space().invite()).rejects.toThrow("This device was revoked");
     await phone.erase();
     await ana.close();
     const [recovered] = await (await sdk.open()).recover(words);

@@ -19,6 +19,19 @@ it("erases only the device from its folder, and recovers it there", async () => 
   await expect(anaDevice.erase()).rejects.toMatchObject({ code: "closed" });
 });
 
+it("has the spaces and their files as soon as recovery resolves", async () => {
+  const { open, ana, anaDevice } = await sdkPair();
+  const { id } = await ana.addFile(new Blob(["picture"]));
+  await ana.sync();
+  const words = await anaDevice.recoveryWords();
+  const recoveries = ["One", "Two", "Three", "Four"].map(async (name) => {
+    const device = await open(name);
+    expect(await device.recover(words)).toMatchObject([{ id: ana.id }]);
+    expect(await (await device.findOrCreateSpace(ana.name)).files()).toMatchObject([{ id }]);
+  });
+  await Promise.all(recoveries);
+});
+
 it("rejects invalid arguments", async () => {
   const { ana, anaDevice } = await sdkPair();
   const megabyte = new Blob([new Uint8Array(1e6)]);

@@ -52,6 +52,8 @@ export function baseSpaceFacade(
       : unlessOriginRefused(core.device.platform, relay, reached));
     if (network.kind !== "refused") return;
     if (hasOutdatedKeys(network) && (await getsNewKeys(space))) return untilState(test, signal);
+    if (app.engine.held.personal.get()?.core.record.get().removed !== undefined)
+      throw new SkeinError("refused", "This device was revoked.");
     throw new SkeinError("refused", `${network.relay} refuses this space: ${network.reason}`);
   };
   const { inTurn = (write) => write() } = hooks;

@@ -159,6 +159,12 @@ export async function deviceFacade<
     const isUsed = await life.run(() => links.has(link));
     const joined = await facade.join(link, given);
     const space = before.find(({ tag }) => tag === joined.id);
+    // Redeeming it again would let a program that joins at every start undo its removal.
+    if (isUsed && space?.core.record.get().removed !== undefined)
+      throw new SkeinError(
+        "invite-refused",
+        "This device was removed from the space. Ask for a new link.",
+      );
     if (space !== undefined && !isUsed && space.myRole.get() !== "owner") {
       const problem = (await loadTools().catch(() => undefined))?.unchangedRole(space, link);
       if (problem !== undefined) space.core.device.onBug(problem);

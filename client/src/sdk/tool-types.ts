@@ -12,7 +12,10 @@ export interface DeviceTools<Space> {
    * has the spaces' encrypted keys.
    */
   recoveryWords(options?: WaitOptions): Promise<string>;
-  /** Makes a new device one of that person's, and waits for their spaces. It is safe to repeat. */
+  /**
+   * Makes a new device one of that person's, and waits for their spaces. It is safe to repeat. Rejects with
+   * `not-found`, and changes nothing, if the relay does not know the words.
+   */
   recover(words: string, options?: WaitOptions): Promise<readonly Space[]>;
   /** Deletes this device's copy of the words, so that revoking the device also locks out a thief. */
   forgetRecoveryWords(words: string): Promise<void>;
@@ -44,7 +47,7 @@ export interface DeviceInfo {
 }
 
 export interface Revocation {
-  /** The ids of spaces that the device can read until an owner connects and changes their keys. */
+  /** The ids of spaces that the device can read, whole or in part, until an owner connects and changes their keys. */
   readonly pendingSpaces: readonly string[];
 }
 

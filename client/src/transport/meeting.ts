@@ -12,6 +12,7 @@ import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper.ts";
 import type { NewSpace } from "@skein/shared/space/new-space.ts";
 import { noShelf } from "@skein/shared/sync/blob-line.ts";
+import type { Listed } from "@skein/shared/sync/comparison.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import { Exchange, type ExchangeHost } from "@skein/shared/sync/exchange.ts";
 import { openWhisper, sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
@@ -31,6 +32,8 @@ export interface MeetingOptions {
   /** Called with each decrypted message. The receiver owns the bytes. */
   readonly onHeard: (from: ReplicaId, plain: Uint8Array) => void;
   readonly onChanged: () => void;
+  /** Called with the relay's lists of what it stores in the space. */
+  readonly onListed?: (listed: Listed) => void;
   readonly onBug: (error: unknown) => void;
 }
 
@@ -137,6 +140,7 @@ export class Meeting {
     const { env, suite, space } = this.#options;
     const host: ExchangeHost = {
       ...silentHost,
+      onListed: (_session, listed) => this.#options.onListed?.(listed),
       onWhisper: (_session, publicKey, whisper) =>
         this.#effects.start(this.#receive(publicKey.slice(), whisper.slice()), () => {}),
     };

@@ -37,7 +37,7 @@ export function shareSpaces(tab: EngineTab, forget: () => Promise<void>): OwnSpa
     called: (name) => account.called(name),
     reload: () => account.readRecords(),
     async enter(tag, record) {
-      // Conversations and private notes have no connected documents.
+      // Conversations and private notes have no connected documents. Only `revokeDevice` opens them.
       if (record.within === undefined) await held.enterOwn(tag, record);
     },
     follow: (tag) => held.part(tag, "listed as left"),

@@ -13,6 +13,7 @@ import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Timer } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../../runtime/core/engine-device.ts";
 import type { SpaceAwareness } from "../../runtime/core/engine-link.ts";
+import { sharesLocation } from "../../runtime/peers/location-privacy.ts";
 import { ProviderError } from "../errors.ts";
 import type { DocumentHost } from "./binding.ts";
 import { departureOf } from "./space-state.ts";
@@ -124,6 +125,7 @@ export class AwarenessSync {
     device.tabs.post({ kind: "awareness", ...message });
     link.onAwareness.emit(message);
     if (this.#online.size === 0 && this.devices.size === 0) return;
+    if (!sharesLocation(core)) return;
     core
       .sealWhisper(encodeWhisperContent({ kind: "awareness", document, update }), undefined)
       .then((sealed) => link.wish({ kind: "whisper", space, sealed }), device.onBug);

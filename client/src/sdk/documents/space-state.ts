@@ -9,7 +9,9 @@ import type { DocumentHost } from "./binding.ts";
 export function departureOf(core: EngineCore): string | undefined {
   const { left, removed } = core.record.get();
   if (left !== undefined || core.isClosed) return "This device has left the space.";
-  return removed === undefined ? undefined : "This member was removed from the space.";
+  return removed === undefined
+    ? undefined
+    : "This member was removed from the space, or this device was revoked.";
 }
 
 export const canSave = (core: EngineCore): boolean =>

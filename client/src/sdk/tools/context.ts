@@ -7,7 +7,7 @@ import type { SkeinOptions } from "../types.ts";
 
 export interface DeviceContext<Space extends BrowserSpace = BrowserSpace> {
   readonly life: Lifetime;
-  readonly options: Pick<SkeinOptions, "name">;
+  readonly options: Pick<SkeinOptions, "name" | "token">;
   readonly defaultName: string;
   readonly facade: BrowserSkein<Space>;
   /** Rejects with `no-relay` on a new device that has none. */

@@ -4,11 +4,11 @@ import type { EngineCore } from "../../runtime/core/engine-core.ts";
 import { OwnRevocations } from "../../runtime/devices/own-revocations.ts";
 import { RevocationWatch } from "../../runtime/keys/revocation-state.ts";
 import { ownDevices } from "../../runtime/devices/own-devices.ts";
-import { spacesOf } from "../joined-spaces.ts";
 import { SkeinError } from "../errors.ts";
 import { pick } from "../pick.ts";
 import type { DeviceInfo, Revocation } from "../tool-types.ts";
 import type { DeviceContext } from "./context.ts";
+import { openListedSpaces } from "./listed-spaces.ts";
 import { checkNotRevoked, personalOf, startIfPossible, untilAtRelay } from "./personal-space.ts";
 import { checkOwnWords } from "./recovery.ts";
 import { isDisconnected, isRemoved, isSent, poll } from "./waits.ts";
@@ -58,7 +58,7 @@ export async function revokeDevice(
   const { id, isThis } = pick("device", await listDevices(context), wanted);
   if (isThis) throw new SkeinError("invalid-input", "A device cannot revoke itself. Call `erase`.");
   const app = await context.start();
-  const { account } = app.engine;
+  const { account, held } = app.engine;
   const personal = await personalOf(app);
   checkNotRevoked(personal);
   if (words !== undefined) await checkOwnWords(app, words);
@@ -67,12 +67,16 @@ export async function revokeDevice(
       "invalid-input",
       "This device does not store the recovery words. Pass them as `words`.",
     );
+  // Opening them first lets the next start finish the revocation, if this one is interrupted.
+  await openListedSpaces(app, personal);
   if ((await (await account.manager()).revoke(id, words)) === "offline")
     throw new SkeinError("unreachable", "`revokeDevice` needs the relay. Nothing was changed.");
   await untilAtRelay(app, personal, () => isSent(personal.core), signal);
   await personal.core.untilApplied(personal.core.head.get());
   const revocations = new OwnRevocations(personal);
-  const exposed = spacesOf(app)
+  const unopened = await openListedSpaces(app, personal);
+  const exposed = held.all
+    .get()
     .map(({ core }) => core)
     .filter(
       (core) =>
@@ -82,7 +86,8 @@ export async function revokeDevice(
   const isSettled = (core: EngineCore): boolean =>
     stateIn(core) !== "sending" || isDisconnected(app, core);
   await poll(() => exposed.every(isSettled), signal, rotatedWithinMs);
-  return {
-    pendingSpaces: exposed.filter((core) => stateIn(core) !== "done").map(({ tag }) => tag),
-  };
+  const pending = exposed
+    .filter((core) => stateIn(core) !== "done")
+    .map(({ tag, record }) => record.get().within ?? tag);
+  return { pendingSpaces: [...new Set([...pending, ...unopened])] };
 }

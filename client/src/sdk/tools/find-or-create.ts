@@ -1,19 +1,21 @@
 /** Finds a space by name, or creates it once, however many calls and tabs ask. */
 import { usesRecovery } from "../../runtime/devices/recovery-use.ts";
+import { fetchConnectionReport } from "../../transport/relay-reports.ts";
 import type { BrowserSpace } from "../browser/types.ts";
 import { spacesOf } from "../joined-spaces.ts";
 import { fold } from "../pick.ts";
 import type { SdkApp } from "../runtime-types.ts";
 import type { DeviceContext } from "./context.ts";
 import { exclusively, personalOf, untilArrived, untilListed } from "./personal-space.ts";
+import { unreachable } from "./relay-wait.ts";
 import { isRemoved } from "./waits.ts";
 
 export async function findOrCreateSpace<Space extends BrowserSpace>(
-  { start, facade }: DeviceContext<Space>,
+  { start, facade, options: defaults }: DeviceContext<Space>,
   name: string,
-  options: { readonly signal: AbortSignal },
+  options: { readonly signal: AbortSignal; readonly token?: string | undefined },
 ): Promise<Space> {
-  const { signal } = options;
+  const { signal, token = defaults.token } = options;
   const app = await start();
   // Waiting for the relay happens outside the lock, so that it delays no call that can work offline.
   const mustAsk = await exclusively(app, signal, async () => {
@@ -24,6 +26,10 @@ export async function findOrCreateSpace<Space extends BrowserSpace>(
   return exclusively(app, signal, async () => {
     const found = oldestNamed(app, name);
     if (found !== undefined) return facade.space(found);
+    // With a token, `createSpace` waits for the relay without a limit.
+    const { platform, relay } = app.engine.device;
+    if (token !== undefined && (await fetchConnectionReport(platform, relay)) === "unreachable")
+      throw unreachable(relay);
     const created = await facade.createSpace(name, options);
     const space = spacesOf(app).find(({ tag }) => tag === created.id);
     if (space !== undefined) await untilListed(app, space, signal);

@@ -7,9 +7,9 @@ import { opensSpace } from "../../runtime/devices/own-spaces.ts";
 import { usesRecovery } from "../../runtime/devices/recovery-use.ts";
 import { isListed, listedIn } from "../../runtime/devices/space-list.ts";
 import { SkeinError } from "../errors.ts";
-import { unlessOriginRefused } from "../origin-check.ts";
 import type { SdkApp, SdkSpace } from "../runtime-types.ts";
 import type { DeviceContext } from "./context.ts";
+import { waitForRelay } from "./relay-wait.ts";
 import { isCurrent, isDisconnected, isRemoved, isSent, poll, statusOf } from "./waits.ts";
 
 /** Changed keys can be withheld from the list for long (runtime/devices/safe-listing.ts). */
@@ -50,7 +50,7 @@ export function checkNotRevoked({ core }: PersonalSettings): void {
     throw new SkeinError("refused", "This device was revoked. Call `erase`, and then `recover`.");
 }
 
-/** Waits for a condition that needs the personal space's relay. Rejects if the relay refuses. */
+/** Waits for a condition that needs the personal space's relay. Rejects if it refuses or is unreachable. */
 export async function untilAtRelay(
   app: SdkApp,
   personal: PersonalSettings,
@@ -70,9 +70,17 @@ export async function untilAtRelay(
       `${network.relay} refuses this person's list of spaces: ${network.reason}`,
     );
   };
-  if (check()) return;
   const [relay = core.device.relay] = core.record.get().relays;
-  await unlessOriginRefused(core.device.platform, relay, poll(check, signal));
+  await waitForRelay(
+    core.device,
+    {
+      relay,
+      network: () => statusOf(app, core)?.network,
+      connectNow: () => app.engine.link.wish({ kind: "connect now" }),
+      isDone: check,
+    },
+    signal,
+  );
 }
 
 /** Waits until this device has opened every space that the relay's copy lists. */

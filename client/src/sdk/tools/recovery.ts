@@ -7,6 +7,7 @@ import { spacesOf } from "../joined-spaces.ts";
 import { SkeinError } from "../errors.ts";
 import type { SdkApp } from "../runtime-types.ts";
 import type { DeviceContext } from "./context.ts";
+import { checkKnownWords } from "./known-words.ts";
 import {
   checkNotRevoked,
   exclusively,
@@ -15,7 +16,7 @@ import {
   untilArrived,
   untilAtRelay,
 } from "./personal-space.ts";
-import { isCurrent, isDisconnected, poll, statusOf } from "./waits.ts";
+import { isCurrent, isDisconnected, isSent, poll, statusOf } from "./waits.ts";
 
 export async function recoveryWords(
   { start, life, options, defaultName }: DeviceContext,
@@ -39,13 +40,11 @@ export async function recoveryWords(
     () => {
       const waiting = spacesOf(app).filter((space) => !isRecoverable(personal, space));
       const needsToken = app.troubles.get().some(({ kind }) => kind === "token needed");
-      if (
-        waiting.length > 0 &&
-        needsToken &&
-        statusOf(app, personal.core)?.network.kind === "refused"
-      )
+      const isRefused = statusOf(app, personal.core)?.network.kind === "refused";
+      if (waiting.length > 0 && needsToken && isRefused)
         throw new SkeinError("refused", "The relay accepts new spaces only with a `token`.");
-      return waiting.length === 0;
+      // A private relay refuses the list until the person has a space.
+      return waiting.length === 0 && (isSent(personal.core) || isRefused);
     },
     signal,
   );
@@ -57,15 +56,19 @@ export async function recover<Space extends BrowserSpace>(
   words: string,
   signal: AbortSignal,
 ): Promise<readonly Space[]> {
+  const given = parseCarried(words);
   // The error must not quote them, because errors are logged.
-  if (parseCarried(words).kind !== "recovery")
+  if (given.kind !== "recovery")
     throw new SkeinError(
       "invalid-input",
       "`words` must be the twelve words from `recoveryWords`. Check their spelling and order.",
     );
   const app = await start();
   await exclusively(app, signal, async () => {
-    if (app.me.get() === undefined) await life.write(() => app.engine.account.link(words));
+    if (app.me.get() === undefined) {
+      await checkKnownWords(app.engine.device, given.seed, signal);
+      await life.write(() => app.engine.account.link(words));
+    }
     if (!(await areOwnWords(app, words)))
       throw new SkeinError(
         "refused",

@@ -40,6 +40,7 @@ export const isSent = ({ pending, sent, head }: EngineCore): boolean =>
 export function isCurrent(app: SdkApp, core: EngineCore): boolean {
   const status = statusOf(app, core);
   if (status?.network.kind !== "connected") return false;
-  const hasAll = (status.equalsRelay ?? status.equal) || status.hasAll === true;
+  // `equalsRelay` alone also holds while stored entries wait for their authors to be verified.
+  const hasAll = (status.equal && status.equalsRelay !== false) || status.hasAll === true;
   return hasAll && status.missing + status.snapshots.coming === 0;
 }

@@ -1,0 +1,48 @@
+/** Waits for something that needs a relay, and gives up if the relay stays unreachable. */
+import type { Network } from "../../runtime/api/sync.ts";
+import type { EngineDevice } from "../../runtime/core/engine-device.ts";
+import { isChangingKeys } from "../../runtime/keys/outdated-keys.ts";
+import type { RelayOrigin } from "../../transport/address.ts";
+import { SkeinError } from "../errors.ts";
+import { unlessOriginRefused } from "../origin-check.ts";
+import { poll } from "./waits.ts";
+
+const reachedWithinMs = 10_000;
+/** The transport's own backoff can outlast the wait. */
+const retryMs = 3_000;
+
+interface RelayWait {
+  readonly relay: RelayOrigin;
+  readonly network: () => Network | undefined;
+  readonly connectNow: () => void;
+  readonly isDone: () => boolean;
+}
+
+export const unreachable = (relay: RelayOrigin): SkeinError =>
+  new SkeinError("unreachable", `This call needs the relay, and ${relay} is not responding.`);
+
+/** Only time without a connection is limited, because a download can take any time. */
+export async function waitForRelay(
+  { platform }: EngineDevice,
+  { relay, network, connectNow, isDone }: RelayWait,
+  signal: AbortSignal,
+): Promise<void> {
+  let reachedAtMs = performance.now();
+  let retryAtMs = reachedAtMs;
+  const check = (): boolean => {
+    if (isDone()) return true;
+    const nowMs = performance.now();
+    if (hasAnswered(network())) reachedAtMs = nowMs;
+    else if (nowMs - reachedAtMs >= reachedWithinMs) throw unreachable(relay);
+    else if (network()?.kind === "waiting" && nowMs >= retryAtMs) {
+      retryAtMs = nowMs + retryMs;
+      connectNow();
+    }
+    return false;
+  };
+  if (!check()) await unlessOriginRefused(platform, relay, poll(check, signal));
+}
+
+const hasAnswered = (network: Network | undefined): boolean =>
+  network !== undefined &&
+  (network.kind === "connected" || network.kind === "refused" || isChangingKeys(network));
