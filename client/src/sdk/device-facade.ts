@@ -1,7 +1,6 @@
 /** Lists, creates and joins a device's spaces, in Node and in browsers. */
 import { parseInviteLink } from "@skein/shared/space/invite-link.ts";
 import { retryWhileBusy } from "../runtime/api/invite-retry.ts";
-import { isTransientRefusal, refusalWords } from "../runtime/api/refusal-words.ts";
 import { type RelayOrigin, relayOrigin } from "../transport/address.ts";
 import { SkeinError } from "./errors.ts";
 import { type Lifetime, when } from "./lifetime.ts";
@@ -77,14 +76,7 @@ export async function deviceFacade<
     if (found.kind === "invite") await life.write(() => introduce(live));
     const joined =
       found.kind === "invite" ? await retryWhileBusy(() => live.join(link), patience) : found;
-    if (typeof joined !== "string") {
-      const { title, advice } = refusalWords(joined);
-      const cause = isTransientRefusal(joined) && joined.detail !== "" ? ` (${joined.detail})` : "";
-      throw new SkeinError(
-        isTransientRefusal(joined) ? "unreachable" : "invite-refused",
-        `${title}${cause}. ${advice}`,
-      );
-    }
+    if (typeof joined !== "string") throw (await loadTools()).joinError(joined);
     await links.add(link, joined);
     return joined;
   };

@@ -23,6 +23,7 @@ import { untilListed } from "./personal-space.ts";
 import { forgetRecoveryWords, recover, recoveryWords } from "./recovery.ts";
 
 export { unchangedRole } from "./invites.ts";
+export { joinError } from "./join-error.ts";
 
 const deviceSignatures: Record<keyof DeviceTools<unknown>, Rules> = {
   findOrCreateSpace: baseDeviceSignatures.createSpace,
