@@ -100,7 +100,9 @@ describe.each(runtimes)("%s", (runtime) => {
       ana.findOrCreateSpace("New"),
       ben.findOrCreateSpace("New", { token: "secret" }),
     ];
-    const codes = Promise.all(calls.map((call) => call.catch(({ code }) => code)));
+    const codes = Promise.all(
+      calls.map((call) => call.catch(({ code }: { code: string }) => code)),
+    );
     expect(await Promise.race([codes, sleep(25_000)])).toEqual(calls.map(() => "unreachable"));
     expect((await ana.findOrCreateSpace("Studio")).id).toBe(space.id);
     relay.start();
@@ -141,7 +143,7 @@ describe.each(runtimes)("%s", (runtime) => {
   it("revokes the app in its guest links, private notes and conversations", async () => {
     const [ana, ben] = await talking(world, "Ana", "Ben");
     const { app } = ana.tab;
-    await written(ana, await spaceOf(ana.tab, await app.onlyMe(ana.space.tag)), "Diary", "Plums");
+    await written(ana, spaceOf(ana.tab, await app.onlyMe(ana.space.tag)), "Diary", "Plums");
     await conversationOf("direct", ana, ben);
     const sharing = await sharingOf(ana, await written(ana, ana.space, "Plan", "Dig"));
     const link = await sharing.createLink("editor");
