@@ -127,21 +127,45 @@ describe("a deletion", () => {
     expect(snapshot?.bytes.length).toBeLessThan(1_000);
   });
 
-  it("spares edits that were made before the new document had downloaded", async () => {
-    const ana = await pages.open("Ana");
+  it.each(["open", "closed"])(
+    "spares edits that precede the download, provider %s",
+    async (state) => {
+      const ana = await pages.open("Ana");
+      ana.edit().text.insert(0, "Hall");
+      await ana.space.deleteDocument("plan");
+      await settle();
+      const { core } = ana.host;
+      const pending = { snapshot: undefined, updates: [], upTo: 0, pending: true };
+      const reads = vi.spyOn(core.device.models, "document").mockResolvedValue(pending);
+      const a = ana.edit();
+      a.text.insert(0, "Attic");
+      await a.provider.waitFor("saved");
+      if (state === "closed") a.provider.destroy();
+      await settle();
+      reads.mockRestore();
+      core.filled(documentNamed(core, "plan"));
+      await settle();
+      expect([a.errors, await textIn(ana)]).toEqual([[], "Attic"]);
+      expect(await namesIn(ana)).toEqual(["plan"]);
+      await ana.space.deleteDocument("plan");
+      expect(await textIn(ana)).toBe("");
+    },
+  );
+
+  it("rejects the wait for an offline edit to be sent", async () => {
+    const { ana, ben } = await pages.pair();
     ana.edit().text.insert(0, "Hall");
+    await settle();
+    ben.crash();
+    ben.browser.online.set(false);
+    const b = (await pages.open("Ben")).edit();
+    b.text.insert(0, "Big ");
+    await b.provider.waitFor("saved");
     await ana.space.deleteDocument("plan");
     await settle();
-    const { core } = ana.host;
-    const pending = { snapshot: undefined, updates: [], upTo: 0, pending: true };
-    const reads = vi.spyOn(core.device.models, "document").mockResolvedValue(pending);
-    const a = ana.edit();
-    a.text.insert(0, "Attic");
-    await a.provider.waitFor("saved");
-    reads.mockRestore();
-    core.filled(documentNamed(core, "plan"));
-    await settle();
-    expect([a.errors, await textIn(ana)]).toEqual([[], "Attic"]);
+    ben.browser.slowMs = 100;
+    ben.browser.online.set(true);
+    await expect(b.provider.waitFor("sent")).rejects.toThrow("was deleted");
   });
 });
 

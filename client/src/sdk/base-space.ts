@@ -3,6 +3,7 @@ import { derived } from "../platform/observable.ts";
 import type { SyncState } from "../runtime/api/sync.ts";
 import { lastRebase } from "../runtime/core/rebased.ts";
 import { SkeinError } from "./errors.ts";
+import { untilMoveFollowed } from "./follow-move.ts";
 import { type Lifetime, when } from "./lifetime.ts";
 import { type MemberHooks, membersFacade } from "./members.ts";
 import { schedulerOf } from "../runtime/core/engine-device.ts";
@@ -83,14 +84,18 @@ export function baseSpaceFacade(
         await life.flush();
         // The status lags behind a commit, so the log position is checked as well.
         const head = core.head.get();
-        const inSync = untilState(
-          ({ equal, waiting, missing, coming }) =>
-            equal &&
-            waiting + missing + coming === 0 &&
-            core.sent.get().storedTo >= Math.max(head, lastRebase(core)?.to ?? 0) &&
-            !space.waitingForFirst.get(),
-          ended,
-        );
+        const untilEqual = (): Promise<void> =>
+          untilState(
+            ({ equal, waiting, missing, coming }) =>
+              equal &&
+              waiting + missing + coming === 0 &&
+              core.sent.get().storedTo >= Math.max(head, lastRebase(core)?.to ?? 0) &&
+              !space.waitingForFirst.get(),
+            ended,
+          );
+        const inSync = untilEqual().then(async () => {
+          if (await untilMoveFollowed({ core, link: app.engine.link }, ended)) await untilEqual();
+        });
         const needsTools = core.outgoing.get().size > 0 || usesRecovery(app.engine.held);
         await Promise.all([
           hooks.finishSync?.(inSync) ?? inSync,

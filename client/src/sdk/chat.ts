@@ -29,6 +29,7 @@ import { type Lifetime, when } from "./lifetime.ts";
 import { SendKeys } from "./send-keys.ts";
 import { olderMessages } from "./stored-messages.ts";
 import type { MemberSpace, Message, MessageRef } from "./types.ts";
+import { untilCaughtUp, untilMoveFollowed } from "./follow-move.ts";
 import { untilReceipt } from "./receipts.ts";
 import { inTurn } from "./turns.ts";
 import { unlessUnsendable } from "./unsendable.ts";
@@ -101,9 +102,14 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
     waitFor: ({ id, channel }, level, { signal } = {}) =>
       life.run(
         (ended) =>
-          inChannel(channel, (open, home) =>
-            unlessUnsendable(app, home, untilReceipt(home.core, open, id, level, ended)),
-          ),
+          inChannel(channel, async (open, home) => {
+            const { core } = home;
+            await unlessUnsendable(app, home, untilReceipt(core, open, id, level, ended));
+            if (level !== "sent") return;
+            await untilCaughtUp(home);
+            if ((await untilMoveFollowed(home, ended)) && core.mayWrite)
+              await core.untilSent(core.sent.get().sentTo);
+          }),
         signal,
       ),
     markRead: ({ id, channel }) =>

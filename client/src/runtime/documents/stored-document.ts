@@ -63,6 +63,7 @@ export class StoredDocument {
     const { snapshot, updates, upTo, pending } = await this.#storedSinceRead();
     this.isComplete = false;
     if (pending) return;
+    this.carrier.earlyName = undefined;
     const isLoaded = snapshot === undefined || this.#document.load(snapshot.bytes);
     for (const batch of onStep ? [[], ...updates.map((each) => [each])] : [updates]) {
       if (isLoaded) this.#document.apply(this.#authors.authored(batch));

@@ -122,7 +122,10 @@ class RelayFollower {
     const { core } = this;
     const { transport } = this.#options;
     const { kind, relays, within, entered } = core.record.get();
+    const former = transport.relayOf(core.tag);
     transport.move(core.tag, relays);
+    // What the former relay has stored no longer reaches the members.
+    if (former !== undefined && !relays.includes(former)) core.sentUpTo({ sentTo: 0, storedTo: 0 });
     if (transport.stateOf(core.tag).kind === "off") return;
     const isNew = entered === undefined && (within === undefined || kind === "shared");
     if (isNew && !this.#isReachChecked && !relays.includes(core.device.relay)) {

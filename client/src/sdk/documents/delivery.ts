@@ -4,6 +4,7 @@ import { lastRebase } from "../../runtime/core/rebased.ts";
 import type { EngineCore } from "../../runtime/core/engine-core.ts";
 import { ProviderError } from "../errors.ts";
 import type { Delivery } from "../provider-types.ts";
+import type { DocumentHost } from "./binding.ts";
 import { departureOf } from "./space-state.ts";
 
 /** An error is the reason why the latest edits were refused. */
@@ -16,7 +17,11 @@ export const readOnlyError = (core: EngineCore): ProviderError =>
   );
 
 /** @param ownSeq the position of this device's last entry for the document, or 0. */
-export function deliveryOf(core: EngineCore, state: SaveState, ownSeq: number): Delivery {
+export function deliveryOf(
+  { core, link }: DocumentHost,
+  state: SaveState,
+  ownSeq: number,
+): Delivery {
   if (state instanceof ProviderError) return "refused";
   if (state !== "saved") return state;
   if (ownSeq === 0) return "none";
@@ -28,6 +33,11 @@ export function deliveryOf(core: EngineCore, state: SaveState, ownSeq: number): 
     const isOther = core.signerOf(replica) !== core.replica;
     if (isOther && ledger.deliveredTo(replica, log) >= seq) return "delivered";
   }
-  if (seq <= core.sent.get().sentTo) return "sent";
+  const { sentTo, storedTo } = core.sent.get();
+  // After a move, only the new relay counts.
+  const isLeftBehind =
+    link.status.get().spaces.get(core.tag)?.movedTo ||
+    (core.record.get().movedFrom && storedTo < seq);
+  if (seq <= sentTo && !(isLeftBehind && core.mayWrite)) return "sent";
   return core.mayWrite ? "waiting" : "refused";
 }

@@ -43,7 +43,6 @@ export class DocumentSync {
   readonly #uncommitted: Uint8Array[] = [];
   #hasEdits = true;
   #isApplying = false;
-  #wasComplete = false;
   #isClosing = false;
   #isClosed = false;
   #compactAfterMs: number = compactAfterMs.first;
@@ -143,9 +142,11 @@ export class DocumentSync {
     this.#session.binding.close();
   }
 
-  #newSession(): DocumentSession {
-    const { core, id, peers, bind, origin } = this.#options;
-    return new DocumentSession(new StoredDocument(core, id, peers), bind, {
+  #newSession(generation?: number): DocumentSession {
+    const { core, id, name, peers, bind, origin } = this.#options;
+    const stored = new StoredDocument(core, id, peers);
+    stored.carrier.resume(generation, name);
+    return new DocumentSession(stored, bind, {
       origin,
       isReleased: () => this.#isClosing,
       report: (error) => this.#options.report(error),
@@ -158,9 +159,7 @@ export class DocumentSync {
   #restart(): Promise<boolean> {
     const { binding, stored } = this.#session;
     binding.close();
-    this.#session = this.#newSession();
-    if (this.#wasComplete)
-      this.#session.stored.carrier.pinnedGeneration = stored.carrier.pinnedGeneration;
+    this.#session = this.#newSession(stored.carrier.pinnedGeneration);
     this.#uncommitted.length = 0;
     return this.read();
   }
@@ -173,14 +172,7 @@ export class DocumentSync {
     const apply = (): boolean => this.#apply(session);
     await stored.read(authors && ((operation) => authors.attribute(session, operation, apply)));
     if (!stored.isComplete) link.wish({ kind: "want", space: core.tag, document: id });
-    if (stored.carrier.isDeleted && !this.#wasComplete) {
-      // These edits were made before the document had downloaded, and build on nothing deleted.
-      void this.#restart();
-      this.#onEdited();
-      return false;
-    }
     if (stored.carrier.isDeleted) this.#options.onDeleted();
-    this.#wasComplete ||= stored.isComplete;
     if (!apply()) return false;
     ownSeq.set(stored.ownSeq);
     // Refused content is no longer an edit once somebody else has stored it.
@@ -288,7 +280,8 @@ export class DocumentSync {
     const edits = this.#session.binding.unsaved();
     const fits = edits === undefined || this.#session.surelyFits(edits);
     const updates = [...this.#uncommitted, ...(edits && fits ? [edits] : [])];
-    return this.#backup.write(updates, this.#session.stored.carrier.generation, name) && fits;
+    const { earlyName, generation } = this.#session.stored.carrier;
+    return this.#backup.write(updates, earlyName === undefined ? generation : "", name) && fits;
   }
 }
 

@@ -34,8 +34,11 @@ export class EditBackup {
     this.#prefix = `${prefixOf(core)}${document}/${format}/${toBase64Url(env.random.bytes(8))}`;
   }
 
-  /** Returns false without storage, or beyond its quota of a few megabytes. */
-  write(updates: readonly Uint8Array[], generation: number, name: string): boolean {
+  /**
+   * Returns false without storage, or beyond its quota of a few megabytes.
+   * @param generation is empty until the document has downloaded.
+   */
+  write(updates: readonly Uint8Array[], generation: number | "", name: string): boolean {
     if (updates.length === 0) return true;
     try {
       this.#writtenKey = `${this.#prefix}/${generation}/${name}`;
@@ -63,7 +66,7 @@ export async function commitBackups({ core, peers }: DocumentHost, document = ""
       const [id, format, , generation = 0, ...name] = key.slice(prefix.length).split("/");
       await core.ready;
       const stored = new StoredDocument(core, id as DocumentId, peers);
-      stored.carrier.pinnedGeneration = Number(generation);
+      stored.carrier.resume(generation === "" ? undefined : Number(generation), name.join("/"));
       await stored.read();
       // The next update is ordered after those that were read.
       stored.carrier.read();

@@ -7,6 +7,7 @@ import { Cell, derived, Events, type Observable } from "../../platform/observabl
 import { schedulerOf } from "../../runtime/core/engine-device.ts";
 import { documentNamed } from "../../runtime/documents/stored-document.ts";
 import { ProviderError, SkeinError } from "../errors.ts";
+import { untilCaughtUp, untilMoveFollowed } from "../follow-move.ts";
 import { type Lifetime, when, type WriteBuffer } from "../lifetime.ts";
 import type {
   Delivery,
@@ -70,6 +71,7 @@ export class DocumentProvider<Shared extends SharedDocument>
   #sync: DocumentSync | undefined;
   #opening: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
+  #deletion: ProviderError | undefined;
   #isDestroyed = false;
 
   constructor(
@@ -193,7 +195,17 @@ export class DocumentProvider<Shared extends SharedDocument>
       if (state instanceof ProviderError) throw state;
       // Later edits must not prolong the wait.
       const delivery = this.#deliveryOf(new Cell("saved"), new Cell(this.#ownSeq.get()), earlier);
-      if ((await when(delivery, (each) => !earlier.includes(each), ended)) !== "refused") return;
+      const outcome = (): Promise<Delivery> =>
+        when(delivery, (each) => !earlier.includes(each), ended);
+      const wasSynced = this.synced;
+      const first = await outcome();
+      if (level !== "saved" && (first === "sent" || first === "delivered")) {
+        if (!wasSynced || !this.synced) await untilCaughtUp(this.host);
+        if (first === "sent") await untilMoveFollowed(this.host, ended);
+        await this.#sync?.read();
+      }
+      if (this.#deletion) throw this.#deletion;
+      if ((await outcome()) !== "refused") return;
       throw this.readOnly
         ? readOnlyError(this.host.core)
         : new ProviderError("refused", this.#refusal.get());
@@ -249,8 +261,9 @@ export class DocumentProvider<Shared extends SharedDocument>
   }
 
   #onDeleted(): void {
-    if (this.#isDestroyed) return;
     const error = new ProviderError("refused", "The document was deleted.");
+    this.#deletion = error;
+    if (this.#isDestroyed) return;
     this.#state.set(error);
     this.#endWaits(error);
     if (this.#listeners.get("deleted")?.size) this.#emit("deleted", undefined);
@@ -285,13 +298,14 @@ export class DocumentProvider<Shared extends SharedDocument>
         state,
         ownSeq,
         this.#refusal,
+        this.host.link.status,
         core.sent,
         core.record,
         core.membership,
         core.registersVersion,
       ],
       (saveState, seq, refusal) => {
-        const delivery = deliveryOf(core, saveState, seq);
+        const delivery = deliveryOf(this.host, saveState, seq);
         return refusal && blocked.includes(delivery) ? "refused" : delivery;
       },
     );

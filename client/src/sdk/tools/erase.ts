@@ -3,21 +3,28 @@ import { usesRecovery } from "../../runtime/devices/recovery-use.ts";
 import { withRemovalLock } from "../../runtime/devices/removal-lock.ts";
 import { goneKey } from "../../runtime/devices/signed-out.ts";
 import { schedulerOf } from "../../runtime/core/engine-device.ts";
+import { DocumentProvider } from "../documents/provider.ts";
+import { departureOf } from "../documents/space-state.ts";
 import { SkeinError } from "../errors.ts";
+import type { Lifetime } from "../lifetime.ts";
+import { pause } from "../pause.ts";
 import type { SdkApp, SdkSpace } from "../runtime-types.ts";
+import { isAtAbandonedRelay } from "./abandoned-relay.ts";
 import type { DeviceContext } from "./context.ts";
+import { uploadAll } from "./files.ts";
 import { isRecoverable, startIfPossible } from "./personal-space.ts";
-import { isDisconnected, isRemoved, isSent, poll } from "./waits.ts";
+import { isCurrent, isDisconnected, isRemoved, isSent, statusOf } from "./waits.ts";
 
 const sentWithinMs = 10_000;
+const recheckMs = 50;
+const reconnectEveryMs = 2_000;
 const announcedWithinMs = 2_000;
 
 export async function erase(context: DeviceContext, force: boolean): Promise<void> {
   const { life } = context;
   const app = await life.run(() => startIfPossible(context));
   if (app !== undefined && !force) {
-    await life.write(() => life.flush());
-    await life.run((signal) => untilAllSent(app, signal));
+    await life.run((signal) => untilAllSent(app, life, signal));
   }
   // After a concurrent `close` or `erase`, the storage may belong to a new device.
   life.checkOpen();
@@ -32,8 +39,28 @@ export async function erase(context: DeviceContext, force: boolean): Promise<voi
   await context.erase();
 }
 
-async function untilAllSent(app: SdkApp, signal: AbortSignal): Promise<void> {
-  const { held } = app.engine;
+/** Stores the edits that are only in memory. Throws if a document cannot be saved. */
+async function saveDocuments(life: Lifetime): Promise<void> {
+  const providers = [...life.buffers].filter((buffer) => buffer instanceof DocumentProvider);
+  const paused = providers.filter((each) => !each.awarenessSync && each.delivery === "unsaved");
+  for (const provider of paused) provider.connect();
+  try {
+    await life.write(() => life.flush());
+  } finally {
+    for (const provider of paused) provider.disconnect();
+  }
+  for (const provider of providers) {
+    if (provider.delivery !== "refused" || !life.buffers.has(provider)) continue;
+    if (departureOf(provider.host.core) !== undefined) continue;
+    throw new SkeinError(
+      "refused",
+      "An open document has changes that were refused. Undo them, or discard them with `erase({ force: true })`.",
+    );
+  }
+}
+
+async function untilAllSent(app: SdkApp, life: Lifetime, signal: AbortSignal): Promise<void> {
+  const { held, link } = app.engine;
   const personal = held.personal.get();
   await Promise.all([personal?.ready, ...held.cores.get().map(({ ready }) => ready)]);
   const listsKeys = personal !== undefined && usesRecovery(held) && !isRemoved(personal.core);
@@ -42,14 +69,41 @@ async function untilAllSent(app: SdkApp, signal: AbortSignal): Promise<void> {
     (isSent(space.core) &&
       space.core.outgoing.get().size === 0 &&
       (!listsKeys || isRecoverable(personal, space)));
-  // Conversations count too.
-  const unsent = (): SdkSpace[] =>
-    held.all
-      .get()
-      .flatMap(({ tag }) => app.space(tag) ?? [])
-      .filter((space) => !isSafe(space));
-  await poll(() => unsent().every(({ core }) => isDisconnected(app, core)), signal, sentWithinMs);
-  const [space] = unsent();
+  const deadlineMs = performance.now() + sentWithinMs;
+  const hasTime = (): boolean => performance.now() < deadlineMs;
+  const reuploaded = new Set<SdkSpace>();
+  const findUnsent = async (): Promise<SdkSpace | undefined> => {
+    await saveDocuments(life);
+    // Conversations count too.
+    const spaces = held.all.get().flatMap(({ tag }) => app.space(tag) ?? []);
+    for (const space of spaces.filter(({ core }) => !isRemoved(core))) {
+      const { core } = space;
+      // What has not been read yet may announce a move.
+      const isRead = isCurrent(app, core);
+      const isOffline =
+        isDisconnected(app, core) &&
+        statusOf(app, core)?.sent.storedTo === core.sent.get().storedTo;
+      if (!isRead && !isOffline && hasTime()) return space;
+      if (core.mayWrite && (await isAtAbandonedRelay({ core, link }))) return space;
+      if (core.record.get().movedFrom && isCurrent(app, core) && !reuploaded.has(space)) {
+        reuploaded.add(space);
+        await uploadAll({ app, space });
+      }
+      if (!isSafe(space)) return space;
+    }
+    return undefined;
+  };
+  let retryAtMs = 0;
+  let space = await findUnsent();
+  for (let isLast = false; space !== undefined && !isLast; space = await findUnsent()) {
+    // The next attempt to connect may be due only after the deadline.
+    if (isDisconnected(app, space.core) && performance.now() >= retryAtMs) {
+      link.wish({ kind: "connect now" });
+      retryAtMs = performance.now() + reconnectEveryMs;
+    }
+    await pause(recheckMs, signal);
+    isLast = !hasTime();
+  }
   if (space === undefined) return;
   throw new SkeinError(
     "unreachable",

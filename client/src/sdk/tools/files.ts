@@ -70,8 +70,8 @@ export async function addFile(
 }
 
 /** Queues the upload, if this device has the file. */
-export async function upload(
-  { app, space: { core } }: SpaceContext,
+async function upload(
+  { app, space: { core } }: Pick<SpaceContext, "app" | "space">,
   object: ObjectRef,
 ): Promise<void> {
   if ((await storeOf(core).say([object], core.device.env.clock.now())).length > 0) return;
@@ -141,6 +141,13 @@ export async function deleteFile(
     ),
   );
   app.engine.link.wish({ kind: "leave file", space: core.tag, object: file.object });
+}
+
+/** Offers this device's files to a new relay. */
+export async function uploadAll(context: Pick<SpaceContext, "app" | "space">): Promise<void> {
+  const { core } = context.space;
+  for (const { object, isDeleted } of core.mayWrite ? await programFiles(core) : [])
+    if (!isDeleted) await upload(context, object);
 }
 
 /** Rejects if an upload cannot finish. */

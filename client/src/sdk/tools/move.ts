@@ -18,7 +18,7 @@ import { checkOrigin } from "../origin-check.ts";
 import type { SdkApp, SdkSpace } from "../runtime-types.ts";
 import { rememberToken } from "../tokens.ts";
 import type { SpaceContext } from "./context.ts";
-import { download, upload } from "./files.ts";
+import { download, uploadAll } from "./files.ts";
 import { isCurrent, isDisconnected, isSent, poll, statusOf } from "./waits.ts";
 import { usesRecovery } from "../../runtime/devices/recovery-use.ts";
 import { spacesOf } from "../joined-spaces.ts";
@@ -61,8 +61,7 @@ export async function moveTo(
   app.engine.link.wish({ kind: "connect now" });
   // Until then, the status and the upload would concern the old relay.
   await poll(() => hasSwitched(app, core), signal);
-  for (const { object, isDeleted } of core.mayWrite ? await programFiles(core) : [])
-    if (!isDeleted) await upload(context, object);
+  await uploadAll(context);
   await sync({ signal });
   if (former !== relay && usesRecovery(app.engine.held))
     await untilMoveListed(context, former, signal);

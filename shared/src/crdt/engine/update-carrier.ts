@@ -33,15 +33,26 @@ export class UpdateCarrier {
   readonly doc: Y.Doc;
   /** Set once an update is read or added, so that edits of deleted content stay out of the next. */
   pinnedGeneration: number | undefined;
+  /**
+   * The document's name, until its content is loaded. Updates that are added meanwhile are *early*:
+   * their generation is unknown, and they depend on no stored content.
+   */
+  earlyName: string | undefined;
   readonly #generations: Y.Map<unknown>;
   /** Keyed by their last chunk. */
   readonly #decoded = new WeakMap<Uint8Array, CarriedUpdate>();
-  #own: Y.Array<Uint8Array> | undefined;
+  #own: Y.Array<unknown> | undefined;
   #lastOrder = 0;
 
   constructor(doc: Y.Doc) {
     this.doc = doc;
     this.#generations = doc.getMap("generations");
+  }
+
+  /** Continues `generation`, or adds early updates if it is unknown. */
+  resume(generation: number | undefined, name: string): void {
+    this.pinnedGeneration = generation;
+    if (generation === undefined) this.earlyName = name;
   }
 
   get generation(): number {
@@ -56,7 +67,9 @@ export class UpdateCarrier {
 
   /** Any editor can set it, so compare it with the document's id. */
   get name(): unknown {
-    return this.#generations.get(`${this.generation}/name`);
+    return (
+      this.#generations.get(`${this.generation}/name`) ?? this.#writerLists().find(isEarly)?.get(0)
+    );
   }
 
   setName(name: string): void {
@@ -80,13 +93,13 @@ export class UpdateCarrier {
       .flatMap((list) => list.toArray().flatMap((_, at, items) => this.#endingAt(items, at) ?? []))
       .sort((a, b) => a.order - b.order);
     this.#lastOrder = Math.max(this.#lastOrder, updates.at(-1)?.order ?? 0);
-    if (updates.length > 0) this.pinnedGeneration = this.generation;
+    if (updates.length > 0) this.#pin();
     return updates;
   }
 
   /** @param replaced updates that `bytes` includes, in order. They are deleted. */
   add(format: number, bytes: Uint8Array, replaced: readonly CarriedUpdate[] = []): CarriedUpdate {
-    this.pinnedGeneration = this.generation;
+    this.#pin();
     this.#lastOrder = Math.min(this.#lastOrder + 1, Number.MAX_SAFE_INTEGER);
     const order = replaced[0]?.order ?? this.#lastOrder;
     const count = Math.ceil(bytes.length / chunkBytesMax);
@@ -95,14 +108,19 @@ export class UpdateCarrier {
       return new Writer().u8(format).varint(order).varint(index).varint(count).raw(part).finish();
     });
     const chunks = this.doc.transact(() => {
-      if (this.#own === undefined || this.#own._item?.deleted) {
+      if (
+        this.#own === undefined ||
+        this.#own._item?.deleted ||
+        (isEarly(this.#own) && this.earlyName === undefined)
+      ) {
         this.#own = new Y.Array();
         this.#lists().push([this.#own]);
+        if (this.earlyName !== undefined) this.#own.push([this.earlyName]);
       }
       this.#own.push(encoded);
       if (replaced.length > 0) this.#delete(new Set(replaced.flatMap((each) => each.chunks)));
       // Yjs stores copies, and chunks are found by identity.
-      return this.#own.slice(this.#own.length - count);
+      return this.#own.slice(this.#own.length - count) as Uint8Array[];
     });
     const update = { format, order, bytes, chunks };
     const last = chunks.at(-1);
@@ -110,15 +128,20 @@ export class UpdateCarrier {
     return update;
   }
 
+  #pin(): void {
+    if (this.earlyName === undefined) this.pinnedGeneration = this.generation;
+  }
+
   /** One list per writer, because Yjs merges the tombstones of adjacent items by one client. */
   #lists(generation = this.generation): Y.Array<unknown> {
     return this.doc.getArray(generation === 0 ? "updates" : `updates/${generation}`);
   }
 
-  #writerLists(): Y.Array<unknown>[] {
-    return this.#lists()
+  #writerLists(generation = this.generation): Y.Array<unknown>[] {
+    const lists = this.#lists(generation)
       .toArray()
       .filter((list) => list instanceof Y.Array);
+    return generation === 0 ? lists : [...this.#writerLists(0).filter(isEarly), ...lists];
   }
 
   #delete(chunks: ReadonlySet<unknown>): void {
@@ -152,6 +175,8 @@ export class UpdateCarrier {
     return update;
   }
 }
+
+const isEarly = (list: Y.Array<unknown>): boolean => typeof list.get(0) === "string";
 
 const decodeChunk = (chunk: Uint8Array): Chunk | Malformed =>
   decode(chunk, (reader) => ({
