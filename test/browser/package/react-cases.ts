@@ -63,7 +63,18 @@ export function reactCases(install: (name: string) => Promise<string>): void {
       await press(ben, "Start as new");
       await expectEverything(ben, "Our Plan");
       expect(ben.url()).not.toContain("#");
+      await ana.getByLabel("Text").press("End");
+      await ana.keyboard.press("ArrowLeft");
       await ben.getByLabel("Text").fill("Our new Plan");
+      await expect(ana.getByLabel("Text")).toHaveValue("Our new Plan");
+      await expect(ana.getByLabel("Text")).toHaveJSProperty("selectionStart", "Our new Pla".length);
+
+      await ben.getByLabel("Title").fill("Draft");
+      await press(ben, "New document");
+      await ben.getByRole("group", { name: "Draft" }).getByLabel("Text").fill("Discard this");
+      await press(ana, "Draft");
+      await press(ana, "Delete");
+      await expect(ben.getByLabel("Text")).toHaveCount(0);
       await expectEverything(ana, "Our new Plan");
       await ben.context().close();
     });
@@ -76,6 +87,8 @@ export function reactCases(install: (name: string) => Promise<string>): void {
         storageTypes: "all",
       });
       await ana.goto(site.origin);
+      await press(ana, "Recover");
+      await expect(ana.locator("#error")).not.toBeEmpty();
       await recover();
       await expectEverything(ana, "Our new Plan");
     });

@@ -1,10 +1,14 @@
 import { simpleDiffString } from "lib0/diff";
-import { StrictMode, useEffect, useReducer, useState } from "react";
+import { StrictMode, useEffect, useLayoutEffect, useReducer, useRef, useState } from "react";
 import { createRoot } from "react-dom/client";
 import { openSkein } from "skein/browser";
 import * as Y from "yjs";
 
 const showError = (error) => (document.getElementById("error").textContent = error.message);
+function attempt(action, onSuccess) {
+  showError({ message: "" });
+  return action.then(onSuccess, showError);
+}
 const relay = import.meta.env.VITE_RELAY ?? "http://localhost:8787";
 const skein = await openSkein({ data: "notebook", relay, onError: showError });
 addEventListener("hashchange", () => location.reload());
@@ -25,8 +29,9 @@ function App() {
 
   if (!isSignedIn) {
     return (
-      <form action={(form) => skein.recover(form.get("words")).then(signIn, showError)}>
-        <input name="words" aria-label="Recovery words" autoComplete="off" spellCheck={false} />
+      <form action={(form) => attempt(skein.recover(form.get("words")), signIn)}>
+        <label htmlFor="words">Recovery words</label>
+        <input id="words" name="words" autoComplete="off" spellCheck={false} />
         <button>Recover</button> or <input type="button" value="Start as new" onClick={signIn} />
       </form>
     );
@@ -35,7 +40,8 @@ function App() {
   const choose = (event) => setSpace(skein.space(event.target.value));
   return (
     <>
-      <select aria-label="Space" value={space.id} onChange={choose}>
+      <label htmlFor="space">Space</label>
+      <select id="space" value={space.id} onChange={choose}>
         {skein.spaces().map(({ id, name }) => (
           <option key={id} value={id} label={`${name} ${id.slice(0, 4)}`} />
         ))}
@@ -51,11 +57,11 @@ function Notebook({ space }) {
   const [secret, setSecret] = useState("");
   useEffect(() => space.onDocuments(setDocuments), [space]);
 
-  const share = () => space.invite({ page: location.href, uses: 1 }).then(setSecret, showError);
-  const showWords = () => skein.recoveryWords().then(setSecret, showError);
+  const share = () => attempt(space.invite({ page: location.href, uses: 1 }), setSecret);
+  const showWords = () => attempt(skein.recoveryWords(), setSecret);
   function signOut() {
     if (confirm("You need your recovery words to sign in again. Sign out?"))
-      skein.erase().then(() => location.reload(), showError);
+      attempt(skein.erase(), () => location.reload());
   }
   return (
     <>
@@ -71,15 +77,16 @@ function Notebook({ space }) {
         ))}
       </ul>
       <form action={(form) => setOpen(form.get("title").trim())}>
-        <input name="title" aria-label="Title" maxLength={60} required />
+        <label htmlFor="title">Title</label>
+        <input id="title" name="title" maxLength={60} required />
         <button>New document</button>
       </form>
-      {open && <Editor key={open} space={space} name={open} />}
+      {open && <Editor key={open} space={space} name={open} setOpen={setOpen} />}
     </>
   );
 }
 
-function useProvider(space, name) {
+function useProvider(space, name, setOpen) {
   const [provider, setProvider] = useState();
   const [, redraw] = useReducer((count) => count + 1, 0);
   useEffect(() => {
@@ -88,35 +95,60 @@ function useProvider(space, name) {
     doc.on("update", redraw);
     connected.on("delivery", redraw);
     connected.on("read-only", redraw);
+    connected.on("deleted", () => setOpen(undefined));
     setProvider(connected);
     return () => doc.destroy();
-  }, [space, name]);
+  }, [space, name, setOpen]);
   return provider;
 }
 
-function Editor({ space, name }) {
-  const provider = useProvider(space, name);
+function Editor({ space, name, setOpen }) {
+  const provider = useProvider(space, name, setOpen);
   if (!provider || provider.delivery === "loading") return "Loading…";
   const [text, files] = [provider.doc.getText("text"), provider.doc.getMap("files")];
+
+  const remove = () => confirm(`Delete "${name}"?`) && attempt(space.deleteDocument(name));
+  function attach({ target }) {
+    for (const file of target.files)
+      attempt(space.addFile(file), ({ id }) => files.set("picture", id));
+  }
+  return (
+    <fieldset disabled={provider.readOnly} style={{ display: "grid", gap: 8, marginTop: 16 }}>
+      <legend>{name}</legend>
+      <label htmlFor="text">Text</label>
+      <SharedText text={text} />
+      <output>Text changes: {provider.delivery}</output>
+      <label htmlFor="picture">Picture</label>
+      <input id="picture" type="file" accept="image/png,image/jpeg" onChange={attach} />
+      {files.has("picture") && <Picture space={space} id={files.get("picture")} />}
+      <button onClick={remove}>Delete</button>
+    </fieldset>
+  );
+}
+
+function SharedText({ text }) {
+  const ref = useRef();
+  useLayoutEffect(() => {
+    const area = ref.current;
+    area.value = text.toString();
+    // Setting `value` again would move the caret to the end.
+    function patch({ delta, transaction }) {
+      let at = 0;
+      for (const { retain = 0, insert = "", delete: count = 0 } of transaction.local ? [] : delta) {
+        area.setRangeText(insert, at, at + count);
+        at += retain + insert.length;
+      }
+    }
+    text.observe(patch);
+    return () => text.unobserve(patch);
+  }, [text]);
 
   function edit({ target }) {
     const { index, remove, insert } = simpleDiffString(text.toString(), target.value);
     text.delete(index, remove);
     text.insert(index, insert);
   }
-  function attach({ target }) {
-    for (const file of target.files)
-      space.addFile(file).then(({ id }) => files.set("picture", id), showError);
-  }
-  return (
-    <fieldset disabled={provider.readOnly} style={{ display: "grid", gap: 8, marginTop: 16 }}>
-      <legend>{name}</legend>
-      <textarea aria-label="Text" rows={6} value={text.toString()} onChange={edit} />
-      <output>Text changes: {provider.delivery}</output>
-      <input type="file" aria-label="Picture" accept="image/png,image/jpeg" onChange={attach} />
-      {files.has("picture") && <Picture space={space} id={files.get("picture")} />}
-    </fieldset>
-  );
+  return <textarea id="text" ref={ref} rows={6} onInput={edit} />;
 }
 
 function Picture({ space, id }) {
