@@ -20,7 +20,6 @@ import type { EngineCore } from "../core/engine-core.ts";
 import { exceedsHello } from "../core/key-record.ts";
 import { isOwner, type MoveNotice, readMoveNotice, writeMoveNotice } from "./move-notice.ts";
 import { movedRecord } from "./moved-record.ts";
-import { restoreInvites } from "./restore-invites.ts";
 import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 
@@ -260,8 +259,14 @@ class RelayFollower {
     const [session, relay] = [transport.session(core.tag), transport.relayOf(core.tag)];
     if (session?.mode !== "write" || relay === undefined) return;
     if (this.#invitesChecked.has(session) || !isInSync(session)) return;
+    if (!isOwner(core, core.me) && !core.membership.get().invites.some(({ by }) => by === core.me))
+      return void this.#invitesChecked.add(session);
     this.#start("invites", async () => {
-      const isDone = await restoreInvites(core, relay, (each) => transport.request(core.tag, each));
+      const invites = await import("./restore-invites.ts").catch(() => undefined);
+      if (invites === undefined) return false;
+      const isDone = await invites.restoreInvites(core, relay, (each) =>
+        transport.request(core.tag, each),
+      );
       if (isDone) this.#invitesChecked.add(session);
       return isDone;
     });
