@@ -10,6 +10,11 @@ import { bridgeOrigin } from "@skein/client/runtime/bridge/bridge.ts";
 import { documentNamed } from "@skein/client/runtime/documents/stored-document.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { addressOfRoom } from "@skein/server/store/yjs-address.ts";
+import { MemoryRelayStore } from "@skein/server/store/memory.ts";
+import { isRemembered } from "@skein/server/sync/certificate-history.ts";
+import { nobleSuite } from "@skein/shared/crypto/noble-suite.ts";
+import { bodyRestoreLabel, bodyRestoreStatement } from "@skein/shared/log/body-restore.ts";
+import { signKeyCheckpoint } from "@skein/shared/space/key-checkpoint.ts";
 import { omissionOrigin } from "@skein/shared/crdt/engine/omission.ts";
 import { remoteOrigin } from "@skein/shared/crdt/engine/yjs-document.ts";
 import type { Writing } from "@skein/shared/device/kv.ts";
@@ -287,6 +292,41 @@ it("a program's document is identified by its name in NFC", () => {
   const hash = H("skein/named-document/1", Buffer.concat([tag, text("caf\u00e9")]));
   const core = { device: { suite }, tag: spaceTag(tag) };
   expect(documentNamed(core as never, "cafe\u0301")).toBe(documentId(hash.subarray(0, 8)));
+});
+
+it("a key checkpoint signs its certificate's hash and its bridges", async () => {
+  const [seed, hash] = [Buffer.alloc(32, 1), Buffer.alloc(32, 2)];
+  const [bytes, bridge] = [Buffer.alloc(214, 3), Buffer.alloc(214, 4)];
+  const signer = nobleSuite({ bytes: (length) => new Uint8Array(length), fraction: () => 0 });
+  const { payload } = await signKeyCheckpoint(signer, { bytes, hash }, seed, [bridge]);
+  const signature = S(seed, "skein/key-checkpoint/1", Buffer.concat([hash, bridge]));
+  const fields = [bytes, raw("01"), Buffer.alloc(48), raw("9602"), signature, bridge];
+  expect(Buffer.from(payload)).toEqual(Buffer.concat(fields));
+});
+
+it("a relay finds a remembered certificate under a hash of its hash", async () => {
+  const [store, tag, hash] = [new MemoryRelayStore(), spaceTag(Buffer.alloc(16)), Buffer.alloc(32)];
+  await store.putMarkers(tag, [H("skein/accepted-certificate/1", hash)]);
+  expect(await isRemembered({ suite, store }, tag, hash)).toBe(true);
+});
+
+it("a command that restores entries signs all of its fields", async () => {
+  const [seed, tag, log] = [Buffer.alloc(32, 1), Buffer.alloc(16, 2), Buffer.alloc(16, 3)];
+  const fields = Buffer.concat([raw("0601"), tag, log, raw("020501aa0202bbcc")]);
+  const bodies = [
+    { seq: 5, sealed: raw("aa") },
+    { seq: 7, sealed: raw("bbcc") },
+  ];
+  const statement = bodyRestoreStatement({
+    suite: suite.id,
+    space: spaceTag(tag),
+    log: replicaId(log),
+    bodies,
+  });
+  const signature = S(seed, "skein/body-restore/1", fields);
+  expect(await suite.verify(ed25519PublicKey(seed), bodyRestoreLabel, statement, signature)).toBe(
+    true,
+  );
 });
 
 it("no label of the protocol or the code is without such a test", () => {

@@ -39,10 +39,10 @@ it("calls only the read models that it has", () => {
   expect([...called].filter((name) => !(name in DocumentReads.prototype))).toEqual(["channels"]);
 });
 
-it("adds at most 237 KB to a page, gzipped and beside Yjs", async () => {
+it("adds at most 236 KB to a page, gzipped and beside Yjs", async () => {
   const page = await buildSdkPage(bundle, /^(yjs$|y-protocols|@automerge)/);
   const bytes = page.reduce((sum, { code }) => sum + gzipSync(code, { level: 9 }).length, 0);
-  expect(bytes).toBeLessThanOrEqual(237_000);
+  expect(bytes).toBeLessThanOrEqual(236_000);
 }, 60_000);
 
 it("can be imported on a server, where it refuses to open", async () => {

@@ -15,6 +15,7 @@ const setting = (value: string) => encodeSetting({ key: "delete-notes", value: f
 
 it("writes the specified bytes, and splits long lists", () => {
   expect(encodeNoteDeletion("erase", [note])).toEqual([setting(`0301${note}`)]);
+  expect(encodeNoteDeletion("restore", [note])).toEqual([setting(`0401${note}`)]);
   const parts = encodeNoteDeletion(
     "request",
     Array.from({ length: 2_001 }, () => note),
@@ -24,7 +25,7 @@ it("writes the specified bytes, and splits long lists", () => {
   ]);
 });
 
-it.each(["", "03", `0302${note}`, `0301${note}00`, `0401${note}`])(
+it.each(["", "03", `0302${note}`, `0301${note}00`, `0501${note}`])(
   "ignores the value “%s”",
   (value) => {
     expect(noteDeletionOf({ ...stamp, ...setting(value) })).toBeUndefined();

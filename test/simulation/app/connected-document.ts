@@ -5,7 +5,7 @@ import { documentsFacade } from "@skein/client/sdk/documents.ts";
 import { Lifetime } from "@skein/client/sdk/lifetime.ts";
 
 /** Resolves with its tokens, once `added` is saved among them. */
-export async function useDocument(
+export async function visitDocument(
   { core, link, notePeers }: LiveSpace,
   added?: string,
 ): Promise<string[]> {

@@ -11,7 +11,8 @@ afterAll(() => thread.close());
 it.each(seeds)("passes every check in seed %i", async (seed) => {
   const { violations, lines, tally } = await thread.run({ seed });
   tallies.push(tally);
-  expect(violations, lines.join("\n")).toEqual([]);
+  // A failure shows the steps that led to it.
+  expect(violations.length > 0 ? [...lines, ...violations] : violations).toEqual([]);
 });
 
 it("has every action take effect in those seeds", () => {

@@ -13,7 +13,7 @@ import { isRemoved } from "./waits.ts";
 export async function findOrCreateSpace<Space extends BrowserSpace>(
   { start, facade, options: defaults }: DeviceContext<Space>,
   name: string,
-  options: { readonly signal: AbortSignal; readonly token?: string | undefined },
+  options: { readonly signal: AbortSignal; readonly token?: string },
 ): Promise<Space> {
   const { signal, token = defaults.token } = options;
   const app = await start();

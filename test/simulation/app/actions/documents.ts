@@ -1,5 +1,5 @@
 /** Editing a connected document, as a program does through the SDK. */
-import { useDocument } from "../connected-document.ts";
+import { visitDocument } from "../connected-document.ts";
 import { type Feature, skipUnless } from "../turn.ts";
 
 export const documents: Feature = {
@@ -10,7 +10,7 @@ export const documents: Feature = {
       const space = turn.tab.app.space(workspace.tag);
       skipUnless(space !== undefined && turn.offersWriting(workspace));
       const token = turn.sim.token("item");
-      await turn.attempt(useDocument(space, token));
+      await turn.attempt(visitDocument(space, token));
       documentEdits.set(token, turn.did(`adds ${token} to the connected document`));
     },
   },

@@ -1,5 +1,5 @@
 /** Every member's connected document has the allowed edits, and no others. */
-import { useDocument } from "../connected-document.ts";
+import { visitDocument } from "../connected-document.ts";
 import { counts } from "../model/rules.ts";
 import { contradicts } from "../model/verdict.ts";
 import type { Simulation } from "../simulation.ts";
@@ -11,7 +11,7 @@ export async function checkDocument(sim: Simulation, survey: Survey): Promise<vo
   if (documentEdits.size === 0) return;
   for (const { device } of readersOf(comparable(sim, survey), workspace)) {
     const space = device.tabs[0]?.app.space(workspace.tag);
-    const tokens = space ? await useDocument(space) : [];
+    const tokens = space ? await visitDocument(space) : [];
     for (const [token, act] of documentEdits) {
       const isShown = tokens.includes(token);
       if (!contradicts(counts(sim.model, act, workspace, "editor"), isShown)) continue;
