@@ -1,6 +1,8 @@
 /** Prepares a removal that ends links (shared/space/link-endings.ts), and waits for its effect. */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { deskKey } from "@skein/shared/space/asking.ts";
+import { overlookedInvites } from "@skein/shared/space/link-endings.ts";
+import { managesOwners } from "@skein/shared/space/membership.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { schedulerOf } from "../core/engine-device.ts";
@@ -31,12 +33,19 @@ export async function sparedCodes(core: EngineCore): Promise<string[]> {
   return [codeOfGiven, ...links.slice(-sparedMax).map(({ codeHash }) => codeHash)].map(toHex);
 }
 
+/** Whether this owner has yet to close a link that a removal missed, and rotate the keys again. */
+const hasOverlooked = ({ record, membership, device, me }: EngineCore): boolean =>
+  record.get().seeds.role === "owner" &&
+  overlookedInvites(membership.get().invites, device.env.clock.now()).some(
+    ({ role }) => role !== "owner" || managesOwners(membership.get(), me),
+  );
+
 /** Waits for the relay, unless this device is offline, and at most 15 seconds. */
 export async function untilWithdrawn(core: EngineCore): Promise<void> {
   let patienceMs = reconnectMs.atStart;
   const isOver = (): boolean => {
     patienceMs = core.catchUp.isOnline ? reconnectMs.later : patienceMs - pollMs;
-    return patienceMs <= 0 || !isWithdrawing(core);
+    return patienceMs <= 0 || !(isWithdrawing(core) || hasOverlooked(core));
   };
   await schedulerOf(core.device).poll(pollMs, isOver, withdrawnMsMax);
 }
