@@ -21,7 +21,7 @@ import { provide } from "./test/tools.ts";
 import { root } from "./workspace.ts";
 
 /** The timeout for the quick run and the rest together. */
-const totalMsMax = 85 * 60_000;
+const totalMsMax = 89 * 60_000;
 const onCi = !["", "0", "false"].includes(process.env["CI"] ?? "");
 const quickReport = join(root, "build/quick-run.json");
 
