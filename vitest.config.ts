@@ -40,7 +40,7 @@ class LongestFirst extends BaseSequencer {
     const sorted = await super.sort(files);
     const isLong = ({ moduleId }: TestSpecification) =>
       // Mostly waits for the disk, so it costs little beside other files.
-      moduleId.endsWith("/store/sqlite.test.ts") ||
+      moduleId.endsWith("/store/sqlite/store.test.ts") ||
       (/[\\/]test[\\/]/.test(moduleId) && long.some((name) => moduleId.endsWith(name)));
     return [...sorted.filter(isLong), ...sorted.filter((file) => !isLong(file))];
   }

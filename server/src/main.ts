@@ -18,9 +18,9 @@ import { type Log, openLog } from "./base/log.ts";
 import { splitRedisUrls } from "./base/redis-urls.ts";
 import { memoryRate, type NewRate } from "./limits/rate.ts";
 import { type RunningRelay, serve } from "./serve.ts";
-import type { PostgresStore } from "./store/postgres.ts";
+import type { PostgresStore } from "./store/postgres/store.ts";
 import type { Registry } from "./store/registry.ts";
-import { SqliteStore } from "./store/sqlite.ts";
+import { SqliteStore } from "./store/sqlite/store.ts";
 import { StoreRefused } from "./store/store.ts";
 import type { Job } from "./base/sweeper.ts";
 import { systemEnv } from "./base/system-env.ts";
@@ -124,7 +124,7 @@ async function openStore(
   const bucket =
     s3 && new (await import("./blobs/s3-bucket.ts")).S3Bucket(s3, (text) => log.warn(text));
   if (databaseUrl !== undefined) {
-    const { PostgresStore: Store } = await import("./store/postgres.ts");
+    const { PostgresStore: Store } = await import("./store/postgres/store.ts");
     const { clock } = systemEnv;
     const store = await Store.open({ url: databaseUrl, bucket, bounds, clock, onBlobsLost });
     if (store instanceof Store && existsSync(join(folder, "skein.db"))) {

@@ -5,8 +5,8 @@
 import { Client } from "pg";
 import { tuneGc } from "@skein/server/base/gc.ts";
 import { GroupCommit } from "@skein/server/store/group-commit.ts";
-import { bigints, byteas } from "@skein/server/store/postgres-values.ts";
-import { PostgresStore } from "@skein/server/store/postgres.ts";
+import { bigints, byteas } from "@skein/server/store/postgres/values.ts";
+import { PostgresStore } from "@skein/server/store/postgres/store.ts";
 import { noBounds, StoreRefused, StoreUnavailable } from "@skein/server/store/store.ts";
 import { systemEnv } from "@skein/server/base/system-env.ts";
 import { epochId, type ReplicaId, replicaId, spaceTag } from "@skein/shared/id/id.ts";

@@ -3,7 +3,7 @@ import { expect } from "@playwright/test";
 import type { StoredIdentity } from "@skein/client/runtime/core/identity.ts";
 import type { SpaceRecord } from "@skein/client/runtime/core/space-records.ts";
 import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
-import { SqliteStore } from "@skein/server/store/sqlite.ts";
+import { SqliteStore } from "@skein/server/store/sqlite/store.ts";
 import { type CopiedKeys, readableWith } from "../support/copied-keys.ts";
 import { untilIdle } from "../support/idle.ts";
 import { loadBrowserData, makeKeysExtractable, saveBrowserData } from "../upgrade/browser-data.ts";

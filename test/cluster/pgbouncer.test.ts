@@ -1,7 +1,7 @@
 /** The PostgreSQL store through PgBouncer in transaction mode. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { systemEnv } from "@skein/server/base/system-env.ts";
-import { PostgresStore } from "@skein/server/store/postgres.ts";
+import { PostgresStore } from "@skein/server/store/postgres/store.ts";
 import { relayStoreContract } from "@skein/server/store/store.contract.ts";
 import { StoreRefused } from "@skein/server/store/store.ts";
 import { admin, tempFolder } from "../support/admin.ts";

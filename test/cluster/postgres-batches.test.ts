@@ -2,9 +2,9 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { systemEnv } from "@skein/server/base/system-env.ts";
 import { viewRun } from "@skein/server/store/packing.ts";
-import { continueLogs, wavesToContinue } from "@skein/server/store/postgres-continue.ts";
-import { Database } from "@skein/server/store/postgres-database.ts";
-import { PostgresStore } from "@skein/server/store/postgres.ts";
+import { continueLogs, wavesToContinue } from "@skein/server/store/postgres/continue.ts";
+import { Database } from "@skein/server/store/postgres/database.ts";
+import { PostgresStore } from "@skein/server/store/postgres/store.ts";
 import { entryCost, StoreRefused } from "@skein/server/store/store.ts";
 import { replicaId } from "@skein/shared/id/id.ts";
 import { expectHeld, spaceA, spaceB, TestLog } from "@skein/shared/log/test-log.contract.ts";

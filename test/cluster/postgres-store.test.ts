@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { blobBytesContract } from "@skein/server/blobs/blob-bytes.contract.ts";
-import { Database } from "@skein/server/store/postgres-database.ts";
-import { postgresBlobBytes } from "@skein/server/store/postgres-blob-bytes.ts";
+import { Database } from "@skein/server/store/postgres/database.ts";
+import { postgresBlobBytes } from "@skein/server/store/postgres/blob-bytes.ts";
 import { checkPushStore } from "@skein/server/store/push-store.contract.ts";
 import { relayStoreContract } from "@skein/server/store/store.contract.ts";
-import { type PostgresOptions, PostgresStore } from "@skein/server/store/postgres.ts";
+import { type PostgresOptions, PostgresStore } from "@skein/server/store/postgres/store.ts";
 import { blobCost, StoreRefused } from "@skein/server/store/store.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { yjsStoreContract } from "@skein/server/store/yjs-store.contract.ts";

@@ -2,7 +2,7 @@
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { type PostgresOptions, PostgresStore } from "@skein/server/store/postgres.ts";
+import { type PostgresOptions, PostgresStore } from "@skein/server/store/postgres/store.ts";
 import { type RelayStore, StoreRefused } from "@skein/server/store/store.ts";
 import { systemEnv } from "@skein/server/base/system-env.ts";
 import { type ReplicaId, replicaId, spaceTag } from "@skein/shared/id/id.ts";

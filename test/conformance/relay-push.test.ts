@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { MemoryBusHub } from "@skein/server/bus/memory.ts";
 import { checkPushStore } from "@skein/server/store/push-store.contract.ts";
-import { SqliteStore } from "@skein/server/store/sqlite.ts";
+import { SqliteStore } from "@skein/server/store/sqlite/store.ts";
 import { noBounds, StoreRefused } from "@skein/server/store/store.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { type PushOffer, subscriptionIdOf } from "@skein/shared/protocol/push.ts";

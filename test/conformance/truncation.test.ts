@@ -30,7 +30,7 @@ import { newSpace } from "@skein/shared/space/new-space.ts";
 import { decodePublication } from "../../server/src/bus/publication.ts";
 import { Relay } from "../../server/src/sync/relay.ts";
 import { MemoryRelayStore } from "../../server/src/store/memory.ts";
-import { SqliteStore } from "../../server/src/store/sqlite.ts";
+import { SqliteStore } from "../../server/src/store/sqlite/store.ts";
 import { noBounds, type RelayStore } from "../../server/src/store/store.ts";
 import { DeviceWorld, retentionMs, type TestDevice } from "../support/device-world.ts";
 

@@ -2,7 +2,7 @@
  * A relay that is in the middle of writing into a log, and stays there: started by a test, which kills or
  * freezes it. Takes the database's address and the log's space and replica.
  */
-import { Database, statement } from "@skein/server/store/postgres-database.ts";
+import { Database, statement } from "@skein/server/store/postgres/database.ts";
 import { systemEnv } from "@skein/server/base/system-env.ts";
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
 

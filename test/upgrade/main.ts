@@ -9,8 +9,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { type BrowserContextOptions, chromium, expect as baseExpect } from "@playwright/test";
-import type * as Postgres from "@skein/server/store/postgres.ts";
-import type * as Sqlite from "@skein/server/store/sqlite.ts";
+import type * as Postgres from "@skein/server/store/postgres/store.ts";
+import type * as Sqlite from "@skein/server/store/sqlite/store.ts";
 import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
 import { addPicture } from "../browser/harness/add-picture.ts";
 import { createEditLink, moveNote } from "../browser/harness/audiences.ts";
@@ -92,7 +92,7 @@ async function withSqlite(): Promise<void> {
   await save("sqlite", readFiles(join(scratch, "data")));
   await saveBackup("sqlite", {});
   const { SqliteStore } = (await import(
-    join(checkout, "server/src/store/sqlite.ts")
+    join(checkout, "server/src/store/sqlite/store.ts")
   )) as typeof Sqlite;
   const folder = join(scratch, "data");
   await saveFacts("sqlite", folder, await SqliteStore.open({ folder, onDied: () => {} }));
@@ -140,7 +140,7 @@ async function withPostgres(): Promise<void> {
   const { url } = postgres;
   await saveBackup("postgres", { SKEIN_DATABASE_URL: url });
   const { PostgresStore } = (await import(
-    join(checkout, "server/src/store/postgres.ts")
+    join(checkout, "server/src/store/postgres/store.ts")
   )) as typeof Postgres;
   await saveFacts("postgres", url, await PostgresStore.open({ url, clock: Date }));
 }

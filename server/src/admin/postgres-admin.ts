@@ -3,13 +3,13 @@ import { bytesOfId, type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
 import { systemEnv } from "../base/system-env.ts";
 import type { CopyName } from "../blobs/blob-bytes.ts";
 import { type Bucket, withBucket } from "../blobs/bucket.ts";
-import { postgresBlobBytes } from "../store/postgres-blob-bytes.ts";
-import type { BytesClient } from "../store/postgres-client.ts";
-import { Database } from "../store/postgres-database.ts";
-import { heartbeatSeconds } from "../store/postgres-heartbeat.ts";
-import { blockingLock, connectExisting, prepareDatabase } from "../store/postgres-schema.ts";
-import { readUsage } from "../store/postgres-usage.ts";
-import { texts } from "../store/postgres-values.ts";
+import { postgresBlobBytes } from "../store/postgres/blob-bytes.ts";
+import type { BytesClient } from "../store/postgres/client.ts";
+import { Database } from "../store/postgres/database.ts";
+import { heartbeatSeconds } from "../store/postgres/heartbeat.ts";
+import { blockingLock, connectExisting, prepareDatabase } from "../store/postgres/schema.ts";
+import { readUsage } from "../store/postgres/usage.ts";
+import { texts } from "../store/postgres/values.ts";
 import type { StateName } from "../store/registry.ts";
 import {
   type Access,

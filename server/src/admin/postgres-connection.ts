@@ -2,7 +2,7 @@
  * The connection of an admin command. Like `pg_dump`, it can lift the server's timeouts, to wait
  * for file storage and for the operator. It leaves no session state behind a pooler.
  */
-import { type BytesClient, isPooled } from "../store/postgres-client.ts";
+import { type BytesClient, isPooled } from "../store/postgres/client.ts";
 import { AdminError } from "./admin-store.ts";
 import type { Cell } from "./tables.ts";
 

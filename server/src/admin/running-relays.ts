@@ -1,5 +1,5 @@
 /** Finds out whether a relay is using a PostgreSQL database. */
-import { heartbeatSeconds, selectRunningRelays } from "../store/postgres-heartbeat.ts";
+import { heartbeatSeconds, selectRunningRelays } from "../store/postgres/heartbeat.ts";
 import type { AdminConnection } from "./postgres-connection.ts";
 
 /** Relays of 0.2.0 query their database every five seconds. */

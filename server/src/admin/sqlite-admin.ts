@@ -7,10 +7,10 @@ import type { CopyName } from "../blobs/blob-bytes.ts";
 import { BlobFiles } from "../blobs/blob-files.ts";
 import { type Bucket, withBucket } from "../blobs/bucket.ts";
 import type { StateName } from "../store/registry.ts";
-import { isWithin, readWithin } from "../store/sqlite-blobs-within.ts";
-import { openExisting, openFile } from "../store/sqlite-file.ts";
-import { initState, readState } from "../store/sqlite-registry.ts";
-import { blob, integer, Rows } from "../store/sqlite-rows.ts";
+import { isWithin, readWithin } from "../store/sqlite/blobs-within.ts";
+import { openExisting, openFile } from "../store/sqlite/file.ts";
+import { initState, readState } from "../store/sqlite/registry.ts";
+import { blob, integer, Rows } from "../store/sqlite/rows.ts";
 import { addressedDivisor, blobCost, entryCost, registerCost } from "../store/store.ts";
 import { addressOfRoom } from "../store/yjs-address.ts";
 import type { Access, AdminStore, SpaceSize, StoreState } from "./admin-store.ts";
@@ -23,7 +23,7 @@ import {
   type TableRow,
   tables,
 } from "./tables.ts";
-import { isAddressedSql } from "../store/sqlite-registers.ts";
+import { isAddressedSql } from "../store/sqlite/registers.ts";
 
 const batchRowsMax = 1_000;
 const batchBytesMax = 2_097_152;

@@ -13,7 +13,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type OpenedFile, openExisting } from "../store/sqlite-file.ts";
+import { type OpenedFile, openExisting } from "../store/sqlite/file.ts";
 import { AdminError } from "./admin-store.ts";
 
 const names = ["skein.db", "skein.db-wal"];

@@ -13,7 +13,7 @@ import {
 } from "node:fs";
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
-import { lockFolder } from "../store/sqlite-file.ts";
+import { lockFolder } from "../store/sqlite/file.ts";
 import { AdminError, type AdminStore, type StoreState } from "./admin-store.ts";
 import {
   type Context,

@@ -1,8 +1,8 @@
 /**
  * The relay's storage interface. Per space it holds logs and registers (as devices do, through
  * `LogStore`), the access certificate, key rotations, usage counters, the newest pruning order,
- * blobs and encrypted invites. It holds no personal data. `sqlite.ts` serves one process and
- * `postgres.ts` a cluster. `store.contract.ts` tests every implementation.
+ * blobs and encrypted invites. It holds no personal data. `sqlite/store.ts` serves one process and
+ * `postgres/store.ts` a cluster. `store.contract.ts` tests every implementation.
  */
 import type { BlobId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { LogStore, StoredRegister } from "@skein/shared/log/store.ts";

@@ -2,9 +2,9 @@ import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { StoreRefused } from "../store/store.ts";
-import { StoreThread } from "../store/sqlite-thread.ts";
+import { StoreThread } from "../store/sqlite/thread.ts";
 import { MemoryYjsStore } from "./memory-store.ts";
-import { SqliteYjsStore } from "../store/sqlite-yjs-store.ts";
+import { SqliteYjsStore } from "../store/sqlite/yjs-store.ts";
 import { yjsStoreContract } from "../store/yjs-store.contract.ts";
 
 yjsStoreContract("memory", async () => ({

@@ -1,7 +1,7 @@
 /** `relay.ts CHECKOUT` runs that checkout's relay, and answers each message with what it has used. */
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type * as Sqlite from "@skein/server/store/sqlite.ts";
+import type * as Sqlite from "@skein/server/store/sqlite/store.ts";
 
 export interface RelayUsage {
   readonly cpuMs: number;
@@ -14,7 +14,7 @@ const load = (path: string): Promise<unknown> =>
   import(pathToFileURL(join(checkout, "server/src", path)).href);
 
 let writes = 0;
-const { prototype } = ((await load("store/sqlite.ts")) as typeof Sqlite).SqliteStore;
+const { prototype } = ((await load("store/sqlite/store.ts")) as typeof Sqlite).SqliteStore;
 for (const verb of ["append", "putRegisters"] as const) {
   const write = Reflect.get(prototype, verb);
   Reflect.set(prototype, verb, function (this: unknown, space: unknown, rows: unknown[]): unknown {

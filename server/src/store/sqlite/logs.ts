@@ -1,0 +1,157 @@
+/** Reads and appends log entries in SQLite. */
+import { concatBytes } from "@skein/shared/bytes/bytes.ts";
+import { hashBytes, runEntriesMax } from "@skein/shared/log/entry.ts";
+import { judgeRun } from "../held-log.ts";
+import {
+  type BranchRow,
+  type HeadRow,
+  packEntries,
+  type RunRow,
+  unpackEntries,
+} from "../packing.ts";
+import { logOf, headOf, findLog, insertLog, hashAt, runFrom } from "./log-rows.ts";
+import { blob, integer, type Rows } from "./rows.ts";
+import { count, makeSpace, usageOf, overQuota, type OverQuota } from "./spaces.ts";
+import { entryCost, mayGrow, type SpaceBounds } from "../store.ts";
+
+export type AppendedRow =
+  | { readonly kind: "held"; readonly head: HeadRow; readonly news: boolean }
+  | { readonly kind: "gap"; readonly to: number }
+  | { readonly kind: "fork"; readonly head: HeadRow };
+
+/** A run in the pieces it was stored in. */
+export interface ReadRow {
+  readonly pieces: readonly { readonly first: number; readonly items: Uint8Array }[];
+  readonly signature: Uint8Array;
+  readonly branch: BranchRow | undefined;
+}
+
+export function readHeads(rows: Rows, space: Uint8Array): HeadRow[] {
+  return rows
+    .all(
+      `SELECT logs.* FROM logs JOIN spaces ON spaces.id = logs.space WHERE spaces.tag = ?`,
+      space,
+    )
+    .map((row) => headOf(logOf(row)));
+}
+
+/** Stops at the first run that exceeds the quota. Earlier runs stay stored. */
+export function appendRuns(
+  rows: Rows,
+  bounds: SpaceBounds,
+  space: Uint8Array,
+  runs: readonly RunRow[],
+): AppendedRow[] | OverQuota {
+  const outcomes: AppendedRow[] = [];
+  for (const run of runs) {
+    const outcome = appendRun(rows, bounds, space, run);
+    if (outcome === overQuota) return overQuota;
+    outcomes.push(outcome);
+  }
+  return outcomes;
+}
+
+export function appendRun(
+  rows: Rows,
+  bounds: SpaceBounds,
+  space: Uint8Array,
+  run: RunRow,
+): AppendedRow | OverQuota {
+  const log = findLog(rows, space, run.replica);
+  const judged = judgeRun(log, run, (held, seq) => hashAt(rows, held, seq));
+  switch (judged.kind) {
+    case "gap":
+      return judged;
+    case "fork":
+      return { kind: "fork", head: headOf(judged.log) };
+    case "held":
+      return { kind: "held", head: headOf(judged.log), news: false };
+    case "news":
+      break;
+  }
+  const { fresh } = judged;
+  const entries = fresh.last - fresh.first + 1;
+  const cost = entryCost(entries, fresh.bodyBytes);
+  if (!mayGrow(bounds, usageOf(rows, space), cost, 0)) return overQuota;
+  const spaceId = makeSpace(rows, space);
+  const { replica, publicKey, branch } = log ?? run;
+  const head = { replica, publicKey, ...judged.log, branch };
+  const logId = log?.id ?? insertLog(rows, { ...head, space: spaceId });
+  if (log !== undefined) {
+    rows.run(`UPDATE logs SET last = ?, hash = ? WHERE id = ?`, head.to, head.hash, logId);
+  }
+  rows.insert(
+    `INSERT INTO runs (log, first, last, body_bytes, items, hashes, signature)
+     VALUES (?, ?, ?, ?, ?, ?, ?)`,
+    logId,
+    fresh.first,
+    fresh.last,
+    fresh.bodyBytes,
+    fresh.items,
+    fresh.hashes,
+    fresh.signature,
+  );
+  count(rows, spaceId, { bytes: cost, entries });
+  return { kind: "held", head, news: true };
+}
+
+export function readRun(
+  rows: Rows,
+  space: Uint8Array,
+  replica: Uint8Array,
+  first: number,
+  bytesMax: number,
+): ReadRow | undefined {
+  const log = findLog(rows, space, replica);
+  if (log === undefined || first < log.from || first > log.to) return undefined;
+  const pieces: { first: number; items: Uint8Array }[] = [];
+  let signature: Uint8Array | undefined;
+  let bytes = 0;
+  let next = first;
+  while (next <= log.to) {
+    const row = runFrom(rows, log, next);
+    const stored = { first: integer(row, "first"), items: blob(row, "items") };
+    const piece =
+      stored.first === next
+        ? { items: stored.items, bodyBytes: integer(row, "body_bytes") }
+        : packEntries(next, unpackEntries(stored.first, stored.items).slice(next - stored.first));
+    const last = integer(row, "last");
+    bytes += piece.bodyBytes;
+    const tooMuch = bytes > bytesMax || last - first + 1 > runEntriesMax;
+    if (tooMuch && signature !== undefined) break;
+    pieces.push({ first: next, items: piece.items });
+    signature = blob(row, "signature");
+    next = last + 1;
+  }
+  if (signature === undefined) throw new Error(`the file is damaged: no run holds seq ${first}`);
+  return { pieces, signature, branch: log.branch };
+}
+
+/** Returns the concatenated hashes of entries `first` to `last`. */
+export function readHashes(
+  rows: Rows,
+  space: Uint8Array,
+  replica: Uint8Array,
+  first: number,
+  last: number,
+): Uint8Array {
+  const log = findLog(rows, space, replica);
+  if (log === undefined || first < Math.max(1, log.from - 1) || last < first) {
+    return new Uint8Array();
+  }
+  const runs = rows.all(
+    // No run is empty, so LIMIT loses nothing. Without it, SQLite would scan to the end of the log.
+    `SELECT first, hashes FROM runs WHERE log = ? AND last >= ? AND first <= ? ORDER BY last
+     LIMIT ?`,
+    log.id,
+    first,
+    last,
+    last - first + 1,
+  );
+  const parts = runs.map((row) => {
+    const seq = integer(row, "first");
+    const start = Math.max(0, first - seq) * hashBytes;
+    return blob(row, "hashes").subarray(start, (last - seq + 1) * hashBytes);
+  });
+  return first < log.from ? concatBytes(log.base, ...parts) : concatBytes(...parts);
+}
