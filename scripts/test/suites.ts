@@ -40,7 +40,7 @@ const quickRealTimeTests: readonly string[] = globSync(
     "vectors-*",
     "yjs-{limits,patches}",
   ]
-    .map((name) => `test/conformance/${name}.test.ts`)
+    .map((name) => `test/conformance/*/${name}.test.ts`)
     .concat("test/fuzz/editors/merges.test.ts"),
   { cwd: root },
 ).filter((path) => !virtualTests.includes(path));

@@ -6,7 +6,9 @@ import { root } from "../workspace.ts";
 const hasText = (path: string, pattern: RegExp): boolean =>
   pattern.test(readFileSync(join(root, path), "utf8"));
 
-export const virtualTests: readonly string[] = globSync("test/conformance/*.test.ts", { cwd: root })
+export const virtualTests: readonly string[] = globSync("test/conformance/*/*.test.ts", {
+  cwd: root,
+})
   .filter((path) => hasText(path, /new AppWorld\(|ArchiveWorld\.inMemory\(|onVirtualTime\(/))
   .filter((path) => !hasText(path, /@module-tag real-time/))
   .sort();

@@ -14,7 +14,7 @@ it("every attack in docs/security.md names tests that exist", () => {
     const names = [...(row.split("|").at(-2) ?? "").matchAll(/`([^`]+)`/gu)];
     expect(names, `tests in: ${row}`).not.toEqual([]);
     for (const [, name = ""] of names) {
-      const path = name.includes("/") ? name : `test/conformance/${name}`;
+      const path = name.includes("/") ? name : `test/conformance/*/${name}`;
       const found = globSync(`${path}{,.ts,.test.ts,.spec.ts}`, { cwd: root });
       expect(found, `${name} in: ${row}`).not.toEqual([]);
     }

@@ -1,7 +1,7 @@
 /**
  * Direct connections between devices, in seeds that have them: whoever leads there speaks to whoever leads at
  * the others, over wires that are slow, break, and come back. How they find each other is played in
- * test/conformance/peer-mesh.test.ts; here they just do.
+ * test/conformance/peers/peer-mesh.test.ts; here they just do.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { newFrameAllowance, PeerLink } from "@skein/shared/device/peer-link.ts";

@@ -1,4 +1,4 @@
-/** What a relay makes of changes of keys; how it tells of them is in test/conformance/keys-at-relays. */
+/** What a relay makes of changes of keys; how it tells of them is in keys-at-relays.test.ts. */
 import { expect, it } from "vitest";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.ts";

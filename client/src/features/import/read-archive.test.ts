@@ -1,4 +1,4 @@
-/** Archives that mean harm. What honest ones hold is tested where they come in (test/conformance/import.test.ts). */
+/** Archives that mean harm. What honest ones hold is tested where they come in (test/conformance/transfer/import.test.ts). */
 import { BlobReader, BlobWriter, ZipWriter } from "@zip.js/zip.js/lib/zip-core-native.js";
 import { expect, it } from "vitest";
 import { readArchive, readChosen } from "./read-archive.ts";

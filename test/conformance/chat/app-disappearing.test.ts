@@ -1,0 +1,513 @@
+/**
+ * Messages that disappear, in whole apps: on every device, from every list, and out of the logs.
+ *
+ * @module-tag slow
+ */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
+import { textQuery } from "@skein/client/model/search/text-query.ts";
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import { nextExpiryMs } from "@skein/shared/read-models/expiry-rows.ts";
+import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
+import { draftPost } from "@skein/shared/chat/post.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
+import { newestSeqsMax } from "@skein/shared/read-models/message-rows.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import { lastSeq } from "@skein/shared/log/entry.ts";
+import type { LogStore } from "@skein/shared/log/store.ts";
+import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import {
+  another,
+  arrive,
+  eventually,
+  inviteFrom,
+  joined,
+  openGeneral,
+  spaceOf,
+  talking,
+  type Talker,
+  textsIn,
+  untilKept,
+} from "../../support/app-people.ts";
+import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+
+let world: AppWorld;
+let relay: RelayHost;
+beforeEach(() => {
+  world = new AppWorld();
+  relay = world.relay();
+});
+afterEach(() => world.end());
+
+const shows = (person: Talker, words: readonly string[]) =>
+  vi.waitFor(() => expect(textsIn(person.channel)).toEqual(words), eventually);
+
+async function setStays({ space, channel }: Talker, days: number, others: readonly Talker[]) {
+  await space.setStays(channel.id, days);
+  for (const other of others) {
+    await vi.waitFor(() => {
+      const row = other.space.channels.get().find(({ id }) => id === channel.id);
+      expect(row?.stays).toMatchObject({ days, setBy: space.core.me });
+    }, eventually);
+  }
+}
+
+async function newcomer(name: string, link: string): Promise<Talker> {
+  const { browser, tab } = await arrive(world, name);
+  const space = await joined(tab, link);
+  return { browser, tab, space, channel: await openGeneral(space) };
+}
+
+const keyOf = ({ channel }: Talker, words: string): string =>
+  channel.messages.get().find(({ text }) => text === words)?.key ?? "";
+
+/** Bodies of entries that a device or a relay has, of all logs of the space. */
+async function bodiesIn(
+  store: LogStore,
+  { tag }: Pick<LiveSpace, "tag">,
+): Promise<{ sealed: number; hollow: number }> {
+  const count = { sealed: 0, hollow: 0 };
+  for (const { replica, from, to } of await store.heads(tag)) {
+    for (let seq = from; seq <= to;) {
+      const run = await store.read(tag, replica, seq, 1_000_000);
+      if (run === undefined) throw new Error("a log with a gap");
+      for (const { body } of run.entries) count[body.kind]++;
+      seq = lastSeq(run) + 1;
+    }
+  }
+  return count;
+}
+
+const bodiesOf = ({ space }: Talker) => bodiesIn(space.core.device.store, space);
+
+/** All clocks go on, and everybody notices. */
+function daysLater(days: number, ...people: readonly Talker[]): void {
+  world.aheadMs += days * dayMs;
+  for (const { space } of people) space.syncNow();
+}
+
+it("what is to disappear does, with all that became of it, and nothing else", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.channel.post("for ever");
+  await shows(ben, ["for ever"]);
+  await setStays(ana, 7, [ben]);
+  await ana.channel.post("for a week");
+  await shows(ben, ["for ever", "for a week"]);
+  await ben.channel.post("an answer", keyOf(ben, "for a week"));
+  await ben.channel.react(keyOf(ben, "for a week"), "👍", true);
+  await ben.channel.react(keyOf(ben, "for ever"), "👍", true);
+  await ben.channel.pin(keyOf(ben, "for a week"), true);
+  await vi.waitFor(() => {
+    const [, message] = ana.channel.messages.get();
+    expect(message).toMatchObject({ isPinned: true, reactions: [{ names: ["Ben"] }] });
+    const inDays = ((message?.expiresMs ?? 0) - Date.now()) / dayMs;
+    expect(Math.round(inDays)).toBe(7);
+  }, eventually);
+  await ana.channel.edit(keyOf(ana, "for a week"), "for seven days");
+  await shows(ben, ["for ever", "for seven days", "an answer"]);
+  // What is set later changes nothing of what was said.
+  await setStays(ben, 0, [ana]);
+  await ben.channel.post("for ever again");
+  await shows(ana, ["for ever", "for seven days", "an answer", "for ever again"]);
+  const found = (words: string) =>
+    ana.space
+      .search(textQuery(words, { members: [], documents: [] }))
+      .then((answer) => answer?.texts.length);
+  await vi.waitFor(async () => expect(await found("seven")).toBe(1), eventually);
+
+  daysLater(6, ana, ben);
+  await ana.channel.post("a week later, nearly");
+  await shows(ben, [...textsIn(ana.channel)]);
+  expect(textsIn(ben.channel)).toHaveLength(5);
+  const before = await Promise.all([ana, ben].map(bodiesOf));
+  daysLater(2, ana, ben);
+  for (const person of [ana, ben]) {
+    await shows(person, ["for ever", "for ever again", "a week later, nearly"]);
+    expect(person.channel.pinned.get()).toEqual([]);
+    expect(person.channel.messages.get()[0]?.reactions).toHaveLength(1);
+    // The message, the answer, the reaction, the pin and the edit.
+    const { hollow = 0 } = before[person === ana ? 0 : 1] ?? {};
+    await vi.waitFor(
+      async () => expect(await bodiesOf(person)).toMatchObject({ hollow: hollow + 5 }),
+      eventually,
+    );
+    const { device, tag } = person.space.core;
+    expect((await device.models.channel(tag, person.channel.id))?.count).toBe(3);
+  }
+  expect(await found("seven")).toBe(0);
+  expect(await found("ever")).toBe(2);
+  await vi.waitFor(
+    async () => expect(await bodiesIn(relay.store, ana.space)).toEqual(await bodiesOf(ana)),
+    eventually,
+  );
+  for (const { space } of [ana, ben]) {
+    const { kv } = space.core.device;
+    const all = { from: [space.tag], before: [`${space.tag}\0`] };
+    const rows = () => kv.read([stores.expiries], (tx) => tx.range(stores.expiries, all));
+    await vi.waitFor(async () => expect(await rows()).toEqual([]), eventually);
+  }
+});
+
+it.each(["open", "closed"])(
+  "an edit that is not done goes, too, in a channel that is %s",
+  async (state) => {
+    const [ana, ben] = await talking(world, "Ana", "Ben");
+    await setStays(ana, 7, [ana]);
+    await ana.channel.post("for a week");
+    await shows(ben, ["for a week"]);
+    const key = keyOf(ana, "for a week");
+    await vi.waitFor(() => expect(ana.channel.receipt(key).get().delivered).toBe(1), eventually);
+    const edit = { message: ana.channel.nameOf(key) ?? "", text: "for a week!" };
+    ana.channel.changeDraft({ text: "half a sen", edit });
+    if (state === "closed") ana.channel.close();
+    const { device, tag } = ana.space.core;
+    const kept = () => device.models.draft(tag, ana.channel.id);
+    await vi.waitFor(async () => expect(await kept()).toContain("for a week!"), eventually);
+    daysLater(8, ana);
+    await vi.waitFor(async () => expect(await kept()).toBe("half a sen"), eventually);
+    const shown = state === "open" ? ana.channel : await openGeneral(ana.space);
+    await vi.waitFor(() => expect(shown.draft.get()).toEqual({ text: "half a sen" }), eventually);
+  },
+);
+
+it("an edit that ends in one tab leaves what another has written since", async () => {
+  const [ana] = await talking(world, "Ana");
+  await ana.channel.post("Plums");
+  await shows(ana, ["Plums"]);
+  const key = keyOf(ana, "Plums");
+  await vi.waitFor(() => expect(ana.channel.nameOf(key)).toBeDefined(), eventually);
+  ana.channel.changeDraft({ edit: { message: ana.channel.nameOf(key) ?? "", text: "Plums!" } });
+  const { device, tag } = ana.space.core;
+  const kept = () => device.models.draft(tag, ana.channel.id);
+  await vi.waitFor(async () => expect(await kept()).toContain("Plums!"), eventually);
+  await device.models.putDraft(tag, ana.channel.id, "a long letter");
+  ana.channel.remove(key);
+  await vi.waitFor(() => expect(ana.channel.draft.get().edit).toBeUndefined(), eventually);
+  expect(await kept()).toBe("a long letter");
+});
+
+it("an edit comes back with its message when deleting that is undone", async () => {
+  const [ana] = await talking(world, "Ana");
+  await ana.channel.post("Plums");
+  await shows(ana, ["Plums"]);
+  const key = keyOf(ana, "Plums");
+  await vi.waitFor(() => expect(ana.channel.nameOf(key)).toBeDefined(), eventually);
+  const edit = { message: ana.channel.nameOf(key) ?? "", text: "Plums!" };
+  ana.channel.changeDraft({ edit });
+  const undo = ana.channel.remove(key);
+  expect(ana.channel.draft.get().edit).toBeUndefined();
+  expect(undo()).toBe(true);
+  expect(ana.channel.draft.get().edit).toEqual(edit);
+});
+
+it("an edit is kept while its message is not applied yet", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { device, tag } = ana.space.core;
+  const edit = { message: `99@${"ab".repeat(16)}:7:0`, text: "Plums!" };
+  ana.channel.changeDraft({ edit });
+  ana.channel.close();
+  const kept = () => device.models.draft(tag, ana.channel.id);
+  await vi.waitFor(async () => expect(await kept()).toContain("Plums!"), eventually);
+  expect((await openGeneral(ana.space)).draft.get().edit).toEqual(edit);
+});
+
+it("files go with their message, unless one that stays has them as well", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await setStays(ana, 1, [ben]);
+  const files = await ana.space.files();
+  const keep = async (name: string) => {
+    const object = await files.keep(new Blob([name]), () => {}, new AbortController().signal);
+    return { name, object, preview: undefined };
+  };
+  const [letter, plan] = [await keep("letter"), await keep("plan")];
+  await files.say([letter, plan]);
+  await ana.channel.post("both", undefined, [letter, plan]);
+  await shows(ben, ["both"]);
+  await setStays(ana, 0, [ben]);
+  await ben.channel.post("I need this one", undefined, [plan]);
+  await shows(ana, ["both", "I need this one"]);
+  const { device, tag, onHollow } = ana.space.core;
+  const kept = async () =>
+    (await new DeviceFileStore(device.kv, tag).all()).map(({ object }) => nameOfObject(object));
+  expect(await kept()).toHaveLength(2);
+  // A tab that dies as soon as the message is gone leaves no file that nothing names.
+  const left = new Promise((resolve) => onHollow.on(() => resolve(kept())));
+  daysLater(2, ana, ben);
+  await shows(ana, ["I need this one"]);
+  expect(await left).toEqual([nameOfObject(plan.object)]);
+});
+
+it("a relay lets go of it, too, by the word of who wrote it or of an owner, whoever comes first", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await setStays(ana, 1, [ben]);
+  await ana.channel.post("Ana's");
+  await ben.channel.post("Ben's");
+  for (const person of [ana, ben]) {
+    await vi.waitFor(() => expect(textsIn(person.channel)).toHaveLength(2), eventually);
+  }
+  await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
+  const { hollow } = await bodiesIn(relay.store, ana.space);
+  const atRelay = (more: number) =>
+    vi.waitFor(
+      async () => expect((await bodiesIn(relay.store, ana.space)).hollow).toBe(hollow + more),
+      eventually,
+    );
+  // Who may only write speaks for themselves.
+  ana.tab.close();
+  daysLater(2, ben);
+  await shows(ben, []);
+  await atRelay(1);
+  relay.stop();
+  const back = await another(ana);
+  await vi.waitFor(async () => {
+    const { device, tag } = back.space.core;
+    expect(await device.models.channel(tag, back.channel.id)).toBeUndefined();
+  }, eventually);
+  relay.start();
+  await atRelay(2);
+  await back.channel.post("they go on");
+  await shows(ben, ["they go on"]);
+  const cleo = await newcomer("Cleo", await inviteFrom(back.space));
+  await shows(cleo, ["they go on"]);
+});
+
+it("what is over is neither found nor exported, also before anybody has let go of it", async () => {
+  const [ana] = await talking(world, "Ana");
+  await setStays(ana, 1, []);
+  await ana.channel.post("for a day");
+  const query = textQuery("day", { members: [], documents: [] });
+  const found = async () => (await ana.space.search(query))?.texts.length;
+  const exported: unknown[] = [];
+  const write = async (_: string, content: unknown) => void exported.push(content);
+  await vi.waitFor(async () => expect(await found()).toBe(1), eventually);
+  // One's own words stay until somebody else has them.
+  await vi.waitFor(() => expect(ana.space.sync.get().waiting).toBe(0), eventually);
+  // Nobody is told that time has passed.
+  world.aheadMs += 2 * dayMs;
+  expect(await found()).toBe(0);
+  await exportSpace(ana.space, { write });
+  expect(exported.join("\n")).toContain("# general");
+  expect(exported.join("\n")).not.toContain("for a day");
+});
+
+it("a device that was off shows nothing that is gone, and unread messages that are gone do not count", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await setStays(ana, 1, [ben]);
+  ben.channel.close();
+  await ana.channel.post("nobody reads it");
+  const unread = () => ben.space.channels.get()[0]?.unread;
+  await vi.waitFor(() => expect(unread()).toBe(1), eventually);
+  ana.tab.close();
+  daysLater(2, ben);
+  await vi.waitFor(() => expect(unread()).toBe(0), eventually);
+
+  const back = await another(ana);
+  // From the very first moment: nobody has let go of it there yet.
+  expect(textsIn(back.channel)).toEqual([]);
+  await back.channel.post("somebody reads it");
+  await vi.waitFor(() => expect(unread()).toBe(1), eventually);
+  await vi.waitFor(async () => {
+    const { device, tag } = back.space.core;
+    expect((await device.models.channel(tag, back.channel.id))?.count).toBe(1);
+  }, eventually);
+});
+
+it("all is marked as read, also of somebody whose newest messages are gone", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.channel.post("for ever");
+  await setStays(ana, 1, [ben]);
+  for (let number = 0; number < newestSeqsMax; number++) await ana.channel.post(`${number}`);
+  await untilKept(ben.space, ana.space);
+  daysLater(2, ana, ben);
+  await shows(ben, ["for ever"]);
+  const unread = () => ben.space.channels.get()[0]?.unread;
+  await vi.waitFor(() => expect(unread()).toBe(1), eventually);
+  await ben.channel.markAllRead();
+  await vi.waitFor(() => expect(unread()).toBe(0), eventually);
+  await ana.channel.post("news");
+  await vi.waitFor(() => expect(unread()).toBe(1), eventually);
+});
+
+it("what was written offline stays until others could read it, however long its author was away", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await setStays(ana, 1, [ben]);
+  await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
+  relay.stop();
+  ben.tab.close();
+  await ana.channel.post("from the mountains");
+  const next = () => nextExpiryMs(ana.space.core.device.kv, ana.space.tag);
+  await vi.waitFor(async () => expect(await next()).toBeDefined(), eventually);
+  daysLater(3, ana);
+  const body = async () => {
+    const { device, log, head, tag } = ana.space.core;
+    return (await device.store.read(tag, log, head.get(), 1))?.entries[0]?.body.kind;
+  };
+  const looked = () =>
+    vi.waitFor(async () => {
+      const { clock } = ana.space.core.device.env;
+      expect((await next()) ?? Infinity).toBeGreaterThan(clock.now());
+    }, eventually);
+  await looked();
+  expect([textsIn(ana.channel), await body()]).toEqual([["from the mountains"], "sealed"]);
+  relay.start();
+  await ana.space.core.untilSent(ana.space.core.head.get());
+  daysLater(0.5, ana);
+  await looked();
+  ana.tab.close();
+  const back = await another(ben);
+  await shows(back, ["from the mountains"]);
+  daysLater(2, back);
+  await shows(back, []);
+});
+
+it("what leaves just before it is due stays for a day, and no longer", async () => {
+  const [ana] = await talking(world, "Ana");
+  await setStays(ana, 1, []);
+  const { core } = ana.space;
+  await ana.tab.app.setOffline(true);
+  await ana.channel.post("from the mountains");
+  const next = () => nextExpiryMs(core.device.kv, core.tag);
+  await vi.waitFor(async () => expect(await next()).toBeDefined(), eventually);
+  const isThere = async (days: number) => {
+    daysLater(days, ana);
+    const nowMs = core.device.env.clock.now();
+    await vi.waitFor(
+      async () => expect((await next()) ?? Infinity).toBeGreaterThan(nowMs),
+      eventually,
+    );
+    return (await next()) !== undefined;
+  };
+  world.aheadMs += 0.95 * dayMs;
+  await ana.tab.app.setOffline(false);
+  await core.untilSent(core.head.get());
+  ana.channel.close();
+  const channel = await openGeneral(ana.space);
+  const leftMs = (channel.messages.get()[0]?.expiresMs ?? 0) - core.device.env.clock.now();
+  expect(leftMs / dayMs).toBeCloseTo(1, 1);
+  expect(await isThere(0.5)).toBe(true);
+  expect(await isThere(0.4)).toBe(true);
+  expect(await isThere(0.2)).toBe(false);
+});
+
+it("nobody reads in an answer what is over", async () => {
+  const [ana] = await talking(world, "Ana");
+  await setStays(ana, 1, []);
+  await ana.channel.post("the question");
+  await shows(ana, ["the question"]);
+  await setStays(ana, 0, []);
+  await ana.channel.post("the answer", keyOf(ana, "the question"));
+  const isKept = () => ana.channel.messages.get().every(({ pending }) => !pending);
+  await vi.waitFor(() => expect(isKept()).toBe(true), eventually);
+  ana.tab.close();
+  world.aheadMs += 2 * dayMs;
+  const back = await another(ana);
+  const messages = () => back.channel.messages.get();
+  await vi.waitFor(() => expect(messages()).toHaveLength(1), eventually);
+  expect(messages().map(({ answers }) => answers?.text)).toEqual([""]);
+});
+
+it("an author whose clock is years ahead leaves nothing lying about", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const writtenMs = Date.now() + 3_000 * dayMs;
+  const post = draftPost("From the future", writtenMs);
+  if (post.kind === "refused") throw new Error(post.reason);
+  const operations = [post.operation, encodeAmendment({ kind: "expire", writtenMs, days: 7 })];
+  await ana.space.core.append(ana.channel.id, () => operations, { disappears: true });
+  await shows(ben, ["From the future"]);
+  await untilKept(ben.space, ana.space);
+  world.aheadMs += 8 * dayMs;
+  ben.tab.app.connectNow();
+  await expect.poll(async () => (await bodiesOf(ben)).hollow, eventually).toBe(1);
+});
+
+it("a conversation stays in the list when all that was said in it is gone", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const others = [ben.space.core.me];
+  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });
+  const hers = await openGeneral(spaceOf(ana.tab, tag));
+  await spaceOf(ana.tab, tag).setStays(hers.id, 1);
+  await hers.post("Burn this");
+  const names = ({ space }: Talker) => space.conversations.get().map(({ name }) => name);
+  await vi.waitFor(() => expect(ben.space.conversations.get()[0]?.unread).toBe(1), eventually);
+  const his = spaceOf(ben.tab, tag);
+  daysLater(2, { ...ben, space: his });
+  const { models } = his.core.device;
+  await vi.waitFor(async () => expect((await models.channels(tag)).size).toBe(0), eventually);
+  ben.tab.close();
+  const back = await another(ben);
+  await vi.waitFor(() => expect(names(back)).toEqual(["Ana"]), eventually);
+});
+
+/** Ana says `early`, and three days later `late`; all of it stays for a week. */
+async function twoTimes(early: readonly string[], late: readonly string[], isBenLooking = true) {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  ben.tab.active.set(isBenLooking);
+  await setStays(ana, 7, [ben]);
+  // In batches, because a busy machine cannot sign and store hundreds of entries within one wait.
+  const post = async (texts: readonly string[]) => {
+    for (let at = 0; at < texts.length; at += 50) {
+      await Promise.all(texts.slice(at, at + 50).map((words) => ana.channel.post(words)));
+      await untilKept(ben.space, ana.space);
+    }
+  };
+  await post(early);
+  await shows(ben, early);
+  await untilKept(ben.space, ana.space);
+  world.aheadMs += 3 * dayMs;
+  for (const { space } of [ana, ben]) space.syncNow();
+  await post(late);
+  await shows(ben, [...early, ...late]);
+  await untilKept(ben.space, ana.space);
+  return [ana, ben] as const;
+}
+
+const numbered = (word: string, length: number) =>
+  Array.from({ length }, (_, number) => `${word} ${number}`);
+
+it("the edit of a message that is far from the newest goes with it", async () => {
+  const [ana, ben] = await twoTimes(["The code is 1234"], numbered("plum", 70));
+  const name = ana.channel.nameOf(keyOf(ana, "The code is 1234"))!;
+  // As the outbox does when a cancelled edit is to go out after all.
+  const beside = await openGeneral(ana.space);
+  expect(textsIn(beside)).not.toContain("The code is 1234");
+  await beside.edit(name, "The code is 9876");
+  await vi.waitFor(() => expect(textsIn(ben.channel)[0]).toBe("The code is 9876"), eventually);
+  await untilKept(ben.space, ana.space);
+  world.aheadMs += 30 * dayMs;
+  for (const { space } of [ana, ben]) space.syncNow();
+  const { device, tag } = ben.space.core;
+  const left = () => device.models.amendments(tag, ben.channel.id, 0, 1_000_000);
+  await vi.waitFor(async () => expect(await left()).toEqual([]), eventually);
+});
+
+it.each(["was open", "is opened"])(
+  "new messages begin at the next one when the first has disappeared from a channel that %s",
+  async (how) => {
+    const [, ben] = await twoTimes(["first"], numbered("plum", 10), false);
+    if (how === "is opened") ben.tab.close();
+    world.aheadMs += 5 * dayMs;
+    const back = how === "is opened" ? await another(ben) : ben;
+    const isThere = () => expect(back.channel.firstUnread.get()).toBe(keyOf(back, "plum 0"));
+    // At once: the list is placed by it.
+    if (how === "is opened") isThere();
+    back.space.syncNow();
+    await vi.waitFor(isThere, eventually);
+  },
+);
+
+it.each([55, 200])(
+  "who stands among %i messages that all disappear sees those that follow",
+  async (count) => {
+    const [, ben] = await twoTimes(numbered("old", count), numbered("new", 100));
+    const oldest = ben.channel.nameOf(keyOf(ben, "old 0"))!;
+    await ben.channel.markAllRead();
+    ben.channel.close();
+    const channel = await openGeneral(ben.space);
+    await channel.reach(oldest);
+    expect(textsIn(channel)).not.toContain("new 0");
+    world.aheadMs += 5 * dayMs;
+    ben.space.syncNow();
+    await vi.waitFor(() => expect(textsIn(channel)[0]).toBe("new 0"), eventually);
+  },
+);

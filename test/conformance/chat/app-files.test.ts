@@ -1,0 +1,784 @@
+/**
+ * Files in messages, between whole apps: only the browser around them is a stand-in.
+ * It imports components, which only Vite can load.
+ *
+ * @module-tag real-time
+ */
+import { createHash } from "node:crypto";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import type { AttachedFile } from "@skein/shared/chat/file.ts";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { DeviceFileStore, type StoredFile } from "@skein/shared/device/file-shelf.ts";
+import { blobId } from "@skein/shared/id/id.ts";
+import { createFileDownloader } from "@skein/client/runtime/api/bring-file.ts";
+import { ChosenFiles } from "@skein/client/features/files/chosen-files.ts";
+import { listPictures } from "@skein/client/features/files/list-pictures.ts";
+import { Records } from "@skein/shared/device/records.ts";
+import { exportSpace, type ExportTarget } from "@skein/client/runtime/export/export-space.ts";
+import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import type { Space } from "@skein/client/runtime/api/space.ts";
+import { textQuery } from "@skein/client/model/search/text-query.ts";
+import { QuotaExceeded } from "@skein/server/store/store.ts";
+import { openGeneral, spaceOf, together } from "../../support/app-people.ts";
+import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+import { PeerHub } from "../../support/peer-hub.ts";
+
+const eventually = { timeout: 20_000, interval: 10 };
+const pieceBytes = 196_608;
+
+let world: AppWorld;
+let relay: RelayHost;
+beforeEach(() => {
+  world = new AppWorld();
+  relay = world.relay();
+});
+afterEach(() => world.end());
+
+/** Ana's and Ben's browsers, in one space. */
+async function pair() {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const browsers = { ana: ana.browser, ben: ben.browser };
+  return { ...browsers, anas: ana.tab, bens: ben.tab, tag: ana.space.tag };
+}
+
+/** No two pieces alike. */
+function film(pieces: number): Uint8Array<ArrayBuffer> {
+  const bytes = new Uint8Array(pieces * pieceBytes - 7);
+  const words = new Uint32Array(bytes.buffer, 0, bytes.length >> 2);
+  for (let at = 0; at < words.length; at += 64) words[at] = at;
+  return bytes;
+}
+
+async function chosen(space: Space, name: string, bytes: BlobPart): Promise<AttachedFile> {
+  const files = await space.files();
+  const object = await files.keep(new Blob([bytes]), () => {}, new AbortController().signal);
+  return { name, object, preview: undefined };
+}
+
+/** As the composer sends. */
+async function send(space: Space, channel: OpenChannel, text: string, files: AttachedFile[]) {
+  await (await space.files()).say(files);
+  const posted = await channel.post(text, undefined, files);
+  if (posted.kind !== "posted") throw new Error(posted.kind);
+  return channel.receipt(posted.message);
+}
+
+async function fileIn(channel: OpenChannel): Promise<AttachedFile> {
+  return vi.waitFor(() => {
+    const file = channel.messages.get().at(-1)?.files[0];
+    if (file === undefined) throw new Error("no file has come");
+    return file;
+  }, eventually);
+}
+
+const hashOf = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex");
+
+/** The hash of what somebody has who looks at the file. */
+async function looked(space: Space, { object }: AttachedFile): Promise<string> {
+  const files = await space.files();
+  const place = files.place(object);
+  files.fetch(object);
+  await vi.waitFor(() => expect(place.get().kind).toBe("here"), eventually);
+  const opened = await files.open(object, "");
+  if (opened === undefined) throw new Error("it cannot be opened");
+  return hashOf(new Uint8Array(await opened.arrayBuffer()));
+}
+
+it("a file reaches others when they look at it, and its message is sent when the file is", async () => {
+  const { anas, bens, tag } = await pair();
+  const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
+  const [mine, theirs] = [await openGeneral(here), await openGeneral(there)];
+  const letRelayKeep = Promise.withResolvers<void>();
+  const { store } = relay;
+  const put = store.putBlob.bind(store);
+  store.putBlob = async (...blob) => {
+    await letRelayKeep.promise;
+    return put(...blob);
+  };
+
+  const bytes = film(3);
+  const receipt = await send(here, mine, "", [await chosen(here, "film.mp4", bytes)]);
+  const file = await fileIn(theirs);
+  expect(theirs.messages.get().at(-1)).toMatchObject({ text: "", files: [{ name: "film.mp4" }] });
+  // Ben has the message, and nobody has the file.
+  const core = anas.app.space(tag)?.core;
+  const isStored = () => expect(core?.sent.get().storedTo).toBe(core?.head.get());
+  await vi.waitFor(isStored, eventually);
+  expect(here.sync.get()).toMatchObject({ waiting: 1, sendsFiles: true, equal: false });
+  expect(receipt.get()).toMatchObject({ level: "waiting", waitsFor: "file" });
+  expect(mine.info(mine.messages.get().at(-1)?.key ?? "").get().sentByMs).toBeUndefined();
+  const transfers = (await there.files()).place(file.object);
+  (await there.files()).fetch(file.object);
+  await vi.waitFor(
+    () => expect(transfers.get()).toMatchObject({ transfer: { stands: "nowhere" } }),
+    eventually,
+  );
+
+  const own = await here.files();
+  expect(await own.free([file.object])).toEqual([]);
+  letRelayKeep.resolve();
+  await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
+  expect(await looked(there, file)).toBe(hashOf(bytes));
+
+  // Room is made by letting go of what can be had again.
+  expect(await own.here()).toMatchObject([{ authorName: "Ana", file }]);
+  expect(await own.free([file.object])).toEqual([nameOfObject(file.object)]);
+  expect(await own.here()).toEqual([]);
+  expect(await own.open(file.object, "")).toBeUndefined();
+  expect(await looked(here, file)).toBe(hashOf(bytes));
+});
+
+it("goes on where it was when the relay is killed twice and the tab is reloaded", async () => {
+  const { ana, anas, bens, tag } = await pair();
+  const pieces = 40;
+  const bytes = film(pieces);
+  let [kept, given] = [0, 0];
+  const [putsUntil, getsUntil] = [[12, 25], [45]];
+  const { store } = relay;
+  const [put, get] = [store.putBlob.bind(store), store.blob.bind(store)];
+  const killAt = (count: number, at: number[]) => {
+    if (count !== at[0]) return;
+    at.shift();
+    relay.stop();
+    setTimeout(() => relay.start(), 50);
+  };
+  store.putBlob = async (...blob) => {
+    const answer = await put(...blob);
+    killAt(++kept, putsUntil);
+    return answer;
+  };
+  store.blob = async (...blob) => {
+    killAt(++given, getsUntil);
+    return get(...blob);
+  };
+
+  const before = spaceOf(anas, tag);
+  const file = await chosen(before, "film.mp4", bytes);
+  await send(before, await openGeneral(before), "Our film", [file]);
+  await vi.waitFor(() => expect(kept).toBeGreaterThan(18), eventually);
+  anas.die();
+  const here = spaceOf(await ana.tab(), tag);
+  const mine = await openGeneral(here);
+  const receipt = mine.receipt(mine.messages.get().at(-1)?.key ?? "");
+  expect(receipt.get().level).toBe("waiting");
+  await vi.waitFor(() => expect(receipt.get().level).not.toBe("waiting"), eventually);
+  expect(putsUntil).toEqual([]);
+
+  const there = spaceOf(bens, tag);
+  const theirs = await openGeneral(there);
+  expect(await looked(there, await fileIn(theirs))).toBe(hashOf(bytes));
+  // What was on its way when something ended is sent again, and nothing else.
+  expect(kept).toBeLessThanOrEqual(pieces + 3 * 4);
+  expect(given).toBeLessThanOrEqual(pieces + 4);
+});
+
+it("lists pictures across pages of other files, without voice messages", async () => {
+  const [{ space }] = await together(world, "Ana");
+  const channel = await openGeneral(space);
+  const post = async (...names: string[]): Promise<AttachedFile[]> => {
+    const kept = await Promise.all(names.map((name) => chosen(space, name, name)));
+    const files = kept.map((file) => ({
+      ...file,
+      preview: { width: 1, height: 1, object: file.object },
+    }));
+    await send(space, channel, "", files);
+    return files;
+  };
+  await post("a.png", "b.png");
+  for (let count = 0; count < 7; count++)
+    await post(...Array<string>(10).fill("Voice message.m4a"));
+  const [last] = await post("c.png");
+  await vi.waitFor(async () => {
+    const listed = await listPictures([{ space, id: channel.id }], nameOfObject(last!.object));
+    expect(listed.map(({ file }) => file.name)).toEqual(["a.png", "b.png", "c.png"]);
+  }, eventually);
+});
+
+it("is gone from everywhere with its message", async () => {
+  const { anas, bens, tag } = await pair();
+  const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
+  const [mine, theirs] = [await openGeneral(here), await openGeneral(there)];
+  await send(here, mine, "For Ben", [await chosen(here, "letter.txt", "secret")]);
+  const file = await fileIn(theirs);
+  await looked(there, file);
+  const sought = textQuery("has:file letter", { members: [], documents: [] });
+  const isFound = async () => expect((await here.search(sought))?.texts).toHaveLength(1);
+  await vi.waitFor(isFound, eventually);
+  const { files: listed } = await (await there.files()).list(theirs.id);
+  expect(listed).toMatchObject([{ authorName: "Ana", file: { name: "letter.txt" } }]);
+  expect(await theirs.reach(listed[0]?.message ?? "")).toBe(theirs.messages.get().at(-1)?.key);
+  mine.remove(mine.messages.get().at(-1)?.key ?? "");
+  expect((await (await here.files()).list(mine.id)).files).toEqual([]);
+  here.removals.finish();
+  mine.close();
+  await vi.waitFor(() => expect(theirs.messages.get().at(-1)?.isDeleted).toBe(true), eventually);
+  expect(theirs.messages.get().at(-1)?.files).toEqual([]);
+  expect(await (await there.files()).list(theirs.id)).toEqual({ files: [], before: undefined });
+  for (const space of [here, there]) {
+    const files = await space.files();
+    await vi.waitFor(
+      async () => expect(await files.open(file.object, "")).toBeUndefined(),
+      eventually,
+    );
+  }
+});
+
+it("does not come any more once its message is deleted, also when it was on its way", async () => {
+  const { anas, bens, tag } = await pair();
+  const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
+  const [mine, theirs] = [await openGeneral(here), await openGeneral(there)];
+  const [letter, other] = [
+    await chosen(here, "letter.txt", "secret"),
+    await chosen(here, "b", "b"),
+  ];
+  const receipt = await send(here, mine, "For Ben", [letter]);
+  await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
+  const letRelayGive = Promise.withResolvers<void>();
+  const get = relay.store.blob.bind(relay.store);
+  relay.store.blob = async (...blob) => {
+    await letRelayGive.promise;
+    return get(...blob);
+  };
+  const files = await there.files();
+  const place = files.place(letter.object);
+  files.fetch(letter.object);
+  const isComing = () => expect(place.get()).toMatchObject({ transfer: { way: "in" } });
+  await vi.waitFor(isComing, eventually);
+  mine.remove(mine.messages.get().at(-1)?.key ?? "");
+  here.removals.finish();
+  mine.close();
+  await vi.waitFor(() => expect(theirs.messages.get().at(-1)?.isDeleted).toBe(true), eventually);
+  await vi.waitFor(() => expect(place.get()).toMatchObject({ transfer: undefined }), eventually);
+  letRelayGive.resolve();
+  const sent = await send(here, await openGeneral(here), "", [other]);
+  await vi.waitFor(() => expect(sent.get().level).toBe("delivered"), eventually);
+  await looked(there, other);
+  expect(await files.open(letter.object, "")).toBeUndefined();
+});
+
+it("leaves no room taken where the tab died as soon as its message was deleted", async () => {
+  const { ana, anas, tag } = await pair();
+  const space = spaceOf(anas, tag);
+  const mine = await openGeneral(space);
+  const letter = await chosen(space, "letter.txt", "secret");
+  const receipt = await send(space, mine, "For Ben", [letter]);
+  await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
+  const [disk] = ana.disks.values();
+  if (disk === undefined) throw new Error("no disk");
+  const shelf = new DeviceFileStore(disk.open(), tag);
+  const drop = vi.spyOn(DeviceFileStore.prototype, "drop").mockReturnValue(new Promise(() => {}));
+  onTestFinished(() => drop.mockRestore());
+  mine.remove(mine.messages.get().at(-1)?.key ?? "");
+  space.removals.finish();
+  mine.close();
+  await vi.waitFor(() => expect(drop).toHaveBeenCalled(), eventually);
+  anas.die();
+  drop.mockRestore();
+  expect(await shelf.all()).toHaveLength(1);
+  world.aheadMs += 8 * 24 * 3_600_000;
+  const after = spaceOf(await ana.tab(), tag);
+  // Relays are told once a week which files are to stay, a minute after somebody has connected.
+  await vi.waitFor(async () => {
+    world.aheadMs += 2_000;
+    after.syncNow();
+    expect(await shelf.all()).toEqual([]);
+  }, eventually);
+});
+
+it("leaves no room taken by what was begun long ago, and never came or was never sent", async () => {
+  const { ana, anas, tag } = await pair();
+  const space = spaceOf(anas, tag);
+  const kept = await chosen(space, "a", "a");
+  await chosen(space, "b", "b");
+  const part = await chosen(space, "c", "c");
+  const drafted = await chosen(space, "d", "d");
+  const files = await space.files();
+  await files.intoDraft(space.core.documents.general, drafted, 1);
+  // The tab dies in the middle of a large one.
+  const isReading = Promise.withResolvers<void>();
+  const large = new Blob([film(9)]);
+  const slice = (from?: number, to?: number) => {
+    if ((from ?? 0) < 8 * pieceBytes) return large.slice(from, to);
+    isReading.resolve();
+    return { arrayBuffer: () => new Promise<never>(() => {}) } as unknown as Blob;
+  };
+  void files.keep({ size: large.size, slice }, () => {}, new AbortController().signal);
+  await isReading.promise;
+  anas.die();
+  const [disk] = ana.disks.values();
+  if (disk === undefined) throw new Error("no disk");
+  const shelf = new DeviceFileStore(disk.open(), tag);
+  const atMs = Date.now() - 31 * 24 * 3_600_000;
+  const isKept = (row: StoredFile) => nameOfObject(row.object) === nameOfObject(kept.object);
+  const begun = (await shelf.all()).filter((row) => !isKept(row));
+  for (const row of begun) await shelf.keep({ ...row, atMs });
+  await shelf.keep({ object: part.object, as: "coming", atMs });
+  await ana.tab();
+  const left = async () => (await shelf.all()).map(({ object }) => nameOfObject(object)).toSorted();
+  const stays = [kept, drafted].map(({ object }) => nameOfObject(object)).toSorted();
+  await vi.waitFor(async () => expect(await left()).toEqual(stays), eventually);
+  const gone = begun.filter(({ object }) => !stays.includes(nameOfObject(object)));
+  expect(gone.flatMap(({ object }) => object.chunks)).toHaveLength(2 + 8);
+  for (const id of gone.flatMap(({ object }) => object.chunks)) {
+    expect(await shelf.piece(id)).toBeUndefined();
+  }
+});
+
+it("stays with the draft until its message is sent, whatever becomes of the tab", async () => {
+  const { ana, anas, bens, tag } = await pair();
+  const before = spaceOf(anas, tag);
+  const { general } = before.core.documents;
+  const texts = ["letter.txt", "list.txt"].map((name) => new File([`My ${name}`], name));
+  new ChosenFiles(await before.files(), general).add(texts, 1e6);
+  const drafted = async (space: Space) =>
+    (await (await space.files()).draft(general)).map(({ name }) => name);
+  const isKept = async () => expect(await drafted(before)).toEqual(["letter.txt", "list.txt"]);
+  await vi.waitFor(isKept, eventually);
+  anas.die();
+
+  const after = spaceOf(await ana.tab(), tag);
+  const back = new ChosenFiles(await after.files(), general);
+  await back.bringBack();
+  const [letter, list] = back.all.get();
+  if (letter?.state.kind !== "ready" || list?.state.kind !== "ready") throw new Error("not back");
+  const { object } = list.state.file;
+  back.remove(list.id);
+  const files = await after.files();
+  await vi.waitFor(async () => expect(await files.open(object, "")).toBeUndefined(), eventually);
+  expect(await drafted(after)).toEqual(["letter.txt"]);
+  const mine = await openGeneral(after);
+  await mine.post("", undefined, await back.say());
+  await vi.waitFor(async () => expect(await drafted(after)).toEqual([]), eventually);
+  const there = spaceOf(bens, tag);
+  expect(await looked(there, await fileIn(await openGeneral(there)))).toBe(
+    hashOf(Buffer.from("My letter.txt")),
+  );
+});
+
+it("is only sent with all of it here, and not taken back while it is", async () => {
+  const { anas, tag } = await pair();
+  const space = spaceOf(anas, tag);
+  const files = await space.files();
+  const channel = space.core.documents.general;
+  const [kept, forgotten] = [await chosen(space, "a", "a"), await chosen(space, "b", "b")];
+  await files.discard(channel, forgotten);
+  expect(await files.say([kept, forgotten])).toEqual([forgotten]);
+  expect(space.core.outgoing.get().size).toBe(0);
+  expect(await files.say([kept])).toEqual([]);
+  await files.discard(channel, kept);
+  expect(await files.open(kept.object, "")).toBeDefined();
+});
+
+it("nobody takes somebody else's file away by a message of their own that names it", async () => {
+  const { anas, bens, tag } = await pair();
+  const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
+  const [mine, theirs] = [await openGeneral(here), await openGeneral(there)];
+  const bytes = film(9);
+  const sent = await chosen(here, "film.mp4", bytes);
+  let hasRoom = false;
+  const put = relay.store.putBlob.bind(relay.store);
+  relay.store.putBlob = async (space, id, ...rest) => {
+    if (!hasRoom && sent.object.chunks.includes(id)) throw new QuotaExceeded();
+    return put(space, id, ...rest);
+  };
+  const receipt = await send(here, mine, "My film", [sent]);
+  const file = await fileIn(theirs);
+
+  const { key: theirKey, chunks } = file.object;
+  const key = theirKey.map((byte) => byte ^ 1);
+  const first = { key, size: pieceBytes, chunks: chunks.slice(0, 1) };
+  const nobodys = blobId(new Uint8Array(32));
+  const more = { key, size: 10 * pieceBytes, chunks: [nobodys, ...chunks] };
+  const preview = { width: 8, height: 8, object: first };
+  const letter = await chosen(there, "letter.txt", "secret");
+  await (await there.files()).say([letter]);
+  const made = { name: "more.mp4", object: more, preview: undefined };
+  await theirs.post("Mine now", undefined, [{ ...file, preview }, made, letter]);
+  const last = () => mine.messages.get().at(-1);
+  await vi.waitFor(() => expect(last()?.text).toBe("Mine now"), eventually);
+  const own = await here.files();
+  for (const [object, end] of [
+    [first, { kind: "here" }],
+    [more, { kind: "away", transfer: { stands: "nowhere" } }],
+  ] as const) {
+    const place = own.place(object);
+    own.fetch(object);
+    await vi.waitFor(() => expect(place.get()).toMatchObject(end), eventually);
+    expect(await own.open(object, "")).toBeUndefined();
+  }
+  await looked(here, letter);
+
+  theirs.remove(theirs.messages.get().at(-1)?.key ?? "");
+  there.removals.finish();
+  theirs.close();
+  const isGone = async () => expect(await own.open(letter.object, "")).toBeUndefined();
+  await vi.waitFor(isGone, eventually);
+  expect(receipt.get()).toMatchObject({ level: "waiting", waitsFor: "file" });
+  hasRoom = true;
+  here.syncNow();
+  await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
+  expect(await looked(there, file)).toBe(hashOf(bytes));
+});
+
+it("stays whole when a made-up one with its pieces is found lacking, or is given up", async () => {
+  const { ana, anas, tag } = await pair();
+  const here = spaceOf(anas, tag);
+  const bytes = film(3);
+  const file = await chosen(here, "film.mp4", bytes);
+  const receipt = await send(here, await openGeneral(here), "My film", [file]);
+  await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
+  relay.stop();
+  const chunks = [blobId(new Uint8Array(32)), ...file.object.chunks];
+  const made = { key: file.object.key, size: 4 * pieceBytes, chunks };
+  const shelf = new DeviceFileStore(here.core.device.kv, tag);
+  await shelf.keep({ object: made, as: "whole", atMs: Date.now() });
+  expect(await (await here.files()).open(made, "")).toBeUndefined();
+  expect(await looked(here, file)).toBe(hashOf(bytes));
+
+  await shelf.keep({ object: made, as: "coming", atMs: 0 });
+  anas.close();
+  const again = spaceOf(await ana.tab(), tag);
+  const kept = () => new DeviceFileStore(again.core.device.kv, tag).kept(nameOfObject(made));
+  await vi.waitFor(async () => expect(await kept()).toBeUndefined(), eventually);
+  expect(await looked(again, file)).toBe(hashOf(bytes));
+});
+
+it("stays whole when room is made of a made-up one with its pieces", async () => {
+  const { anas, tag } = await pair();
+  const here = spaceOf(anas, tag);
+  const file = await chosen(here, "film.mp4", film(3));
+  const receipt = await send(here, await openGeneral(here), "My film", [file]);
+  await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
+  const made = { ...file.object, size: pieceBytes, chunks: file.object.chunks.slice(1, 2) };
+  await new DeviceFileStore(here.core.device.kv, tag).keep({ object: made, as: "whole", atMs: 0 });
+  const files = await here.files();
+  expect(await files.free([made])).toEqual([nameOfObject(made)]);
+  expect(await files.open(file.object, "")).toBeDefined();
+});
+
+it("of which the disk has spoilt a piece comes anew", async () => {
+  const { anas, tag } = await pair();
+  const here = spaceOf(anas, tag);
+  const bytes = film(3);
+  const file = await chosen(here, "film.mp4", bytes);
+  const receipt = await send(here, await openGeneral(here), "My film", [file]);
+  await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
+  const spoilt = file.object.chunks.slice(1).map((id) => ({ id, bytes: new Uint8Array(9) }));
+  await new DeviceFileStore(here.core.device.kv, tag).put(spoilt);
+  expect(await (await here.files()).open(file.object, "")).toBeUndefined();
+  expect(await looked(here, file)).toBe(hashOf(bytes));
+});
+
+it("comes to whoever looks at it, also when the tab dies that fetched it", async () => {
+  const { anas, ben, bens, tag } = await pair();
+  const here = spaceOf(anas, tag);
+  const bytes = film(3);
+  await send(here, await openGeneral(here), "", [await chosen(here, "film.mp4", bytes)]);
+  const there = spaceOf(await ben.tab(), tag);
+  const file = await fileIn(await openGeneral(there));
+  const letRelayGive = Promise.withResolvers<void>();
+  const get = relay.store.blob.bind(relay.store);
+  relay.store.blob = async (...blob) => {
+    await letRelayGive.promise;
+    return get(...blob);
+  };
+  const files = await there.files();
+  const place = files.place(file.object);
+  files.fetch(file.object);
+  const isComing = () => expect(place.get()).toMatchObject({ transfer: { way: "in" } });
+  await vi.waitFor(isComing, eventually);
+  bens.die();
+  letRelayGive.resolve();
+  await vi.waitFor(() => expect(place.get().kind).toBe("here"), eventually);
+});
+
+it("counts as sent, also when the tab that sent it dies before it can tell", async () => {
+  const { ana, anas, tag } = await pair();
+  const letRelayKeep = Promise.withResolvers<void>();
+  const put = relay.store.putBlob.bind(relay.store);
+  relay.store.putBlob = async (...blob) => {
+    await letRelayKeep.promise;
+    return put(...blob);
+  };
+  const there = spaceOf(await ana.tab(), tag);
+  const file = await chosen(there, "letter.txt", "dear Ben");
+  const receipt = await send(there, await openGeneral(there), "", [file]);
+  const { core } = spaceOf(anas, tag);
+  await vi.waitFor(() => expect(core.outgoing.get().size).toBe(1), eventually);
+  ana.muted.add(anas.number);
+  letRelayKeep.resolve();
+  await vi.waitFor(() => expect(core.outgoing.get().size).toBe(0), eventually);
+  anas.die();
+  await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
+});
+
+it("goes from device to device while the relay is down, and to the relay when it is back", async () => {
+  world.peers = new PeerHub();
+  const { anas, bens, tag } = await pair();
+  const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
+  await vi.waitFor(() => expect(here.sync.get().devicesDirect).toBe(1), eventually);
+  relay.stop();
+  const [mine, theirs] = [await openGeneral(here), await openGeneral(there)];
+  const bytes = film(6);
+  const receipt = await send(here, mine, "", [await chosen(here, "film.mp4", bytes)]);
+  const file = await fileIn(theirs);
+  expect(receipt.get()).toMatchObject({ level: "waiting", waitsFor: "file" });
+  expect(await looked(there, file)).toBe(hashOf(bytes));
+  await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
+
+  relay.start();
+  const isThere = file.object.chunks.map(
+    (id) => async () => expect(await relay.store.blob(tag, id)).toBeDefined(),
+  );
+  for (const look of isThere) await vi.waitFor(look, eventually);
+});
+
+it("is brought to the relay by who had it from its author's device, once that has gone", async () => {
+  world.peers = new PeerHub();
+  const { anas, bens, tag } = await pair();
+  const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
+  await vi.waitFor(() => expect(here.sync.get().devicesDirect).toBe(1), eventually);
+  // Ben's device has just looked whether the relay has all files.
+  await new Records<string, number>(there.core.device.kv, "meta", {
+    form: 1,
+    upgrade: () => 0,
+  }).update(`files/${tag}`, () => Date.now());
+  relay.stop();
+  const bytes = film(1);
+  await send(here, await openGeneral(here), "", [await chosen(here, "film.mp4", bytes)]);
+  const file = await fileIn(await openGeneral(there));
+  expect(await looked(there, file)).toBe(hashOf(bytes));
+  anas.close();
+  relay.start();
+  await vi.waitFor(() => expect(there.sync.get().network.kind).toBe("connected"), eventually);
+  const [piece = blobId(new Uint8Array(32))] = file.object.chunks;
+  // In steps that no connection takes for silence.
+  const isThere = async () => {
+    world.aheadMs += 10_000;
+    there.syncNow();
+    expect(await relay.store.blob(tag, piece)).toBeDefined();
+  };
+  await vi.waitFor(isThere, { timeout: 10_000, interval: 100 });
+});
+
+it("is in an export, fetched for it where it has to be, and named there if nobody has it", async () => {
+  const { anas, bens, tag } = await pair();
+  const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
+  const mine = await openGeneral(here);
+  const bytes = film(3);
+  const [sent, key] = [await chosen(here, "film.mp4", bytes), new Uint8Array(32)];
+  await send(here, mine, "Our film", [sent]);
+  const lost = { key, size: 8, chunks: [blobId(key)] };
+  await mine.post("", undefined, [{ name: "letter.txt", object: lost, preview: undefined }]);
+  const theirs = await openGeneral(there);
+  await vi.waitFor(() => expect(theirs.messages.get()).toHaveLength(2), eventually);
+
+  const written = new Map<string, string>();
+  const target: ExportTarget = {
+    async write(path, content) {
+      if (typeof content === "string") return void written.set(path, content);
+      const pieces: Uint8Array[] = [];
+      for await (const piece of content) pieces.push(piece);
+      written.set(path, hashOf(Buffer.concat(pieces)));
+    },
+  };
+  expect(await exportSpace(there, target, { bring: createFileDownloader(500) })).toMatchObject({
+    missing: 1,
+  });
+  expect([...written.keys()]).toEqual([
+    "files/general/film.mp4",
+    "channels/general.md",
+    "space.json",
+  ]);
+  expect(written.get("files/general/film.mp4")).toBe(hashOf(bytes));
+  expect(written.get("channels/general.md")).toContain("*letter.txt is missing*");
+});
+
+it("in a note is found by its name alone, and relays keep it for as long as anybody comes by", async () => {
+  const { ben, anas, bens, tag } = await pair();
+  const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
+  const id = await here.createNote("Bees");
+  const mine = await here.openNote(id);
+  const map = await chosen(here, "map.txt", "behind the shed");
+  await (await here.files()).say([map]);
+  await mine.files.attach([map]);
+  const name = nameOfObject(map.object);
+  const [theirs, another] = [await there.openNote(id), await here.createNote("A copy")];
+  const found = await vi.waitFor(async () => {
+    const file = await theirs.files.find(name);
+    if (file === undefined) throw new Error("not there yet");
+    return file;
+  }, eventually);
+  expect(found).toEqual(map);
+  expect(await looked(there, found)).toBe(hashOf(Buffer.from("behind the shed")));
+  expect(await (await there.files()).here()).toMatchObject([{ channel: id, authorName: "Ana" }]);
+  // Its place in the text may have been copied to another note.
+  const copy = await here.openNote(another);
+  expect(await copy.files.find(name)).toEqual(map);
+  expect(await copy.files.find("00")).toBeUndefined();
+  await Promise.all([mine, theirs, copy].map((note) => note.close()));
+
+  anas.die();
+  bens.die();
+  world.aheadMs += 8 * 24 * 3_600_000;
+  const { store } = relay;
+  const renewed = new Set<string>();
+  const keep = store.keepBlobs.bind(store);
+  store.keepBlobs = async (space, blobs, ...rest) => {
+    for (const blob of blobs) renewed.add(blob);
+    return keep(space, blobs, ...rest);
+  };
+  const later = spaceOf(await ben.tab(), tag);
+  await vi.waitFor(() => {
+    world.aheadMs += 2_000;
+    later.syncNow();
+    expect([...renewed]).toEqual(expect.arrayContaining([...map.object.chunks]));
+  }, eventually);
+});
+
+it("comes unasked to a device that is there to have everything, also what it had missed", async () => {
+  const { anas, tag } = await pair();
+  const here = spaceOf(anas, tag);
+  const mine = await openGeneral(here);
+  await send(here, mine, "", [await chosen(here, "before.txt", "before")]);
+  world.keepsFiles = true;
+  const peer = await world.browser("peer").tab();
+  await peer.app.introduce("Peer");
+  const open = { role: "editor", expiresMs: undefined, uses: undefined } as const;
+  const invite = await here.createInvite(open);
+  if (invite.kind !== "link") throw new Error(invite.detail);
+  await peer.app.join(invite.url);
+  await send(here, mine, "", [await chosen(here, "after.txt", "after")]);
+  const files = await spaceOf(peer, tag).files();
+  await vi.waitFor(async () => {
+    const names = (await files.here()).map(({ file }) => file.name);
+    expect(names.toSorted()).toEqual(["after.txt", "before.txt"]);
+  }, eventually);
+});
+
+it("of a conversation counts as only on this device where people look: in the space", async () => {
+  const { anas, tag } = await pair();
+  const inner = spaceOf(
+    anas,
+    await anas.app.converse(tag, { kind: "private", name: "films", others: [] }),
+  );
+  const letRelayKeep = Promise.withResolvers<void>();
+  const put = relay.store.putBlob.bind(relay.store);
+  relay.store.putBlob = (...blob) => letRelayKeep.promise.then(() => put(...blob));
+  await send(inner, await openGeneral(inner), "", [await chosen(inner, "film.mp4", film(1))]);
+  const { sync } = spaceOf(anas, tag);
+  await vi.waitFor(() => expect(sync.get().sendsFiles).toBe(true), eventually);
+  letRelayKeep.resolve();
+  await vi.waitFor(() => expect(sync.get().sendsFiles).toBe(false), eventually);
+});
+
+it("can lose its words by an edit, and is quoted by its name then", async () => {
+  const [ana] = await together(world, "Ana");
+  const channel = await openGeneral(ana.space);
+  await send(ana.space, channel, "For Ben", [await chosen(ana.space, "letter.txt", "Dear Ben")]);
+  await vi.waitFor(() => expect(channel.messages.get()[0]?.pending).toBe(false), eventually);
+  const key = channel.messages.get()[0]?.key ?? "";
+  await channel.edit(key, " ");
+  await channel.post("Which one?", key);
+  const earlier = [{ text: "For Ben" }];
+  expect(channel.messages.get()).toMatchObject([
+    { text: "", earlier },
+    { answers: { text: "letter.txt" } },
+  ]);
+  await channel.edit(key, "For Cleo");
+  expect(channel.messages.get()[0]).toMatchObject({ text: "For Cleo", earlier });
+});
+
+it("that is refused says why, in the space too, and goes at once when somebody asks for another try", async () => {
+  const [ana] = await together(world, "Ana");
+  const { app } = ana.tab;
+  const inner = spaceOf(
+    ana.tab,
+    await app.converse(ana.space.tag, { kind: "private", name: "films", others: [] }),
+  );
+  const small = await chosen(inner, "small", "plums");
+  const whole = await chosen(inner, "plums.png", "more plums");
+  const picture = { ...whole, preview: { object: small.object, width: 1, height: 1 } };
+  let hasRoom = false;
+  const put = relay.store.putBlob.bind(relay.store);
+  relay.store.putBlob = async (space, id, ...rest) => {
+    if (!hasRoom && small.object.chunks.includes(id)) throw new QuotaExceeded();
+    return put(space, id, ...rest);
+  };
+  const receipt = await send(inner, await openGeneral(inner), "", [picture]);
+  const sending = (await inner.files()).sending(picture);
+  const onNames = vi.fn<(names: readonly string[]) => void>();
+  (await inner.files()).watchStanding("no room there", onNames);
+  await vi.waitFor(() => {
+    // The picture itself is there.
+    expect(inner.core.outgoing.get().size).toBe(1);
+    expect(sending.get()?.stands).toBe("no room there");
+    expect(ana.space.sync.get().filesStand).toBe("no room there");
+    expect(onNames).toHaveBeenLastCalledWith(["plums.png"]);
+  }, eventually);
+  // The files of the space are not gone through again for a name that is known.
+  const reads = vi.spyOn(inner.core.device.kv, "read");
+  const { changes } = await inner.files();
+  changes.set(changes.get() + 1);
+  expect(reads).not.toHaveBeenCalled();
+  reads.mockRestore();
+
+  hasRoom = true;
+  // In a tab that does not lead. By itself it would be tried after a quarter of a minute.
+  (await ana.browser.tab()).app.connectNow();
+  await vi.waitFor(() => expect(receipt.get().level).toBe("sent"), {
+    ...eventually,
+    timeout: 7_000,
+  });
+  expect(ana.space.sync.get().filesStand).toBeUndefined();
+  await vi.waitFor(() => expect(onNames).toHaveBeenLastCalledWith([]), eventually);
+});
+
+it("that waits keeps its space from being put away, and so does what is written meanwhile", async () => {
+  const { ana, anas, bens, tag } = await pair();
+  const here = spaceOf(anas, tag);
+  const [mine, theirs] = [await openGeneral(here), await openGeneral(spaceOf(bens, tag))];
+  relay.store.putBlob = () => Promise.reject(new QuotaExceeded());
+  await send(here, mine, "My film", [await chosen(here, "film.mp4", film(1))]);
+  await fileIn(theirs);
+  await anas.app.putAway(tag);
+  await new Promise((done) => setTimeout(done, 1_000));
+  ana.online.set(false);
+  await mine.post("Never mind");
+  mine.remove(mine.messages.get()[0]?.key ?? "");
+  here.removals.finish();
+  mine.close();
+  await vi.waitFor(() => expect(here.sync.get().sendsFiles).toBe(false), eventually);
+  await new Promise((done) => setTimeout(done, 1_500));
+  ana.online.set(true);
+  await vi.waitFor(() => expect(theirs.messages.get().at(-1)?.text).toBe("Never mind"), eventually);
+  await vi.waitFor(() => expect(anas.app.space(tag)).toBeUndefined(), eventually);
+});
+
+/** Resolves once Ben is gone, with what Ana has of the space. */
+async function leftWith(bytes: Uint8Array<ArrayBuffer>) {
+  const { anas, bens, tag } = await pair();
+  const [here, there] = [spaceOf(bens, tag), spaceOf(anas, tag)];
+  const file = await chosen(here, "film.mp4", bytes);
+  await send(here, await openGeneral(here), "My film", [file]);
+  await bens.app.leave(tag);
+  await vi.waitFor(() => expect(bens.app.space(tag)).toBeUndefined(), eventually);
+  return { there, file };
+}
+
+it("of who leaves goes out before they are shut out", async () => {
+  const put = relay.store.putBlob.bind(relay.store);
+  relay.store.putBlob = async (...blob) => {
+    await new Promise((done) => setTimeout(done, 500));
+    return put(...blob);
+  };
+  const bytes = film(16);
+  const { there, file } = await leftWith(bytes);
+  expect(await looked(there, file)).toBe(hashOf(bytes));
+});
+
+it("that no relay takes keeps nobody from leaving", async () => {
+  relay.store.putBlob = () => Promise.reject(new QuotaExceeded());
+  const { there } = await leftWith(film(1));
+  await vi.waitFor(() => expect(there.members.get()).toHaveLength(1), eventually);
+});

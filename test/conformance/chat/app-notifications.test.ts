@@ -1,0 +1,386 @@
+// @module-tag slow
+import { afterEach, beforeEach, expect, inject, it, vi } from "vitest";
+import {
+  deviceKey,
+  type DeviceNotifies,
+  deviceValue,
+  levelKey,
+  levelValue,
+  quietKey,
+} from "@skein/client/model/settings/notify-settings.ts";
+import { announceTask } from "@skein/client/runtime/api/announce-task.ts";
+import { untilIdle } from "../../support/idle.ts";
+import { Prng } from "@skein/shared/simulated/prng.ts";
+import {
+  eventually,
+  openGeneral,
+  type Person,
+  spaceOf,
+  together,
+} from "../../support/app-people.ts";
+import { AppWorld, type Tab } from "../../support/app-world.ts";
+import "../../support/property-seed.ts";
+import { alsoOn } from "../../support/second-device.ts";
+
+let world: AppWorld;
+beforeEach(() => {
+  world = new AppWorld();
+  world.relay();
+});
+afterEach(() => world.end());
+
+/** As the switch in the settings does it, and the person goes away. */
+async function wantNotifications({ tab }: Person, notifies: DeviceNotifies = "text") {
+  const { app } = tab;
+  const me = app.me.get();
+  if (me === undefined) throw new Error("nobody");
+  expect(await app.notifyPermission(true)).toBe("granted");
+  await app.setSetting(deviceKey(me.device), deviceValue(notifies));
+  await pause();
+  leave(tab);
+}
+
+/** So long that whatever is to be told was told: several times what it is gathered for. */
+const pause = () => new Promise((done) => setTimeout(done, 500));
+
+function leave(...tabs: Tab[]) {
+  for (const tab of tabs) tab.active.set(false);
+}
+
+async function say(person: Person, ...texts: string[]) {
+  const channel = await openGeneral(person.space);
+  for (const text of texts) await channel.post(text);
+  return channel;
+}
+
+it("a message is told of once, in two tabs of which the leading one dies in between", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await wantNotifications(ana);
+  const { tray } = ana.browser;
+  const second = await ana.browser.tab({ isUnattended: true });
+  await pause();
+  // It dies when it has shown the message, and before it could remember that.
+  tray.onShow = () => ana.tab.die();
+  await say(ben, "Hello **Ana**");
+  await vi.waitFor(() => expect(tray.heard).toEqual(["Ben in #general: Hello Ana"]), eventually);
+  tray.onShow = () => {};
+  const here = spaceOf(second, ana.space.tag);
+  await vi.waitFor(() => expect(here.sync.get().network.kind).toBe("connected"), eventually);
+  await pause();
+  expect(tray.heard).toHaveLength(1);
+
+  // Nor does it count as new what was swept away, and told before the next tab leads.
+  await say(ben, "And more");
+  await vi.waitFor(() => expect(tray.heard).toHaveLength(2), eventually);
+  expect(tray.heard[1]).toBe("2 messages in #general: Ben: And more");
+  await pause();
+  tray.sweep();
+  second.die();
+  const third = await ana.browser.tab({ isUnattended: true });
+  const again = spaceOf(third, ana.space.tag);
+  await vi.waitFor(() => expect(again.sync.get().network.kind).toBe("connected"), eventually);
+  await pause();
+  expect(tray.heard).toHaveLength(2);
+  expect(tray.lines).toEqual([]);
+});
+
+it("what came in a long absence is one notification for each channel, which goes when it was read", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await wantNotifications(ana);
+  const { tray } = ana.browser;
+  const plans = await ben.space.createChannel("plans");
+  await vi.waitFor(() => expect(ana.space.channels.get()).toHaveLength(2), eventually);
+  ana.browser.online.set(false);
+  ana.tab.die();
+  const general = await say(ben, ...Array.from({ length: 12 }, (_, number) => `No. ${number}`));
+  const other = await ben.space.openChannel(plans);
+  await other.post("Saturday?");
+  await vi.waitFor(() => expect(ben.space.sync.get().waiting).toBe(0), eventually);
+
+  ana.browser.online.set(true);
+  // As in a browser: catching up counts as over when nothing has come for so long.
+  world.notifyAfterMs = 1_000;
+  const tab = await ana.browser.tab({ isUnattended: true });
+  const all = ["12 messages in #general: Ben: No. 11", "Ben in #plans: Saturday?"];
+  await vi.waitFor(() => expect(tray.lines.toSorted()).toEqual(all), eventually);
+  expect(tray.heard).toHaveLength(2);
+  await vi.waitFor(() => expect(tray.count).toBe(13), eventually);
+
+  // Deleted words do not stay on the screen, nor is anybody called for that.
+  const newest = general.messages.get().at(-1);
+  general.remove(newest?.key ?? "");
+  ben.space.removals.finish();
+  general.close();
+  await vi.waitFor(
+    () => expect(tray.lines).toContain("11 messages in #general: Ben: No. 10"),
+    eventually,
+  );
+  const space = spaceOf(tab, ana.space.tag);
+  const here = await space.openChannel(plans);
+  here.markRead(here.messages.get()[0]?.key ?? "");
+  await vi.waitFor(() => expect(tray.lines).toHaveLength(1), eventually);
+  tab.active.set(true);
+  await vi.waitFor(() => expect(tray.lines).toEqual([]), eventually);
+  expect(tray.heard).toHaveLength(2);
+});
+
+it("nobody is told who is there, has muted the channel, is not meant, or wants quiet", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const { tag } = ana.space;
+  const [general] = ana.space.channels.get();
+  if (general === undefined) throw new Error("no channel");
+  const { app } = ana.tab;
+  const { tray } = ana.browser;
+  const second = await ana.browser.tab();
+  await wantNotifications(ana, "names");
+  const arrived = (count: number) =>
+    vi.waitFor(() => expect(ana.space.channels.get()[0]?.unread).toBe(count), eventually);
+
+  await say(ben, "While somebody is at the other tab");
+  await arrived(1);
+  await pause();
+  leave(second);
+  await app.setSetting(levelKey(tag, general.id), levelValue("mentions"));
+  await say(ben, "To nobody in particular");
+  await arrived(2);
+  await pause();
+  expect(tray.heard).toEqual([]);
+  await say(ben, "Are you there, @Ana?");
+  await vi.waitFor(() => expect(tray.heard).toEqual(["Ben mentioned you in #general"]), eventually);
+  // Neither are the others counted on the icon.
+  await vi.waitFor(() => expect(tray.count).toBe(1), eventually);
+
+  await app.setSetting(levelKey(tag, general.id), levelValue("none"));
+  await vi.waitFor(() => expect(tray.lines).toEqual([]), eventually);
+  expect(ana.space.channels.get()[0]).toMatchObject({ notify: "none", unread: 3 });
+  expect(tray.count).toBe(0);
+  await say(ben, "@Ana?");
+  await arrived(4);
+  await pause();
+  await app.setSetting(levelKey(tag, general.id), levelValue("all"));
+  await app.setSetting(quietKey, "1 00:00 00:00");
+  await say(ben, "@Ana!");
+  await arrived(5);
+  await pause();
+  await app.setSetting(quietKey, "");
+  await pause();
+  expect(tray.heard).toHaveLength(1);
+});
+
+// Each schedule opens tabs and connects anew, which takes a busy machine a second: ten are one test.
+it.each([0, 1])("no message is told of twice, or forgotten, whatever happens", async (part) => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await wantNotifications(ana);
+  const { browser } = ana;
+  const { tray } = browser;
+  const channel = await openGeneral(ben.space);
+  const random = new Prng(inject("propertySeed") + part);
+  const tabs = [ana.tab];
+  let said = 0;
+  const steps: readonly (() => unknown)[] = [
+    () => channel.post(`No. ${++said}`),
+    () => channel.post(`No. ${++said}`),
+    () => {
+      const held = channel.messages.get().findLast(({ pending }) => !pending);
+      return held && channel.edit(held.key, `Rather ${held.text}`);
+    },
+    async () => tabs.length < 3 && tabs.push(await browser.tab({ isUnattended: true })),
+    // The one that leads, mostly.
+    () => tabs.shift()?.die(),
+    () => tabs.pop()?.close(),
+    () => browser.online.set(!browser.online.get()),
+    () => tray.sweep(),
+    () => new Promise((done) => setTimeout(done, random.between(0, 250))),
+  ];
+  await channel.post(`No. ${++said}`);
+  for (let schedule = 0; schedule < 10; schedule++) {
+    for (let step = 0; step < 8; step++) await random.pick(steps)();
+    if (tabs.length === 0) tabs.push(await browser.tab({ isUnattended: true }));
+    browser.online.set(true);
+    await channel.post(`No. ${++said}`);
+    const all = `${said} messages in #general: Ben: No. ${said}`;
+    await vi.waitFor(() => expect(tray.lines).toEqual([all]), eventually);
+  }
+  await pause();
+  expect(new Set(tray.newest).size).toBe(tray.newest.length);
+});
+
+it("a mention that is edited in calls who wants to be called for those alone", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const { documents, tag } = ana.space.core;
+  await ana.tab.app.setSetting(levelKey(tag, documents.general), levelValue("mentions"));
+  await wantNotifications(ana);
+  const channel = await say(ben, "Can somebody look?");
+  await pause();
+  const key = channel.messages.get()[0]?.key ?? "";
+  await channel.edit(key, "Can @Ana look?");
+  const { tray } = ana.browser;
+  await vi.waitFor(() => expect(tray.heard).toHaveLength(1), eventually);
+  await channel.edit(key, "Can @Ana look, please?");
+  await pause();
+  expect(tray.heard).toHaveLength(1);
+});
+
+it("a space that was put away and brought back calls again", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const { app } = ana.tab;
+  await wantNotifications(ana);
+  await app.putAway(ana.space.tag);
+  await vi.waitFor(() => expect(app.away.get()).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(app.space(ana.space.tag)).toBeUndefined(), eventually);
+  await pause();
+  await app.bringBack(ana.space.tag);
+  const back = spaceOf(ana.tab, ana.space.tag);
+  await vi.waitFor(() => expect(back.sync.get().equal).toBe(true), eventually);
+  await pause();
+  await say(ben, "There you are");
+  const { tray } = ana.browser;
+  await vi.waitFor(
+    () => expect(tray.heard).toEqual(["Ben in #general: There you are"]),
+    eventually,
+  );
+});
+
+it("the first words of a conversation are told of, though they come together with it", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await wantNotifications(ana);
+  ana.browser.online.set(false);
+  ana.tab.die();
+  const others = [ana.space.core.me];
+  const tag = await ben.tab.app.converse(ben.space.tag, { kind: "direct", others });
+  await say({ ...ben, space: spaceOf(ben.tab, tag) }, "Plums?");
+  await vi.waitFor(() => expect(ben.space.sync.get().waiting).toBe(0), eventually);
+  ana.browser.online.set(true);
+  world.notifyAfterMs = 1_000;
+  await ana.browser.tab({ isUnattended: true });
+  await vi.waitFor(() => expect(ana.browser.tray.heard).toEqual(["Ben: Plums?"]), eventually);
+});
+
+it("a talk of three is told of as one, also when one of them has left it", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  await wantNotifications(ana);
+  const { tray } = ana.browser;
+  const others = [ana.space.core.me, cleo.space.core.me];
+  const tag = await ben.tab.app.converse(ben.space.tag, { kind: "direct", others });
+  const talk = await say({ ...ben, space: spaceOf(ben.tab, tag) }, "Plums?");
+  const first = "Ben in your conversation with Ben, Cleo: Plums?";
+  await vi.waitFor(() => expect(tray.lines).toEqual([first]), eventually);
+  await vi.waitFor(() => expect(cleo.space.conversations.get()).toHaveLength(1), eventually);
+  await cleo.tab.app.leave(tag);
+  await talk.post("Pears?");
+  const both = "2 messages in your conversation with Ben, Cleo (left): Ben: Pears?";
+  await vi.waitFor(() => expect(tray.lines).toEqual([both]), eventually);
+});
+
+it("what somebody is reading on one device does not call them on another", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const plans = await ben.space.openChannel(await ben.space.createChannel("plans"));
+  const phone = await alsoOn(world, ana);
+  await wantNotifications(phone);
+  const open = await openGeneral(ana.space);
+  ana.space.setFocus(open.id);
+  const me = () => phone.space.members.get().find(({ isMe }) => isMe);
+  await vi.waitFor(() => expect(me()?.where).toBe(open.id), eventually);
+  await say(ben, "Before her eyes");
+  await plans.post("Where she does not look");
+  await vi.waitFor(() => expect(open.messages.get()).toHaveLength(1), eventually);
+  // Reading takes its time.
+  await pause();
+  open.markRead(open.messages.get()[0]?.key ?? "");
+  const { heard } = phone.browser.tray;
+  await vi.waitFor(() => expect(heard).not.toEqual([]), eventually);
+  expect(heard).toEqual(["Ben in #plans: Where she does not look"]);
+});
+
+it("a mention that is edited in while the device waits for that is told of", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const plans = await ben.space.openChannel(await ben.space.createChannel("plans"));
+  const phone = await alsoOn(world, ana);
+  await wantNotifications(phone);
+  const { heard } = phone.browser.tray;
+  await plans.post("one");
+  await vi.waitFor(() => expect(heard).toHaveLength(1), eventually);
+  await pause();
+  const open = await openGeneral(ana.space);
+  ana.space.setFocus(open.id);
+  const me = () => phone.space.members.get().find(({ isMe }) => isMe);
+  await vi.waitFor(() => expect(me()?.where).toBe(open.id), eventually);
+  await plans.post("two");
+  await pause();
+  await plans.edit(plans.messages.get().at(-1)?.key ?? "", "two @Ana");
+  await vi.waitFor(() => expect(heard.at(-1)).toContain("Ben mentioned you"), eventually);
+});
+
+it("a notification of a comment leads to the comment, and a mention in one is counted", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await wantNotifications(ana);
+  const note = await ben.space.createNote("Plans");
+  const comments = await ben.space.openComments(note);
+  await comments.channel.post("Why?");
+  await vi.waitFor(() => expect(ana.space.news.get()).toHaveLength(1), eventually);
+  const address = `/#/s/${ana.space.tag}/n/${note}/m/${ana.space.news.get()[0]?.first}`;
+  await vi.waitFor(() => expect(ana.browser.tray.addresses).toEqual([address]), eventually);
+  // Of comments only those count on the icon, and in the title, that name this person.
+  await comments.channel.post("Do you know, @Ana?");
+  await expect.poll(() => ana.space.news.get()[0]?.count, eventually).toBe(2);
+  await expect.poll(() => ana.browser.tray.count, eventually).toBe(1);
+  await ben.space.trashNote(note, true);
+  await expect.poll(() => ana.browser.tray.count, eventually).toBe(0);
+  comments.close();
+});
+
+it("an assigned task notifies only its assignee, if they can read it and have not blocked the assigner", async () => {
+  const people = await together(world, "Ana", "Ben", "Cy");
+  const [ana, ben, cy] = people;
+  for (const person of people) await wantNotifications(person);
+  const assign = async (space: Person["space"], text: string, ...assignees: Person[]) => {
+    await announceTask(
+      space,
+      await space.createNote("Plans"),
+      text,
+      assignees.map((each) => each.space.core.me),
+    );
+    await untilIdle(...people.map(({ browser }) => browser));
+  };
+  await assign(ana.space, "Ask @Cy for seeds @Ana @Ben 📅 2027-01-01", ana, ben);
+  await assign(spaceOf(ana.tab, await ana.tab.app.onlyMe(ana.space.tag)), "Secret @Ben", ben);
+  await (await cy.space.moderation()).setBlocked(ben.space.core.me, true);
+  await assign(ben.space, "Dig @Cy", cy);
+  const excerpt = "Ask Cy for seeds due 1 Jan 2027";
+  expect(people.map(({ browser }) => browser.tray.heard)).toEqual([
+    [],
+    [`Ana assigned you a task in Plans: ${excerpt}`],
+    [],
+  ]);
+  expect(people.map(({ space }) => space.news.get())).toMatchObject([
+    [],
+    [{ mentions: [{ excerpt, isTask: true }] }],
+    [],
+  ]);
+});
+
+it("nothing of a space that was left stays on the screen", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await wantNotifications(ana);
+  const { tray } = ana.browser;
+  await say(ben, "Between us");
+  await expect.poll(() => tray.shown(), eventually).toHaveLength(1);
+  await ana.tab.app.leave(ana.space.tag);
+  await expect.poll(() => tray.shown(), eventually).toEqual([]);
+});
+
+it("nor what was on its way to the screen when the space was left", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await wantNotifications(ana);
+  const { tray } = ana.browser;
+  const { show } = tray;
+  tray.show = async (...what) => {
+    await ana.tab.app.leave(ana.space.tag);
+    await expect.poll(() => ana.tab.app.space(ana.space.tag), eventually).toBeUndefined();
+    await pause();
+    await show(...what);
+  };
+  await say(ben, "Between us");
+  await expect.poll(() => tray.heard, eventually).toHaveLength(1);
+  await expect.poll(() => tray.lines, eventually).toEqual([]);
+});

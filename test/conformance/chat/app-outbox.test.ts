@@ -1,0 +1,602 @@
+// @module-tag slow
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { readUnsentMarker } from "@skein/shared/device/unsent-marker.ts";
+import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
+import { lastSeq } from "@skein/shared/log/entry.ts";
+import { handingLock } from "@skein/client/runtime/outbox/handing.ts";
+import {
+  another,
+  eventually,
+  talking,
+  type Talker,
+  spaceOf,
+  textsIn,
+  untilAlone,
+  untilKept,
+} from "../../support/app-people.ts";
+import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+
+let world: AppWorld;
+let relay: RelayHost;
+beforeEach(() => {
+  world = new AppWorld();
+  relay = world.relay();
+});
+afterEach(() => world.end());
+
+const cheap = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1, lanes: 1 } };
+
+const waitsFor = (person: Talker, words: readonly string[]) =>
+  vi.waitFor(
+    () => expect(person.space.outbox.get().map(({ label }) => label)).toEqual(words),
+    eventually,
+  );
+
+const shows = (person: Talker, words: readonly string[]) =>
+  vi.waitFor(() => expect(textsIn(person.channel)).toEqual(words), eventually);
+
+function itemOf({ space }: Talker, words: string) {
+  const item = space.outbox.get().find(({ label }) => label === words);
+  if (item === undefined) throw new Error(`${words} does not wait`);
+  return item;
+}
+
+it("a change is as old as it is, though its entry says no time", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { channel, space } = ana;
+  await channel.post("Friday");
+  await waitsFor(ana, []);
+  await new Promise((done) => setTimeout(done, 600));
+  world.aheadMs += 3 * 86_400_000;
+  space.syncNow();
+  await vi.waitFor(() => expect(space.sync.get()).toMatchObject({ equal: true }), eventually);
+  await channel.post("Monday");
+  await space.core.untilSent(space.core.head.get() + space.core.pending);
+  relay.stop();
+  await channel.react(channel.messages.get()[0]?.key ?? "", "👍", true);
+  const age = async ({ space: its }: Talker) => {
+    await vi.waitFor(
+      () => expect(its.outbox.get().map(({ label }) => label)).toContain("👍"),
+      eventually,
+    );
+    return Math.round((world.env.clock.now() - (its.outbox.get()[0]?.sinceMs ?? 0)) / 86_400_000);
+  };
+  expect(await age(ana)).toBe(0);
+
+  world.aheadMs += 2 * 86_400_000;
+  // After a backup all that waits is read anew.
+  const before = space.outbox.get();
+  await ana.tab.app.backUp(cheap);
+  await vi.waitFor(() => expect(space.outbox.get()).not.toBe(before), eventually);
+  expect(await age(ana)).toBe(2);
+  await channel.post("Wednesday");
+  await untilKept(space, space);
+  ana.tab.close();
+  expect(await age(await another(ana))).toBe(2);
+});
+
+it("what waits stands in the order in which it was written, and in the words that were shown", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { channel, space } = ana;
+  await channel.post("sent");
+  await space.core.untilSent(space.core.head.get() + space.core.pending);
+  await vi.waitFor(() => expect(space.sync.get().waiting).toBe(0), eventually);
+  relay.stop();
+  await untilAlone(ana);
+  await channel.post("first");
+  await waitsFor(ana, ["first"]);
+  // Too soon for the entries to say the time again.
+  world.aheadMs += 1_000;
+  await channel.post("Plums");
+  await waitsFor(ana, ["first", "Plums"]);
+  const plums = channel.messages.get().at(-1)?.key ?? "";
+  await channel.edit(plums, "Pears");
+  await waitsFor(ana, ["first", "Plums", "Pears"]);
+  await channel.edit(plums, `**See** [the plan](https://a.example/${"b".repeat(100)})`);
+  const object = await (
+    await space.files()
+  ).keep(new Blob(["bees"]), () => {}, new AbortController().signal);
+  await channel.post("", undefined, [
+    { name: "__bees__\u202Egpj.exe", object, preview: undefined },
+  ]);
+  await channel.pin(plums, true);
+  await waitsFor(ana, ["first", "Plums", "Pears", "See the plan", "__bees__gpj.exe", ""]);
+  expect(space.outbox.get().at(-1)).toMatchObject({ kind: "amendment", does: "pin" });
+});
+
+it("what never left is taken back for good, in every tab, and the rest goes out in order", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ben.channel.post("a question");
+  await shows(ana, ["a question"]);
+  const second = await another(ana);
+  relay.stop();
+  await untilAlone(ana);
+  const question = ana.channel.nameOf(ana.channel.messages.get()[0]?.key ?? "");
+  await ana.channel.post("one", question);
+  for (const words of ["two", "three"]) await ana.channel.post(words);
+  await waitsFor(second, ["one", "two", "three"]);
+  // What it depends on went before it, so the first one can go, too.
+  expect(second.space.outbox.get().map(({ canTakeBack }) => canTakeBack)).toEqual([
+    true,
+    true,
+    true,
+  ]);
+  expect(second.space.sync.get().waiting).toBe(3);
+
+  const taken = await second.space.takeBack(itemOf(second, "one").key);
+  expect(taken).toEqual({ kind: "taken back", text: "one", answers: question, files: [] });
+  for (const tab of [ana, second]) {
+    await shows(tab, ["a question", "two", "three"]);
+    await waitsFor(tab, ["two", "three"]);
+    expect(tab.space.sync.get().waiting).toBe(2);
+  }
+  for (const { tab } of [ana, second]) tab.die();
+  const again = await another(ana);
+  await shows(again, ["a question", "two", "three"]);
+  await waitsFor(again, ["two", "three"]);
+  const key = itemOf(again, "three").key;
+  expect(await again.space.takeBack(key)).toMatchObject({ kind: "taken back" });
+  await again.channel.post("four");
+
+  relay.start();
+  for (const person of [again, ben]) await shows(person, ["a question", "two", "four"]);
+  await waitsFor(again, []);
+  await vi.waitFor(() => expect(again.space.sync.get()).toMatchObject({ equal: true }), eventually);
+});
+
+/** Ana wrote while alone. A second tab has read that for its outbox, and hears of it when `answer` is called. */
+async function whileAnotherTabReads() {
+  const [ana] = await talking(world, "Ana", "Ben");
+  const second = await another(ana);
+  await ana.space.core.untilSent(ana.space.core.head.get() + ana.space.core.pending);
+  for (const { space } of [ana, second]) {
+    await vi.waitFor(() => expect(space.sync.get().waiting).toBe(0), eventually);
+  }
+  relay.stop();
+  await untilAlone(ana);
+  const { store } = second.space.core.device;
+  const read = store.read.bind(store);
+  const answer = Promise.withResolvers<void>();
+  let hasRead = false;
+  store.read = async (...asked) => {
+    const runs = await read(...asked);
+    hasRead = true;
+    await answer.promise;
+    return runs;
+  };
+  for (const words of ["one", "two"]) await ana.channel.post(words);
+  await waitsFor(ana, ["one", "two"]);
+  await vi.waitUntil(() => hasRead, eventually);
+  return { ana, second, answer: () => answer.resolve() };
+}
+
+it("what is taken back while another tab reads it does not stand in that tab's outbox", async () => {
+  const { ana, second, answer } = await whileAnotherTabReads();
+  await ana.space.takeBack(itemOf(ana, "one").key);
+  await shows(second, ["two"]);
+  answer();
+  await waitsFor(second, ["two"]);
+  expect(second.space.sync.get().waiting).toBe(1);
+});
+
+it("nor does that tab offer to take back what went into a backup meanwhile", async () => {
+  const { ana, second, answer } = await whileAnotherTabReads();
+  const told = new Promise((done) => second.space.core.onBackedUp.on(done));
+  await ana.tab.app.backUp(cheap);
+  await told;
+  answer();
+  await waitsFor(second, ["one", "two"]);
+  expect(second.space.outbox.get().map(({ canTakeBack }) => canTakeBack)).toEqual([false, false]);
+});
+
+it("an edit that is taken back can be made again, unless a later one stands in its place", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { channel, space } = ana;
+  await channel.post("Plums");
+  await space.core.untilSent(space.core.head.get() + space.core.pending);
+  await vi.waitFor(() => expect(space.sync.get().waiting).toBe(0), eventually);
+  relay.stop();
+  await untilAlone(ana);
+  for (const words of ["Pears", "Quinces"])
+    await channel.edit(channel.messages.get()[0]?.key ?? "", words);
+  await waitsFor(ana, ["Pears", "Quinces"]);
+  expect(await space.takeBack(itemOf(ana, "Pears").key)).toMatchObject({ text: undefined });
+  const taken = await space.takeBack(itemOf(ana, "Quinces").key);
+  if (taken.kind !== "taken back") throw new Error(taken.kind);
+  expect(taken.text).toBe("Quinces");
+  await shows(ana, ["Plums"]);
+  await channel.edit(taken.edits ?? "", "Quinces");
+  await shows(ana, ["Quinces"]);
+  // Nor where the message was deleted meanwhile: nobody would see the words, and they would leave all the same.
+  channel.remove(channel.messages.get()[0]?.key ?? "");
+  channel.close();
+  await waitsFor(ana, ["Quinces", ""]);
+  const again = await space.openChannel(channel.id);
+  await expect(again.edit(taken.edits ?? "", "Medlars")).rejects.toThrow("not here any more");
+});
+
+it("what became of a message is taken back, too, and files go with theirs", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ben.channel.post("a question");
+  await shows(ana, ["a question"]);
+  const [question] = ana.channel.messages.get();
+  relay.stop();
+  await untilAlone(ana);
+  await ana.channel.react(question?.key ?? "", "👍", true);
+  await ana.channel.post("regretted");
+  await waitsFor(ana, ["👍", "regretted"]);
+  const reactions = ({ channel }: Talker) => channel.messages.get()[0]?.reactions;
+  expect(reactions(ana)).toHaveLength(1);
+  await ana.space.takeBack(itemOf(ana, "👍").key);
+  expect(reactions(ana)).toEqual([]);
+  const { tag, core } = ana.space;
+  const count = async () => (await core.device.models.channel(tag, ana.channel.id))?.count;
+  await ana.space.takeBack(itemOf(ana, "regretted").key);
+  expect(await count()).toBe(1);
+  const files = await ana.space.files();
+  const stop = new AbortController();
+  const object = await files.keep(new Blob(["plums"]), () => {}, stop.signal);
+  await ana.channel.post("with a file", undefined, [{ name: "plums", object, preview: undefined }]);
+  await waitsFor(ana, ["with a file"]);
+  const taken = await ana.space.takeBack(itemOf(ana, "with a file").key);
+  if (taken.kind !== "taken back") throw new Error(taken.kind);
+  expect(taken).toMatchObject({ text: "with a file", files: [{ name: "plums", object }] });
+  // Said again, with what it had; and then taken back for good.
+  expect(await files.say(taken.files)).toEqual([]);
+  await ana.channel.post(taken.text ?? "", taken.answers, taken.files);
+  await waitsFor(ana, ["with a file"]);
+  expect(await (await files.open(object, ""))?.text()).toBe("plums");
+  await ana.space.takeBack(itemOf(ana, "with a file").key);
+  for (const file of taken.files) await files.discard(ana.channel.id, file);
+  await vi.waitFor(async () => expect(await files.open(object, "")).toBeUndefined(), eventually);
+  await waitsFor(ana, []);
+  relay.start();
+  await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
+  await ben.channel.post("another one");
+  for (const person of [ana, ben]) await shows(person, ["a question", "another one"]);
+  expect(reactions(ben)).toEqual([]);
+});
+
+it("a message goes with all that its author made of it, and others may go at the same time", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  relay.stop();
+  await untilAlone(ana);
+  for (const words of ["one", "two", "three"]) await ana.channel.post(words);
+  await waitsFor(ana, ["one", "two", "three"]);
+  const [one, two] = ana.channel.messages.get();
+  await ana.channel.edit(one?.key ?? "", "one, better");
+  await ana.channel.edit(one?.key ?? "", "one, best");
+  await ana.channel.react(two?.key ?? "", "👍", true);
+  await waitsFor(ana, ["one", "two", "three", "one, better", "one, best", "👍"]);
+  ana.browser.slowMs = 20;
+  const taken = await Promise.all(
+    ["one", "three"].map((words) => ana.space.takeBack(itemOf(ana, words).key)),
+  );
+  expect(taken).toEqual([
+    { kind: "taken back", text: "one, best", files: [] },
+    { kind: "taken back", text: "three", files: [] },
+  ]);
+  await waitsFor(ana, ["two", "👍"]);
+  await shows(ana, ["two"]);
+  relay.start();
+  await shows(ben, ["two"]);
+  await waitsFor(ana, []);
+});
+
+it("what may have left cannot be taken back, whatever happened since", async () => {
+  const [ana] = await talking(world, "Ana");
+  await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
+  // The relay has it in its hands, and never says that it is stored.
+  const append = relay.store.append.bind(relay.store);
+  const arrived: number[] = [];
+  relay.store.append = async (space, runs) => {
+    if (space === ana.space.tag) arrived.push(...runs.map(lastSeq));
+    throw new Error("the store is out of reach");
+  };
+  await ana.channel.post("on its way");
+  await waitsFor(ana, ["on its way"]);
+  // This entry, and not one that was still to go before it, or in another space.
+  const seq = Number(itemOf(ana, "on its way").key.split(":")[1]);
+  await vi.waitFor(() => expect(Math.max(...arrived)).toBeGreaterThanOrEqual(seq), eventually);
+  relay.stop();
+  await untilAlone(ana);
+  await waitsFor(ana, ["on its way"]);
+  const { key } = itemOf(ana, "on its way");
+  expect(await ana.space.takeBack(key)).toEqual({ kind: "too late" });
+  ana.tab.die();
+  const again = await another(ana);
+  await waitsFor(again, ["on its way"]);
+  expect(itemOf(again, "on its way").canTakeBack).toBe(false);
+  expect(await again.space.takeBack(key)).toEqual({ kind: "too late" });
+
+  // A tab that was frozen while it led still has its connections, and may send at any moment.
+  await untilAlone(again);
+  await again.channel.post("new");
+  await waitsFor(again, ["on its way", "new"]);
+  const { core } = again.space;
+  const frozen = Promise.withResolvers<void>();
+  const held = core.device.platform.locks.request(
+    handingLock(core),
+    { mode: "shared" },
+    () => frozen.promise,
+  );
+  expect(await again.space.takeBack(itemOf(again, "new").key)).toEqual({ kind: "too late" });
+  frozen.resolve();
+  await held;
+  expect(await again.space.takeBack(itemOf(again, "new").key)).toMatchObject({ text: "new" });
+
+  relay.store.append = append;
+  relay.start();
+  await waitsFor(again, []);
+  expect(textsIn(again.channel)).toEqual(["on its way"]);
+});
+
+/** Somebody went offline just as a connection began; the disk says that it did when the answer is called. */
+async function offlineWhileBeginning() {
+  const [ana] = await talking(world, "Ana");
+  const { app } = ana.tab;
+  await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
+  await app.setOffline(true);
+  await untilAlone(ana);
+  // The connection is over, and all has been said of that, before the disk answers that it began.
+  const { kv } = ana.space.core.device;
+  const unhanded = () => readUnsentMarker(kv, ana.space.tag);
+  const write = kv.write.bind(kv);
+  const answer = Promise.withResolvers<void>();
+  kv.write = async (scope, durability, body) => {
+    const result = await write(scope, durability, body);
+    if (scope.join() === "leadership,heads") await answer.promise;
+    return result;
+  };
+  await app.setOffline(false);
+  await vi.waitFor(async () => expect(await unhanded()).toBeUndefined(), eventually);
+  await ana.channel.post("before");
+  await waitsFor(ana, ["before"]);
+  await vi.waitFor(() => expect(ana.space.sync.get().network.kind).toBe("connected"), eventually);
+  await app.setOffline(true);
+  await vi.waitFor(() => expect(ana.space.sync.get().network.kind).toBe("off"), eventually);
+  return { ana, unhanded, answer: () => answer.resolve() };
+}
+
+it("who is connected again before the disk knows of the connection before has nothing to take back", async () => {
+  const { ana, unhanded, answer } = await offlineWhileBeginning();
+  await ana.tab.app.setOffline(false);
+  await vi.waitFor(() => expect(ana.space.sync.get().network.kind).toBe("connected"), eventually);
+  answer();
+  await ana.channel.post("after");
+  await ana.space.core.untilSent(ana.space.core.head.get());
+  expect(await unhanded()).toBeUndefined();
+});
+
+it("who goes offline just as a connection begins can take back what they write next", async () => {
+  const { ana, answer } = await offlineWhileBeginning();
+  answer();
+  await untilAlone(ana);
+
+  await ana.channel.post("after");
+  await waitsFor(ana, ["before", "after"]);
+  expect(await ana.space.takeBack(itemOf(ana, "after").key)).toMatchObject({ text: "after" });
+  expect(await ana.space.takeBack(itemOf(ana, "before").key)).toEqual({ kind: "too late" });
+});
+
+it("a profile that was put back from a copy shows again what it took back too late", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  relay.stop();
+  await untilAlone(ana);
+  for (const words of ["one", "two"]) await ana.channel.post(words);
+  await waitsFor(ana, ["one", "two"]);
+  const putBack = await ana.browser.backUp();
+  relay.start();
+  await waitsFor(ana, []);
+  await ana.channel.post("three");
+  await shows(ben, ["one", "two", "three"]);
+  ana.tab.die();
+  relay.stop();
+
+  putBack();
+  const again = await another(ana);
+  await waitsFor(again, ["one", "two"]);
+  // Nothing on this device can know better.
+  const { key } = itemOf(again, "one");
+  expect(await again.space.takeBack(key)).toMatchObject({ kind: "taken back" });
+  await shows(again, ["two"]);
+  const later = itemOf(again, "two").key;
+  relay.start();
+  await shows(again, ["one", "two", "three"]);
+  await waitsFor(again, []);
+
+  relay.stop();
+  await untilAlone(again);
+  expect(await again.space.takeBack(later)).toEqual({ kind: "too late" });
+  again.tab.die();
+  await shows(await another(again), ["one", "two", "three"]);
+});
+
+it("what is in a backup counts as gone, and is in it also while its space is being put away", async () => {
+  const [ana] = await talking(world, "Ana", "Ben");
+  await ana.space.core.untilSent(ana.space.core.head.get());
+  relay.stop();
+  await untilAlone(ana);
+  await ana.channel.post("one");
+  const other = await another(ana);
+  for (const each of [ana, other]) await waitsFor(each, ["one"]);
+  expect([ana, other].map((each) => itemOf(each, "one").canTakeBack)).toEqual([true, true]);
+  await ana.tab.app.putAway(ana.space.tag);
+  const { file } = await ana.tab.app.backUp(cheap);
+  const found = await world.browser("a new one").tab();
+  await found.app.restore(file, cheap);
+  const space = spaceOf(found, ana.space.tag);
+  expect(textsIn(await space.openChannel(ana.channel.id))).toEqual(["one"]);
+  expect(await ana.space.takeBack(itemOf(ana, "one").key)).toEqual({ kind: "too late" });
+  // Nor is it offered any more, in any tab.
+  for (const each of [ana, other]) {
+    await vi.waitFor(() => expect(itemOf(each, "one").canTakeBack).toBe(false), eventually);
+  }
+});
+
+it("what a snapshot is made of counts as gone: it has the words in it", async () => {
+  const [ana] = await talking(world, "Ana");
+  for (let at = 0; at < 10; at++) await ana.channel.post(`message ${at}`);
+  await vi.waitFor(() => {
+    // The relay has all of them, and not only those that were on the disk by then.
+    expect(ana.channel.messages.get().filter(({ pending }) => !pending)).toHaveLength(10);
+    expect(ana.space.sync.get().equal).toBe(true);
+  }, eventually);
+  ana.tab.die();
+  relay.stop();
+  const soon = { idleAfterMs: 100, publishEntries: 10, spreadMs: 0, againAfterMs: 100 };
+  world.snapshots = { ...snapshotPolicy, ...soon };
+  const again = await another(ana);
+  await untilAlone(again);
+  relay.start();
+  const { core } = again.space;
+  const published = () => [...core.board.notices.values()].flatMap((each) => each.published ?? []);
+  await vi.waitFor(() => expect(published()).toHaveLength(1), eventually);
+  expect(await readUnsentMarker(core.device.kv, core.tag)).toBeUndefined();
+});
+
+it("is not looked into any more once its space is closed", async () => {
+  const [ana] = await talking(world, "Ana");
+  relay.stop();
+  await ana.channel.post("Plums");
+  await vi.waitFor(() => expect(ana.space.outbox.get()).not.toEqual([]), eventually);
+  await ana.space.setStays(ana.channel.id, 1);
+  ana.tab.close();
+  const read = vi.spyOn(ana.space.core.device.kv, "read");
+  // What was under way comes to its end; then more than the time between two looks.
+  await new Promise((done) => setTimeout(done, 500));
+  read.mockClear();
+  await new Promise((done) => setTimeout(done, 600));
+  expect(read).not.toHaveBeenCalled();
+});
+
+it("a deletion that a page had no time for is written by the next one", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.channel.post("regretted");
+  await shows(ben, ["regretted"]);
+  await waitsFor(ana, []);
+  ana.channel.remove(ana.channel.messages.get()[0]?.key ?? "");
+  ana.tab.hide();
+  ana.tab.die();
+  const noted = () => [...ana.browser.marks.keys()].filter((key) => key.includes("deleted"));
+  expect(noted()).toHaveLength(1);
+  const { channel } = await another(ana);
+  expect(channel.messages.get()).toMatchObject([{ isDeleted: true }]);
+  await vi.waitFor(
+    () => expect(ben.channel.messages.get()).toMatchObject([{ isDeleted: true }]),
+    eventually,
+  );
+  expect(noted()).toEqual([]);
+});
+
+it("or by a tab that stays open", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await another(ana);
+  await ana.channel.post("regretted");
+  await shows(ben, ["regretted"]);
+  await waitsFor(ana, []);
+  ana.channel.remove(ana.channel.messages.get()[0]?.key ?? "");
+  ana.tab.hide();
+  ana.tab.die();
+  await vi.waitFor(
+    () => expect(ben.channel.messages.get()).toMatchObject([{ isDeleted: true }]),
+    eventually,
+  );
+});
+
+it("also where the disk was full when there was no undoing it any more", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.channel.post("regretted");
+  await shows(ben, ["regretted"]);
+  await waitsFor(ana, []);
+  ana.browser.full = true;
+  vi.useFakeTimers({ toFake: ["setTimeout"] });
+  try {
+    ana.channel.remove(ana.channel.messages.get()[0]?.key ?? "");
+    vi.runOnlyPendingTimers();
+  } finally {
+    vi.useRealTimers();
+  }
+  ana.tab.die();
+  ana.browser.full = false;
+  await another(ana);
+  await vi.waitFor(
+    () => expect(ben.channel.messages.get()).toMatchObject([{ isDeleted: true }]),
+    eventually,
+  );
+});
+
+it("a deletion stays: the files of its message are gone with it", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.channel.post("regretted");
+  await shows(ben, ["regretted"]);
+  await vi.waitFor(() => expect(ana.space.sync.get().waiting).toBe(0), eventually);
+  relay.stop();
+  await untilAlone(ana);
+  ana.channel.remove(ana.channel.messages.get()[0]?.key ?? "");
+  ana.space.removals.finish();
+  await waitsFor(ana, [""]);
+  expect(ana.space.outbox.get()).toMatchObject([{ kind: "amendment", canTakeBack: false }]);
+  expect(await ana.space.takeBack(itemOf(ana, "").key)).toEqual({ kind: "too late" });
+});
+
+it("a message that never left is taken back by deleting it, also for who goes to another channel then", async () => {
+  const [ana] = await talking(world, "Ana");
+  await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
+  relay.stop();
+  await untilAlone(ana);
+  await ana.channel.post("regretted");
+  await waitsFor(ana, ["regretted"]);
+  vi.useFakeTimers({ toFake: ["setTimeout"] });
+  try {
+    ana.channel.remove(ana.channel.messages.get()[0]?.key ?? "");
+    ana.channel.close();
+    vi.runOnlyPendingTimers();
+  } finally {
+    vi.useRealTimers();
+  }
+  await waitsFor(ana, []);
+});
+
+it.each(["is out of sight", "is gone before the deletion is written", "is gone after that"])(
+  "and so it is where its page %s",
+  async (end) => {
+    const [ana, ben] = await talking(world, "Ana", "Ben");
+    await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
+    relay.stop();
+    await untilAlone(ana);
+    await ana.channel.post("regretted");
+    await waitsFor(ana, ["regretted"]);
+    const { core } = ana.space;
+    const head = core.head.get();
+    if (end !== "is out of sight") {
+      vi.spyOn(ana.space, "takeBack").mockReturnValue(new Promise(() => {}));
+    }
+    ana.channel.remove(ana.channel.messages.get()[0]?.key ?? "");
+    ana.tab.hide();
+    if (end !== "is gone before the deletion is written") {
+      await vi.waitUntil(() => core.head.get() > head, eventually);
+    }
+    if (end !== "is out of sight") ana.tab.die();
+    const next = end === "is out of sight" ? ana : await another(ana);
+    await vi.waitFor(() => {
+      expect([...ana.browser.marks.keys()].filter((key) => key.includes("deleted"))).toEqual([]);
+      expect(next.space.sync.get().waiting).toBe(0);
+    }, eventually);
+    await next.channel.post("thought over");
+    relay.start();
+    await shows(ben, ["thought over"]);
+    expect(ben.channel.messages.get()).toHaveLength(1);
+  },
+);
+
+it("a message is still listed behind hundreds of changes that came after it", async () => {
+  const [ana] = await talking(world, "Ana", "Ben");
+  await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
+  relay.stop();
+  await untilAlone(ana);
+  const words = Array.from({ length: 260 }, (_, number) => `${number}`);
+  for (const text of words) await ana.channel.post(text);
+  await waitsFor(ana, words);
+  expect(itemOf(ana, "0").canTakeBack).toBe(true);
+});

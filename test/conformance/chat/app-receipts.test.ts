@@ -1,0 +1,399 @@
+// @module-tag slow
+import { setImmediate } from "node:timers/promises";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import * as Y from "yjs";
+import { covers } from "@skein/shared/clock/version-vector.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import { replicaId } from "@skein/shared/id/id.ts";
+import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import { readReceiptRow } from "@skein/client/runtime/core/receipt-rows.ts";
+import {
+  another,
+  arrive,
+  eventually,
+  inviteFrom,
+  joined,
+  openGeneral,
+  spaceOf,
+  talking,
+  type Talker,
+  textsIn,
+  untilKept,
+  untilMembers,
+} from "../../support/app-people.ts";
+import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+import { untilIdle } from "../../support/idle.ts";
+import { alsoOn } from "../../support/second-device.ts";
+
+let world: AppWorld;
+let relay: RelayHost;
+beforeEach(() => {
+  world = new AppWorld();
+  relay = world.relay();
+});
+afterEach(() => world.end());
+
+async function say({ channel }: Talker, text: string) {
+  const posted = await channel.post(text);
+  if (posted.kind !== "posted") throw new Error(posted.kind);
+  return channel.receipt(posted.message);
+}
+
+async function read({ channel }: Talker, text: string): Promise<void> {
+  const find = () => channel.messages.get().find((message) => message.text === text);
+  await vi.waitFor(() => expect(find()).toBeDefined(), eventually);
+  channel.markRead(find()?.key ?? "");
+}
+
+const unread = ({ space }: Talker) => space.channels.get()[0]?.unread;
+
+it("each tick comes when it is true, over two relays, also while its author is away", async () => {
+  // One after the other: members are listed as they came in.
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const last = await arrive(world, "Cleo");
+  const cleo = { ...last, space: await joined(last.tab, await inviteFrom(ana.space)) };
+  for (const { space } of [ana, ben, cleo]) await untilMembers(space, 3);
+  const anasSecond = await alsoOn(world, ana);
+  const other = world.relayBeside(relay);
+  ben.browser.ledTo = other;
+  cleo.tab.close();
+  relay.stop();
+  other.stop();
+  const one = await say(ana, "one");
+  await vi.waitFor(() => expect(one.get().level).toBe("waiting"), eventually);
+
+  // Only her relay is there: it has it, and nobody else. What her other device gets is nobody's receipt.
+  relay.start();
+  const theOne = () => anasSecond.channel.messages.get().at(-1)?.key ?? "";
+  const seen = () => anasSecond.channel.receipt(theOne()).get();
+  await vi.waitFor(() => expect(seen()).toMatchObject({ level: "sent", of: 2 }), eventually);
+  await vi.waitFor(() => expect(one.get().level).toBe("sent"), eventually);
+  expect(one.get()).toMatchObject({ delivered: 0, read: 0, of: 2 });
+  other.start();
+  await vi.waitFor(() => expect(one.get()).toMatchObject({ delivered: 1, read: 0 }), eventually);
+  expect(one.get().level).toBe("sent");
+  await read(ben, "one");
+  await vi.waitFor(() => expect(one.get()).toMatchObject({ delivered: 1, read: 1 }), eventually);
+  expect(one.get().level).toBe("sent");
+
+  // She is away while the third one comes, and hears of it all when she is back, and on her other device at once.
+  ana.tab.close();
+  const third = await another(cleo);
+  await read(third, "one");
+  await vi.waitFor(() => expect(unread(third)).toBe(0), eventually);
+  const byAll = { level: "read", delivered: 2, read: 2, of: 2 };
+  await vi.waitFor(() => expect(seen()).toMatchObject(byAll), eventually);
+  const again = await another(ana);
+  const [message] = again.channel.messages.get();
+  const receipt = again.channel.receipt(message?.key ?? "");
+  await vi.waitFor(
+    () => expect(receipt.get()).toMatchObject({ level: "read", read: 2, of: 2 }),
+    eventually,
+  );
+  // What her other device has is told by a register of its own, which may come last.
+  const info = again.channel.info(message?.key ?? "");
+  const onSecond = [{ replica: anasSecond.space.core.replica, level: "delivered" }];
+  await vi.waitFor(() => expect(info.get().myOtherDevices).toMatchObject(onSecond), eventually);
+  const { members, sentByMs } = info.get();
+  expect(members.map(({ name, level }) => [name, level])).toEqual([
+    ["Ben", "read"],
+    ["Cleo", "read"],
+  ]);
+  expect(members.every(({ byMs }) => byMs !== undefined && byMs >= (sentByMs ?? 0))).toBe(true);
+
+  // What she makes of it since is on her device alone, until somebody has it; the message stays read.
+  relay.stop();
+  other.stop();
+  await again.channel.edit(message?.key ?? "", "One!");
+  const changed = { ...byAll, waitsFor: "change" };
+  await vi.waitFor(() => expect(receipt.get()).toMatchObject(changed), eventually);
+  relay.start();
+  await vi.waitFor(() => expect(receipt.get().waitsFor).toBeUndefined(), eventually);
+  expect(receipt.get()).toMatchObject(byAll);
+});
+
+it("what others have read is opened after the first paint, and ticks are as they were before that", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.channel.post("Plums");
+  await ben.channel.post("Pears");
+  const keyOf = (channel: OpenChannel, said: string) =>
+    channel.messages.get().find(({ text }) => text === said)?.key ?? "";
+  await vi.waitFor(() => expect(keyOf(ben.channel, "Plums")).not.toBe(""), eventually);
+  await vi.waitFor(() => expect(keyOf(ana.channel, "Pears")).not.toBe(""), eventually);
+  ben.channel.markRead(keyOf(ben.channel, "Plums"));
+  ana.channel.markRead(keyOf(ana.channel, "Pears"));
+  const { tag, core } = ana.space;
+  const { general } = core.documents;
+  await vi.waitFor(async () => {
+    expect(core.board.readers(general).size).toBe(2);
+    expect((await readReceiptRow(core.device.kv, tag))?.ledger.marks.size).toBe(1);
+  }, eventually);
+  ana.browser.online.set(false);
+  ana.tab.die();
+
+  const shown = Promise.withResolvers<void>();
+  const space = spaceOf(
+    await ana.browser.tab({ first: { space: tag, shown: shown.promise } }),
+    tag,
+  );
+  const channel = await space.openChannel(general);
+  expect([...space.core.board.readers(general).keys()]).toEqual([core.replica]);
+  expect(channel.firstUnread.get()).toBeUndefined();
+  expect(channel.receipt(keyOf(channel, "Plums")).get().level).toBe("read");
+  shown.resolve();
+  await vi.waitFor(() => expect(space.core.board.readers(general).size).toBe(2), eventually);
+});
+
+it("what ticks rest on is written when it has changed, or could not be, and else not", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { core, tag } = ana.space;
+  const { kv } = core.device;
+  const one = await say(ana, "one");
+  await vi.waitFor(() => expect(one.get().level).toBe("sent"), eventually);
+  await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
+  await ana.tab.app.setOffline(true);
+  await untilIdle(ana.browser);
+  const write = vi.spyOn(kv, "write");
+  /** A tab that is hidden writes at once what it has to. */
+  const writes = async () => {
+    write.mockClear();
+    ana.tab.hide();
+    const count = write.mock.calls.filter(([scope]) => scope.includes(stores.receipts)).length;
+    await Promise.allSettled(write.mock.results.map(({ value }): unknown => value));
+    await setImmediate();
+    return count;
+  };
+  await writes();
+  expect(await writes()).toBe(0);
+
+  const other = replicaId(new Uint8Array(16));
+  core.ledger.noteClock(other, core.vector.get(), Date.now());
+  ana.browser.full = true;
+  expect(await writes()).toBe(1);
+  ana.browser.full = false;
+  await writes();
+  expect((await readReceiptRow(kv, tag))?.ledger.clocks.has(other)).toBe(true);
+  expect(await writes()).toBe(0);
+
+  // A relay has lost something: the ledger, which only grows, knows nothing of that.
+  core.sentUpTo({ sentTo: 0, storedTo: 0 });
+  expect(await writes()).toBe(1);
+  expect((await readReceiptRow(kv, tag))?.storedTo).toBe(0);
+});
+
+it("who does not tell what they read is not waited for, and is told nothing either", async () => {
+  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  const bensSecond = await alsoOn(world, ben);
+  const one = await say(ana, "one");
+  await vi.waitFor(() => expect(one.get()).toMatchObject({ level: "delivered" }), eventually);
+  // Read while nobody could hear of it, and kept to himself before anybody can.
+  relay.stop();
+  await read(ben, "one");
+  await vi.waitFor(() => expect(unread(ben)).toBe(0), eventually);
+  await ben.space.setSharesReads(false);
+  const { privacy } = ben.space.core.device;
+  await vi.waitFor(() => expect(privacy.mark(ben.channel.id).size).toBe(1), eventually);
+  ben.tab.close();
+  const again = await another(ben);
+  expect(again.channel.firstUnread.get()).toBeUndefined();
+  relay.start();
+
+  await vi.waitFor(() => expect(one.get().sharing).toBe(1), eventually);
+  await read(cleo, "one");
+  await vi.waitFor(
+    () => expect(one.get()).toMatchObject({ level: "read", delivered: 2, read: 1, of: 2 }),
+    eventually,
+  );
+  const two = await say(again, "two");
+  await read(ana, "two");
+  await read(cleo, "two");
+  await vi.waitFor(() => expect(two.get().level).toBe("delivered"), eventually);
+  const three = await say(ana, "three");
+  await read(again, "three");
+  await vi.waitFor(() => expect(unread(again)).toBe(0), eventually);
+  await read(cleo, "three");
+  await vi.waitFor(() => expect(three.get()).toMatchObject({ level: "read", read: 1 }), eventually);
+  expect(two.get()).toMatchObject({ level: "delivered", read: 0, sharing: 0 });
+  // He has said so on one device, and keeps it on both.
+  const four = await say(ana, "four");
+  await read(bensSecond, "four");
+  await vi.waitFor(() => expect(unread(again)).toBe(0), eventually);
+  await read(cleo, "four");
+  await vi.waitFor(() => expect(four.get()).toMatchObject({ level: "read", read: 1 }), eventually);
+
+  await again.space.setSharesReads(true);
+  await vi.waitFor(() => expect(two.get()).toMatchObject({ level: "read", read: 2 }), eventually);
+  await vi.waitFor(() => expect(three.get()).toMatchObject({ read: 2, sharing: 2 }), eventually);
+  expect(unread(again)).toBe(0);
+});
+
+it("nobody learns what was read before somebody switched that off, however slow their disk is", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const one = await say(ana, "one");
+  await vi.waitFor(() => expect(one.get()).toMatchObject({ level: "delivered" }), eventually);
+  relay.stop();
+  await read(ben, "one");
+  const { core } = ben.space;
+  const mark = () => core.board.readMark(ben.channel.id, core.replica).size;
+  await vi.waitFor(() => expect(mark()).toBe(1), eventually);
+  await ben.space.setSharesReads(false);
+  ben.tab.die();
+  relay.start();
+  ben.browser.slowMs = 100;
+  await another(ben);
+  await vi.waitFor(() => expect(one.get().sharing).toBe(0), eventually);
+  expect(one.get()).toMatchObject({ level: "delivered", read: 0 });
+});
+
+it("what is read on a device that has not heard of the switch yet is shown to nobody", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const phone = await alsoOn(world, ben);
+  const one = await say(ana, "one");
+  await vi.waitFor(() => expect(textsIn(phone.channel)).toEqual(["one"]), eventually);
+  phone.browser.online.set(false);
+  await ben.space.setSharesReads(false);
+  await vi.waitFor(() => expect(one.get()).toMatchObject({ delivered: 1, sharing: 0 }), eventually);
+  await read(phone, "one");
+  const { replica } = phone.space.core;
+  const markAt = ({ space }: Talker) => space.core.board.readMark(ana.channel.id, replica).size;
+  await vi.waitFor(() => expect(markAt(phone)).toBe(1), eventually);
+  // It is faster than the news.
+  ana.space.core.heardReceipts(replica, [
+    { document: ana.channel.id, vector: phone.space.core.board.readMark(ana.channel.id, replica) },
+  ]);
+  phone.browser.online.set(true);
+  await vi.waitFor(() => expect(phone.space.sharesReads.get()).toBe(false), eventually);
+  expect(one.get()).toMatchObject({ level: "delivered", read: 0 });
+  await ben.space.setSharesReads(true);
+  await vi.waitFor(() => expect(one.get().level).toBe("read"), eventually);
+});
+
+it("what is read in secret on one device is read on another that has never read there", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const phone = await alsoOn(world, ben);
+  await say(ana, "one");
+  await vi.waitFor(() => expect(unread(phone)).toBe(1), eventually);
+  await ben.space.setSharesReads(false);
+  await read(ben, "one");
+  await vi.waitFor(() => expect(unread(phone)).toBe(0), eventually);
+});
+
+it("who tells again tells what they read meanwhile, also if the tab closes at once", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ben.space.setSharesReads(false);
+  const one = await say(ana, "one");
+  await vi.waitFor(() => expect(one.get()).toMatchObject({ delivered: 1, sharing: 0 }), eventually);
+  await read(ben, "one");
+  const { privacy } = ben.space.core.device;
+  await vi.waitFor(() => expect(privacy.mark(ben.channel.id).size).toBe(1), eventually);
+  await ben.space.setSharesReads(true);
+  ben.tab.die();
+  await another(ben);
+  await vi.waitFor(() => expect(one.get().level).toBe("read"), eventually);
+});
+
+it("the edit of an old message, which was for fewer people, says nothing of those since", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const first = await ana.channel.post("one");
+  if (first.kind !== "posted") throw new Error(first.kind);
+  await vi.waitFor(
+    () => expect(ana.channel.receipt(first.message).get().level).toBe("delivered"),
+    eventually,
+  );
+  const { tab } = await arrive(world, "Cleo");
+  await joined(tab, await inviteFrom(ana.space));
+  await untilMembers(ana.space, 3);
+  await untilKept(ana.space, ben.space);
+  tab.die();
+  const two = await say(ana, "two");
+  await ana.channel.edit(first.message, "one!");
+  const { ledger, log, head } = ana.space.core;
+  await vi.waitFor(
+    () => expect(ledger.deliveredTo(ben.space.core.replica, log)).toBe(head.get()),
+    eventually,
+  );
+  expect(ana.channel.receipt(first.message).get().level).toBe("delivered");
+  expect(two.get()).toMatchObject({ level: "sent", delivered: 1, of: 2 });
+});
+
+it("a reader who leaves stays among those who have read", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { tab } = await arrive(world, "Cleo");
+  const space = await joined(tab, await inviteFrom(ana.space, "reader"));
+  await untilMembers(ana.space, 2);
+  const one = await say(ana, "one");
+  await read({ ...ana, channel: await openGeneral(space) }, "one");
+  await vi.waitFor(() => expect(one.get().level).toBe("read"), eventually);
+  await tab.app.leave(space.tag);
+  await untilMembers(ana.space, 1);
+  expect(one.get()).toMatchObject({ level: "read", read: 1, of: 1 });
+});
+
+it("a note is not seen while something lies over it", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const id = await ana.space.createNote("Orchard");
+  await vi.waitFor(() => expect(ben.space.notes.get().at(-1)?.id).toBe(id), eventually);
+  const [hers, his] = [await ana.space.openNote(id), await ben.space.openNote(id)];
+  const uncover = his.cover();
+  hers.doc.getXmlFragment(hers.fragment).push([new Y.XmlText("Prune")]);
+  await vi.waitFor(() => expect(hers.level.get().otherDevices).toBe(1), eventually);
+  // Longer than it takes to be seen, and to be told.
+  await new Promise((done) => setTimeout(done, 1_500));
+  expect(hers.level.get().seenBy).toEqual([]);
+  uncover();
+  await vi.waitFor(() => expect(hers.level.get().seenBy).toHaveLength(1), eventually);
+});
+
+it("a message is seen before it is on the disk, and nobody hears so nor answers it until it is", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  ben.browser.slowMs = 200;
+  const one = await say(ana, "one");
+  await vi.waitFor(() => expect(one.get().level).toBe("sent"), eventually);
+  const { log, head } = ana.space.core;
+  const place = { replica: log, seq: head.get() };
+  const isKept = () => covers(ben.space.core.vector.get(), place.replica, place.seq);
+  const wasKeptWhenTold = new Promise<boolean>((resolve) => {
+    const undo = one.subscribe(() => {
+      if (one.get().delivered + one.get().read === 0) return;
+      undo();
+      resolve(isKept());
+    });
+  });
+  await read(ben, "one");
+  expect(isKept()).toBe(false);
+  const heard: ReadyEntry[] = [];
+  ana.space.core.onApplied.on((entries) => void heard.push(...entries));
+  await say(ben, "two");
+
+  expect(await wasKeptWhenTold).toBe(true);
+  await vi.waitFor(() => expect(one.get()).toMatchObject({ level: "read" }), eventually);
+  await vi.waitFor(() => expect(textsIn(ana.channel)).toEqual(["one", "two"]), eventually);
+  await untilKept(ana.space, ben.space);
+  const deps = heard.filter(({ replica }) => replica === ben.space.core.log).flatMap((e) => e.deps);
+  expect(deps).toContainEqual(place);
+  expect(textsIn(ben.channel)).toEqual(["one", "two"]);
+
+  // While he types in a note nothing is drawn before its turn.
+  const { core } = ben.space;
+  const isLevel = () => covers(core.vector.get(), core.log, core.head.get());
+  await vi.waitFor(() => expect(isLevel()).toBe(true), eventually);
+  core.device.typing.typed();
+  let early = 0;
+  core.onArriving.on(() => void early++);
+  await say(ana, "three");
+  await vi.waitFor(() => expect(textsIn(ben.channel)).toContain("three"), eventually);
+  expect(early).toBe(0);
+});
+
+it("what is read while no tab leads is told of by the next one that does", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const other = await another(ben);
+  const posted = await ana.channel.post("Plums?");
+  if (posted.kind !== "posted") throw new Error(posted.kind);
+  await vi.waitFor(() => expect(textsIn(other.channel)).toEqual(["Plums?"]), eventually);
+  ben.tab.die();
+  other.channel.markRead(other.channel.messages.get()[0]?.key ?? "");
+  const receipt = ana.channel.receipt(posted.message);
+  await vi.waitFor(() => expect(receipt.get().level).toBe("read"), eventually);
+});

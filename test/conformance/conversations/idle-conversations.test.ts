@@ -1,0 +1,427 @@
+/**
+ * Conversations that a page lists without opening them behave as open ones do.
+ *
+ * @module-tag slow
+ */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import {
+  deviceKey,
+  deviceValue,
+  levelKey,
+  levelValue,
+} from "@skein/client/model/settings/notify-settings.ts";
+import { readSummaries } from "@skein/client/runtime/conversations/idle-rows.ts";
+import { pendingReadmissions } from "@skein/client/runtime/conversations/readmissions.ts";
+import { MemoryRelayStore } from "@skein/server/store/memory.ts";
+import { SpaceWatches } from "@skein/shared/device/space-watches.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import {
+  another,
+  eventually,
+  openGeneral,
+  type Person,
+  spaceOf,
+  textsIn,
+  together,
+  untilNewKeys,
+  wordsAlone,
+} from "../../support/app-people.ts";
+import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+import { byHand } from "../../support/by-hand.ts";
+import { untilIdle } from "../../support/idle.ts";
+import { PeerHub } from "../../support/peer-hub.ts";
+import { alsoOn } from "../../support/second-device.ts";
+
+let world: AppWorld;
+let relay: RelayHost;
+beforeEach(() => {
+  world = new AppWorld();
+  relay = world.relay();
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  return world.end();
+});
+
+type Options = Parameters<typeof another>[1];
+const cost = { memoryKib: 64, passes: 1, lanes: 1 };
+const opened = ({ space }: Person) => space.inner.all.get().map(({ tag }) => tag);
+const rows = ({ space }: Person) => space.conversations.get();
+const channelOf = ({ tab }: Person, tag: SpaceTag) => openGeneral(spaceOf(tab, tag));
+
+/** Resolves with the entry's seq once it is committed. */
+async function write(person: Person, tag: SpaceTag, text: string) {
+  const channel = await channelOf(person, tag);
+  const { head } = spaceOf(person.tab, tag).core;
+  const before = head.get();
+  await channel.post(text);
+  await expect.poll(() => head.get(), eventually).toBeGreaterThan(before);
+  return head.get();
+}
+
+async function page(person: Person, options: Options = {}) {
+  const next = await another(person, {
+    ...options,
+    first: { space: undefined, shown: Promise.resolve() },
+  });
+  await expect.poll(() => next.tab.app.isWhole.get(), eventually).toBe(true);
+  return next;
+}
+
+function reload(person: Person, options: Options = {}) {
+  person.tab.close();
+  return page(person, options);
+}
+
+/** Reloads until the conversation is idle, and the relay has confirmed its digests. */
+async function idle(person: Person, tag: SpaceTag, options: Options = {}): Promise<Person> {
+  const open = await reload(person);
+  await expect
+    .poll(async () => (await readSummaries(open.space.core.device.kv)).has(tag), eventually)
+    .toBe(true);
+  const add = vi.spyOn(SpaceWatches.prototype, "add").mockClear();
+  const next = await reload(open, options);
+  await expect
+    .poll(() => (add.mock.contexts[0] as SpaceWatches | undefined)?.quietFrames, eventually)
+    .toBeGreaterThan(1);
+  expect(opened(next)).toEqual([]);
+  return next;
+}
+
+/** Ben has written to Ana and closed his tab. */
+async function pair(kind: "direct" | "private" = "direct") {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const tag = await ben.tab.app.converse(ben.space.tag, {
+    kind,
+    name: "plums",
+    others: [ana.space.core.me],
+  });
+  await (await channelOf(ben, tag)).post("Plums?");
+  await expect.poll(() => rows(ana), eventually).toMatchObject([{ unread: 1 }]);
+  ben.tab.close();
+  return { ana, ben, tag };
+}
+
+async function alone(staysDays = 0) {
+  const [ana] = await together(world, "Ana");
+  const tag = await ana.tab.app.converse(ana.space.tag, {
+    kind: "private",
+    name: "plums",
+    others: [],
+  });
+  const channel = await channelOf(ana, tag);
+  if (staysDays > 0) await spaceOf(ana.tab, tag).setStays(channel.id, staysDays);
+  await write(ana, tag, "Ripe");
+  return { ana: await idle(ana, tag), tag };
+}
+
+it("a message arrives with its unread count, notification and receipt", async () => {
+  const { tag, ...before } = await pair();
+  const { app } = before.ana.tab;
+  await app.notifyPermission(true);
+  await app.setSetting(deviceKey(before.ana.space.core.identity().deviceId), deviceValue("text"));
+  const ana = await idle(before.ana, tag, { isUnattended: true });
+  expect(rows(ana)).toMatchObject([{ name: "Ben", unread: 1 }]);
+  expect(ana.space.news.get()).toMatchObject([{ conversation: tag, count: 1 }]);
+  const totals = [ana.space.summary.get().unread];
+  ana.space.summary.subscribe(() => totals.push(ana.space.summary.get().unread));
+
+  relay.losesWhispers = true;
+  const bens = await channelOf(await another(before.ben), tag);
+  const posted = await bens.post("Or pears?");
+  if (posted.kind !== "posted") throw new Error(posted.kind);
+  await expect.poll(() => bens.receipt(posted.message).get().level, eventually).toBe("delivered");
+  await expect.poll(() => ana.browser.tray.heard, eventually).toEqual(["Ben: Or pears?"]);
+  await expect.poll(() => totals, eventually).toEqual([1, 2]);
+});
+
+it("fetches what was written while the page was closed", async () => {
+  const { tag, ...before } = await pair();
+  (await idle(before.ana, tag)).tab.close();
+  const ben = await another(before.ben);
+  await spaceOf(ben.tab, tag).core.untilSent(await write(ben, tag, "Or pears?"));
+  ben.tab.close();
+  const ana = await page(before.ana);
+  await expect.poll(() => rows(ana), eventually).toMatchObject([{ unread: 2 }]);
+});
+
+it("is searched and backed up unopened, and is found again by its members", async () => {
+  const { tag, ben, ...before } = await pair();
+  const ana = await idle(before.ana, tag);
+  await expect
+    .poll(async () => (await ana.space.search(wordsAlone("plums")))?.texts, eventually)
+    .toHaveLength(1);
+  const options = { passphrase: "four words of mine", cost };
+  const { file } = await ana.tab.app.backUp(options);
+  expect(opened(ana)).toEqual([]);
+  expect(
+    await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [ben.space.core.me] }),
+  ).toBe(tag);
+
+  relay.stop();
+  const tab = await world.browser("new").tab();
+  await tab.app.restore(file, options);
+  expect(textsIn(await openGeneral(spaceOf(tab, tag)))).toEqual(["Plums?"]);
+});
+
+it("a follower tab writes in it, and an entry left unsent by a crash goes out", async () => {
+  const { ana, tag } = await alone();
+  const [follower, third] = [await page(ana), await page(ana)];
+  expect(opened(follower)).toEqual([]);
+  await spaceOf(follower.tab, tag).core.untilSent(await write(follower, tag, "Sweet"));
+  await expect.poll(() => opened(third), eventually).toEqual([tag]);
+  for (const { tab } of [follower, third]) tab.close();
+
+  const leader = await idle(ana, tag);
+  const unheard = await page(leader);
+  leader.browser.muted.add(unheard.tab.number);
+  const head = await write(unheard, tag, "Gone");
+  unheard.tab.die();
+  await reload(leader);
+  await expect.poll(() => relay.store.heads(tag), eventually).toMatchObject([{ to: head }]);
+});
+
+it("a read mark stored just before closing is not hidden by the summary", async () => {
+  const { tag, ...before } = await pair();
+  const ana = await idle(before.ana, tag);
+  relay.stop();
+  const channel = await channelOf(ana, tag);
+  await channel.markAllRead();
+  const { core } = spaceOf(ana.tab, tag);
+  await expect
+    .poll(() => core.board.readMark(channel.id, core.replica).size, eventually)
+    .toBeGreaterThan(0);
+  const next = await reload(ana);
+  await expect.poll(() => rows(next), eventually).toMatchObject([{ unread: 0 }]);
+});
+
+/** Ben has written in a private channel of four, which uses inboxes. */
+async function group() {
+  const [ana, ben, cleo, dan] = await together(world, "Ana", "Ben", "Cleo", "Dan");
+  const others = [ana, cleo, dan].map(({ space }) => space.core.me);
+  const tag = await ben.tab.app.converse(ben.space.tag, { kind: "private", name: "plums", others });
+  await write(ben, tag, "Plums?");
+  for (const each of [ana, cleo, dan])
+    await expect.poll(() => rows(each), eventually).toMatchObject([{ unread: 1 }]);
+  const settled = () => untilIdle(ana.browser, ben.browser, cleo.browser, dan.browser);
+  await settled();
+  return { ana, ben, cleo, dan, tag, settled };
+}
+
+function readerCount({ tab }: Person, tag: SpaceTag): number {
+  const { board, documents, replica } = spaceOf(tab, tag).core;
+  return [...board.readers(documents.general)].filter(
+    ([by, mark]) => by !== replica && mark.size > 0,
+  ).length;
+}
+
+it("in a group, a read mark reaches only the author and the reader's idle device", async () => {
+  const { ana, ben, cleo, dan, tag, settled } = await group();
+  const phone = await alsoOn(world, ana);
+  await expect.poll(() => rows(phone), eventually).toMatchObject([{ unread: 1 }]);
+  await untilIdle(phone.browser, ana.browser);
+  await settled();
+  for (const { tab } of [phone, ben, cleo, dan]) tab.close();
+  (await idle(ana, tag)).tab.close();
+  const reader = await another(phone);
+  await (await channelOf(reader, tag)).markAllRead();
+  await untilIdle(phone.browser);
+  reader.tab.close();
+  const laptop = await page(ana);
+  await expect.poll(() => rows(laptop), eventually).toMatchObject([{ unread: 0 }]);
+  const [author, other] = [await another(ben), await another(cleo)];
+  await expect.poll(() => readerCount(author, tag), eventually).toBe(1);
+  await settled();
+  expect(readerCount(other, tag)).toBe(0);
+});
+
+it("in a group, a read mark made offline is sent by the next page", async () => {
+  const { ben, cleo, dan, tag, ...before } = await group();
+  for (const { tab } of [ben, cleo, dan]) tab.close();
+  const ana = await idle(before.ana, tag);
+  relay.stop();
+  await (await channelOf(ana, tag)).markAllRead();
+  await expect
+    .poll(
+      async () => (await readSummaries(ana.space.core.device.kv)).get(tag)?.row.unread,
+      eventually,
+    )
+    .toBe(0);
+  ana.tab.close();
+  relay.start();
+  const next = await page(ana);
+  await expect.poll(() => opened(next), eventually).toEqual([tag]);
+  const author = await another(ben);
+  await expect.poll(() => readerCount(author, tag), eventually).toBe(1);
+});
+
+it("in a group, every member learns that a readmitted one is back", async () => {
+  const { ana, ben, cleo, tag, settled } = await group();
+  await ana.tab.app.leave(tag);
+  await expect.poll(() => ana.tab.app.space(tag) === undefined, eventually).toBe(true);
+  await settled();
+  await spaceOf(ben.tab, tag).admit([ana.space.core.me]);
+  await expect.poll(() => rows(ana), eventually).toHaveLength(1);
+  await settled();
+  await expect
+    .poll(() => pendingReadmissions(spaceOf(cleo.tab, tag).core).size, eventually)
+    .toBe(0);
+});
+
+it("follows a setting that changes outside it", async () => {
+  const { tag, ...before } = await pair();
+  const ana = await idle(before.ana, tag);
+  for (const { channel } of rows(ana))
+    await ana.tab.app.setSetting(levelKey(tag, channel), levelValue("none"));
+  await expect.poll(() => rows(ana), eventually).toMatchObject([{ unread: 1, wanted: 0 }]);
+});
+
+it("changes its keys when a member is removed from the space", async () => {
+  const { tag, ben, ...before } = await pair("private");
+  const ana = await idle(before.ana, tag);
+  await ana.space.removeMember(ben.space.core.me);
+  await expect.poll(() => rows(ana), eventually).toMatchObject([{ others: [] }]);
+  await untilNewKeys(spaceOf(ana.tab, tag), 3);
+});
+
+it("learns of a removal that happened while the page was closed", async () => {
+  const { tag, ...before } = await pair("private");
+  (await idle(before.ana, tag)).tab.close();
+  const ben = await another(before.ben);
+  await spaceOf(ben.tab, tag).core.ready;
+  await spaceOf(ben.tab, tag).removeMember(before.ana.space.core.me);
+  await untilNewKeys(spaceOf(ben.tab, tag), 3);
+  const ana = await page(before.ana);
+  await expect.poll(() => opened(ana), eventually).toEqual([tag]);
+  await expect.poll(() => spaceOf(ana.tab, tag).isRemoved.get(), eventually).toBe(true);
+});
+
+it("still hands its keys to a member who has been away", async () => {
+  const [first, away] = await together(world, "Ana", "Ben");
+  away.tab.close();
+  const others = [away.space.core.me];
+  const tag = await first.tab.app.converse(first.space.tag, {
+    kind: "private",
+    name: "plums",
+    others,
+  });
+  const ana = await idle(first, tag);
+  await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "pears", others });
+  const { board, replica } = ana.space.core;
+  await expect.poll(() => board.handovers.get(replica)?.handovers, eventually).toHaveLength(2);
+  const ben = await another(away);
+  await expect
+    .poll(() => rows(ben), eventually)
+    .toMatchObject([{ name: "pears" }, { name: "plums" }]);
+});
+
+it("the chat list sorts and previews it without opening it or storing its text", async () => {
+  const { ana, tag } = await alone();
+  const { page: listed } = await ana.tab.app.openChatList(ana.space.tag);
+  const previews = () => listed.get()?.rows.map(({ last }) => last?.text);
+  await expect.poll(previews, eventually).toEqual(["Ripe", undefined]);
+  expect(opened(ana)).toEqual([]);
+  const summaries = await readSummaries(ana.space.core.device.kv);
+  expect(JSON.stringify(summaries.get(tag))).not.toContain("Ripe");
+  await write(ana, tag, "Picked");
+  await expect.poll(previews, eventually).toEqual(["Picked", undefined]);
+});
+
+it("opens when a message is due to disappear", async () => {
+  const { ana, tag } = await alone(1);
+  const summary = (await readSummaries(ana.space.core.device.kv)).get(tag);
+  ana.tab.close();
+  relay.stop();
+  world.aheadMs = (summary?.wakeAtMs ?? 0) - Date.now() - 500;
+  expect(world.aheadMs / 86_400_000).toBeCloseTo(1, 1);
+  const next = await page(ana);
+  await expect.poll(() => opened(next), eventually).toEqual([tag]);
+  const channel = await channelOf(next, tag);
+  await expect.poll(() => textsIn(channel), eventually).toEqual([]);
+});
+
+it("refills a relay that has lost it", async () => {
+  const { tag } = await alone();
+  relay.stop();
+  relay.store = new MemoryRelayStore();
+  relay.start();
+  await expect.poll(() => relay.store.heads(tag), eventually).toHaveLength(1);
+});
+
+it("all are watched, and then opened, at a relay that limits hellos", async () => {
+  const [first] = await together(world, "Ana");
+  const tags = [];
+  for (let count = 0; count < 24; count++) {
+    const name = `bed ${count}`;
+    tags.push(await first.tab.app.converse(first.space.tag, { kind: "private", name, others: [] }));
+  }
+  const open = await reload(first);
+  await expect
+    .poll(async () => (await readSummaries(open.space.core.device.kv)).size, eventually)
+    .toBe(tags.length);
+  const { roomCount } = relay;
+  expect(roomCount).toBeGreaterThan(tags.length);
+  open.tab.close();
+  relay.stop();
+  relay.helloSignatures = { perSecond: 20, burst: 20 };
+  relay.start();
+
+  const ana = await page(open);
+  await expect.poll(() => relay.roomCount, eventually).toBe(roomCount);
+  expect(opened(ana)).toEqual([]);
+  await Promise.all(
+    tags.map(async (tag) => spaceOf(ana.tab, tag).core.untilSent(await write(ana, tag, "Ripe"))),
+  );
+});
+
+it("opens to check its files when its space finds one missing at the relay", async () => {
+  const { ana, tag } = await alone();
+  const files = await ana.space.files();
+  const object = await files.keep(new Blob(["plan"]), () => {}, new AbortController().signal);
+  const file = { name: "plan.txt", object, preview: undefined };
+  await files.say([file]);
+  await (await openGeneral(ana.space)).post("The plan", undefined, [file]);
+  await expect.poll(() => ana.space.core.outgoing.get().size, eventually).toBe(0);
+  expect(opened(ana)).toEqual([]);
+
+  relay.stop();
+  vi.spyOn(relay.store, "keepBlobs").mockImplementationOnce(async (_, hashes) => [...hashes]);
+  relay.start();
+  await expect.poll(() => opened(ana), eventually).toEqual([tag]);
+});
+
+it("receives over a direct connection while the relay is down", async () => {
+  world.peers = new PeerHub();
+  const { tag, ...before } = await pair();
+  const ana = await idle(before.ana, tag);
+  relay.stop();
+  const ben = await another(before.ben);
+  await (await channelOf(ben, tag)).post("Or pears?");
+  await byHand(ana.space, ben.space);
+  await expect.poll(() => rows(ana), eventually).toMatchObject([{ unread: 2 }]);
+});
+
+it("a program without a screen opens it at the start", async () => {
+  const { ana, tag } = await alone();
+  ana.tab.close();
+  expect(opened(await another(ana))).toEqual([tag]);
+});
+
+it("its summary is sealed by the passphrase and deleted on leaving", async () => {
+  const { ana, tag } = await alone();
+  const [disk] = ana.browser.disks.values();
+  const stored = async () =>
+    JSON.stringify(
+      await disk?.open().read([stores.registers], (tx) => tx.get(stores.registers, tag)),
+    );
+  expect(await stored()).toContain("plums");
+  await ana.tab.app.lock.setPassphrase("four words of mine", cost);
+  expect(await stored()).toMatch(/^\{"sealed"/);
+  const unlocked = await page(ana);
+  expect([opened(unlocked), rows(unlocked)]).toMatchObject([[], [{ name: "plums" }]]);
+
+  await unlocked.tab.app.leave(tag);
+  await expect.poll(stored, eventually).toBeUndefined();
+  await expect.poll(() => rows(ana), eventually).toEqual([]);
+});

@@ -1,0 +1,180 @@
+/**
+ * What a revocation does to the links and spaces that are created before, beside and after it.
+ *
+ * @module-tag slow
+ */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
+import { RevocationDelivery } from "@skein/client/runtime/keys/revocation-delivery.ts";
+import {
+  arrive,
+  eventually,
+  inviteFrom,
+  joined,
+  type Person,
+  spaceOf,
+  together,
+} from "../../support/app-people.ts";
+import { AppWorld } from "../../support/app-world.ts";
+import { untilHas } from "../../support/hosting.ts";
+import { untilIdle } from "../../support/idle.ts";
+import { sharingOf, untilReads, written } from "../../support/note-places.ts";
+import { revoke, untilProgress } from "../../support/revoking.ts";
+import { alsoOn } from "../../support/second-device.ts";
+
+let world: AppWorld;
+beforeEach(() => {
+  world = new AppWorld();
+  world.relay();
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  return world.end();
+});
+
+const idle = (...people: Pick<Person, "browser">[]) =>
+  untilIdle(...people.map(({ browser }) => browser));
+
+async function withPhone(person: Person) {
+  const phone = await alsoOn(world, person);
+  await idle(person, phone);
+  phone.tab.close();
+  return phone;
+}
+
+async function open(guest: Pick<Person, "tab">, link: string): Promise<void> {
+  const { tag } = await joined(guest.tab, link);
+  await untilReads(guest, { space: tag, note: guestNoteId(tag) }, "Dig");
+}
+
+it("thirty guest links made after a revocation all open, and no later space changes its keys", async () => {
+  const [ana] = await together(world, "Ana");
+  const phone = await withPhone(ana);
+  const sharing = await sharingOf(ana, await written(ana, ana.space, "Plan", "Dig"));
+  await revoke(ana.tab, phone);
+  await untilProgress(ana.tab, phone, { Garden: "done" });
+
+  await ana.tab.app.onlyMe(ana.space.tag);
+  const links = await Promise.all(Array.from({ length: 30 }, () => sharing.createLink("reader")));
+  await idle(ana);
+  const gus = await arrive(world, "Gus");
+  await Promise.all(links.map((link) => open(gus, link)));
+  expect(
+    ana.space.inner.all.get().map(({ core }) => core.record.get().certificates.length),
+  ).toEqual(Array.from({ length: 31 }, () => 1));
+  await untilProgress(ana.tab, phone, { Garden: "done" });
+});
+
+it("links made before the revocation has reached their space stay open", async () => {
+  const [ana] = await together(world, "Ana");
+  const phone = await withPhone(ana);
+  const sharing = await sharingOf(ana, await written(ana, ana.space, "Plan", "Dig"));
+  const delayed = vi.spyOn(RevocationDelivery.prototype, "tick").mockReturnValue();
+  await revoke(ana.tab, phone);
+  const making = Promise.all([inviteFrom(ana.space), sharing.createLink("reader")]);
+  await written(ana, ana.space, "Meanwhile", "Sow");
+  delayed.mockRestore();
+  const [invite, link] = await making;
+  await untilProgress(ana.tab, phone, { Garden: "done" });
+  await idle(ana);
+
+  const gus = await arrive(world, "Gus");
+  await open(gus, link);
+  expect(await gus.tab.app.readInvite(invite)).toMatchObject({ space: "Garden" });
+});
+
+it("a member who revoked a device earlier does not close a guest link by using it", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const phone = await withPhone(ben);
+  await revoke(ben.tab, phone);
+  await untilProgress(ben.tab, phone, { Garden: "done" });
+  const sharing = await sharingOf(ana, await written(ana, ana.space, "Plan", "Dig"));
+  const link = await sharing.createLink("editor");
+  await open(ben, link);
+  await idle(ana, ben);
+  expect(ana.space.inner.all.get().map(({ hasRevokedDevices }) => hasRevokedDevices.get())).toEqual(
+    [false],
+  );
+  await open(await arrive(world, "Gus"), link);
+});
+
+it("a revocation reaches a conversation that another device created without knowing of it", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const tablet = await alsoOn(world, ana, "tablet");
+  const phone = await withPhone(ana);
+  await idle(ana, ben, tablet);
+  await tablet.tab.app.setOffline(true);
+  await revoke(ana.tab, phone);
+  await untilProgress(ana.tab, phone, { Garden: "done" });
+  const others = [ben.space.core.me];
+  const tag = await tablet.tab.app.converse(ana.space.tag, {
+    kind: "private",
+    name: "ale",
+    others,
+  });
+
+  await tablet.tab.app.setOffline(false);
+  await untilProgress(ana.tab, phone, { Garden: "done", ale: "done" });
+  const { core } = await untilHas(ana.tab, spaceOf(tablet.tab, tag));
+  expect(core.record.get().certificates.length).toBeGreaterThanOrEqual(3);
+});
+
+it("a guest link that a revocation closed is replaced, and its guests stay", async () => {
+  const [ana] = await together(world, "Ana");
+  const phone = await withPhone(ana);
+  const sharing = await sharingOf(ana, await written(ana, ana.space, "Plan", "Dig"));
+  const old = await sharing.createLink("reader");
+  await open(await arrive(world, "Gus"), old);
+  const [link] = sharing.links.get();
+  const { invites, members } = spaceOf(ana.tab, link.space);
+  await revoke(ana.tab, phone);
+  await untilProgress(ana.tab, phone, { Garden: "done", "Guest link to Plan": "done" });
+  expect(invites.get()).toMatchObject([{ url: old, revoked: true }]);
+
+  await idle(ana);
+  const renewed = await sharing.renewLink(link);
+  const hal = await arrive(world, "Hal");
+  expect(await hal.tab.app.readInvite(old)).toMatchObject({ reason: "unknown or revoked" });
+  await open(hal, renewed);
+  await expect
+    .poll(() => members.get().map(({ name }) => name), eventually)
+    .toEqual(["Ana", "Gus", "Hal"]);
+});
+
+it("an invite is listed as revoked as soon as it is withdrawn, while no owner is online", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const phone = await withPhone(ben);
+  const url = await inviteFrom(ben.space);
+  ana.tab.close();
+  await revoke(ben.tab, phone);
+  await untilProgress(ben.tab, phone, { Garden: "owner Ana" });
+  expect(ben.space.invites.get()).toContainEqual(expect.objectContaining({ url, revoked: true }));
+});
+
+it.each(["revoked", "signed out"])("the notice of a new device goes when it is %s", async (how) => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const noticed = () => ben.space.furtherDevices.get().map(({ name }) => name);
+  await expect.poll(() => ben.space.core.record.get().knownDevices, eventually).toBeDefined();
+  const phone = await withPhone(ana);
+  await expect.poll(noticed, eventually).toEqual(["Ana"]);
+  if (how === "revoked") await revoke(ana.tab, phone);
+  else await (await ana.tab.app.deviceManager()).signOut(phone.space.core.identity().deviceId);
+  await expect.poll(noticed, eventually).toEqual([]);
+
+  await idle(ana, ben);
+  await alsoOn(world, ana, "replacement");
+  await expect.poll(noticed, eventually).toEqual(["Ana"]);
+});
+
+it("the notice stays for a new device that revokes the old one", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await expect.poll(() => ben.space.core.record.get().knownDevices, eventually).toBeDefined();
+  const words = await ana.tab.app.recoveryWords();
+  await idle(ana, ben);
+  await ana.tab.app.setOffline(true);
+  const tab = await world.browser("new").tab();
+  await tab.app.link(words);
+  await revoke(tab, ana);
+  await expect.poll(() => ben.space.hasRevokedDevices.get(), eventually).toBe(true);
+  expect(ben.space.furtherDevices.get()).toMatchObject([{ name: "Ana" }]);
+});

@@ -1,0 +1,167 @@
+/** A device with a passphrase: nothing of its person can be read without, and tabs lock and open together. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import type { SealedRow } from "@skein/shared/device/sealed-kv.ts";
+import { deviceStores, stores } from "@skein/shared/device/stores.ts";
+import {
+  arrive,
+  eventually,
+  openGeneral,
+  spaceOf,
+  talking,
+  textsIn,
+  untilAlone,
+  untilKept,
+} from "../../support/app-people.ts";
+import { AppWorld, type Browser } from "../../support/app-world.ts";
+import type { LockedDoor } from "@skein/client/runtime/api/devices.ts";
+
+let world: AppWorld;
+beforeEach(() => {
+  world = new AppWorld();
+  world.relay();
+});
+afterEach(() => world.end());
+
+const cost = { memoryKib: 64, passes: 1, lanes: 1 };
+const everything = { from: Number.NEGATIVE_INFINITY, before: ["\uffff"] } as const;
+
+/** Which of these words a thief finds on the disk. */
+async function found({ disks }: Browser, words: readonly string[]): Promise<readonly string[]> {
+  const kv = [...disks.values()][0]?.open();
+  if (kv === undefined) throw new Error("no disk");
+  const bytes: Uint8Array[] = [];
+  const gather = (value: unknown): void => {
+    if (typeof value === "string") bytes.push(new TextEncoder().encode(value));
+    else if (value instanceof Uint8Array) bytes.push(value);
+    else if (value instanceof Map) [...value].forEach(gather);
+    else if (typeof value === "object" && value !== null) Object.values(value).forEach(gather);
+  };
+  for (const store of deviceStores) {
+    for (const row of await kv.read([store], (tx) => tx.range(store, everything))) gather(row);
+  }
+  const all = bytes.map((each) => new TextDecoder("latin1").decode(each)).join("\n");
+  return words.filter((word) => all.includes(word));
+}
+
+it("nothing can be read without the passphrase, and everything with it", async () => {
+  const { browser, tab } = await arrive(world, "Anastasia");
+  const tag = await tab.app.createSpace("Orchard");
+  await (await openGeneral(spaceOf(tab, tag))).post("The key is under the pot");
+  const secrets = ["Anastasia", "Orchard", "under the pot"];
+  await vi.waitFor(async () => expect(await found(browser, secrets)).toEqual(secrets), eventually);
+
+  const anew = vi.fn<() => void>();
+  const other = await browser.tab({ onLocked: anew });
+  await tab.app.lock.setPassphrase("four words of mine", cost);
+  expect(await found(browser, secrets)).toEqual([]);
+  // The other tab has read things, and has no key yet: it begins anew, and is given it.
+  await vi.waitFor(() => expect(anew).toHaveBeenCalled(), eventually);
+  other.close();
+  const third = await browser.tab({ onLocked: anew });
+  expect(third.app.me.get()?.name).toBe("Anastasia");
+  await (await openGeneral(spaceOf(third, tag))).post("Now it is elsewhere");
+  const written = () => third.app.space(tag)?.sync.get();
+  await vi.waitFor(() => expect(written()).toMatchObject({ missing: 0 }), eventually);
+  expect(await found(browser, [...secrets, "elsewhere"])).toEqual([]);
+
+  anew.mockClear();
+  await tab.app.lock.lockNow();
+  await vi.waitFor(() => expect(anew).toHaveBeenCalled(), eventually);
+  for (const each of [tab, third]) each.close();
+
+  const doors: LockedDoor[] = [];
+  const unlock = (door: LockedDoor) => {
+    doors.push(door);
+    return door.opened;
+  };
+  const opening = [browser.tab({ unlock }), browser.tab({ unlock })];
+  await vi.waitFor(() => expect(doors).toHaveLength(2), eventually);
+  expect(await doors[0]?.open("four words of yours")).toBe(false);
+  expect(await doors[0]?.open("four words of mine")).toBe(true);
+  const [back] = await Promise.all(opening);
+  if (back === undefined) throw new Error("no tab");
+  const texts = ["The key is under the pot", "Now it is elsewhere"];
+  const channel = await openGeneral(spaceOf(back, tag));
+  await vi.waitFor(() => expect(textsIn(channel)).toEqual(texts), eventually);
+  expect(back.app.lock.state.get()).toEqual({ hasPassphrase: true, idleMinutes: undefined });
+});
+
+it("a passphrase is changed, and taken away without touching what is stored", async () => {
+  const { browser, tab } = await arrive(world, "Ana");
+  const { lock } = tab.app;
+  await lock.setPassphrase("the first one", cost);
+  await lock.setPassphrase("the second one", cost);
+  expect(await lock.isPassphrase("the first one")).toBe(false);
+  expect(await lock.isPassphrase("the second one")).toBe(true);
+  await lock.removePassphrase();
+  tab.close();
+  const open = await browser.tab();
+  expect(open.app.me.get()?.name).toBe("Ana");
+  expect(open.app.lock.state.get().hasPassphrase).toBe(false);
+  // The key that lay open until now does not open what is written from now on.
+  await open.app.lock.setPassphrase("the third one", cost);
+  await open.app.rename("Anastasia");
+  open.close();
+  const again = await browser.tab({
+    unlock: async (door) => expect(await door.open("the third one")).toBe(true),
+  });
+  expect(again.app.me.get()?.name).toBe("Anastasia");
+});
+
+it("a device that nobody touches locks by itself, in all tabs", async () => {
+  const { browser, tab } = await arrive(world, "Ana");
+  await tab.app.lock.setPassphrase("four words of mine", cost);
+  await tab.app.lock.setIdleMinutes(15);
+  const anew = vi.fn<() => void>();
+  const other = await browser.tab({ onLocked: anew });
+  expect(other.app.lock.state.get().idleMinutes).toBe(15);
+  await other.app.lock.setIdleMinutes(5);
+  await sleep(6 * 60_000);
+  expect(anew).not.toHaveBeenCalled();
+  for (const { active } of [tab, other]) active.set(false);
+  world.aheadMs += 6 * 60_000;
+  await sleep(11_000);
+  await vi.waitFor(() => expect(anew).toHaveBeenCalled(), eventually);
+}, 450_000);
+
+it("a draft that lies beside the database is sealed as well, and is there again", async () => {
+  const { browser, tab } = await arrive(world, "Ana");
+  const tag = await tab.app.createSpace("Orchard");
+  const text = "The key is under the pot";
+  const channel = await openGeneral(spaceOf(tab, tag));
+  browser.full = true;
+  channel.changeDraft({ text });
+  tab.hide();
+  await vi.waitFor(() => expect(tab.app.unsaved.get()).toBe(true), eventually);
+  tab.die();
+  browser.full = false;
+  const next = await browser.tab();
+  const beside = () => [...browser.marks.values()].join();
+  expect(beside()).toContain(text);
+  await next.app.lock.setPassphrase("four cups of tea", cost);
+  expect(beside()).not.toContain(text);
+  expect((await openGeneral(spaceOf(next, tag))).draft.get().text).toBe(text);
+});
+
+it("logs that the disk has spoilt are mended as without a passphrase, and people write on", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.tab.app.lock.setPassphrase("four words of mine", cost);
+  await ana.tab.app.setOffline(true);
+  await untilAlone(ana);
+  await ana.channel.post("only here");
+  await untilKept(ana.space, ana.space);
+  for (const disk of ana.browser.disks.values()) {
+    await disk.open().write([stores.segments], "strict", async (tx) => {
+      for (const { key, value } of await tx.range(stores.segments, everything)) {
+        const row = value as SealedRow;
+        tx.put(stores.segments, key, { ...row, bytes: row.bytes.toReversed() });
+      }
+    });
+  }
+  await ana.channel.post("afterwards");
+  await ana.tab.app.setOffline(false);
+  await expect.poll(() => textsIn(ben.channel), eventually).toEqual(["only here", "afterwards"]);
+  await ben.channel.post("got both");
+  await untilKept(ana.space, ben.space);
+});

@@ -1,0 +1,422 @@
+/**
+ * Who holds the seed, what needs it, and what a device without it can do to the person's other devices.
+ *
+ * @module-tag slow
+ */
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { outKey } from "@skein/client/runtime/api/devices.ts";
+import { type SpaceRecord, SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
+import { custodyKey, forgetKey } from "@skein/client/runtime/devices/device-requests.ts";
+import { goneKey } from "@skein/client/runtime/devices/signed-out.ts";
+import { PersonalSettings } from "@skein/client/runtime/core/settings.ts";
+import { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
+import { ownSpaceOf } from "@skein/client/runtime/devices/own-spaces.ts";
+import { rotateWithout } from "@skein/client/runtime/devices/personal-keys.ts";
+import { memberOf } from "@skein/client/runtime/devices/custody.ts";
+import { signRevocation } from "@skein/shared/space/membership-revocation.ts";
+import { limits } from "@skein/shared/protocol/limits.ts";
+import { encodeOwnSpace, ownSpaceKey } from "@skein/shared/space/own-space.ts";
+import {
+  another,
+  eventually,
+  inviteFrom,
+  joined,
+  openGeneral,
+  type Person,
+  spaceOf,
+  type Talker,
+  talking,
+} from "../../support/app-people.ts";
+import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+import { type CopiedKeys, readableWith } from "../../support/copied-keys.ts";
+import { directMessage, untilAt, untilHas, untilSays, wipe } from "../../support/hosting.ts";
+import { untilIdle } from "../../support/idle.ts";
+import { asText, recoverableOnDevice } from "../../support/recoverable.ts";
+import { untilProgress } from "../../support/revoking.ts";
+import { alsoOn, linked } from "../../support/second-device.ts";
+
+const cheap = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1, lanes: 1 } };
+const strangersWords = `${"abandon ".repeat(11)}about`;
+/** The setting that says "left", without leaving the space itself. */
+const left = "\u0001\u0002";
+
+let world: AppWorld;
+let relay: RelayHost;
+let ana: Talker;
+let ben: Talker;
+let phone: Talker;
+let words: string;
+let seed: string;
+beforeEach(async () => {
+  world = new AppWorld();
+  relay = world.relay();
+  [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.channel.post("Before");
+  phone = await alsoOn(world, ana, "phone");
+  words = (await ana.tab.app.recoveryWords()) ?? "";
+  seed = asText(ana.space.core.identity().seed ?? new Uint8Array());
+  await untilIdle(ana.browser, ben.browser, phone.browser);
+});
+afterEach(() => world.end());
+
+const idOf = ({ space }: Person) => space.core.identity().deviceId;
+const managerOf = ({ tab }: Pick<Person, "tab">) => tab.app.deviceManager();
+const recordsOf = async ({ space }: Person): Promise<SpaceRecord[]> =>
+  (await new SpaceRecords(space.core.device.kv).all()).map(({ value }) => value);
+const untilPersonal = (person: Person, expected: object) =>
+  expect
+    .poll(async () => (await recordsOf(person)).find(({ kind }) => kind === "personal"), eventually)
+    .toMatchObject(expected);
+const untilSetting = ({ tab }: Pick<Person, "tab">, key: string, value: string | undefined) =>
+  expect.poll(() => tab.app.setting(key).get(), eventually).toBe(value);
+const storesSeed = async ({ space }: Person) =>
+  (await recoverableOnDevice(space.core)).includes(seed);
+
+async function settingsOf({ tab }: Person): Promise<PersonalSettings> {
+  const set = vi.spyOn(PersonalSettings.prototype, "set");
+  const written = tab.app.setSetting("probe", "1");
+  const settings = set.mock.contexts[0] as PersonalSettings;
+  set.mockRestore();
+  await written;
+  return settings;
+}
+
+async function copyOf(person: Person): Promise<CopiedKeys> {
+  const { device, identity } = person.space.core;
+  const me = identity();
+  return {
+    suite: device.suite,
+    agreement: me.device.agreement,
+    seed: me.seed,
+    spaces: await recordsOf(person),
+  };
+}
+
+async function revoke(by: Pick<Person, "tab">, lost: Person, secret?: string): Promise<void> {
+  const manager = await managerOf(by);
+  expect(await manager.revoke(idOf(lost), secret)).toBe("revoked");
+  await expect
+    .poll(() => manager.stateOf(idOf(lost)), eventually)
+    .toMatchObject({ isListSafe: true });
+}
+
+async function recovered(): Promise<Person> {
+  const browser = world.browser("Ana’s new laptop");
+  const tab = await browser.tab();
+  expect(await tab.app.link(words)).toBe("restored");
+  return { browser, tab, space: await untilHas(tab, ana.space) };
+}
+
+describe("the seed", () => {
+  it("stays off a linked device, which links and backs up only with the words", async () => {
+    const { app } = phone.tab;
+    await untilPersonal(phone, { seeds: { role: "editor" } });
+    expect(await app.link()).toEqual({ kind: "refusal", reason: "not from here" });
+    await expect(app.backUp(cheap)).rejects.toThrow("A backup needs the recovery words,");
+    const manager = await managerOf(phone);
+    await expect(manager.revoke(idOf(ana))).rejects.toThrow("needs the recovery words");
+    await expect(manager.signOut(idOf(ana))).rejects.toThrow("needs the recovery words");
+    await expect(manager.revoke(idOf(ana), strangersWords)).rejects.toThrow("wrong recovery words");
+
+    const tablet = await linked(phone.tab, world.browser("tablet"), { secret: words });
+    await untilHas(tablet, ana.space);
+    expect(tablet.app.custody.get()).toBe("none");
+    const restored = await world.browser("restored").tab();
+    await restored.app.restore((await app.backUp(cheap, words)).file, cheap);
+    expect(await restored.app.recoveryWords()).toBe(words);
+    expect([await storesSeed(ana), await storesSeed(phone)]).toEqual([true, false]);
+  });
+
+  it("goes to a device that a program links with the released call", async () => {
+    const second = await linked(ana.tab, world.browser("second"), {});
+    await untilHas(second, ana.space);
+    expect(await second.app.recoveryWords()).toBe(words);
+    expect((await second.app.backUp(cheap)).damaged).toEqual([]);
+    await untilHas(await linked(second, world.browser("third"), {}), ana.space);
+    await second.app.setSetting(outKey(idOf(phone)), "1");
+    const { former } = await managerOf(ana);
+    await expect.poll(() => former.get(), eventually).toMatchObject([{ device: idOf(phone) }]);
+  });
+
+  it("leaves other devices only once the words are typed, and can stay under a passphrase", async () => {
+    const old = await recovered();
+    await phone.tab.app.setSetting(forgetKey(idOf(old)), "1");
+    const manager = await managerOf(ana);
+    const protection = { here: { kind: "passphrase", ...cheap }, removesElsewhere: true } as const;
+    expect(await manager.protect(strangersWords, protection)).toBe(false);
+    await untilIdle(ana.browser, phone.browser, old.browser);
+    expect([await storesSeed(ana), await storesSeed(old)]).toEqual([true, true]);
+
+    const otherTab = (await another(ana)).tab;
+    expect(await manager.protect(words, protection)).toBe(true);
+    const devices = await ana.tab.app.ownDevices();
+    await expect
+      .poll(() => devices.get().map(({ custody }) => custody), eventually)
+      .toEqual(["passphrase", "none", "none"]);
+    for (const each of [ana, old]) await untilPersonal(each, { seeds: { role: "editor" } });
+    expect([await storesSeed(ana), await storesSeed(old)]).toEqual([false, false]);
+    await expect.poll(() => otherTab.app.recoveryWords(), eventually).toBeUndefined();
+    expect(await otherTab.app.recoveryWords("four cups of coffee")).toBeUndefined();
+    expect(await otherTab.app.recoveryWords(cheap.passphrase)).toBe(words);
+
+    await revoke({ tab: otherTab }, phone, cheap.passphrase);
+    for (const each of [ana, old])
+      await untilPersonal(each, { entered: 2, seeds: { role: "editor" } });
+    await (
+      await managerOf(old)
+    ).protect(words, { here: { kind: "words" }, removesElsewhere: false });
+    await untilPersonal(old, { seeds: { role: "owner" } });
+  });
+});
+
+describe("the personal space", () => {
+  it("keeps new keys from a revoked device, also those of a device that learns of it late", async () => {
+    const tablet = await alsoOn(world, ana, "tablet");
+    await untilIdle(ana.browser, tablet.browser);
+    await tablet.tab.app.setOffline(true);
+    const copy = await copyOf(phone);
+    await revoke(ana, phone);
+    await untilPersonal(phone, { removed: {}, certificates: { length: 1 } });
+    const orchard = spaceOf(tablet.tab, await tablet.tab.app.createSpace("Secret orchard"));
+    await untilIdle(tablet.browser);
+    await tablet.tab.app.setOffline(false);
+    await untilHas(ana.tab, orchard);
+    await ana.tab.app.setSetting("motto", "Secret motto");
+    await untilSetting(tablet, "motto", "Secret motto");
+    await untilIdle(ana.browser, tablet.browser);
+
+    const readable = await readableWith(copy, relay.store);
+    expect(readable.match(/Before|Secret \w+/g)).toEqual(["Before"]);
+    const control = await readableWith(await copyOf(tablet), relay.store);
+    expect(new Set(control.match(/Secret (orchard|motto)/g)).size).toBe(2);
+  });
+
+  it("opens with the words after two rotations", async () => {
+    const tablet = await alsoOn(world, ana, "tablet");
+    await revoke(tablet, phone, words);
+    await untilPersonal(ana, { entered: 2 });
+    await revoke(ana, tablet);
+    await ana.tab.app.setSetting("motto", "Still me");
+    await untilIdle(ana.browser);
+    ana.tab.close();
+    const found = await recovered();
+    await untilSetting(found, "motto", "Still me");
+    await untilSays(found.space, ["Before"]);
+    expect((await managerOf(found)).former.get()).toHaveLength(2);
+  });
+
+  it("opens with the words after more rotations than a hello has certificates", async () => {
+    phone.tab.close();
+    const rotations = limits.certificatesMax + 1;
+    await ana.tab.app.setSetting("motto", "Still me");
+    const { core } = await settingsOf(ana);
+    const me = core.identity();
+    const proof = await signRevocation(
+      core.device.suite,
+      await memberOf(core.device, me),
+      idOf(phone),
+    );
+    for (let n = 1; n <= rotations; n++) {
+      await rotateWithout(core, me.seed, idOf(phone), proof);
+      await untilPersonal(ana, { entered: n + 1, ahead: undefined });
+    }
+    await untilIdle(ana.browser);
+    ana.tab.close();
+    const { app } = await world.browser("new").tab();
+    await app.link(words);
+    // Each generation takes two refusals, two seconds apart.
+    await expect.poll(() => app.setting("motto").get(), { timeout: 120_000 }).toBe("Still me");
+  }, 180_000);
+
+  it("stays pending after two simultaneous revocations, until one is repeated", async () => {
+    const tablet = await alsoOn(world, ana, "tablet");
+    const [laptop, desktop] = [await recovered(), await alsoOn(world, ana, "desktop")];
+    await untilIdle(ana.browser, tablet.browser, laptop.browser, desktop.browser);
+    const copies = [await copyOf(phone), await copyOf(tablet)];
+    for (const { tab } of [phone, tablet]) tab.close();
+    const [here, there] = [await managerOf(ana), await managerOf(laptop)];
+    // Neither appends its rotation until both have made one.
+    const both = Promise.withResolvers<void>();
+    const append = vi.spyOn(SpaceCore.prototype, "appendMembership");
+    append.mockImplementation(async function (this: SpaceCore, ...operations) {
+      if (append.mock.calls.length === 2) {
+        append.mockRestore();
+        both.resolve();
+      }
+      await both.promise;
+      return this.appendMembership(...operations);
+    });
+    await Promise.all([here.revoke(idOf(phone)), there.revoke(idOf(tablet))]);
+    for (const lost of [phone, tablet]) await untilProgress(ana.tab, lost, { Garden: "done" });
+    await untilIdle(ana.browser, laptop.browser, desktop.browser);
+    for (const manager of [here, there])
+      expect(await manager.stateOf(idOf(phone))).toMatchObject({ isListSafe: false });
+    await ana.channel.post("Secret plan");
+
+    // Its keys cannot be listed yet, so the only device that has them must not erase itself.
+    const orchard = spaceOf(desktop.tab, await desktop.tab.app.createSpace("Secret orchard"));
+    await here.signOut(idOf(desktop));
+    await untilIdle(ana.browser, desktop.browser);
+    await revoke(ana, phone);
+    await untilHas(laptop.tab, orchard);
+    await expect.poll(() => here.former.get(), eventually).toHaveLength(3);
+    await untilSays(ben.space, ["Before", "Secret plan"]);
+    for (const copy of copies)
+      expect((await readableWith(copy, relay.store)).match(/Before|Secret \w+/g)).toEqual([
+        "Before",
+      ]);
+  });
+
+  it("lists a space that was created offline just before closing", async () => {
+    phone.browser.online.set(false);
+    await untilIdle(phone.browser);
+    const orchard = spaceOf(phone.tab, await phone.tab.app.createSpace("Orchard"));
+    phone.tab.close();
+    phone.browser.online.set(true);
+    await phone.browser.tab();
+    expect((await untilHas((await recovered()).tab, orchard)).tag).toBe(orchard.tag);
+  });
+
+  it("opens with the words at a relay that has lost the rotation", async () => {
+    phone.tab.close();
+    await revoke(ana, phone);
+    wipe(relay);
+    await ana.tab.app.setSetting("motto", "Still me");
+    const copy = await copyOf(ana);
+    await expect
+      .poll(async () => (await readableWith(copy, relay.store)).includes("Still me"), eventually)
+      .toBe(true);
+    ana.tab.close();
+    await untilSetting(await recovered(), "motto", "Still me");
+  });
+
+  it("is left alone by a revocation that is offline, or of a wrong device", async () => {
+    const manager = await managerOf(ana);
+    await expect(manager.revoke(idOf(ana))).rejects.toThrow("itself");
+    await expect(manager.revoke(idOf(ben))).rejects.toThrow("not one of your devices");
+    await ana.tab.app.setOffline(true);
+    await expect.poll(() => ana.space.sync.get().network.kind, eventually).toBe("off");
+    expect(await manager.revoke(idOf(phone))).toBe("offline");
+    expect(manager.former.get()).toEqual([]);
+  });
+});
+
+describe("a stolen device", () => {
+  it("cannot sign out another, or hide from revocation", async () => {
+    for (const key of [outKey(idOf(ana)), goneKey(idOf(ana))]) {
+      await phone.tab.app.setSetting(custodyKey(idOf(phone)), "");
+      await phone.tab.app.setSetting(key, "1");
+      await untilSetting(phone, key, undefined);
+    }
+    await untilIdle(ana.browser, phone.browser);
+    expect(await storesSeed(ana)).toBe(true);
+    await phone.tab.app.setSetting(goneKey(idOf(phone)), "1");
+    const { former } = await managerOf(ana);
+    await expect.poll(() => former.get(), eventually).toMatchObject([{ isRevoked: false }]);
+    await revoke(ana, phone);
+  });
+
+  it("cannot pass for a device that is impossible to revoke", async () => {
+    await phone.tab.app.setSetting(custodyKey(idOf(phone)), "keys");
+    await untilSetting(ana, custodyKey(idOf(phone)), "keys");
+    const devices = await ana.tab.app.ownDevices();
+    expect(devices.get().map(({ custody }) => custody)).toEqual(["words", undefined]);
+  });
+
+  it("cannot erase a space: it returns with its conversations and unsent changes", async () => {
+    const direct = await directMessage(ana, ben, "Between us");
+    await untilIdle(ana.browser, phone.browser);
+    await ana.tab.app.setOffline(true);
+    await ana.channel.post("Unsent");
+    const { tag } = ana.space;
+    await phone.tab.app.setSetting(ownSpaceKey(tag), left);
+    await untilIdle(phone.browser);
+    phone.tab.close();
+    await ana.tab.app.setOffline(false);
+    await expect.poll(() => ana.tab.app.space(tag), eventually).toBeUndefined();
+    await untilIdle(ana.browser);
+    expect(await ana.space.core.device.store.heads(tag)).not.toEqual([]);
+
+    await revoke(ana, phone);
+    const manager = await managerOf(ana);
+    expect((await manager.stateOf(idOf(phone))).lost).toEqual([{ tag, name: "Garden" }]);
+    await manager.restoreSpace(idOf(phone), tag);
+    await untilSays(await untilHas(ana.tab, direct), ["Between us"]);
+    await (await openGeneral(await untilHas(ana.tab, ana.space))).post("Back");
+    await untilSays(ben.space, ["Before", "Unsent", "Back"]);
+  });
+
+  it("is revoked in a space that answers a request which it knew of", async () => {
+    const orchard = spaceOf(ben.tab, await ben.tab.app.createSpace("Orchard"));
+    await untilAt(orchard, relay);
+    const link = await orchard.createInvite({
+      role: "editor",
+      expiresMs: undefined,
+      uses: 1,
+      asks: true,
+    });
+    if (link.kind !== "link") throw new Error(link.detail);
+    await ana.tab.app.ask(link.url);
+    const asker = await vi.waitUntil(() => orchard.askers.get()[0], eventually);
+    phone.tab.close();
+    await revoke(ana, phone);
+    await orchard.answerAsker(asker.id, true);
+    await expect
+      .poll(() => orchard.core.membership.get().revoked, eventually)
+      .toMatchObject([{ device: idOf(phone) }]);
+  });
+
+  it.each(["garbage", "wrong keys"])("cannot hide a space from recovery with %s", async (kind) => {
+    ana.tab.close();
+    const record = phone.space.core.record.get();
+    const forged = ownSpaceOf({ ...record, seeds: { ...record.seeds, read: new Uint8Array(32) } });
+    const value = kind === "garbage" || forged === undefined ? kind : encodeOwnSpace(forged);
+    const settings = await settingsOf(phone);
+    await settings.set(ownSpaceKey(ana.space.tag), value);
+    await settings.set("motto", "Hidden");
+    await untilIdle(phone.browser);
+    phone.tab.close();
+    const tab = await world.browser("new").tab();
+    await tab.app.link(words);
+    await untilSetting({ tab }, "motto", "Hidden");
+    await revoke({ tab }, phone);
+    expect(tab.app.spaces.get()).toEqual([]);
+    await (await managerOf({ tab })).restoreSpace(idOf(phone), ana.space.tag);
+    await untilSays(await untilHas(tab, ana.space), ["Before"]);
+  });
+});
+
+describe("a space that was left from a linked device", () => {
+  let bens: Talker;
+  beforeEach(async () => {
+    bens = await alsoOn(world, ben, "phone");
+    await bens.tab.app.leave(ben.space.tag);
+    await vi.waitUntil(() => ben.tab.app.space(ben.space.tag) === undefined, eventually);
+    await untilIdle(ben.browser);
+  });
+
+  it("is deleted from the others after 30 days", async () => {
+    const stored = async () => [
+      (await ben.space.core.device.store.heads(ben.space.tag)).length > 0,
+      (await recordsOf(ben)).some(({ retained }) => retained !== undefined),
+    ];
+    expect(await stored()).toEqual([true, true]);
+    world.aheadMs += 31 * 86_400_000;
+    await ben.browser.tab();
+    await expect.poll(stored, eventually).toEqual([false, false]);
+  });
+
+  it.each(["there", "here"])("can be joined again %s", async (where) => {
+    await vi.waitFor(
+      () => expect(ana.space.core.record.get().entered).toBeGreaterThan(1),
+      eventually,
+    );
+    await expect.poll(() => bens.tab.app.space(ben.space.tag), eventually).toBeUndefined();
+    await untilIdle(ana.browser, bens.browser);
+    await joined((where === "here" ? ben : bens).tab, await inviteFrom(ana.space));
+    const space = await untilHas(ben.tab, ben.space);
+    await untilSays(space, ["Before"]);
+    await (await openGeneral(space)).post("Back");
+    await untilSays(ana.space, ["Before", "Back"]);
+  });
+});

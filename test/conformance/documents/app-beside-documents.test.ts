@@ -1,0 +1,107 @@
+/** The app in a space that also holds programs' documents, which no catalog lists. */
+import { afterEach, beforeEach, expect, it } from "vitest";
+import * as Y from "yjs";
+import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
+import { checkPage, linkToPage } from "@skein/client/sdk/page-link.ts";
+import {
+  arrive,
+  compared,
+  eventually,
+  inviteFrom,
+  joined,
+  spaceOf,
+  type Talker,
+  talking,
+  untilAlone,
+  wordsAlone,
+} from "../../support/app-people.ts";
+import { AppWorld } from "../../support/app-world.ts";
+import { idle } from "../../support/chatting.ts";
+import { planText } from "../../support/program-documents.ts";
+
+let world: AppWorld;
+let ana: Talker;
+let ben: Talker;
+beforeEach(async () => {
+  world = new AppWorld();
+  world.relay();
+  [ana, ben] = await talking(world, "Ana", "Ben");
+});
+afterEach(() => world.end());
+
+const text = "Kitchen taskItem @Ana";
+const nowhere = { write: async () => {} };
+
+async function benWrites(): Promise<void> {
+  await planText(ben.space, text);
+  await idle(ana, ben);
+}
+
+it("leaves them out of notes, search, tasks and unread counts, but compares them", async () => {
+  const before = await compared(ana.space);
+  await benWrites();
+  expect([ana.space.notes.get(), ana.space.news.get()]).toEqual([[], []]);
+  await expect
+    .poll(() => ana.space.search(wordsAlone("Kitchen")), eventually)
+    .toMatchObject({ isReading: false, texts: [] });
+  const { list } = await ana.space.tasks();
+  const stop = list.subscribe(() => {});
+  await expect.poll(() => list.get().state, eventually).toBe("current");
+  expect(list.get().byNote.size).toBe(0);
+  stop();
+  expect(await compared(ana.space)).toMatchObject({
+    documents: before.documents + 1,
+    devices: [{ verdict: "same" }],
+  });
+  expect(ana.tab.app.troubles.get()).toEqual([]);
+});
+
+it("cancels a message between their unsent edits, but never an edit", async () => {
+  await ben.tab.app.setOffline(true);
+  await untilAlone(ben);
+  await planText(ben.space, "One");
+  await ben.channel.post("Never mind");
+  await planText(ben.space, " two");
+  const { outbox } = ben.space;
+  await expect
+    .poll(() => outbox.get().map(({ canTakeBack }) => canTakeBack), eventually)
+    .toEqual([false, true, false]);
+  for (const { key, canTakeBack } of outbox.get())
+    expect((await ben.space.takeBack(key)).kind === "taken back").toBe(canTakeBack);
+  await ben.tab.app.setOffline(false);
+  await expect.poll(() => planText(ana.space), eventually).toBe("One two");
+});
+
+it("includes them in a backup", async () => {
+  await benWrites();
+  const cheap = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1, lanes: 1 } };
+  const browser = world.browser("restored");
+  browser.online.set(false);
+  const tab = await browser.tab();
+  await tab.app.restore((await ana.tab.app.backUp(cheap)).file, cheap);
+  expect(await planText(spaceOf(tab, ana.space.tag))).toBe(text);
+});
+
+it("says that an export or a copy omits them, but not for a deleted note", async () => {
+  const { tab, space } = ana;
+  const note = await space.createNote("Beans");
+  const open = await space.openNote(note);
+  open.doc.getXmlFragment(open.fragment).push([new Y.XmlElement("paragraph")]);
+  await open.close();
+  await space.trashNote(note, true);
+  await space.deleteNotes([note]);
+  expect((await space.exportTo(nowhere, {})).omitsDocuments).toBeUndefined();
+  await benWrites();
+  expect((await space.exportTo(nowhere, {})).omitsDocuments).toBe(true);
+  expect((await exportWithPrivate(tab.app, space, nowhere, {})).omitsDocuments).toBe(true);
+  expect((await tab.app.copySpace(space, "Garden 2")).omitsDocuments).toBe(true);
+});
+
+it("joins through a link to another site's page", async () => {
+  const link = linkToPage(
+    await inviteFrom(ana.space),
+    checkPage("https://my.app.test/a?b", "page"),
+  );
+  const { core } = await joined((await arrive(world, "Cleo")).tab, link);
+  expect(core.record.get().relays).toEqual(ana.space.core.record.get().relays);
+});

@@ -1,0 +1,233 @@
+/** Programs list and delete documents, and find the members behind changes and cursors. */
+import { Repo } from "@automerge/automerge-repo";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import * as Y from "yjs";
+import { documentNamed, StoredDocument } from "@skein/client/runtime/documents/stored-document.ts";
+import { updateFormats } from "@skein/shared/crdt/engine/update-carrier.ts";
+import { AppWorld } from "../../support/app-world.ts";
+import { type DocumentPage, DocumentPages, settle } from "../../support/document-pages.ts";
+
+let pages: DocumentPages;
+beforeEach(() => void (pages = new DocumentPages(new AppWorld())));
+afterEach(() => pages.end());
+
+const namesIn = async ({ space }: DocumentPage) =>
+  (await space.documents()).map(({ name }) => name);
+
+async function textIn(page: DocumentPage) {
+  const { provider, text } = page.edit();
+  await provider.whenSynced;
+  provider.destroy();
+  return text.toJSON();
+}
+
+/** Stores an update without a name, as version 0.4.0 does. */
+async function store({ host: { core, peers } }: DocumentPage, name: string, update: Uint8Array) {
+  const stored = new StoredDocument(core, documentNamed(core, name), peers);
+  stored.add(updateFormats.yjs, update);
+  await stored.commit();
+  return stored;
+}
+
+describe("the list", () => {
+  it("has the documents with content, also for readers, and reports its changes", async () => {
+    const { ana, ben } = await pages.pair("reader");
+    const lists: unknown[] = [];
+    const stop = ben.space.onDocuments((all) => lists.push(all.map(({ name }) => name)));
+    await settle();
+    ana.edit("empty");
+    for (const name of ["plan", "Ärger", "plan", "plan"]) {
+      ana.edit(name).text.insert(0, "Hall");
+      expect(await namesIn(ana)).toContain(name);
+      await settle();
+    }
+    await expect(ben.space.deleteDocument("plan")).rejects.toMatchObject({ code: "read-only" });
+    await expect(ana.space.deleteDocument("empty")).rejects.toMatchObject({ code: "not-found" });
+    await ana.space.deleteDocument("plan");
+    await settle();
+    ana.edit().text.insert(0, "Attic");
+    await settle();
+    stop();
+    await ana.space.deleteDocument("Ärger");
+    await settle();
+    expect(lists).toEqual([[], ["plan"], ["Ärger", "plan"], ["Ärger"], ["Ärger", "plan"]]);
+    expect(await namesIn(ben)).toEqual(["plan"]);
+  });
+
+  it("names a document of 0.4.0 when an editor opens it, and ignores a wrong name", async () => {
+    const ana = await pages.open("Ana");
+    const source = new Y.Doc();
+    source.getText().insert(0, "Hall");
+    await store(ana, "plan", Y.encodeStateAsUpdate(source));
+    const other = await store(ana, "other", Y.encodeStateAsUpdate(source));
+    other.carrier.setName("plan");
+    await other.commit();
+    expect(await namesIn(ana)).toEqual([undefined, undefined]);
+    expect(await textIn(ana)).toBe("Hall");
+    const [unnamed] = await ana.space.documents();
+    await ana.space.deleteDocument(unnamed?.id ?? "");
+    expect(await namesIn(ana)).toEqual(["plan"]);
+  });
+});
+
+describe("a deletion", () => {
+  it("ends open and paused providers, whose documents keep their content", async () => {
+    const { ana, ben } = await pages.pair();
+    const [a, b, onDeleted] = [ana.edit(), ben.edit(), vi.fn<() => void>()];
+    a.provider.on("deleted", onDeleted);
+    a.text.insert(0, "Hall");
+    await settle();
+    b.provider.disconnect();
+    b.text.insert(4, "way");
+    await ana.space.deleteDocument("plan");
+    await settle();
+    expect([onDeleted.mock.calls.length, a.errors, b.errors]).toEqual([1, [], ["refused"]]);
+    for (const { provider } of [a, b]) {
+      expect([provider.status, provider.delivery]).toEqual(["disconnected", "refused"]);
+      await expect(provider.waitFor("saved")).rejects.toThrow("was deleted");
+    }
+    expect([await namesIn(ben), await textIn(ben)]).toEqual([[], ""]);
+    await ben.edit("plan", b.doc).provider.waitFor("delivered");
+    expect(await textIn(ana)).toBe("Hallway");
+  });
+
+  it("keeps offline edits and backups out of a new document of that name", async () => {
+    const { ana, ben } = await pages.pair();
+    ana.edit().text.insert(0, "Hall");
+    await settle();
+    ben.crash();
+    ben.browser.online.set(false);
+    const offline = await pages.open("Ben");
+    const b = offline.edit();
+    b.text.insert(0, "saved");
+    await b.provider.waitFor("saved");
+    // Another Yjs client, so that this edit depends on nothing that is deleted.
+    const other = new Y.Doc();
+    other.getText().insert(0, "backed up");
+    Y.applyUpdate(b.doc, Y.encodeStateAsUpdate(other));
+    offline.navigateAway();
+    await ana.space.deleteDocument("plan");
+    ana.edit().text.insert(0, "Attic");
+    ben.browser.online.set(true);
+    const back = await pages.open("Ben");
+    await settle();
+    expect([await textIn(back), await textIn(ana)]).toEqual(["Attic", "Attic"]);
+  });
+
+  it("reaches a newcomer through a snapshot, without the content", async () => {
+    const ana = await pages.open("Ana");
+    ana.edit().text.insert(0, "x".repeat(600_000));
+    ana.edit("gone").text.insert(0, "Hall");
+    for (const name of ["plan", "gone"]) await ana.space.deleteDocument(name);
+    ana.edit().text.insert(0, "Attic");
+    const ben = await pages.open("Ben", await ana.space.invite());
+    expect([await namesIn(ben), await textIn(ben)]).toEqual([["plan"], "Attic"]);
+    const { core } = ben.host;
+    const { snapshot } = await core.device.models.document(core.tag, documentNamed(core, "plan"));
+    expect(snapshot?.bytes.length).toBeLessThan(1_000);
+  });
+
+  it.each(["open", "closed"])(
+    "spares edits that precede the download, provider %s",
+    async (state) => {
+      const ana = await pages.open("Ana");
+      ana.edit().text.insert(0, "Hall");
+      await ana.space.deleteDocument("plan");
+      await settle();
+      const { core } = ana.host;
+      const pending = { snapshot: undefined, updates: [], upTo: 0, pending: true };
+      const reads = vi.spyOn(core.device.models, "document").mockResolvedValue(pending);
+      const a = ana.edit();
+      a.text.insert(0, "Attic");
+      await a.provider.waitFor("saved");
+      if (state === "closed") a.provider.destroy();
+      await settle();
+      reads.mockRestore();
+      core.filled(documentNamed(core, "plan"));
+      await settle();
+      expect([a.errors, await textIn(ana)]).toEqual([[], "Attic"]);
+      expect(await namesIn(ana)).toEqual(["plan"]);
+      await ana.space.deleteDocument("plan");
+      expect(await textIn(ana)).toBe("");
+    },
+  );
+
+  it("rejects the wait for an offline edit to be sent", async () => {
+    const { ana, ben } = await pages.pair();
+    ana.edit().text.insert(0, "Hall");
+    await settle();
+    ben.crash();
+    ben.browser.online.set(false);
+    const b = (await pages.open("Ben")).edit();
+    b.text.insert(0, "Big ");
+    await b.provider.waitFor("saved");
+    await ana.space.deleteDocument("plan");
+    await settle();
+    ben.browser.slowMs = 100;
+    ben.browser.online.set(true);
+    await expect(b.provider.waitFor("sent")).rejects.toThrow("was deleted");
+  });
+});
+
+describe("authors", () => {
+  it("are the signers of changes and cursors, whatever those claim", async () => {
+    const { ana, ben } = await pages.pair();
+    const cleo = await pages.open("Cleo", await ana.space.invite());
+    const [a, b, c] = [ana.edit(), ben.edit(), cleo.edit()];
+    const authors = await ana.space.authors(a.provider);
+    await expect(ben.space.authors(a.provider)).rejects.toMatchObject({ code: "invalid-input" });
+    await settle();
+    const seen: string[] = [];
+    a.doc.getMap("map").observe(({ keysChanged, transaction }) => {
+      seen.push(`${[...keysChanged].join()} by ${authors.ofChange(transaction)?.name}`);
+      if (keysChanged.has("b")) a.doc.getMap("map").set("local", 1);
+    });
+    // Both updates are then read at once.
+    ana.browser.slowMs = 100;
+    b.doc.getMap("map").set("b", "x".repeat(100_000));
+    c.doc.getMap("map").set("c", 1);
+    await settle();
+    expect(seen.toSorted()).toEqual(["b by Ben", "c by Cleo", "local by undefined"]);
+
+    const late = ben.edit();
+    late.provider.awareness.setLocalState({ name: "Cleo" });
+    const owner = await new Promise((done) => {
+      a.provider.awareness.once("change", () => done(authors.ofCursor(late.doc.clientID)));
+    });
+    expect(owner).toEqual({ id: ben.host.core.me, name: "Ben", isMe: false });
+    late.provider.destroy();
+    await settle();
+    expect(authors.ofCursor(late.doc.clientID)).toBeUndefined();
+    expect(authors.ofCursor(a.doc.clientID)?.isMe).toBe(true);
+  });
+
+  it("are unknown for a change that also has another member's content", async () => {
+    const { ana, ben } = await pages.pair();
+    const [a, source] = [ana.edit(), new Y.Doc()];
+    const authors = await ana.space.authors(a.provider);
+    const seen: unknown[] = [];
+    a.text.observe(({ transaction }) =>
+      seen.push([a.text.toJSON(), authors.ofChange(transaction)]),
+    );
+    source.getText().insert(0, "Hall");
+    const [first, vector] = [Y.encodeStateAsUpdate(source), Y.encodeStateVector(source)];
+    source.getText().insert(4, "way");
+    await store(ana, "plan", Y.encodeStateAsUpdate(source, vector));
+    await settle();
+    await store(ben, "plan", first);
+    await settle();
+    expect(seen).toEqual([["Hallway", undefined]]);
+  });
+
+  it("are known for a handle's remote changes", async () => {
+    const { ana, ben } = await pages.pair();
+    const a = ana.space.connect("tasks", new Repo().create<{ count: number }>());
+    const authors = await ana.space.authors(a);
+    const seen: unknown[] = [];
+    a.doc.on("change", (event) => seen.push(authors.ofChange(event)?.name));
+    ben.space.connect("tasks", new Repo().create({ count: 1 }));
+    await settle();
+    a.doc.change((doc) => doc.count++);
+    expect(seen).toEqual(["Ben", undefined]);
+  });
+});

@@ -1,0 +1,35 @@
+/** The SDK's other features and the commands, in a space that a developer's app also uses. */
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import * as Y from "yjs";
+import { UserCommand } from "../../support/command.ts";
+import { collect, patience, sdkPair } from "../../support/sdk-world.ts";
+
+it("`changes` does not report a connected document as a note", async () => {
+  const { ana, bot } = await sdkPair();
+  const changes = collect(bot.changes());
+  const doc = new Y.Doc();
+  doc.getText().insert(0, "Kitchen");
+  await ana.connect("plan", doc).waitFor("delivered");
+  await ana.createNote("Later");
+  await expect.poll(() => changes.length, patience).toBeGreaterThan(0);
+  expect(changes[0]).toMatchObject({ kind: "note-created", note: { title: "Later" } });
+});
+
+it("a command joins through a link to a page, and neither syncs nor exports the document", async () => {
+  const { ana, folder } = await sdkPair();
+  const main = join(import.meta.dirname, "../../../scripts/cli/main.ts");
+  const skein = (...words: string[]) =>
+    new UserCommand(folder, [process.execPath, main, ...words, "--data=device"]).output();
+  const doc = new Y.Doc();
+  doc.getText().insert(0, "Kitchen");
+  await ana.connect("plan", doc).waitFor("sent");
+  const link = await ana.invite({ page: "https://my.app.test/editor?plan=7" });
+  expect(link).toMatch("https://my.app.test/editor?plan=7#/join/");
+  await skein("sync", "notes", "--once", `--link=${link}`);
+  expect(readdirSync(join(folder, "notes")).filter((name) => !name.startsWith("."))).toEqual([]);
+  expect(await skein("peer", "--export=export")).toContain(
+    "Documents that other apps store in this space are not included.",
+  );
+});

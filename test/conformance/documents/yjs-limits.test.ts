@@ -1,0 +1,142 @@
+/**
+ * Every limit of Yjs rooms is hit over a real socket, and what the relay answers is read: the code, when to
+ * come back, and the line in its metrics.
+ */
+import { afterEach, describe, expect, test } from "vitest";
+import type { YjsRefusal } from "@skein/server/base/meter.ts";
+import { StoreUnavailable } from "@skein/server/store/store.ts";
+import { MemoryYjsStore } from "@skein/server/yjs/memory-store.ts";
+import { Writer } from "@skein/shared/bytes/writer.ts";
+import { type RelayStage, startRelay, yjsRooms } from "../../support/relay.ts";
+import { RelayClient, UpgradeRefused } from "../../support/relay-client.ts";
+import { YjsEditor } from "../../support/yjs-editor.ts";
+
+const cleanups: (() => Promise<void>)[] = [];
+afterEach(async () => {
+  YjsEditor.closeAll();
+  for (const cleanup of cleanups.splice(0)) await cleanup();
+});
+
+async function relay({ limits, yjs = yjsRooms() }: RelayStage) {
+  const running = await startRelay({
+    ...{ yjs, limits: { yjsTickMs: 20, closeMs: 300, ...limits } },
+    config: { admin: { host: "127.0.0.1", port: 0 } },
+  });
+  cleanups.push(() => running.close());
+  const { port, adminPort } = running;
+  const metric = async (name: string): Promise<number> => {
+    const told = await (await fetch(`http://127.0.0.1:${adminPort}/metrics`)).text();
+    return Number(new RegExp(`^${name} (\\d+)$`, "m").exec(told)?.[1]);
+  };
+  const refusals = (reason: YjsRefusal) => metric(`skein_yjs_refused_total{reason="${reason}"}`);
+  const enter = (room = "r") => new YjsEditor({ port, room }).synced();
+  return { port, metric, refusals, enter };
+}
+
+const write = (length: number) => (editor: YjsEditor) => editor.write("x".repeat(length));
+
+/** An update as none of the editors here would send it. */
+const send = (fill: (update: Writer) => Writer) => (editor: YjsEditor) => {
+  const update = fill(new Writer()).finish();
+  editor.provider.ws?.send(new Writer().varint(0).varint(2).bytes(update).finish());
+};
+
+/** A store that takes its time, and then fails. */
+class DyingStore extends MemoryYjsStore {
+  override append = async (): Promise<never> => {
+    await new Promise((resolve) => setTimeout(resolve, 50));
+    throw new StoreUnavailable("failed", "the test has pulled the plug");
+  };
+}
+
+interface Case {
+  readonly stage: RelayStage;
+  readonly act: (editor: YjsEditor) => void;
+  readonly code: number;
+  readonly metric?: YjsRefusal;
+}
+
+const cases: Record<string, Case> = {
+  "a message that is too long": {
+    stage: { limits: { yjsMessageBytesMax: 1_000 } },
+    ...{ act: write(1_000), code: 1009 },
+  },
+  "an update of too many clients": {
+    stage: { limits: { yjsRunsMax: 2 } },
+    act: send((to) => {
+      to.varint(3);
+      for (let client = 0; client < 3; client++) to.varint(1).varint(client).varint(0).u8(0).u8(1);
+      return to.varint(0);
+    }),
+    code: 4413,
+  },
+  "an update that deletes in too many places": {
+    stage: { limits: { yjsDeletedRangesMax: 1 } },
+    act: send((to) => to.varint(0).varint(1).varint(7).varint(2).u8(0).u8(1).u8(5).u8(1)),
+    code: 4413,
+  },
+  "a document that grows too long": {
+    stage: { limits: { yjsDocumentBytesMax: 2_000 } },
+    ...{ act: write(2_000), code: 4413, metric: "room" },
+  },
+  "more than the store keeps of one room": {
+    stage: { yjs: yjsRooms({ roomBytesMax: 1_000 }) },
+    ...{ act: write(1_000), code: 4413, metric: "room" },
+  },
+  "more than the store keeps of all rooms": {
+    stage: { yjs: yjsRooms({ bytesMax: 0 }) },
+    ...{ act: write(1), code: 4413, metric: "store" },
+  },
+  "more than open rooms have memory for": {
+    stage: { limits: { yjsHeldBytesMax: 10_000 } },
+    ...{ act: write(10_000), code: 1013, metric: "memory" },
+  },
+  "more than may wait for the store": {
+    stage: { limits: { yjsUnsavedBytesMax: 1_000 } },
+    ...{ act: write(1_000), code: 1013, metric: "unsaved" },
+  },
+  "more in a minute than one room may grow": {
+    stage: { limits: { spaceBytesPerMinute: 1_000 } },
+    ...{ act: write(1_000), code: 1013, metric: "too_fast" },
+  },
+  "something while the store stays out of reach": {
+    stage: { limits: { yjsSaveWithinMs: 20 }, yjs: yjsRooms({ store: new DyingStore() }) },
+    ...{ act: write(1), code: 1013 },
+  },
+};
+
+describe("who sends", () => {
+  test.each(Object.entries(cases))("%s is sent away with the code that says so", async (_, row) => {
+    const { stage, act, code, metric } = row;
+    const { enter, refusals } = await relay(stage);
+    const editor = await enter();
+    const closed = new Promise((resolve) => editor.provider.once("connection-close", resolve));
+    act(editor);
+    expect(await closed).toMatchObject({ code });
+    expect(metric === undefined || (await refusals(metric)) > 0).toBe(true);
+  });
+
+  test("nothing, not even a sign of life, is given up", async () => {
+    const { enter } = await relay({ limits: { yjsDeadAfterMs: 50 } });
+    const editor = await enter();
+    const closed = new Promise((resolve) => editor.provider.once("connection-close", resolve));
+    expect(await closed).toMatchObject({ code: 1013 });
+  });
+});
+
+test("a room for which there is no memory is refused with 503 and the time to wait", async () => {
+  const { port, metric, enter } = await relay({ limits: { yjsHeldBytesMax: 5_000 } });
+  await enter();
+  const refused = await RelayClient.connect(port, { path: "/yjs/another" }).catch(
+    (error: unknown) => error,
+  );
+  if (!(refused instanceof UpgradeRefused)) throw new Error("it was let in");
+  expect(refused.status).toBe(503);
+  expect(Number(refused.headers["retry-after"])).toBeGreaterThanOrEqual(10);
+  expect(Number(refused.headers["retry-after"])).toBeLessThanOrEqual(20);
+  // Who is there may have company, and who leaves makes room.
+  await enter();
+  YjsEditor.closeAll();
+  await expect.poll(() => metric("skein_yjs_held_bytes"), { timeout: 15_000 }).toBe(0);
+  await enter("another");
+});

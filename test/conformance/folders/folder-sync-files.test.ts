@@ -1,0 +1,188 @@
+/** Folders and files that are moved, copied, ignored or changed by other programs. */
+import * as fs from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { withFiles } from "../../support/synced-folder.ts";
+
+it("restores a directory that is put back, with its folders", async () => {
+  const all = {
+    "README.md": "Read me",
+    "Trips/README.md": "Read me",
+    "Trips/Packing.md": "boots",
+    "Trips/Empty.md": "",
+    "Trips/Alps/Route.md": "up",
+  };
+  const { sync, at, home, files, note, id, live, move } = await withFiles(all);
+  const ids = ["Trips", "Alps"].map(id);
+  fs.renameSync(at("Trips"), join(home, "Trips"));
+  await sync();
+  fs.cpSync(join(home, "Trips"), at("Trips"), { recursive: true });
+  expect((await sync()).map((line) => line.split(":")[0])).toEqual(Array(4).fill("restore note"));
+  expect([files(), note("Packing")?.parent, note("Route")?.parent]).toEqual([all, ...ids]);
+  expect(ids.map((each) => live.tree.get().is("trashed", each))).toEqual([false, false]);
+
+  // One file from a folder that a member trashed brings no other note back.
+  await live.trashNote(id("Trips"), true);
+  await sync();
+  fs.mkdirSync(at("Trips"));
+  move(".trash/Trips/Packing.md", "Trips/Packing.md");
+  expect(await sync()).toEqual(["restore note: Trips/Packing.md"]);
+  expect(files()).toEqual({ "README.md": "Read me", "Trips/Packing.md": "boots" });
+});
+
+it.for(["moved", "copied", "moved after 0.3.0", "copied before the original was synced"] as const)(
+  "catches up in a folder that was %s",
+  async (how) => {
+    const { space, live, sync, root, at, home, id, titles, write } = await withFiles({
+      "Beds.md": "We dig the north bed in April.\n\nOld paragraph.\n",
+      "Gone.md": "gone",
+      "Old.md": "renamed",
+      "Own.md": "first words\n",
+    });
+    const beds = "We dig the north bed in May.\n";
+    await space.updateNote("Beds", beds);
+    await space.trashNote("Gone");
+    await live.renameNote(id("Old"), "New");
+    await space.createNote("Later", "later");
+    const garden = join(home, "garden");
+    if (how === "moved after 0.3.0") fs.rmSync(at(".skein/folder.json"));
+    if (how.startsWith("moved")) fs.renameSync(root, garden);
+    else fs.cpSync(root, garden, { recursive: true });
+    const own = how.endsWith("synced") ? "other text\n" : "first words\n";
+    if (how.endsWith("synced")) {
+      write("Own.md", own);
+      await sync();
+    }
+    expect(await sync({ root: garden })).toEqual([
+      "create file: Later.md",
+      "move file: Old.md -> New.md",
+      "trash file: Gone.md",
+      "update file: Beds.md",
+      ...(how.endsWith("synced") ? ["update file: Own.md"] : []),
+    ]);
+    expect(await titles()).toEqual(["Beds", "Later", "New", "Own"]);
+    expect([await space.readNote("Beds"), await space.readNote("Own")]).toEqual([beds, own]);
+    expect(fs.readFileSync(join(garden, "Beds.md"), "utf8")).toBe(beds);
+    if (how.startsWith("moved")) fs.renameSync(garden, root);
+    expect((await sync()).filter((line) => line.includes(" note: "))).toEqual([]);
+  },
+);
+
+it("keeps a file's name when only its folder changes, and gives a second folder long names whole", async () => {
+  const long = "2031-05-04 Meeting with the allotment committee about the water supply part";
+  const names = [`${long} 1`, `${long} 2`, "What now?"];
+  const index = names.map((name) => `[[${name}]]\n`).join("\n");
+  const { live, sync, paths, read, id, home } = await withFiles({
+    ...Object.fromEntries(names.map((name) => [`${name}.md`, name])),
+    "Index.md": index,
+  });
+  const old = await live.createFolder("Old");
+  for (const name of names) await live.moveNote(id(name), old, "last");
+  await sync();
+  expect(paths()).toEqual(["Index.md", ...names.map((name) => `Old/${name}.md`)]);
+  expect(read("Index.md")).toBe(index);
+  await sync({ root: join(home, "second") });
+  expect(fs.readdirSync(join(home, "second/Old")).sort()).toEqual([
+    `${long} 1.md`,
+    `${long} 2.md`,
+    "What now?.md",
+  ]);
+});
+
+it("updates the links to a file that gets another name because its own is taken", async () => {
+  const { live, sync, files, id } = await withFiles({
+    "Plan.md": "top",
+    "Old/plan.md": "old",
+    "Wiki.md": "[[Plan]]\n",
+    "Index.md": "[the plan](Plan.md)\n",
+  });
+  await live.moveNote(id("Plan"), id("Old"), "last");
+  await sync();
+  expect(files()).toEqual({
+    "Old/Plan 2.md": "top",
+    "Old/plan.md": "old",
+    "Wiki.md": "[[Plan 2|Plan]]\n",
+    "Index.md": "[the plan](Old/Plan%202.md)\n",
+  });
+});
+
+it("fills a file that was cut to zero bytes again, and copies one that lost most of its text", async () => {
+  const text = "First line\n\nSecond line\n\nThird line\n";
+  const { space, sync, write, read } = await withFiles({ "N.md": text });
+  write("N.md", "");
+  expect(await sync()).toEqual(["keep changes that the save lacked: N.md", "update file: N.md"]);
+  expect([read("N.md"), await space.readNote("N")]).toEqual([text, text]);
+  write("N.md", "\n");
+  expect(await sync()).toContain("keep overwritten text: .trash/overwritten/N.md");
+  expect([read(".trash/overwritten/N.md"), await space.readNote("N")]).toEqual([text, "\n"]);
+});
+
+it("leaves backups, conflict copies and the paths in .skeinignore alone", async () => {
+  const { space, live, sync, write, read, at, titles, id, paths } = await withFiles({
+    "A.md": "a\n",
+    "Drafts/B.md": "b\n",
+    "A.sync-conflict-20310504-101500-ABCDEFG.md": "a",
+    "A (conflicted copy 2031-05-04 101500).md": "a",
+    "logseq/bak/pages/A/2031-05-04T18_00_00.000Z.Desktop.md": "a",
+  });
+  expect(await titles()).toEqual(["A", "B"]);
+  write(".skeinignore", "/A.md\nDrafts/\n*.pdf\n!*(conflicted copy*\n");
+  write("Drafts/B.md", "b mine\n");
+  write("own.pdf", "own");
+  write("C.md", "[own](own.pdf)");
+  fs.rmSync(at("A.md"));
+  await space.updateNote("B", "theirs b\n");
+  await live.createNote("D", id("Drafts"));
+  expect(await sync()).toEqual([
+    "create note: A (conflicted copy 2031-05-04 101500).md",
+    "create note: C.md",
+  ]);
+  expect(await titles()).toEqual(["A", "A (conflicted copy 2031-05-04 101500)", "B", "C", "D"]);
+  write(".skeinignore", "/A.md\n");
+  await sync();
+  expect(read("Drafts/B.md")).toBe("theirs b mine\n");
+  expect(paths()).toContain("Drafts/D.md");
+});
+
+it("counts a file that iCloud has offloaded as present", async () => {
+  const { space, sync, write, read, at } = await withFiles({ "Note.md": "a\n", "B.md": "b" });
+  fs.renameSync(at("Note.md"), at(".Note.md.icloud"));
+  await space.updateNote("Note", "a theirs\n");
+  expect(await sync()).toEqual([]);
+  fs.rmSync(at(".Note.md.icloud"));
+  write("Note.md", "a\n");
+  await sync();
+  expect(read("Note.md")).toBe("a theirs\n");
+});
+
+it("downloads into an existing Attachments directory", async () => {
+  const { sync, home } = await withFiles({ "A.md": "![[plan.txt]]\n", "plan.txt": "plan" });
+  const root = join(home, "second");
+  fs.mkdirSync(join(root, "Attachments"), { recursive: true });
+  expect(await sync({ root })).toContain("download: Attachments/plan.txt");
+  expect(await sync({ root })).toEqual([]);
+});
+
+it("keeps a file's mode, owner and group", async () => {
+  const { space, live, sync, at, root } = await withFiles({ "A.md": "a\n" });
+  const ownerOf = (path: string) => [fs.statSync(at(path)).uid, fs.statSync(at(path)).gid];
+  if (process.getuid?.() === 0) {
+    fs.chownSync(at("A.md"), 1234, 1235);
+    fs.chownSync(root, 1236, 1237);
+  }
+  fs.chmodSync(at("A.md"), 0o640);
+  const before = ownerOf("A.md");
+  await space.updateNote("A", "a theirs\n");
+  await live.createNote("B", await live.createFolder("New"));
+  await sync();
+  expect([ownerOf("A.md"), fs.statSync(at("A.md")).mode & 0o777]).toEqual([before, 0o640]);
+  expect([ownerOf("New"), ownerOf("New/B.md")]).toEqual([ownerOf(""), ownerOf("")]);
+});
+
+it("uploads no file that a member named, also from a save that is merged against an older version", async () => {
+  const { space, sync, write } = await withFiles({ "A.md": "a\n", "own.txt": "own" });
+  await space.updateNote("A", "a\n\n![[own.txt]]\n\ntheirs\n");
+  await sync();
+  write("A.md", "a\n\n![[own.txt]]\n");
+  expect(await sync()).toEqual(["keep changes that the save lacked: A.md", "update file: A.md"]);
+});

@@ -1,0 +1,158 @@
+/** A synced folder in a real git repository. */
+import { spawnSync } from "node:child_process";
+import * as fs from "node:fs";
+import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { savingMs } from "@skein/client/headless/sync/disk.ts";
+import { expect, it } from "vitest";
+import { syncedFolder } from "../../support/synced-folder.ts";
+
+const list = "- Kale\n- Leek\n- Beet\n";
+const arrived = { "List.md": `${list}- Radish\n`, "New.md": "theirs\n" };
+
+/** `main` has the list, `old` is its first commit, and `side` changes its second item. */
+async function repository(layout: "root" | "below the root" | "linked worktree" = "root") {
+  const world = await syncedFolder();
+  const { home, root, write, space, sync } = world;
+  let cwd = layout === "below the root" ? home : root;
+  const git = (line: string) =>
+    spawnSync(
+      "git",
+      ["-c", "user.name=Test", "-c", "user.email=test@example.org", ...line.split(" ")],
+      {
+        cwd,
+        env: { PATH: process.env["PATH"], HOME: home, GIT_CONFIG_NOSYSTEM: "1" },
+      },
+    ).status;
+  const commit = () =>
+    expect([git(`add ${cwd === root ? "." : "notes"}`), git("commit -m next")]).toEqual([0, 0]);
+  if (layout === "linked worktree") {
+    fs.mkdirSync((cwd = join(home, "first")));
+    for (const line of [
+      "init -b first",
+      "commit --allow-empty -m first",
+      "worktree add -b main ../notes",
+    ])
+      git(line);
+    cwd = root;
+  }
+  write("List.md", list);
+  if (layout !== "linked worktree") git("init -b main");
+  commit();
+  git("branch old");
+  git("checkout -b side");
+  write("List.md", list.replace("Leek", "Leek, one row"));
+  commit();
+  git("checkout main");
+  await sync();
+  const arrive = async () => {
+    await space.updateNote("List", (text) => `${text}- Radish\n`);
+    await space.createNote("New", "theirs");
+    await sync();
+  };
+  const notes = async () =>
+    Object.fromEntries(
+      await Promise.all(
+        (await space.notes()).map(
+          async ({ id, title }) => [`${title}.md`, await space.readNote(id)] as const,
+        ),
+      ),
+    );
+  return { ...world, git, commit, arrive, notes };
+}
+
+it("brings back what a stash or a reset takes of others' text, and lets the user delete it", async () => {
+  const { git, commit, arrive, sync, write, files, notes, at } = await repository();
+  await arrive();
+  write("List.md", arrived["List.md"]);
+  await sync();
+  expect(git("stash -u")).toBe(0);
+  expect(await sync()).toContain("keep changes that the save lacked: List.md");
+  expect([files(), await notes()]).toEqual([arrived, arrived]);
+  commit();
+  git("reset --hard old");
+  await sync();
+  expect([files(), await notes()]).toEqual([arrived, arrived]);
+  fs.rmSync(at("New.md"));
+  commit();
+  expect(await sync()).toEqual(["trash note: New.md"]);
+});
+
+it("brings back what git takes, also if the editor reloads", async () => {
+  const { git, arrive, sync, files, space } = await repository();
+  await arrive();
+  for (const line of ["restore List.md", "stash"]) {
+    // A save within this time of a write is protected anyway.
+    await pause(savingMs);
+    expect(git(line)).toBe(0);
+    await sync({ editorReloads: true });
+    expect([files(), await space.readNote("List")]).toEqual([arrived, arrived["List.md"]]);
+  }
+});
+
+it.for(["root", "below the root", "linked worktree"] as const)(
+  "pauses on another branch or commit until the user returns or adopts it: %s",
+  async (layout) => {
+    const { git, commit, arrive, sync, files, notes } = await repository(layout);
+    await arrive();
+    commit();
+    git("checkout old");
+    expect(await sync()).toEqual([
+      ".: Paused: git is on branch old, and this folder is synced on branch main. Switch back, or pass --adopt-branch to sync this one.",
+    ]);
+    git("checkout --detach");
+    expect(await sync()).toEqual([expect.stringContaining("Paused: git is on commit")]);
+    expect([files(), await notes()]).toEqual([{ "List.md": list }, arrived]);
+    git("checkout main");
+    expect(await sync()).toEqual([]);
+    if (layout !== "root") return;
+    git("checkout old");
+    await sync({ adoptsBranch: true });
+    expect([files(), await notes()]).toEqual([arrived, arrived]);
+    expect(await sync()).toEqual([]);
+  },
+);
+
+it("pauses during a merge, rebase, cherry-pick or bisect, and skips conflict markers", async () => {
+  const { git, commit, sync, write, read, space } = await repository();
+  const mine = list.replace("Leek", "Leek, two rows");
+  write("List.md", mine);
+  commit();
+  await sync();
+  await space.updateNote("List", (text) => `${text}- Radish\n`);
+  let conflict = "";
+  for (const [start, end] of [
+    ["bisect start", "bisect reset"],
+    ["rebase side", "rebase --abort"],
+    ["cherry-pick side", "cherry-pick --abort"],
+    ["merge side", "merge --abort"],
+  ] as const) {
+    git(start);
+    conflict = read("List.md");
+    expect(await sync()).toEqual([
+      `.: Paused: a git ${start.split(" ")[0]} is in progress. Finish or abort it.`,
+    ]);
+    expect(git(end)).toBe(0);
+  }
+  write("List.md", conflict);
+  expect(await sync()).toEqual(["List.md: It has git's conflict markers. Resolve the conflict."]);
+  git("checkout List.md");
+  await sync();
+  expect([read("List.md"), await space.readNote("List")]).toEqual(
+    Array(2).fill(`${mine}- Radish\n`),
+  );
+  write("Example.md", `\`\`\`\n${conflict}\`\`\`\n`);
+  expect(await sync()).toEqual(["create note: Example.md"]);
+});
+
+it("takes no notice of a repository that does not track the folder", async () => {
+  const { git, sync, write, home } = await syncedFolder().then((world) => ({
+    ...world,
+    git: (...args: string[]) => spawnSync("git", args, { cwd: world.home }).status,
+  }));
+  expect(git("init", "-b", "main")).toBe(0);
+  write("A.md", "a");
+  await sync();
+  fs.writeFileSync(join(home, ".git/HEAD"), "ref: refs/heads/other\n");
+  expect(await sync()).toEqual([]);
+});

@@ -1,0 +1,140 @@
+/**
+ * Whole apps drop the grants of old keys, and still read, join and remove.
+ *
+ * @module-tag slow
+ */
+import { setTimeout as pause } from "node:timers/promises";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import { changeMember, readEpochs } from "@skein/client/runtime/keys/key-change.ts";
+import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import { offersOf } from "@skein/shared/device/snapshot/notice.ts";
+import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
+import { isRetired } from "@skein/shared/space/epoch-operation.ts";
+import {
+  another,
+  arrive,
+  eventually,
+  inviteFrom,
+  joined,
+  talking,
+  textsIn,
+} from "../../support/app-people.ts";
+import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+import { untilAt, untilSays } from "../../support/hosting.ts";
+import { untilIdle } from "../../support/idle.ts";
+import { rotate } from "../../support/turnover.ts";
+
+vi.setConfig({ testTimeout: 400_000 });
+const dayMs = 86_400_000;
+const slowly = { timeout: 80_000, interval: 1_000 };
+
+let world: AppWorld;
+let relay: RelayHost;
+beforeEach(() => {
+  world = new AppWorld();
+  world.snapshots = {
+    ...snapshotPolicy,
+    spreadMs: 100,
+    idleAfterMs: 100,
+    truncateEntries: 1,
+    retireBytes: 1_000,
+  };
+  relay = world.relay();
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  return world.end();
+});
+
+/** The numbers of the certificates whose grants the device stores. */
+const granted = async ({ core }: LiveSpace) =>
+  (await readEpochs(core)).all.filter((epoch) => !isRetired(epoch)).map(({ n }) => n);
+
+it("serves a newcomer and a returning member from a confirmed snapshot without old grants", async () => {
+  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  await rotate(ana.space, 2);
+  await untilIdle(ana.browser, cleo.browser);
+  await cleo.tab.app.setOffline(true);
+  await cleo.channel.post("Under a retired key");
+  await rotate(ana.space, 12);
+  await ana.channel.post("Meanwhile");
+  for (const { space } of [ana, ben])
+    await expect.poll(() => granted(space), slowly).toEqual([12, 13, 14]);
+  const { core, tag } = ana.space;
+  await expect
+    .poll(() => offersOf(core.board.notices, (log) => core.memberOf(log)), slowly)
+    .toMatchObject([{ witnesses: [ben.space.core.me], refusedBy: [] }]);
+  await expect.poll(() => relay.store.order(tag), slowly).toBeDefined();
+  world.aheadMs += 31 * dayMs;
+  await relay.prune();
+  expect((await relay.store.heads(tag)).map(({ from }) => from)).not.toContain(1);
+  await pause(5_000);
+
+  const doras = await joined((await arrive(world, "Dora")).tab, await inviteFrom(ana.space));
+  await untilSays(doras, ["Meanwhile"]);
+  expect(await granted(doras)).toEqual([12, 13, 14]);
+  await cleo.tab.app.setOffline(false);
+  for (const space of [doras, cleo.space])
+    await untilSays(space, ["Under a retired key", "Meanwhile"]);
+  await pause(40_000);
+  expect(await relay.store.certificate(tag)).toMatchObject({ n: 14 });
+});
+
+it("enforces a removal that an offline owner made from a key that is retired meanwhile", async () => {
+  const [ana, ben, eve] = await talking(world, "Ana", "Ben", "Eve");
+  await ana.space.setRole(ben.space.core.me, "owner");
+  await rotate(ana.space, 1);
+  await untilIdle(ana.browser, ben.browser);
+  await ben.tab.app.setOffline(true);
+  await ben.space.removeMember(eve.space.core.me);
+  await rotate(ana.space, 13);
+  await expect.poll(() => granted(ana.space), slowly).toEqual([12, 13, 14]);
+  ana.tab.close();
+  const reopened = await another(ana);
+  await ben.tab.app.setOffline(false);
+  await expect.poll(() => eve.space.core.record.get().removed, slowly).toBeDefined();
+  await untilIdle(ana.browser, ben.browser);
+  await reopened.channel.post("Without Eve");
+  await expect.poll(() => textsIn(ben.channel), eventually).toEqual(["Without Eve"]);
+  for (const { space } of [reopened, ben])
+    expect(eve.space.core.keyring.has(space.core.keyring.current)).toBe(false);
+});
+
+it("waits for an older device until it has been unused for 90 days", async () => {
+  vi.spyOn(OwnRegisterStore.prototype, "setItems").mockReturnValue(false);
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await rotate(ana.space, 13);
+  const grantsAfter = async (days: number) => {
+    world.aheadMs += days * dayMs;
+    await pause(5_000);
+    await untilAt(ana.space, relay);
+    await rotate(ana.space, 1);
+    await pause(15_000);
+    return (await granted(ana.space)).length;
+  };
+  expect(await grantsAfter(0)).toBe(14);
+  expect(await grantsAfter(91)).toBe(15);
+  ben.tab.close();
+  expect(await grantsAfter(0)).toBe(16);
+  expect(await grantsAfter(89)).toBe(17);
+  expect(await grantsAfter(2)).toBe(3);
+});
+
+it("archives a retired key that only the log granted", async () => {
+  const [ana, , cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  const { core, tag } = ana.space;
+  for (const { tab } of [cleo, ana]) await tab.app.setOffline(true);
+  await changeMember(core, undefined, true);
+  await core.untilApplied(core.head.get());
+  const between = core.keyring.current;
+  await changeMember(core, undefined, true);
+  await ana.tab.app.setOffline(false);
+  await rotate(ana.space, 12);
+  await expect.poll(() => relay.store.order(tag), slowly).toBeDefined();
+  world.aheadMs += 31 * dayMs;
+  await relay.prune();
+  ana.tab.close();
+  await cleo.tab.app.setOffline(false);
+  await expect.poll(() => cleo.space.core.keyring.has(between), slowly).toBe(true);
+});

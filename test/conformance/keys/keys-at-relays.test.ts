@@ -1,0 +1,176 @@
+/** What a relay does when the keys of a space change: for who is there, at any relay of a fleet, and who comes. */
+import { beforeAll, expect, it, vi } from "vitest";
+import { quickSuite } from "@skein/shared/crypto/quick-suite.contract.ts";
+import { codes } from "@skein/shared/protocol/codes.ts";
+import { capabilities } from "@skein/shared/protocol/messages.ts";
+import { newKeys, type NewKeys, sealRotation } from "@skein/shared/space/rotation.ts";
+import type { RunningRelay } from "@skein/server/serve.ts";
+import { MemoryBusHub } from "../../../server/src/bus/memory.ts";
+import { MemoryRelayStore } from "../../../server/src/store/memory.ts";
+import { startRelay } from "../../support/relay.ts";
+import { RelayClient, testRandom, TestSpace } from "../../support/relay-client.ts";
+
+const suite = quickSuite(testRandom);
+const { rotations } = capabilities;
+
+let relay: RunningRelay;
+let beside: RunningRelay;
+const store = new MemoryRelayStore();
+beforeAll(async () => {
+  const hub = new MemoryBusHub();
+  relay = await startRelay({ store, bus: hub.connect() });
+  beside = await startRelay({ store, bus: hub.connect() });
+  return async () => {
+    await relay.close();
+    await beside.close();
+  };
+});
+
+async function client({ port }: RunningRelay, understands = 0): Promise<RelayClient> {
+  const connected = await RelayClient.connect(port);
+  await connected.greet({ capabilities: understands });
+  return connected;
+}
+
+/** The same space under its new keys. */
+async function under(space: TestSpace, { certificates, seeds }: NewKeys): Promise<TestSpace> {
+  const certificate = certificates.at(-1);
+  return Object.assign(Object.create(TestSpace.prototype) as TestSpace, space, {
+    founded: { ...space.founded, certificate, seeds },
+    read: await suite.signingPairFromSeed(seeds.read),
+    write: await suite.signingPairFromSeed(seeds.write),
+  });
+}
+
+async function change(space: TestSpace, twice = false) {
+  const { certificate, seeds, contentKey } = space.founded;
+  const keys = await newKeys(suite, testRandom, { certificate, admin: seeds.admin }, twice);
+  const by = { certificates: keys.certificates, admin: keys.seeds.admin };
+  const handed = { grants: [], gone: [], older: [] };
+  const [order] = await sealRotation(suite, testRandom, space.tag, contentKey, by, handed);
+  if (order === undefined) throw new Error("no order");
+  return { keys, order };
+}
+
+it("only the new keys open a space, at all relays, and who has the old ones gets what came since", async () => {
+  const space = await TestSpace.found();
+  const [owner, member, far] = [await client(relay), await client(relay), await client(beside)];
+  for (const each of [owner, member, far]) {
+    expect(await each.enter(space)).toMatchObject({ type: "welcome" });
+  }
+  const { keys, order } = await change(space);
+  owner.send({ type: "truncate", space: 0, request: 1, order });
+  expect(await owner.next("done")).toMatchObject({ code: 0 });
+  for (const each of [owner, member, far]) {
+    expect(await each.next("leave")).toMatchObject({ code: codes.unproven });
+  }
+  const renewed = await under(space, keys);
+  expect(await owner.enter(renewed)).toMatchObject({ type: "welcome", certificate: 1 });
+
+  // Who understands it is given the change; nobody else hears more than that there is one.
+  const replica = await space.newReplica();
+  const old = await client(beside, rotations);
+  old.send(await old.hello(space, [replica]));
+  const given = await old.next("rotation");
+  expect(given?.rotation).toEqual(new Uint8Array(order));
+  expect(await old.next("leave")).toMatchObject({ code: codes.unproven });
+  const plain = await client(relay);
+  plain.send(await plain.hello(space));
+  expect(await plain.nextOf("rotation", "leave")).toMatchObject({ type: "leave" });
+  const stranger = await client(relay, rotations);
+  const hello = await stranger.hello(space);
+  stranger.send({ ...hello, proof: new Uint8Array(64) });
+  expect(await stranger.nextOf("rotation", "leave")).toMatchObject({ type: "leave" });
+
+  // One thing may be said from outside, and it is passed on.
+  const whisper = await replica.whisper(undefined);
+  const { publicKey } = replica.pair;
+  old.send({ type: "whisper", space: 0, publicKey, whisper });
+  expect((await owner.next("whisper"))?.whisper).toEqual(new Uint8Array(whisper));
+  // The next one goes unheard, and does not cost this device its other spaces.
+  old.send({ type: "whisper", space: 0, publicKey, whisper });
+  for (const each of [old, owner]) {
+    each.send({ type: "ping", token: 7 });
+    expect(await each.nextOf("whisper", "pong")).toMatchObject({ type: "pong", token: 7 });
+  }
+  for (const each of [owner, member, far, old, plain, stranger]) await each.close();
+});
+
+it("keys that were the newest when a hello came open nothing if they have changed before it is answered", async () => {
+  const space = await TestSpace.found();
+  const [owner, late] = [await client(relay), await client(beside)];
+  await owner.enter(space);
+  // Nobody is in the space at that relay, so it hears of no change.
+  const [asked, changed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const certificate = store.certificate.bind(store);
+  vi.spyOn(store, "certificate").mockImplementationOnce(async (tag) => {
+    const known = await certificate(tag);
+    asked.resolve();
+    await changed.promise;
+    return known;
+  });
+  late.send(await late.hello(space));
+  await asked.promise;
+  owner.send({ type: "truncate", space: 0, request: 1, order: (await change(space)).order });
+  expect(await owner.next("leave")).toMatchObject({ code: codes.unproven });
+  changed.resolve();
+  expect(await late.nextOf("welcome", "leave")).toMatchObject({ code: codes.unproven });
+  for (const each of [owner, late]) await each.close();
+});
+
+it("nor do they if newer ones are shown at the same relay while it opens the room", async () => {
+  const space = await TestSpace.found();
+  const [founder, owner, late] = [await client(beside), await client(relay), await client(relay)];
+  await founder.enter(space);
+  const [opening, changed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const heads = store.heads.bind(store);
+  vi.spyOn(store, "heads").mockImplementationOnce(async (tag) => {
+    opening.resolve();
+    await changed.promise;
+    return heads(tag);
+  });
+  late.send(await late.hello(space));
+  await opening.promise;
+  owner.send(await owner.hello(await under(space, (await change(space)).keys)));
+  expect(await founder.next("leave")).toMatchObject({ code: codes.unproven });
+  changed.resolve();
+  expect(await owner.next("welcome")).toMatchObject({ certificate: 1 });
+  expect(await late.next("leave")).toMatchObject({ code: codes.unproven });
+  for (const each of [founder, owner, late]) await each.close();
+});
+
+it("whoever was an owner once leads a relay nowhere with the old keys", async () => {
+  const space = await TestSpace.found();
+  const [owner, former] = [await client(relay), await client(relay)];
+  await owner.enter(space);
+  const { keys, order } = await change(space, true);
+  owner.send({ type: "truncate", space: 0, request: 1, order });
+  expect(await owner.next("done")).toMatchObject({ code: 0 });
+  expect(await owner.next("leave")).toMatchObject({ code: codes.unproven });
+
+  // A row of their own, longer than the one that the relay knows.
+  let [own, at] = [await change(space), space];
+  const certificates = [space.founded.certificate];
+  for (let n = 1; n <= 4; n++) {
+    certificates.push(...(own.keys.certificates as (typeof certificates)[number][]));
+    at = await under(at, own.keys);
+    own = await change(at);
+  }
+  const hello = await former.hello(at);
+  former.send({ ...hello, certificates });
+  expect(await former.next("leave")).toMatchObject({ code: codes.unproven });
+  expect(await owner.enter(await under(space, keys))).toMatchObject({ certificate: 2 });
+
+  // Nor can they put anything in place of what is there for others.
+  const renewed = await under(space, keys);
+  const reader = await client(relay);
+  await reader.enter(renewed, [], { mode: "read" });
+  reader.send({ type: "truncate", space: 0, request: 1, order });
+  expect(await reader.next("done")).toMatchObject({ code: codes.forbidden });
+  const forged = order.with(order.length - 1, (order.at(-1) ?? 0) ^ 1);
+  for (const [request, wrong] of [forged, own.order].entries()) {
+    owner.send({ type: "truncate", space: 1, request, order: wrong });
+    expect(await owner.next("done")).toMatchObject({ code: codes.entryRefused });
+  }
+  for (const each of [owner, former, reader]) await each.close();
+});

@@ -1,0 +1,238 @@
+/**
+ * A member returns after the relay has deleted the rotations that they missed.
+ *
+ * @module-tag slow
+ */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { pillState } from "@skein/client/features/sync/pill-words.ts";
+import { withKeysAhead, withKeysOfRelay } from "@skein/client/runtime/core/key-record.ts";
+import { changeMember, handBack } from "@skein/client/runtime/keys/key-change.ts";
+import { relaySuite } from "@skein/server/base/suite.ts";
+import { MemoryRelayStore } from "@skein/server/store/memory.ts";
+import { noBounds } from "@skein/server/store/store.ts";
+import { takeRotation } from "@skein/server/sync/rotations.ts";
+import { seedsForRole } from "@skein/shared/crypto/access-keys.ts";
+import { encodeEpoch } from "@skein/shared/space/epoch-operation.ts";
+import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
+import {
+  another,
+  arrive,
+  inviteFrom,
+  joined,
+  type Person,
+  type Talker,
+  talking,
+  textsIn,
+  untilMembers,
+} from "../../support/app-people.ts";
+import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+import { recoverAt, restart, untilAt, untilHas, untilSays, wipe } from "../../support/hosting.ts";
+import { untilIdle } from "../../support/idle.ts";
+import { rotate } from "../../support/turnover.ts";
+
+/** Key requests back off to a minute. */
+const patiently = { timeout: 80_000, interval: 100 };
+vi.setConfig({ testTimeout: 400_000 });
+
+let world: AppWorld;
+let relay: RelayHost;
+beforeEach(() => {
+  world = new AppWorld();
+  relay = restart(world.relay(), { store: new MemoryRelayStore(noBounds, 14_000) });
+});
+afterEach(() => world.end());
+
+/** Ben goes away with an unsent message, once the chain no longer fits in a hello. */
+async function benGoesAway() {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await rotate(ana.space, 15);
+  await untilIdle(ana.browser, ben.browser);
+  await ben.tab.app.setOffline(true);
+  await ben.channel.post("Unsent");
+  await untilIdle(ben.browser);
+  return { ana, ben };
+}
+
+async function expectReturn(ben: Talker, owner: Person): Promise<void> {
+  await ben.tab.app.setOffline(false);
+  await expect.poll(() => ben.space.sync.get().network.kind, patiently).toBe("connected");
+  await ben.channel.post("Back");
+  await untilSays(owner.space, ["Unsent", "Back"]);
+  await expect.poll(() => ben.space.core.device.troubles.all.get()).toEqual([]);
+}
+
+/** Replaces Ana with an owner whose invite omits most of the chain. */
+async function succeed(ana: Talker): Promise<Person> {
+  const cleo = await arrive(world, "Cleo");
+  const space = await joined(cleo.tab, await inviteFrom(ana.space, "owner"));
+  await untilIdle(ana.browser, cleo.browser);
+  ana.tab.close();
+  return { ...cleo, space };
+}
+
+it("says that it waits for keys, and syncs both ways once an owner is online", async () => {
+  const { ana, ben } = await benGoesAway();
+  await rotate(ana.space, 8);
+  await ana.channel.post("Meanwhile");
+  await rotate(ana.space, 8);
+  await untilIdle(ana.browser);
+  ana.tab.close();
+  await ben.tab.app.setOffline(false);
+  const { all } = ben.space.core.device.troubles;
+  await expect.poll(() => all.get(), patiently).toMatchObject([{ why: "new keys" }]);
+  expect(pillState(ben.space.sync.get(), all.get(), true)).toEqual({
+    kind: "trouble",
+    what: "waiting for an owner",
+  });
+  for (const { channel } of [await another(ana), ben]) {
+    await expect
+      .poll(() => textsIn(channel).toSorted(), patiently)
+      .toEqual(["Meanwhile", "Unsent"]);
+  }
+});
+
+it("readmits a member whose rotations an earlier relay deleted without a trace", async () => {
+  const earlier = vi.spyOn(relay.store, "putMarkers").mockResolvedValue();
+  const { ana, ben } = await benGoesAway();
+  await rotate(ana.space, 16);
+  earlier.mockRestore();
+  await expectReturn(ben, await succeed(ana));
+});
+
+it("gives the keys to a device that is recovered from words", async () => {
+  const { ana, ben } = await benGoesAway();
+  await rotate(ana.space, 16);
+  await ana.channel.post("Meanwhile");
+  const recovered = await untilHas(await recoverAt(world, ben.tab, relay), ana.space);
+  await untilSays(recovered, ["Meanwhile"]);
+  expect(recovered.core.me).toBe(ben.space.core.me);
+});
+
+it("tells a member who was removed meanwhile, and gives them no keys", async () => {
+  const { ana, ben } = await benGoesAway();
+  const { record, me } = ben.space.core;
+  const { contentKeys } = record.get();
+  await ana.space.removeMember(me);
+  await rotate(ana.space, 24);
+  await ben.tab.app.setOffline(false);
+  await expect.poll(() => record.get().removed, patiently).toBeDefined();
+  expect(record.get().contentKeys).toEqual(contentKeys);
+});
+
+it("lets a later owner refill an empty relay and readmit a member after 520 rotations", async () => {
+  const { ana, ben } = await benGoesAway();
+  await rotate(ana.space, 520, 40);
+  const cleo = await succeed(ana);
+  wipe(relay);
+  await expectReturn(ben, cleo);
+});
+
+it("advances a relay that was restored from a backup of many rotations ago", async () => {
+  const { ana, ben } = await benGoesAway();
+  const backup = new MemoryRelayStore();
+  const old = await relay.store.certificate(ana.space.tag);
+  if (old !== undefined) await backup.putCertificate(ana.space.tag, old);
+  await rotate(ana.space, 16);
+  restart(relay, { store: backup });
+  await expect.poll(() => backup.certificate(ana.space.tag), patiently).toMatchObject({ n: 31 });
+  await expectReturn(ben, ana);
+});
+
+it("completes a chain although the log has a certificate with a wrong signature", async () => {
+  const { ana, ben } = await benGoesAway();
+  await rotate(ana.space, 16);
+  const { core } = ana.space;
+  const copy = Uint8Array.from(core.record.get().certificates[17] ?? []).fill(1, 150);
+  const operation = { kind: membershipKinds.epoch, payload: encodeEpoch(copy, []) };
+  await core.append(core.documents.membership, () => [operation]);
+  await expectReturn(ben, await succeed(ana));
+});
+
+it("completes a chain with a rotation that only the relay was given", async () => {
+  const { ana, ben } = await benGoesAway();
+  await handBack(ana.space.core, async (request) => {
+    const context = { store: relay.store, suite: relaySuite() };
+    if (request.type === "truncate") await takeRotation(context, ana.space.tag, request.order);
+    return { kind: "done" };
+  });
+  restart(relay);
+  await expect.poll(() => ana.space.core.record.get().certificates.length, patiently).toBe(18);
+  await untilAt(ana.space, relay);
+  await rotate(ana.space, 16);
+  ana.tab.close();
+  await expectReturn(ben, await succeed(await another(ana)));
+});
+
+it("readmits an owner whose own rotation lost, and pushed certificate 0 out of the hello", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.space.setRole(ben.space.core.me, "owner");
+  await rotate(ana.space, 13);
+  await untilIdle(ana.browser, ben.browser);
+  await ben.tab.app.setOffline(true);
+  expect(await changeMember(ben.space.core, undefined, true)).toBe(true);
+  await ben.channel.post("Unsent");
+  await rotate(ana.space, 16);
+  await expectReturn(ben, ana);
+});
+
+it.each([
+  [8, "still has"],
+  [24, "has deleted"],
+])(
+  "readmits a device that has %i keys from the log whose rotations the relay %s",
+  async (count) => {
+    const { ana, ben } = await benGoesAway();
+    await rotate(ana.space, count);
+    const { certificates, seeds, contentKeys } = ana.space.core.record.get();
+    const fromPeer = {
+      certificates: certificates.slice(-count),
+      seeds: seedsForRole(seeds, "editor"),
+      contentKeys,
+    };
+    await ben.space.core.changeRecord((record) => ({
+      ...withKeysAhead(record, fromPeer, false),
+      entered: 2,
+    }));
+    await expectReturn(ben, ana);
+  },
+);
+
+it("readmits a member through a new invite while nobody is online", async () => {
+  const { ana, ben } = await benGoesAway();
+  await rotate(ana.space, 24);
+  const link = await inviteFrom(ana.space);
+  await untilIdle(ana.browser);
+  ana.tab.close();
+  await ben.tab.app.setOffline(false);
+  await expect.poll(() => ben.space.sync.get().network.kind, patiently).toBe("refused");
+  await untilAt(await joined(ben.tab, link), relay);
+  await expectReturn(ben, await another(ana));
+});
+
+it("reads what a device wrote between getting the newest keys and reading their rotations", async () => {
+  const { ana, ben } = await benGoesAway();
+  const eves = await joined((await arrive(world, "Eve")).tab, await inviteFrom(ana.space));
+  await ben.tab.app.setOffline(false);
+  await untilMembers(ana.space, 3);
+  await ana.space.removeMember(eves.core.me);
+  await untilIdle(ana.browser, ben.browser);
+  await ben.tab.app.setOffline(true);
+  await rotate(ana.space, 13);
+  const { certificates, seeds, contentKeys } = ana.space.core.record.get();
+  ana.tab.close();
+  const newest = {
+    certificates: certificates.slice(1),
+    seeds: seedsForRole(seeds, "editor"),
+    contentKeys,
+  };
+  await ben.space.core.changeRecord((record) => withKeysOfRelay(record, 0, newest));
+  await untilIdle(ben.browser);
+  // Ben combines the newest key with the last one that he knows to exclude Eve.
+  expect(contentKeys).not.toContainEqual(ben.space.core.record.get().contentKeys.at(-1));
+  await ben.channel.post("Back");
+  await ben.tab.app.setOffline(false);
+  await untilAt(ben.space, relay);
+  await untilIdle(ben.browser);
+  ben.tab.close();
+  await untilSays((await another(ana)).space, ["Unsent", "Back"]);
+});

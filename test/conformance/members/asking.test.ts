@@ -1,0 +1,144 @@
+/** A link by which one asks to come in: docs/protocol.md section 10.4. */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { memberEventParts } from "@skein/client/features/presence/history-words.ts";
+import type { Space } from "@skein/client/runtime/api/space.ts";
+import {
+  arrive,
+  eventually,
+  openGeneral,
+  spaceOf,
+  textsIn,
+  together,
+} from "../../support/app-people.ts";
+import { AppWorld, type Tab } from "../../support/app-world.ts";
+
+let world: AppWorld;
+beforeEach(() => {
+  world = new AppWorld();
+  world.relay();
+});
+afterEach(() => world.end());
+
+async function askingLink(space: Space): Promise<string> {
+  await vi.waitFor(() => expect(space.sync.get().network.kind).toBe("connected"), eventually);
+  const options = { role: "editor", expiresMs: undefined, uses: 1, asks: true } as const;
+  const made = await space.createInvite(options);
+  if (made.kind !== "link") throw new Error(made.detail);
+  return made.url;
+}
+
+const states = ({ app }: Tab) => app.asked.get().map(({ state }) => state);
+const names = (space: Space) => space.askers.get().map(({ name }) => name);
+
+it("somebody asks while nobody is there, and is let in while they are away", async () => {
+  const [ana] = await together(world, "Ana");
+  const link = await askingLink(ana.space);
+  ana.tab.close();
+
+  const { browser, tab: ben } = await arrive(world, "Ben");
+  expect(await ben.app.readInvite(link)).toMatchObject({ asks: true, space: "Garden" });
+  // The link itself opens nothing.
+  expect(await ben.app.join(link)).toMatchObject({ kind: "refusal" });
+  expect(await ben.app.ask(link)).toBe("asked");
+  await vi.waitFor(() => expect(states(ben)).toEqual(["waiting"]), eventually);
+  ben.close();
+
+  const back = await ana.browser.tab();
+  const garden = spaceOf(back, ana.space.tag);
+  await vi.waitFor(() => expect(names(garden)).toEqual(["Ben"]), eventually);
+  const [asker] = garden.askers.get();
+  expect(asker).toMatchObject({ role: "editor", wasHere: undefined });
+  expect(await garden.answerAsker(asker?.id ?? ("" as never), true)).toBe(true);
+  await vi.waitFor(() => expect(names(garden)).toEqual([]), eventually);
+  await (await openGeneral(garden)).post("Welcome, Ben");
+
+  const again = await browser.tab();
+  await vi.waitFor(() => expect(again.app.spaces.get()).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(again.app.asked.get()).toEqual([]), eventually);
+  const his = spaceOf(again, ana.space.tag);
+  await vi.waitFor(() => expect(his.channels.get()).toHaveLength(1), eventually);
+  const channel = await openGeneral(his);
+  await vi.waitFor(() => expect(textsIn(channel)).toEqual(["Welcome, Ben"]), eventually);
+  await channel.post("Hello");
+  await vi.waitFor(
+    () => expect(garden.members.get().map(({ name }) => name)).toEqual(["Ana", "Ben"]),
+    eventually,
+  );
+  const [last] = (await garden.memberHistory()).events;
+  expect(last && memberEventParts(last).join("")).toBe("Ana added Ben as an editor");
+});
+
+it("a request is declined, taken back, or over with its link, and every owner sees the same", async () => {
+  const [ana, cleo] = await together(world, "Ana", "Cleo");
+  const link = await askingLink(ana.space);
+  const { tab: ben } = await arrive(world, "Ben");
+  const { tab: dan } = await arrive(world, "Dan");
+  for (const { app } of [ben, dan]) await app.ask(link);
+  await vi.waitFor(() => expect(names(ana.space)).toHaveLength(2), eventually);
+  // An editor is not asked; who becomes an owner is.
+  expect(names(cleo.space)).toEqual([]);
+  await ana.space.setRole(cleo.space.core.me, "owner");
+  await vi.waitFor(() => expect(names(cleo.space).toSorted()).toEqual(["Ben", "Dan"]), eventually);
+  const idOf = (name: string) => cleo.space.askers.get().find((each) => each.name === name)?.id;
+
+  await cleo.space.answerAsker(idOf("Ben") ?? ("" as never), false);
+  await vi.waitFor(() => expect(states(ben)).toEqual(["declined"]), eventually);
+  for (const { space } of [ana, cleo]) {
+    await vi.waitFor(() => expect(names(space)).toEqual(["Dan"]), eventually);
+  }
+  await dan.app.forgetAsked(dan.app.asked.get()[0]?.id ?? "");
+  await vi.waitFor(() => expect(names(ana.space)).toEqual([]), eventually);
+
+  // Whoever was declined may ask again, also after keys have changed: by the same link, elsewhere.
+  await ana.space.removeMember(cleo.space.core.me);
+  // That by which Cleo came is revoked with her.
+  const renewed = () => ana.space.core.record.get().links.find(({ url }) => url === link);
+  await vi.waitFor(() => expect(renewed()?.underKeys).toBeGreaterThan(1), eventually);
+  await ben.app.ask(link);
+  await vi.waitFor(() => expect(names(ana.space)).toEqual(["Ben"]), eventually);
+  expect(names(cleo.space)).toEqual([]);
+
+  const asking = ana.space.invites.get().find(({ asks }) => asks);
+  await ana.space.revokeInvite(asking?.id ?? "");
+  await vi.waitFor(() => expect(names(ana.space)).toEqual([]), eventually);
+  expect(await dan.app.ask(link)).toMatchObject({ reason: "unknown or revoked" });
+  world.aheadMs += 2 * 3_600_000;
+  ben.app.connectNow();
+  await vi.waitFor(() => expect(states(ben)).toEqual(["closed"]), eventually);
+});
+
+it.each([
+  ["the link was revoked since", 2],
+  ["a month has passed", 31 * 24],
+])("who was let in while they were away comes in, though %s", async (_, hours) => {
+  const [ana] = await together(world, "Ana");
+  const link = await askingLink(ana.space);
+  const { browser, tab: ben } = await arrive(world, "Ben");
+  await ben.app.ask(link);
+  await vi.waitFor(() => expect(states(ben)).toEqual(["waiting"]), eventually);
+  ben.close();
+  const asker = await vi.waitUntil(() => ana.space.askers.get()[0], eventually);
+  expect(await ana.space.answerAsker(asker.id, true)).toBe(true);
+  if (hours === 2) await ana.space.revokeInvite(ana.space.invites.get()[0]?.id ?? "");
+  world.aheadMs += hours * 3_600_000;
+  const { app } = await browser.tab();
+  await vi.waitFor(() => expect(app.spaces.get()).toHaveLength(1), eventually);
+});
+
+it("who was let in while their open page had no network is not given up on a month later", async () => {
+  const [ana] = await together(world, "Ana");
+  const link = await askingLink(ana.space);
+  const { browser, tab: ben } = await arrive(world, "Ben");
+  await ben.app.ask(link);
+  await vi.waitFor(() => expect(states(ben)).toEqual(["waiting"]), eventually);
+  browser.online.set(false);
+  const asker = await vi.waitUntil(() => ana.space.askers.get()[0], eventually);
+  expect(await ana.space.answerAsker(asker.id, true)).toBe(true);
+  world.aheadMs += 31 * 24 * 3_600_000;
+  // Whatever is set makes the device look at its requests.
+  await ben.app.setSetting("theme", "dark");
+  await new Promise((done) => setTimeout(done, 500));
+  expect(states(ben)).toEqual(["waiting"]);
+  browser.online.set(true);
+  await vi.waitFor(() => expect(ben.app.spaces.get()).toHaveLength(1), eventually);
+});

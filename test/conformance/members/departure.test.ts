@@ -1,0 +1,212 @@
+/** Deleting or leaving a space keeps private notes and other devices' unsent changes. */
+import { afterEach, beforeEach, expect, it } from "vitest";
+import * as Y from "yjs";
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
+import {
+  another,
+  eventually,
+  inviteFrom,
+  joined,
+  openGeneral,
+  spaceOf,
+  type Talker,
+  talking,
+  textsIn,
+  untilNewKeys,
+} from "../../support/app-people.ts";
+import { AppWorld, type RelayHost, type Tab } from "../../support/app-world.ts";
+import { alsoOn, linked } from "../../support/second-device.ts";
+
+let world: AppWorld;
+let relay: RelayHost;
+beforeEach(() => {
+  world = new AppWorld();
+  relay = world.relay();
+});
+afterEach(() => world.end());
+
+const kept = "Garden (private notes)";
+const settle = () => new Promise((done) => setTimeout(done, 15_000));
+const names = ({ app }: Tab) => app.spaces.get().map(({ name }) => name);
+
+async function writePrivately({ tab, space }: Talker, text: string) {
+  const own = spaceOf(tab, await tab.app.onlyMe(space.tag));
+  const open = await own.openNote(await own.createNote("Diary"));
+  const paragraph = new Y.XmlElement("paragraph");
+  paragraph.insert(0, [new Y.XmlText(text)]);
+  open.doc.getXmlFragment(open.fragment).push([paragraph]);
+  await open.close();
+  return own.tag;
+}
+
+/** The text of an export of every listed space. */
+async function exported(tab: Tab) {
+  let all = "";
+  const write = async (_: string, content: string | AsyncIterable<Uint8Array>) => {
+    if (typeof content === "string") all += content;
+    else for await (const piece of content) all += new TextDecoder().decode(piece);
+  };
+  for (const { tag } of tab.app.spaces.get())
+    await exportWithPrivate(tab.app, spaceOf(tab, tag), { write }, {});
+  return all;
+}
+
+async function deleteForAll(owner: Talker, ...others: Talker[]) {
+  await owner.space.setEnding(true);
+  await settle();
+  world.aheadMs += 8 * dayMs;
+  for (const { tab } of [owner, ...others]) tab.app.connectNow();
+  await settle();
+}
+
+it("keeps private notes as a space when an owner deletes theirs, until their author leaves it", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const [phone, otherTab] = [await alsoOn(world, ben), await another(ben)];
+  const notes = await writePrivately(ben, "Plums");
+  await ana.tab.app.onlyMe(ana.space.tag);
+  await deleteForAll(ana, ben, phone);
+  expect(names(ana.tab)).toEqual([]);
+  const later = await linked(ben.tab, world.browser("Ben’s third"));
+  await settle();
+  const tabs = [ben.tab, otherTab.tab, phone.tab, later];
+  for (const tab of tabs) {
+    expect(names(tab)).toEqual([kept]);
+    expect(await exported(tab)).toContain("Plums");
+    expect(tab.app.troubles.get()).toEqual([]);
+  }
+  const orders = await relay.store.dueOrders(world.env.clock.now() + 365 * dayMs, 10);
+  expect(orders.map(({ space }) => space)).not.toContain(notes);
+
+  await spaceOf(otherTab.tab, notes).createNote("Afterwards");
+  await settle();
+  expect(spaceOf(later, notes).notes.get()).toHaveLength(2);
+  await ben.tab.app.leave(notes);
+  await settle();
+  expect(tabs.flatMap(names)).toEqual([]);
+}, 120_000);
+
+it.each(["first", "further"])(
+  "keeps %s private notes of a device that missed the deletion",
+  async (which) => {
+    const [ana, ben] = await talking(world, "Ana", "Ben");
+    const phone = await alsoOn(world, ben);
+    if (which === "further") await writePrivately(ben, "Plums");
+    await settle();
+    phone.browser.online.set(false);
+    await writePrivately(phone, "Quinces");
+    await deleteForAll(ana, ben);
+    phone.browser.online.set(true);
+    await settle();
+    for (const { tab } of [ben, phone]) {
+      expect(names(tab)).toEqual([kept]);
+      expect(await exported(tab)).toContain("Quinces");
+    }
+  },
+  120_000,
+);
+
+it("offers kept notes on a device from which the space was deleted earlier", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const phone = await alsoOn(world, ben);
+  const tag = await writePrivately(ben, "Plums");
+  await settle();
+  await phone.tab.app.putAway(ana.space.tag);
+  await deleteForAll(ana, ben, phone);
+  expect(phone.tab.app.away.get()).toEqual([{ tag, name: kept }]);
+  await phone.tab.app.bringBack(tag);
+  await settle();
+  expect(await exported(phone.tab)).toContain("Plums");
+}, 120_000);
+
+/** Ben's phone has synced changes of each kind, and has just gone offline. */
+async function withPhone() {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const phone = await alsoOn(world, ben);
+  const others = [ana.space.core.me];
+  const tag = await phone.tab.app.converse(ben.space.tag, { kind: "private", name: "jam", others });
+  await writePrivately(phone, "Synced");
+  await settle();
+  const conversation = spaceOf(phone.tab, tag);
+  const jam = await openGeneral(conversation);
+  for (const channel of [jam, phone.channel]) await channel.post("Synced");
+  await settle();
+  phone.browser.online.set(false);
+  const leaveAndReconnect = async (left = ben.space.tag) => {
+    await ben.tab.app.leave(left);
+    await settle();
+    phone.browser.online.set(true);
+    await settle();
+  };
+  return { ana, ben, phone, conversation, jam, leaveAndReconnect };
+}
+
+it.each(["channel", "conversation", "private note"])(
+  "keeps a space that was left elsewhere for an unsent change in a %s",
+  async (where) => {
+    const { ben, phone, jam, leaveAndReconnect } = await withPhone();
+    if (where === "private note") await writePrivately(phone, "Quinces");
+    else await (where === "channel" ? phone.channel : jam).post("Quinces");
+    await leaveAndReconnect();
+    expect(phone.tab.app.troubles.get()).toEqual([]);
+    phone.tab.close();
+    const tab = await phone.browser.tab();
+    await settle();
+    expect([names(ben.tab), names(tab)]).toEqual([[], ["Garden"]]);
+    expect(spaceOf(tab, ben.space.tag).isLeftElsewhere.get()).toBe(true);
+    expect(await exported(tab)).toContain("Quinces");
+
+    const { core, innerSpaces } = spaceOf(tab, ben.space.tag);
+    const inner = innerSpaces.get();
+    await tab.app.leave(core.tag);
+    await settle();
+    for (const tag of [core.tag, ...inner.map(({ space }) => space)])
+      expect(await core.device.store.heads(tag)).toEqual([]);
+  },
+  120_000,
+);
+
+it("keeps a private note that reached the relay but not the device that left", async () => {
+  const { ben, phone } = await withPhone();
+  ben.browser.online.set(false);
+  phone.browser.online.set(true);
+  await writePrivately(phone, "Quinces");
+  await settle();
+  await ben.tab.app.leave(ben.space.tag);
+  ben.browser.online.set(true);
+  await settle();
+  expect(await exported(phone.tab)).toContain("Quinces");
+}, 120_000);
+
+it("keeps a conversation that was left elsewhere", async () => {
+  const { phone, conversation, jam, leaveAndReconnect } = await withPhone();
+  await jam.post("Quinces");
+  await leaveAndReconnect(conversation.tag);
+  expect(phone.space.conversations.get()).toMatchObject([{ name: "jam" }]);
+  expect([conversation, phone.space].map((each) => each.isLeftElsewhere.get())).toEqual([
+    true,
+    false,
+  ]);
+}, 120_000);
+
+it("leaves without asking once everything is sent", async () => {
+  const { ana, phone, leaveAndReconnect } = await withPhone();
+  // No owner changes the keys.
+  ana.browser.online.set(false);
+  await phone.channel.post("Quinces");
+  await leaveAndReconnect();
+  expect(names(phone.tab)).toEqual([]);
+  ana.browser.online.set(true);
+  await expect.poll(() => textsIn(ana.channel), eventually).toContain("Quinces");
+}, 120_000);
+
+it("sends the kept changes when the user joins again", async () => {
+  const { ana, ben, phone, leaveAndReconnect } = await withPhone();
+  await phone.channel.post("Quinces");
+  await leaveAndReconnect();
+  await untilNewKeys(ana.space, 2);
+  await joined(ben.tab, await inviteFrom(ana.space));
+  await settle();
+  expect(textsIn(ana.channel)).toContain("Quinces");
+  expect(phone.space.isLeftElsewhere.get()).toBe(false);
+}, 120_000);

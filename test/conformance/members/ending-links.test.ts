@@ -1,0 +1,219 @@
+/**
+ * A removal with `endInvites` ends every earlier link that needs no approval.
+ *
+ * @module-tag slow
+ */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import type { InviteLink } from "@skein/client/runtime/api/invites.ts";
+import { publishJoinRequestKeys } from "@skein/client/runtime/invites/invites.ts";
+import { newDesk } from "@skein/shared/space/asking.ts";
+import {
+  arrive,
+  eventually,
+  inviteFrom,
+  joined,
+  type Person,
+  together,
+  untilMembers,
+  untilNewKeys,
+} from "../../support/app-people.ts";
+import { AppWorld } from "../../support/app-world.ts";
+import { untilIdle } from "../../support/idle.ts";
+import { append, sharingOf, untilReads, written } from "../../support/note-places.ts";
+import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
+
+let world: AppWorld;
+beforeEach(() => {
+  world = new AppWorld();
+  world.relay();
+});
+afterEach(() => world.end());
+
+const idle = (...people: Pick<Person, "browser">[]) =>
+  untilIdle(...people.map(({ browser }) => browser));
+const approval = { role: "editor", expiresMs: undefined, uses: undefined, asks: true } as const;
+const remove = (owner: Person, { space }: Person) =>
+  owner.space.removeMember(space.core.me, { endInvites: true });
+const invitesOf = ({ space }: Person) => space.core.membership.get().invites;
+const untilClosed = (person: Person) =>
+  expect
+    .poll(() => invitesOf(person).filter(({ isEnded, closed }) => isEnded && !closed), eventually)
+    .toEqual([]);
+
+/** Which links the relay still serves to a stranger. */
+async function served(...links: string[]): Promise<boolean[]> {
+  const { tab } = await arrive(world, "Stranger");
+  const previews = await Promise.all(links.map((link) => tab.app.readInvite(link)));
+  return previews.map((each) => each.kind === "invite" || each.reason !== "unknown or revoked");
+}
+
+it("ends the links of an offline creator, and keeps approval links, members and later links", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  const links = [await inviteFrom(ana.space), await inviteFrom(ben.space, "reader")] as const;
+  const { url } = (await ana.space.createInvite(approval)) as InviteLink;
+  await joined((await arrive(world, "Dan")).tab, links[1]);
+  await untilMembers(ana.space, 4);
+  ben.browser.online.set(false);
+  await remove(ana, cleo);
+  expect(await served(...links, url)).toEqual([false, false, true]);
+  await untilClosed(ana);
+  ben.browser.online.set(true);
+  await untilNewKeys(ben.space, 2);
+  await idle(ana, ben);
+  await joined((await arrive(world, "Eve")).tab, await inviteFrom(ben.space));
+  await untilMembers(ana.space, 4);
+  expect(ben.space.invites.get().filter(({ revoked }) => !revoked)).toHaveLength(2);
+  await untilNewKeys(ana.space, 2);
+});
+
+it("waits for the relay across the reconnection that new keys cause", async () => {
+  world.stallsMsMax = 150;
+  const [ana, ...others] = await together(world, "Ana", "Ben", "Cleo", "Dan");
+  for (const other of others) {
+    await remove(ana, other);
+    expect(ana.space.isEndingLinks.get()).toBe(false);
+  }
+});
+
+it("leaves other links open without the option", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const link = await inviteFrom(ana.space);
+  await ana.space.removeMember(ben.space.core.me);
+  await untilNewKeys(ana.space, 2);
+  await idle(ana);
+  expect(await served(link)).toEqual([true]);
+});
+
+it("deletes the links that an offline remover missed before the relay gets new keys", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  ana.browser.online.set(false);
+  await remove(ana, cleo);
+  await expect.poll(() => ana.space.invites.get(), eventually).toMatchObject([{ isEnding: true }]);
+  const link = await inviteFrom(ben.space);
+  const { url } = (await ben.space.createInvite(approval)) as InviteLink;
+  await joined((await arrive(world, "Dan")).tab, link);
+  await untilMembers(ben.space, 4);
+  await idle(ben);
+  ben.browser.online.set(false);
+  const deliveries: unknown[] = [];
+  const { store } = world.relayAt("http://relay.test")!;
+  const revoke = store.revokeInvite.bind(store);
+  vi.spyOn(store, "revokeInvite").mockImplementation((...given) => {
+    deliveries.push(ana.space.core.record.get().undelivered);
+    return revoke(...given);
+  });
+  ana.browser.online.set(true);
+  // The second rotation covers a link that an older version has renewed nevertheless.
+  await untilNewKeys(ana.space, 3);
+  await untilClosed(ana);
+  expect(deliveries[0]).toBe(1);
+  expect(await served(link, url)).toEqual([false, true]);
+  expect(
+    ana.space.members
+      .get()
+      .map(({ name }) => name)
+      .toSorted(),
+  ).toEqual(["Ana", "Ben", "Dan"]);
+});
+
+it("ends a link that follows only one of two concurrent removals", async () => {
+  const [ana, ben, cleo, dan] = await together(world, "Ana", "Ben", "Cleo", "Dan");
+  await ana.space.setRole(ben.space.core.me, "owner");
+  await expect.poll(() => ben.space.myRole.get(), eventually).toBe("owner");
+  ana.browser.online.set(false);
+  await remove(ana, cleo);
+  await remove(ben, dan);
+  const link = await inviteFrom(ben.space);
+  expect(await served(link)).toEqual([true]);
+  ana.browser.online.set(true);
+  for (const { space } of [ana, ben]) await untilMembers(space, 2);
+  await untilClosed(ben);
+  expect(await served(link)).toEqual([false]);
+});
+
+it("ends the primary owner's owner link when another owner removes someone", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  await ana.space.setRole(ben.space.core.me, "owner");
+  const link = await inviteFrom(ana.space, "owner");
+  await idle(ana, ben);
+  ana.browser.online.set(false);
+  await remove(ben, cleo);
+  expect(await served(link)).toEqual([false]);
+  ana.browser.online.set(true);
+  await untilClosed(ben);
+});
+
+it("recognizes an earlier version's approval link only by its creator's request keys", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const links = [];
+  for (const { space } of [ana, ben]) {
+    links.push(await inviteFrom(ana.space));
+    await idle(ana, ben);
+    await publishJoinRequestKeys(
+      space.core,
+      invitesOf(ana).at(-1)!.invite,
+      newDesk(world.env.random),
+    );
+  }
+  await idle(ana, ben);
+  await remove(ana, ben);
+  expect(await served(...links)).toEqual([true, false]);
+});
+
+async function publish({ space }: Person, title: string): Promise<void> {
+  await space.publishing.publish(await space.createNote(title), undefined);
+}
+const publishedOn = ({ space }: Person) =>
+  space.notes.get().flatMap(({ title, published }) => (published ? title : []));
+
+it("stops publishing notes, also unsynced ones, but not those published afterwards", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  await publish(ben, "Known");
+  await idle(ana, ben);
+  ana.browser.online.set(false);
+  await publish(ben, "At the relay");
+  await idle(ben);
+  ben.browser.online.set(false);
+  await publish(ben, "Unsent");
+  expect(publishedOn(ana)).toEqual(["Known"]);
+  await remove(ana, cleo);
+  await expect.poll(() => publishedOn(ana), eventually).toEqual([]);
+  await publish(ana, "Later");
+  ana.browser.online.set(true);
+  await vi.waitUntil(() => ana.space.core.record.get().endingsUnpublished, eventually);
+  expect([ana.space.notes.get().length, publishedOn(ana)]).toEqual([3, ["Later"]]);
+  ben.browser.online.set(true);
+  await expect.poll(() => publishedOn(ben), eventually).toEqual(["Later"]);
+  expect(ben.space.publishing.carriers.get().size).toBe(0);
+});
+
+it("ends a guest link for new guests only, and lets its host replace it", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  const plan = await written(ben, ben.space, "Plan", "Dig");
+  const sharing = await sharingOf(ben, plan);
+  const link = await sharing.createLink("reader");
+  const device = await arrive(world, "Gus");
+  const gus = { ...device, space: await joined(device.tab, link) };
+  await idle(ana, ben, gus);
+  await remove(ana, cleo);
+  await untilNewKeys(gus.space, 2);
+  await idle(ana, ben, gus);
+  const later = [
+    await sharing.renewLink(sharing.links.get()[0]!),
+    await sharing.createLink("reader"),
+  ];
+  await append(ben, plan, "Sow");
+  await untilReads(gus, { space: gus.space.tag, note: guestNoteId(gus.space.tag) }, "Dig", "Sow");
+  await idle(ana, ben, gus);
+  expect(await served(link, ...later)).toEqual([false, true, true]);
+});
+
+it("shows the space's new name in existing links", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const link = await inviteFrom(ben.space);
+  await ana.space.core.appendMembership({ kind: "name", spaceName: "River rowers" });
+  const { tab } = await arrive(world, "Cleo");
+  await expect
+    .poll(() => tab.app.readInvite(link), { interval: 500, timeout: 5_000 })
+    .toMatchObject({ space: "River rowers" });
+});

@@ -1,0 +1,140 @@
+/**
+ * A removed member opens an invite on a device that still has the space.
+ *
+ * @module-tag slow
+ */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import type { InviteLink } from "@skein/client/runtime/api/invites.ts";
+import {
+  another,
+  arrive,
+  eventually,
+  inviteFrom,
+  joined,
+  openGeneral,
+  type Person,
+  talking,
+  textsIn,
+  untilMembers,
+  untilNewKeys,
+} from "../../support/app-people.ts";
+import { AppWorld } from "../../support/app-world.ts";
+import { untilIdle } from "../../support/idle.ts";
+import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
+import { rejoin } from "@skein/client/runtime/invites/rejoin.ts";
+
+let world: AppWorld;
+beforeEach(() => {
+  world = new AppWorld();
+  world.relay();
+});
+afterEach(() => world.end());
+
+const idle = (...people: Pick<Person, "browser">[]) =>
+  untilIdle(...people.map(({ browser }) => browser));
+const approval = { role: "editor", expiresMs: undefined, uses: undefined, asks: true } as const;
+
+async function remove(owner: Person, { space }: Person): Promise<void> {
+  await owner.space.removeMember(space.core.me, { endInvites: true });
+  await vi.waitUntil(() => space.isRemoved.get(), eventually);
+}
+
+it.each([
+  ["editor", "editor"],
+  ["editor", "reader"],
+  ["reader", "editor"],
+  ["reader", "reader"],
+] as const)("readmits a removed %s as %s, repeatedly", async (before, after) => {
+  const [ana] = await talking(world, "Ana");
+  const device = await arrive(world, "Ben");
+  const ben = { ...device, space: await joined(device.tab, await inviteFrom(ana.space, before)) };
+  const channel = await openGeneral(ben.space);
+  await untilMembers(ana.space, 2);
+  for (const round of [1, 2]) {
+    await remove(ana, ben);
+    await ana.channel.post(`Meanwhile ${round}`);
+    expect(await joined(ben.tab, await inviteFrom(ana.space, after))).toBe(ben.space);
+    expect([ben.space.isRemoved.get(), ben.space.myRole.get()]).toEqual([false, after]);
+    if (after === "editor") await channel.post(`Back ${round}`);
+    await untilMembers(ana.space, 2);
+    await idle(ana, ben);
+    expect(textsIn(channel)).toContain(`Meanwhile ${round}`);
+    expect(textsIn(ana.channel)).toEqual(textsIn(channel));
+    await untilNewKeys(ana.space, round + 1);
+  }
+});
+
+it("readmits a device that has not heard of its removal, with its unsent messages", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const follower = await another(ben);
+  ben.browser.online.set(false);
+  await ben.channel.post("Unsent");
+  await ana.space.removeMember(ben.space.core.me, { endInvites: true });
+  const link = await inviteFrom(ana.space);
+  ben.browser.online.set(true);
+  await joined(follower.tab, link);
+  await expect.poll(() => textsIn(ana.channel), eventually).toEqual(["Unsent"]);
+  await idle(ana, ben);
+  expect([ben.space.isRemoved.get(), follower.space.isRemoved.get()]).toEqual([false, false]);
+});
+
+it("readmits by an earlier approval link once an owner approves", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const { url } = (await ana.space.createInvite(approval)) as InviteLink;
+  await idle(ana, ben);
+  await remove(ana, ben);
+  await idle(ana);
+  expect(await ben.tab.app.ask(url)).toBe("asked");
+  const asker = await vi.waitUntil(() => ana.space.askers.get()[0], eventually);
+  expect(asker.wasHere).toBe("removed");
+  await ana.space.answerAsker(asker.id, true);
+  await untilMembers(ana.space, 2);
+  expect(ben.space.isRemoved.get()).toBe(false);
+});
+
+it("tells a removed member that an earlier link does not readmit them", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const known = await inviteFrom(ana.space);
+  await idle(ana, ben);
+  ben.browser.online.set(false);
+  const unknown = await inviteFrom(ana.space);
+  await ana.space.removeMember(ben.space.core.me);
+  await untilNewKeys(ana.space, 2);
+  await idle(ana);
+  ben.browser.online.set(true);
+  await vi.waitUntil(() => ben.space.isRemoved.get(), eventually);
+  expect(await ben.tab.app.readInvite(known)).toMatchObject({ reason: "removed" });
+  expect(await ben.tab.app.join(unknown)).toMatchObject({ reason: "removed" });
+  // That link had the current keys.
+  await untilNewKeys(ana.space, 3);
+  expect([ben.space.isRemoved.get(), ana.space.members.get().length]).toEqual([true, 1]);
+});
+
+it("readmits after more rotations than an invite has certificates", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await remove(ana, ben);
+  for (let count = 3; count < 18; count++) {
+    await changeMember(ana.space.core, undefined, true);
+    await untilNewKeys(ana.space, count);
+  }
+  await idle(ana);
+  await joined(ben.tab, await inviteFrom(ana.space));
+  await ben.channel.post("Back");
+  await expect.poll(() => textsIn(ana.channel), eventually).toEqual(["Back"]);
+});
+
+it("keeps its keys if the invite's chain has a gap and the relay does not confirm it", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await remove(ana, ben);
+  ana.browser.online.set(false);
+  for (const _ of [1, 2]) await changeMember(ana.space.core, undefined, true);
+  const { core } = ben.space;
+  const [before, unsent] = [core.record.get(), ana.space.core.record.get()];
+  const certificates = unsent.certificates.toSpliced(1, 2);
+  const invited = { ...unsent, certificates, admission: before.admission };
+  expect(await rejoin(core, invited, undefined)).toBe("unknown or revoked");
+  expect(core.record.get()).toMatchObject({
+    certificates: before.certificates,
+    contentKeys: before.contentKeys,
+  });
+});

@@ -1,0 +1,256 @@
+/** A large space paints stored messages before it loads its members, and shows nothing false meanwhile. */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { outlineKey } from "@skein/client/runtime/core/space-preview.ts";
+import { maintainOutline } from "@skein/client/runtime/spaces/leader-outline.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import { another, eventually, type Talker, talking, textsIn } from "../../support/app-people.ts";
+import { AppWorld } from "../../support/app-world.ts";
+import { untilIdle } from "../../support/idle.ts";
+import { setTimeout as pause } from "node:timers/promises";
+
+let world: AppWorld;
+let ana: Talker;
+let ben: Talker;
+beforeEach(async () => {
+  world = new AppWorld();
+  world.relay();
+  [ana, ben] = await talking(world, "Ana", "Ben");
+  maintainOutline(ben.space.core, 2).close();
+});
+afterEach(async () => {
+  vi.restoreAllMocks();
+  await world.end();
+});
+
+const settled = () => untilIdle(ana.browser, ben.browser);
+
+async function say(person: Talker, text: string): Promise<void> {
+  await person.channel.post(text);
+  await settled();
+}
+
+/** The person's next page, which has not painted yet. */
+async function reload(person = ben): Promise<Talker & { readonly paint: () => void }> {
+  await settled();
+  person.tab.close();
+  const { promise: shown, resolve: paint } = Promise.withResolvers<void>();
+  const first = { space: ben.space.tag, isChannel: true, shown };
+  return { ...(await another(person, { first })), paint };
+}
+
+/** Paints, and gives whatever does not wait for the members time to run without them. */
+async function paintAndLoadSlowly({
+  space: { core },
+  paint,
+}: Awaited<ReturnType<typeof reload>>): Promise<void> {
+  const readOutgoing = core.readOutgoing.bind(core);
+  vi.spyOn(core, "readOutgoing").mockImplementationOnce(() => pause(300).then(readOutgoing));
+  paint();
+  await core.ready;
+}
+
+const firstKey = ({ channel }: Talker): string => channel.messages.get()[0]?.key ?? "";
+
+it("shows authors, edits, mentions and the unread line before any member is loaded", async () => {
+  await say(ana, "Sow beans");
+  await ana.channel.edit(firstKey(ana), "Sow peas");
+  await ben.channel.markAllRead();
+  await say(ben, "Done");
+  await say(ana, "Thanks @Ben");
+  const { space, channel, paint } = await reload();
+  expect(space.core.membership.get().members.size).toBe(0);
+  expect([space.isLoaded.get(), space.members.get().length]).toEqual([false, 0]);
+  const early = channel.messages.get();
+  expect(early.map(({ authorName, text }) => `${authorName}: ${text}`)).toEqual([
+    "Ana: Sow peas",
+    "Ben: Done",
+    "Ana: Thanks @Ben",
+  ]);
+  expect(channel.firstUnread.get()).toBe(early[2]?.key);
+  const receipt = channel.receipt(early[1]?.key ?? "");
+  expect(receipt.get().isUnknown).toBe(true);
+
+  paint();
+  await space.core.ready;
+  expect([space.isLoaded.get(), space.members.get().length]).toEqual([true, 2]);
+  expect(channel.messages.get()).toEqual(early);
+  await expect.poll(() => receipt.get().level, eventually).toBe("delivered");
+});
+
+it("holds writes until the members are loaded", async () => {
+  await say(ben, "Wrong channel");
+  await say(ben, "Stays");
+  const page = await reload();
+  const append = vi.spyOn(page.space.core, "append");
+  const posting = page.channel.post("Hello @Ana");
+  page.channel.remove(firstKey(page));
+  expect(page.channel.remove(page.channel.messages.get()[1]?.key ?? "")()).toBe(true);
+  void page.channel.pin(page.channel.messages.get()[1]?.key ?? "", true);
+  expect(append).not.toHaveBeenCalled();
+  page.paint();
+  await posting;
+  page.space.removals.finish();
+  await expect.poll(() => textsIn(ana.channel), eventually).toEqual(["", "Stays", "Hello @Ana"]);
+  expect(ana.channel.messages.get()[2]?.mentions).toMatchObject([{ members: [ana.space.core.me] }]);
+});
+
+it("loads the members first if an owner has deleted a message", async () => {
+  await say(ben, "Win a cruise");
+  await (await ana.space.moderation()).deleteMessagesOf(ben.space.core.me);
+  const { channel } = await reload();
+  expect(channel.messages.get()).toMatchObject([{ text: "", isRemovedByOwner: true }]);
+});
+
+it("loads the members first in an announcement channel", async () => {
+  await (await ana.space.moderation()).setAnnouncementOnly(ana.channel.id, true);
+  const { space } = await reload();
+  expect(space.channels.get()).toMatchObject([{ isAnnouncementOnly: true }]);
+});
+
+it("loads the members first if the outline lacks an author", async () => {
+  await say(ana, "Hello");
+  const key = outlineKey(ben.space.tag);
+  await ben.space.core.device.kv.write([stores.receipts], "strict", async (tx) => {
+    const outline = (await tx.get(stores.receipts, key)) as object;
+    tx.put(stores.receipts, key, { ...outline, authors: new Map() });
+  });
+  expect((await reload()).channel.messages.get()).toMatchObject([{ authorName: "Ana" }]);
+});
+
+it("updates the outline when a member is renamed", async () => {
+  const { core } = ben.space;
+  const service = maintainOutline(core, 2);
+  await ana.tab.app.rename("Anna");
+  const read = () =>
+    core.device.kv.read([stores.receipts], (tx) => tx.get(stores.receipts, outlineKey(core.tag)));
+  const names = new Map([
+    [ana.space.core.me, "Anna"],
+    [core.me, "Ben"],
+  ]);
+  await expect.poll(read, eventually).toMatchObject({ names });
+  service.close();
+});
+
+it("counts a held deletion as unsaved", async () => {
+  await say(ben, "Wrong channel");
+  const page = await reload();
+  page.channel.remove(firstKey(page));
+  expect(page.tab.app.saving.get()).toBe(true);
+  page.paint();
+  await page.space.core.ready;
+  page.space.removals.finish();
+  await expect.poll(() => page.tab.app.saving.get(), eventually).toBe(false);
+});
+
+it("never counts read messages as unread while it loads", async () => {
+  await say(ana, "Sow beans");
+  await ben.channel.markAllRead();
+  const page = await reload();
+  const { summary, core } = page.space;
+  const counts = new Set([summary.get().unread]);
+  summary.subscribe(() => counts.add(summary.get().unread));
+  core.onFilled.emit(page.channel.id);
+  await paintAndLoadSlowly(page);
+  await settled();
+  expect([...counts]).toEqual([0]);
+});
+
+it("leads, and opens others' receipts, only after the members are loaded", async () => {
+  await say(ben, "Done");
+  const page = await reload();
+  const { core } = page.space;
+  const [lead, take] = [vi.spyOn(page.space, "lead"), vi.spyOn(core.board, "take")];
+  const clock = await core.keyring.registerName("clock");
+  const hasOpened = (): boolean =>
+    take.mock.calls.some(([{ name, replica }]) => name === clock && replica !== core.replica);
+  await paintAndLoadSlowly(page);
+  expect([lead.mock.calls.length > 0, hasOpened()]).toEqual([false, false]);
+  await expect
+    .poll(() => [lead.mock.calls.length > 0, hasOpened()], eventually)
+    .toEqual([true, true]);
+});
+
+it("refuses an early invite where only owners may invite", async () => {
+  await ana.space.restrictInvites(true);
+  const page = await reload();
+  const inviting = page.space.createInvite({ role: "editor", expiresMs: undefined, uses: 1 });
+  await paintAndLoadSlowly(page);
+  expect(await inviting).toHaveProperty("detail", expect.stringMatching(/owners/));
+});
+
+it("hands the space over if its primary owner leaves early", async () => {
+  await ana.space.namePrimary(ana.space.core.me);
+  maintainOutline(ana.space.core, 2).close();
+  const { space, paint } = await reload(ana);
+  const preparing = space.prepareToLeave();
+  paint();
+  await preparing;
+  expect(space.ownership.get().primary).toBe(ben.space.core.me);
+});
+
+it("reads the membership's rows only if they changed, and redraws once", async () => {
+  let page = await reload();
+  const load = async (): Promise<{ reads: number; redraws: number }> => {
+    const { core } = page.space;
+    const operations = vi.spyOn(core.device.models, "operations");
+    const before = core.registersVersion.get();
+    page.paint();
+    await core.ready;
+    const reads = operations.mock.calls.filter(([, id]) => id === core.documents.membership);
+    return { reads: reads.length, redraws: core.registersVersion.get() - before };
+  };
+  expect(await load()).toEqual({ reads: 1, redraws: 1 });
+  page = await reload(page);
+  expect(await load()).toEqual({ reads: 0, redraws: 1 });
+  expect(page.space.members.get()).toHaveLength(2);
+
+  await ana.space.core.appendMembership({ kind: "name", spaceName: "Orchard" });
+  page = await reload(page);
+  expect(await load()).toEqual({ reads: 1, redraws: 1 });
+  expect(page.space.core.membership.get().spaceName).toBe("Orchard");
+});
+
+it("lets timers run while it opens many receipts", async () => {
+  await say(ben, "Done");
+  const { space, paint } = await reload();
+  const { device, keyring, board } = space.core;
+  const name = await keyring.registerName("clock");
+  const stored = await device.store.registers(space.tag);
+  const clock = stored.find((each) => each.name === name && each.replica !== space.core.replica);
+  const clocks = Array.from({ length: 100 }).flatMap(() => clock ?? []);
+  vi.spyOn(device.store, "registers").mockResolvedValueOnce([...stored, ...clocks]);
+  const take = board.take.bind(board);
+  let opened = 0;
+  let openedAtTimer: Promise<number> | undefined;
+  vi.spyOn(board, "take").mockImplementation(async (register, memo) => {
+    if (register !== clock) return take(register, memo);
+    opened++;
+    openedAtTimer ??= pause(0).then(() => opened);
+    return false;
+  });
+  paint();
+  await expect.poll(() => opened, eventually).toBe(101);
+  expect(await openedAtTimer).toBeLessThanOrEqual(32);
+});
+
+it("reads the history of joins only after the loaded space is painted", async () => {
+  const page = await reload();
+  const order: string[] = [];
+  void page.space.core.preview?.replaced.then(() => order.push("painted"));
+  const reading = page.space.memberHistory().then(() => order.push("history"));
+  await paintAndLoadSlowly(page);
+  await reading;
+  expect(order).toEqual(["painted", "history"]);
+});
+
+it("looks up a member's receipts once for all ticks", async () => {
+  for (const text of ["Beans", "Peas", "Leeks"]) await say(ben, text);
+  const { channel, space } = ben;
+  const readTo = vi.spyOn(space.core.ledger, "readTo");
+  const levels = (): string[] =>
+    channel.messages.get().map(({ key }) => channel.receipt(key).get().level);
+  expect(levels()).toEqual(["delivered", "delivered", "delivered"]);
+  expect(readTo).toHaveBeenCalledTimes(1);
+  ana.channel.markRead(firstKey(ana));
+  await expect.poll(levels, eventually).toEqual(["read", "delivered", "delivered"]);
+});

@@ -1,0 +1,93 @@
+import { describe, expect, it, onTestFinished } from "vitest";
+import * as Y from "yjs";
+import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
+import { eventually, talking } from "../../support/app-people.ts";
+import { AppWorld } from "../../support/app-world.ts";
+import { untilIdle } from "../../support/idle.ts";
+
+it("commits an edit made during a write before the note counts as closed", async () => {
+  const world = new AppWorld();
+  onTestFinished(() => world.end());
+  world.relay();
+  const [{ space }] = await talking(world, "Ana");
+  const id = await space.createNote("Plan");
+  const note = await space.openNote(id);
+  for (const text of ["sow ", "beans"])
+    note.doc.getXmlFragment(note.fragment).push([new Y.XmlText(text)]);
+  await note.close();
+  expect(note.level.get().level).not.toBe("saving");
+  const reopened = await space.openNote(id);
+  expect(reopened.doc.getXmlFragment(note.fragment).toJSON()).toBe("sow beans");
+  await reopened.close();
+});
+
+it.each(["demoted", "removed"])("offers the unsaved text to a typist who is %s", async (how) => {
+  const world = new AppWorld();
+  onTestFinished(() => world.end());
+  world.relay();
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const { unfinished } = await ben.tab.app.workJournal();
+  const note = await ben.space.openNote(await ben.space.createNote("Plan"));
+  const { me } = ben.space.core;
+  await (how === "demoted" ? ana.space.setRole(me, "reader") : ana.space.removeMember(me));
+  await expect.poll(() => ben.space.core.mayWrite).toBe(false);
+  expect(unfinished.get()).toEqual([]);
+  const paragraph = new Y.XmlElement("paragraph");
+  paragraph.push([new Y.XmlText("sow beans")]);
+  note.doc.getXmlFragment(note.fragment).push([paragraph]);
+  await expect.poll(() => unfinished.get()).toMatchObject([{ text: "sow beans" }]);
+  expect(unfinished.get()[0]?.message).toContain("were not saved");
+});
+
+describe("after a change of role", () => {
+  const type = ({ doc, fragment }: OpenNote, text: string) =>
+    doc.getXmlFragment(fragment).push([new Y.XmlText(text)]);
+  const textOf = ({ doc, fragment }: OpenNote) => doc.getXmlFragment(fragment).toJSON();
+
+  async function setUp() {
+    const world = new AppWorld();
+    onTestFinished(() => world.end());
+    world.relay();
+    const [ana, { space, browser }] = await talking(world, "Ana", "Ben");
+    const id = await space.createNote("Plan");
+    const open = () => space.openNote(id);
+    const become = async (role: "reader" | "editor") => {
+      await ana.space.setRole(space.core.me, role);
+      await expect.poll(() => space.core.mayWrite, eventually).toBe(role === "editor");
+    };
+    const expectEditable = async () => {
+      await become("editor");
+      type(await open(), "saved");
+      const hers = await ana.space.openNote(id);
+      await expect.poll(() => textOf(hers), eventually).toBe("saved");
+      await untilIdle(browser);
+    };
+    return { open, become, expectEditable };
+  }
+
+  it("reopens a note that was closed with a refused edit", async () => {
+    const { open, become } = await setUp();
+    const note = await open();
+    await become("reader");
+    type(note, "refused");
+    await expect(note.close()).rejects.toThrow("Read-only");
+    expect(textOf(await open())).toBe("");
+  });
+
+  it("saves edits while a session with a refused edit is still open", async () => {
+    const { open, become, expectEditable } = await setUp();
+    const note = await open();
+    await become("reader");
+    type(note, "refused");
+    await expectEditable();
+    expect(note.readOnly.get()).toBe(true);
+  });
+
+  it("saves edits while a reader's session is still open", async () => {
+    const { open, become, expectEditable } = await setUp();
+    await become("reader");
+    const note = await open();
+    await expectEditable();
+    expect(textOf(note)).toBe("saved");
+  });
+});

@@ -1,0 +1,743 @@
+/**
+ * Permanently deleted notes leave devices, search, snapshots, the relay and exports.
+ *
+ * @module-tag slow
+ */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import * as Y from "yjs";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import { queueRelayErasure } from "@skein/shared/read-models/erased-documents.ts";
+import { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
+import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { commentsOn } from "@skein/shared/note/comments-channel.ts";
+import { CatalogEngine } from "@skein/client/runtime/catalog/catalog-engine.ts";
+import { draftName } from "@skein/client/runtime/api/comments.ts";
+import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
+import { appendStep } from "@skein/client/runtime/erasure/owner-steps.ts";
+import { NoteFiles } from "@skein/client/runtime/files/note-files.ts";
+import { EarlierNotes } from "@skein/client/runtime/import/earlier-notes.ts";
+import { storeNoteHistory } from "@skein/client/runtime/notes/past.ts";
+import {
+  another,
+  compared,
+  eventually,
+  spaceOf,
+  type Talker,
+  talking,
+  untilAlone,
+  untilKept,
+  wordsAlone,
+} from "../../support/app-people.ts";
+import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+import { conversationOf, idle, newcomer } from "../../support/chatting.ts";
+import { PeerHub } from "../../support/peer-hub.ts";
+import { planText } from "../../support/program-documents.ts";
+import { asText, recoverableAtRelay, recoverableOnDevice } from "../../support/recoverable.ts";
+import { alsoOn } from "../../support/second-device.ts";
+
+let world: AppWorld;
+let relay: RelayHost;
+beforeEach(() => {
+  world = new AppWorld();
+  relay = world.relay();
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  return world.end();
+});
+
+const secret = "Treasurer 555 0142";
+const eager = { ...snapshotPolicy, idleAfterMs: 100, spreadMs: 0, againAfterMs: 100, witnesses: 5 };
+
+async function write({ space }: Talker, note: DocumentId, text: string) {
+  const open = await space.openNote(note);
+  const paragraph = new Y.XmlElement("paragraph");
+  paragraph.insert(0, [new Y.XmlText(text)]);
+  open.doc.getXmlFragment(open.fragment).push([paragraph]);
+  await open.close();
+}
+
+async function noteOf(person: Talker, title: string, text: string, parent?: DocumentId) {
+  const note = await person.space.createNote(title, parent);
+  await write(person, note, text);
+  return note;
+}
+
+async function attach({ space }: Talker, note: DocumentId) {
+  const files = await space.files();
+  const object = await files.keep(new Blob(["1234"]), () => {}, new AbortController().signal);
+  const file = { name: "safe.txt", object, preview: undefined };
+  await files.say([file]);
+  const open = await space.openNote(note);
+  await open.files.attach([file]);
+  const element = new Y.XmlElement("file");
+  element.setAttribute("file", nameOfObject(object));
+  open.doc.getXmlFragment(open.fragment).push([element]);
+  await open.close();
+  return object;
+}
+
+async function destroy({ space }: Talker, note: DocumentId) {
+  await vi.waitFor(() => expect(space.tree.get().get(note)).toBeDefined(), eventually);
+  await space.trashNote(note, true);
+  await space.deleteNotes([note]);
+}
+
+async function goOffline(person: Talker) {
+  await person.tab.app.setOffline(true);
+  await untilAlone(person);
+}
+
+/** Of `sought`, exactly `expected` can be read on each device and at the relay. */
+const expectReadable = (people: [Talker, ...Talker[]], sought: string[], expected: string[]) =>
+  vi.waitFor(
+    async () => {
+      const stores = await Promise.all([
+        ...people.map(({ space }) => recoverableOnDevice(space.core)),
+        recoverableAtRelay(people[0].space.core, relay.store),
+      ]);
+      const found = stores.map((all) => sought.filter((text) => all.includes(text)));
+      expect(found).toEqual(stores.map(() => expected));
+    },
+    { timeout: 20_000, interval: 200 },
+  );
+
+const expectListed = (people: readonly Talker[], titles: readonly string[]) =>
+  vi.waitFor(() => {
+    for (const { space } of people)
+      expect(
+        space.tree
+          .get()
+          .notes.map(({ title }) => title)
+          .sort(),
+      ).toEqual(titles);
+  }, eventually);
+
+const expectFound = ({ space }: Talker, count: number) =>
+  vi.waitFor(async () => {
+    expect(await space.search(wordsAlone("Treasurer"))).toMatchObject({
+      isReading: false,
+      texts: { length: count },
+    });
+  }, eventually);
+
+async function exported({ space }: Talker) {
+  let all = "";
+  await exportSpace(space, {
+    async write(path, content) {
+      all += `${path} ${typeof content === "string" ? content : ""}`;
+    },
+  });
+  return all;
+}
+
+const shelved = ({ space }: Talker) => new DeviceFileStore(space.core.device.kv, space.tag).all();
+
+it("erases a folder's text, history, comments and files for members, the relay and a new member", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await noteOf(ana, "Plan", "sow beans");
+  const folder = await ben.space.createFolder("Committee");
+  const note = await noteOf(ben, "Contacts", secret, folder);
+  const file = await attach(ben, note);
+  const comments = await ben.space.openComments(note);
+  await comments.add("Ask the Treasurer", undefined);
+  comments.drafts.keep(draftName.note, "unsent remark");
+  comments.close();
+  await idle(ana, ben);
+  const history = await ana.space.openHistory(note);
+  await history.name(history.versions.get()[0]?.key ?? "", "First draft");
+  history.close();
+  await storeNoteHistory(ben.space.core, note, undefined);
+  await expectFound(ben, 2);
+  const sought = ["sow beans", secret, "Treasurer", "First draft", "safe.txt", asText(file.key)];
+  await expectReadable([ana, ben], sought, sought);
+  expect(await recoverableOnDevice(ben.space.core)).toContain("unsent remark");
+
+  await destroy(await another(ana), folder);
+  await expectReadable([ana, ben], [...sought, "treasurer", "unsent remark"], ["sow beans"]);
+  await expectFound(ben, 0);
+  expect(await shelved(ben)).toEqual([]);
+  const cleo = await newcomer(world, "Cleo", ana);
+  await expectListed([ana, ben, cleo], ["Plan"]);
+  await expectReadable([cleo], sought, ["sow beans"]);
+  expect(await exported(ana)).toContain("sow beans");
+  expect(await exported(ana)).not.toMatch(/Treasurer|Contacts|Committee|safe/u);
+  expect(JSON.stringify(await cleo.space.noteActivity(100))).not.toMatch(/Contacts|Committee/u);
+  await idle(ana, ben, cleo);
+  expect((await compared(ana.space)).devices).toMatchObject([
+    { verdict: "same" },
+    { verdict: "same" },
+  ]);
+});
+
+it("refuses editors, notes outside the trash and built-in documents", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const note = await noteOf(ana, "Contacts", secret);
+  await ana.channel.post("welcome");
+  await expect(ana.space.deleteNotes([note])).rejects.toThrow("in the trash");
+  await expect(destroy(ben, note)).rejects.toThrow("Only an owner");
+  for (const step of ["request", "confirm", "erase"] as const)
+    await appendStep(ben.space.core, step, [note]);
+  await appendStep(ana.space.core, "erase", Object.values({ ...ana.space.core.documents }));
+  await idle(ana, ben);
+  await expectListed([ana, ben], ["Contacts"]);
+  await expectReadable([ana, ben], [secret, "welcome"], [secret, "welcome"]);
+});
+
+it("erases offline edits and restores that arrive later, and keeps a note added to the folder", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const folder = await ana.space.createFolder("Committee");
+  const note = await noteOf(ana, "Contacts", secret, folder);
+  await ana.space.trashNote(folder, true);
+  await idle(ana, ben);
+  await goOffline(ben);
+  await ben.space.trashNote(folder, false);
+  await write(ben, note, "late edit");
+  await noteOf(ben, "Minutes", "sow beans", folder);
+  await ana.space.deleteNotes([folder]);
+  await expectReadable([ana], [secret], []);
+  await ben.tab.app.setOffline(false);
+  await expectReadable([ana, ben], [secret, "late edit", "sow beans"], ["sow beans"]);
+  await expectListed([ana, ben], ["Minutes"]);
+});
+
+it("spares what was restored or moved out while the owner was offline", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const folder = await ana.space.createFolder("Committee");
+  await noteOf(ana, "Contacts", secret, folder);
+  const restored = await noteOf(ana, "Minutes", "sow beans", folder);
+  const moved = await noteOf(ana, "Plan", "lift leeks", folder);
+  await ana.space.trashNote(folder, true);
+  await idle(ana, ben);
+  await goOffline(ana);
+  await ana.space.deleteNotes([folder]);
+  await expectListed([ana], []);
+  await expectFound(ana, 0);
+  expect(await exported(ana)).not.toContain(secret);
+  expect(await ana.space.noteActivity(100)).toEqual([]);
+  await ben.space.trashNote(restored, false);
+  await ben.space.moveNote(moved, undefined, "last");
+  await idle(ben);
+  await ana.tab.app.setOffline(false);
+  await expectReadable(
+    [ana, ben],
+    [secret, "sow beans", "lift leeks"],
+    ["sow beans", "lift leeks"],
+  );
+  await ben.space.trashNote(restored, true);
+  await idle(ana, ben);
+  await expectListed([ana, ben], ["Minutes", "Plan"]);
+});
+
+it("spares a note restored at the relay while the owner reaches only a stale peer", async () => {
+  const peers = (world.peers = new PeerHub());
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  world.peers = undefined;
+  const cleo = await newcomer(world, "Cleo", ana);
+  const restored = await noteOf(ana, "Minutes", "sow beans");
+  const notes = [restored, await noteOf(ana, "Contacts", secret)];
+  for (const note of notes) await ana.space.trashNote(note, true);
+  await vi.waitUntil(() => peers.openChannels > 0, eventually);
+  await idle(ana, ben, cleo);
+  cleo.browser.ledTo = world.relayBeside(relay);
+  relay.stop();
+  await cleo.space.trashNote(restored, false);
+  await cleo.space.core.untilSent(cleo.space.core.head.get());
+
+  // The status can still report a relay when the peer's acknowledgement arrives.
+  const status = vi.spyOn(ana.space.core.catchUp.isInSyncWithRelay, "get").mockReturnValue(true);
+  await ana.space.deleteNotes(notes);
+  await expectListed([ana, ben], []);
+  await vi.waitUntil(() => ana.space.sync.get().equal, eventually);
+  await idle(ana, ben);
+  expect(ana.space.core.rules.deletions.notesAt("request")).toEqual(notes);
+  status.mockRestore();
+  relay.start();
+  for (const { tab } of [ana, ben]) tab.app.connectNow();
+  await expectReadable([ana, ben, cleo], [secret, "sow beans"], ["sow beans"]);
+  await expectListed([ana, ben, cleo], ["Minutes"]);
+});
+
+it("erases a file that only a program's document names, and keeps that document", async () => {
+  const [ana] = await talking(world, "Ana");
+  const note = await noteOf(ana, "Contacts", secret);
+  const file = await attach(ana, note);
+  await planText(ana.space, nameOfObject(file));
+  await destroy(ana, note);
+  await expectReadable([ana], [secret, asText(file.key)], []);
+  await expectListed([ana], []);
+  expect(await planText(ana.space)).toBe(nameOfObject(file));
+});
+
+it.each(["online", "offline"])("keeps a file until a copy made %s is deleted too", async (how) => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const note = await noteOf(ben, "Contacts", secret);
+  const file = await attach(ben, note);
+  await idle(ana, ben);
+  if (how === "offline") await goOffline(ben);
+  const copy = (await ben.space.duplicateNote(note, "Copy")) ?? note;
+  await write(ana, note, "original only");
+  await idle(ana, ben);
+  await destroy(ana, note);
+  await expectReadable([ana], ["original only"], []);
+  await ben.tab.app.setOffline(false);
+  await untilKept(ben.space, ana.space);
+  await idle(ana, ben);
+  await expectReadable([ana, ben], ["original only", asText(file.key)], [asText(file.key)]);
+  expect(await new NoteFiles(ana.space.core, copy).find(nameOfObject(file))).toMatchObject({
+    object: file,
+  });
+  expect(await shelved(ben)).toHaveLength(1);
+  await destroy(ana, copy);
+  await expectReadable([ana, ben], [asText(file.key)], []);
+  expect(await shelved(ben)).toEqual([]);
+});
+
+it("hides at once, and erases when an older device has had 30 days to update", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  vi.spyOn(ana.space.core.board.features, "get").mockReturnValue(undefined);
+  expect(ana.space.delaysErasure.get()).toBe(true);
+  await destroy(ana, await noteOf(ana, "Contacts", secret));
+  await idle(ana, ben);
+  // This is all that an older app reads.
+  await vi.waitFor(
+    () => expect(ben.space.catalog.changed.get()).toMatchObject({ notes: [] }),
+    eventually,
+  );
+  await expectFound(ben, 0);
+  await expectReadable([ana], [secret], [secret]);
+  await goOffline(ana);
+  world.aheadMs = 31 * dayMs;
+  await ana.tab.app.setOffline(false);
+  await expectReadable([ana, ben], [secret], []);
+});
+
+it.each(["before", "after"])("converges when a demotion arrives %s the erasure", async (when) => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const note = await noteOf(ana, "Contacts", secret);
+  await ana.space.setRole(ben.space.core.me, "owner");
+  await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
+  await idle(ana, ben);
+  const away = when === "before" ? ben : ana;
+  await goOffline(away);
+  await destroy(ben, note);
+  if (when === "after") await expectReadable([ben], [secret], []);
+  await ana.space.setRole(ben.space.core.me, "editor");
+  await idle(ana, ben);
+  await away.tab.app.setOffline(false);
+  await vi.waitFor(() => expect(ben.space.mayDeleteNotes.get()).toBe(false), eventually);
+  await idle(ana, ben);
+  await expectListed([ana, ben], when === "before" ? ["Contacts"] : []);
+  await expectReadable([ana, ben], [secret], when === "before" ? [secret] : []);
+});
+
+it("returns notes to the trash when a demotion interrupts their deletion", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const folder = await ana.space.createFolder("Committee");
+  const note = await noteOf(ana, "Draft", secret, folder);
+  await ana.space.catalog.renameNote(note, "Contacts");
+  await ana.space.catalog.tagNote(note, { add: ["old", "people"] });
+  await ana.space.catalog.tagNote(note, { remove: ["old"] });
+  await ana.space.setRole(ben.space.core.me, "owner");
+  await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
+  await idle(ana, ben);
+  await goOffline(ana);
+  // Ben unlists the notes, and then waits for an older device.
+  vi.spyOn(ben.space.core.board.features, "get").mockReturnValue(undefined);
+  await destroy(ben, folder);
+  await expect.poll(() => ben.space.catalog.changed.get(), eventually).toMatchObject({ notes: [] });
+  await idle(ben);
+  await ana.space.setRole(ben.space.core.me, "editor");
+  await ana.tab.app.setOffline(false);
+  await expectListed([ben, ana], ["Committee", "Contacts"]);
+  expect(ben.space.notes.get()).toMatchObject([
+    { id: note, trashed: true, tags: ["people"], createdBy: ana.space.core.me },
+  ]);
+
+  await ana.space.trashNote(folder, false);
+  expect(ana.space.notes.get()).toMatchObject([{ trashed: false }]);
+  await idle(ana, ben);
+  await expectReadable([ana, ben], [secret], [secret]);
+  await destroy(ana, folder);
+  await expectReadable([ana, ben], [secret], []);
+  await expectListed([ana, ben], []);
+});
+
+/** Ana is offline and has just ended the write access of Ben, an owner. */
+async function cutOff(ana: Talker, ben: Talker, how: string) {
+  await ana.space.setRole(ben.space.core.me, "owner");
+  await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
+  await idle(ana, ben);
+  await goOffline(ana);
+  if (how === "removed") await ana.space.removeMember(ben.space.core.me);
+  else await ana.space.setRole(ben.space.core.me, "reader");
+}
+
+const settle = () => new Promise((done) => setTimeout(done, 20_000));
+
+async function shown({ space }: Talker, note: DocumentId) {
+  const [open, comments, history] = await Promise.all([
+    space.openNote(note),
+    space.openComments(note),
+    space.openHistory(note),
+  ]);
+  await new Promise((done) => setTimeout(done, 500));
+  const state = {
+    text: open.doc.getXmlFragment(open.fragment).toJSON(),
+    comments: comments.threads.get().flatMap(({ messages }) => messages.map(({ text }) => text)),
+    versions: history.versions.get().map(({ name, people }) => [name, people.length]),
+  };
+  comments.close();
+  history.close();
+  await open.close();
+  return state;
+}
+
+it.each([
+  ["removed", "reader"],
+  ["made a reader", "reader"],
+  ["removed", "editor"],
+] as const)(
+  "restores a note that an owner erased while being %s, also for an online %s",
+  async (how, role) => {
+    const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+    const note = await noteOf(cleo, "Contacts", secret);
+    await idle(ana, ben, cleo);
+    world.aheadMs += 3_600_000;
+    const file = await attach(ben, note);
+    const comments = await cleo.space.openComments(note);
+    for (const text of ["Ask Dora", "Regretted"]) await comments.add(text, undefined);
+    await settle();
+    const thread = comments.threads.get()[1]!;
+    comments.remove(thread, thread.messages[0]!.key);
+    await destroy(ana, await noteOf(ana, "Old", "discarded"));
+    await settle();
+    comments.close();
+    if (role === "reader") await ana.space.setRole(cleo.space.core.me, role);
+    await cutOff(ana, ben, how);
+    await write(ana, note, "written offline");
+    const before = await shown(ana, note);
+    expect(before.comments).toContain("Ask Dora");
+    expect(before.versions.length).toBeGreaterThan(1);
+    await destroy(ben, note);
+    await expectReadable([ben, cleo], [secret, "Ask Dora"], []);
+
+    await ana.tab.app.setOffline(false);
+    await settle();
+    const dan = await newcomer(world, "Dan", ana);
+    await settle();
+    for (const person of [ana, cleo, dan]) {
+      // An editor makes the late changes count, including the move to the trash.
+      expect(person.space.notes.get()).toMatchObject([{ id: note, trashed: role === "editor" }]);
+      expect(await shown(person, note)).toEqual(before);
+      expect(await new NoteFiles(person.space.core, note).find(nameOfObject(file))).toBeDefined();
+    }
+    await expectReadable([ana, cleo, dan], [secret, "Regretted", "discarded"], [secret]);
+    const { devices } = await compared(ana.space);
+    const others = devices.filter(({ replica }) => replica !== ben.space.core.replica);
+    expect(others.map(({ verdict }) => verdict)).toEqual(["same", "same"]);
+
+    await ana.space.setRole(ben.space.core.me, "editor");
+    await settle();
+    ben.tab.app.connectNow();
+    await settle();
+    for (const person of [ana, ben]) expect(await shown(person, note)).toEqual(before);
+    await destroy(ana, note);
+    await expectReadable([ana, ben, cleo, dan], [secret], []);
+  },
+  600_000,
+);
+
+it("saves an edit that no owner could restore in a copy", async () => {
+  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  const note = await noteOf(ana, "Contacts", secret);
+  await cutOff(ana, ben, "removed");
+  await write(cleo, note, "unknown to Ana");
+  await idle(ben, cleo);
+  await goOffline(cleo);
+  await destroy(ben, note);
+  await expectReadable([ben], [secret], []);
+  for (const { tab } of [ana, cleo]) {
+    await tab.app.setOffline(false);
+    await settle();
+  }
+  await expectListed([ana, cleo], ["Contacts", "Contacts"]);
+  expect(await exported(ana)).toContain("unknown to Ana");
+  await write(cleo, note, "afterwards");
+  await idle(ana, cleo);
+  expect((await shown(ana, note)).text).toMatch(/Treasurer.*afterwards/);
+}, 600_000);
+
+it("restores a note on a device that started from a snapshot, and in later snapshots", async () => {
+  const { ana, ben: cleo, note } = await withSnapshot();
+  const ben = await newcomer(world, "Bob", ana);
+  const dan = await newcomer(world, "Dan", ana);
+  const { text, comments } = await shown(ana, note);
+  await cutOff(ana, ben, "removed");
+  await destroy(ben, note);
+  await settle();
+  for (const { space } of [cleo, dan])
+    expect(await recoverableOnDevice(space.core)).not.toContain(secret);
+  await ana.tab.app.setOffline(false);
+  await settle();
+  world.snapshots = { ...eager, worthEntries: 5 };
+  const eve = await newcomer(world, "Eve", ana);
+  for (let count = 0; count < 12; count++) await ana.channel.post("filler");
+  await settle();
+  for (const person of [ana, cleo, dan, eve]) {
+    expect(await shown(person, note)).toMatchObject({ text, comments });
+    expect(person.tab.app.troubles.get()).toEqual([]);
+  }
+}, 600_000);
+
+it("replaces a note by a copy if the owner has it only from a snapshot", async () => {
+  const { ana, note } = await withSnapshot();
+  const ben = await newcomer(world, "Bob", ana);
+  world.snapshots = { ...eager, worthEntries: 5 };
+  const phone = await alsoOn(world, ana);
+  await cutOff(ana, ben, "removed");
+  await goOffline(phone);
+  await destroy(ben, note);
+  await settle();
+  // Only the phone acts on the removal.
+  vi.spyOn(ana.space.core.rules.deletions, "mayDelete", "get").mockReturnValue(false);
+  await ana.tab.app.setOffline(false);
+  await settle();
+  await phone.tab.app.setOffline(false);
+  await settle();
+  const [copy, ...others] = ana.space.notes.get();
+  expect([copy!.id === note, others]).toEqual([false, []]);
+  expect((await shown(ana, copy!.id)).text).toContain(secret);
+}, 600_000);
+
+it("replaces a note by a copy if the relay cannot restore entries", async () => {
+  Object.assign(relay.store, { restoreBodies: undefined });
+  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  await ana.space.setRole(cleo.space.core.me, "reader");
+  const folder = await ben.space.createFolder("Committee");
+  const note = await noteOf(ben, "Contacts", secret, folder);
+  const file = await attach(ben, note);
+  const trashed = await noteOf(ana, "Old", "discarded");
+  await ana.space.trashNote(trashed, true);
+  await cutOff(ana, ben, "removed");
+  await write(ana, note, "written offline");
+  await ana.space.createNote("Phones", note);
+  await ben.space.createNote("Late");
+  for (const each of [folder, trashed]) await destroy(ben, each);
+  await expectReadable([ben, cleo], [secret, "discarded"], []);
+
+  await ana.tab.app.setOffline(false);
+  await expect.poll(() => ana.space.deletedNotes.get().size, eventually).toBe(2);
+  const dan = await newcomer(world, "Dan", ana);
+  await expectListed([ana, cleo, dan], ["Committee", "Contacts", "Old", "Phones"]);
+  for (const person of [ana, cleo, dan]) {
+    expect(await exported(person)).toMatch(/Treasurer 555 0142.*written offline/s);
+    const tree = person.space.tree.get();
+    const { id } = tree.childrenOf(folder)[0]!;
+    expect(tree.childrenOf(id)).toMatchObject([{ title: "Phones" }]);
+    const found = await new NoteFiles(person.space.core, id).find(nameOfObject(file));
+    expect(found).toMatchObject({ object: file });
+  }
+  expect(dan.space.notes.get().filter((row) => row.trashed)).toMatchObject([{ title: "Old" }]);
+  await idle(ana, cleo, dan);
+  const { devices } = await compared(ana.space);
+  const others = devices.filter(({ replica }) => replica !== ben.space.core.replica);
+  expect(others.map(({ verdict }) => verdict)).toEqual(["same", "same"]);
+
+  await ana.space.setRole(ben.space.core.me, "editor");
+  await expectListed([ana, dan], ["Committee", "Contacts", "Late", "Old", "Phones"]);
+  await idle(ana, dan);
+  await expectReadable([ana, dan], [secret], [secret]);
+});
+
+it("ignores a removed owner's late erasures that the relay did not carry out", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const note = await noteOf(ana, "Contacts", secret);
+  const trashed = await noteOf(ana, "Old", "discarded");
+  await ana.space.trashNote(trashed, true);
+  await ana.channel.post("Hello");
+  await cutOff(ana, ben, "removed");
+  const dropBodies = vi.spyOn(relay.store, "dropBodies").mockResolvedValue();
+  for (const each of [note, trashed]) await destroy(ben, each);
+  ben.channel.remove(ben.channel.messages.get()[0]!.key);
+  await new Promise((done) => setTimeout(done, 30_000));
+  expect(dropBodies).toHaveBeenCalled();
+  await ana.tab.app.setOffline(false);
+  await new Promise((done) => setTimeout(done, 30_000));
+  expect(ana.space.deletedNotes.get().size).toBe(0);
+  expect(ana.channel.messages.get()).toMatchObject([{ text: "Hello" }]);
+  await expectListed([ana], ["Contacts", "Old"]);
+});
+
+it("spares a note that entered the folder after the owner was asked", async () => {
+  const [ana] = await talking(world, "Ana");
+  const folder = await ana.space.createFolder("Committee");
+  const shown = [folder, await noteOf(ana, "Contacts", secret, folder)];
+  await noteOf(ana, "Minutes", "sow beans", folder);
+  await ana.space.trashNote(folder, true);
+  await ana.space.deleteNotes(shown, { recursive: false });
+  await idle(ana);
+  await expectListed([ana], ["Minutes"]);
+  await expectReadable([ana], [secret, "sow beans"], ["sow beans"]);
+});
+
+it("spares a restored note when the owner's list of notes fails to refresh", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const note = await noteOf(ana, "Contacts", secret);
+  await ana.space.trashNote(note, true);
+  await idle(ana, ben);
+  await goOffline(ana);
+  await ana.space.deleteNotes([note]);
+  await ben.space.trashNote(note, false);
+  await idle(ben);
+  vi.spyOn(CatalogEngine.prototype, "pull").mockRejectedValue(new Error("unreadable"));
+  vi.spyOn(ana.space.core.device.troubles, "storage").mockReturnValue();
+  await ana.tab.app.setOffline(false);
+  const { deletions } = ana.space.core.rules;
+  await vi.waitFor(() => expect(deletions.notesAt("request")).toEqual([]), eventually);
+  expect(deletions.notesAt("confirm", "erase")).toEqual([]);
+});
+
+it("spares channels and comments whose ids are listed as notes", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const comments = commentsOn(ana.space.core.device.suite, await ana.space.createNote("Plan"));
+  const ids = [comments, await ana.space.createChannel("seeds")];
+  const parent = await ben.space.createFolder("Scraps");
+  await ben.space.catalog.createNotes(ids.map((id) => ({ id, title: "Scrap", parent })));
+  await expectListed([ana], ["Plan", "Scrap", "Scrap", "Scraps"]);
+  await destroy(ana, parent);
+  const { deletions } = ben.space.core.rules;
+  await vi.waitFor(() => expect(deletions.notesAt("erase")).toContain(parent), eventually);
+  expect([...deletions.byNote.get().keys()]).toEqual([parent]);
+  await expectListed([ana, ben], ["Plan"]);
+});
+
+it("does not repeat a former owner's erasure because members erased their own entries", async () => {
+  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  const note = await noteOf(ana, "Contacts", secret);
+  const channel = await ana.space.createChannel("seeds");
+  const own = await ben.space.createNote("Draft");
+  const inUse = await ben.space.createNote("Plan");
+  await ana.space.trashNote(note, true);
+  await ben.space.trashNote(own, true);
+  for (const role of ["owner", "editor"] as const) {
+    await ana.space.setRole(ben.space.core.me, role);
+    await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe(role), eventually);
+    await idle(ana, ben, cleo);
+  }
+  for (const [person, document] of [
+    [cleo, note],
+    [ben, channel],
+    [ben, inUse],
+    [ben, own],
+  ] as const) {
+    await write(person, document, "withdrawn");
+    await idle(ana, person);
+    const { device, tag, log: replica } = person.space.core;
+    const seq = (await device.models.document(tag, document)).updates.at(-1)?.id.seq ?? 0;
+    const hashes = await device.store.hashes(tag, replica, seq, seq);
+    await queueRelayErasure(
+      device.kv,
+      tag,
+      hashes.map((hash) => ({ replica, seq, hash })),
+    );
+    await goOffline(person);
+    await person.tab.app.setOffline(false);
+  }
+  await vi.waitFor(async () => {
+    expect(await recoverableAtRelay(ana.space.core, relay.store)).not.toContain("withdrawn");
+  }, eventually);
+  await appendStep(ben.space.core, "erase", [note, channel, inUse, own]);
+  const { deletions } = ana.space.core.rules;
+  await vi.waitFor(() => expect(deletions.notesAt("erase")).toContain(own), eventually);
+  expect(deletions.notesAt("erase")).toEqual([own]);
+});
+
+it("lets any participant delete a conversation's note", async () => {
+  const [ana, ben] = await conversationOf("private", ...(await talking(world, "Ana", "Ben")));
+  const note = await noteOf(ana, "Contacts", secret);
+  await expectReadable([ana, ben], [secret], [secret]);
+  await destroy(ben, note);
+  await expectReadable([ana, ben], [secret, "hello"], ["hello"]);
+});
+
+it("erases a note that only its author can see", async () => {
+  const [ana] = await talking(world, "Ana");
+  const own = { ...ana, space: spaceOf(ana.tab, await ana.tab.app.onlyMe(ana.space.tag)) };
+  const note = await noteOf(own, "Contacts", secret);
+  await expectReadable([own], [secret], [secret]);
+  await destroy(own, note);
+  await expectReadable([own], [secret], []);
+});
+
+it("never gives an imported note the id of a deleted one", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { core, catalog } = ana.space;
+  const id = new EarlierNotes(core, catalog).newId("Chutney.md");
+  await appendStep(core, "erase", [id]);
+  vi.spyOn(catalog, "newNoteId").mockReturnValueOnce(id);
+  expect(new EarlierNotes(core, catalog).newId("Chutney.md")).not.toBe(id);
+});
+
+/** Ana has published a snapshot and a history with the note. */
+async function withSnapshot() {
+  world.snapshots = { ...eager, publishEntries: 12 };
+  const [ana] = await talking(world, "Ana");
+  const note = await noteOf(ana, "Contacts", secret);
+  world.aheadMs += 600_000;
+  await write(ana, note, "second version");
+  await (await ana.space.openComments(note)).add(secret, undefined);
+  for (let count = 0; count < 12; count++) await ana.channel.post("filler");
+  const { board, replica } = ana.space.core;
+  await vi.waitFor(() => expect(board.pasts.get(replica)?.index).toBeDefined(), eventually);
+  world.snapshots = { ...eager, worthEntries: 5 };
+  const ben = await newcomer(world, "Ben", ana);
+  const heads = await ben.space.core.device.store.heads(ana.space.tag);
+  expect(heads.some(({ from }) => from > 1)).toBe(true);
+  await expectReadable([ana, ben], [secret], [secret]);
+  world.snapshots = eager;
+  return { ana, ben, note };
+}
+
+it("replaces snapshots and published history; a device that never saw the note confirms them", async () => {
+  const { ana, ben, note } = await withSnapshot();
+  await destroy(ana, note);
+  await expectReadable([ana, ben], ["filler", secret], ["filler"]);
+  const cleo = await newcomer(world, "Cleo", ana);
+  const notice = ({ space }: Talker) => ana.space.core.board.notices.get(space.core.replica);
+  await vi.waitFor(() => {
+    const digest = notice(ana)?.published?.digest;
+    expect(notice(cleo)?.verdicts).toContainEqual({ digest, agrees: true });
+  }, eventually);
+  const verdicts = [ben, cleo].flatMap((each) => notice(each)?.verdicts ?? []);
+  expect(verdicts.filter(({ agrees }) => !agrees)).toEqual([]);
+}, 60_000);
+
+it("erases entries that only the relay has, and outdates an absent member's snapshot", async () => {
+  const { ana, ben, note } = await withSnapshot();
+  const { core } = ben.space;
+  await ana.space.setRole(core.me, "owner");
+  await vi.waitFor(() => expect(core.record.get().seeds.role).toBe("owner"), eventually);
+  await goOffline(ana);
+  await destroy(ben, note);
+  await vi.waitFor(
+    () => expect(core.board.notices.get(core.replica)?.published).toBeDefined(),
+    eventually,
+  );
+  // Ana's snapshot and history stay at the relay while she is away.
+  const logsOnly = {
+    heads: relay.store.heads.bind(relay.store),
+    read: relay.store.read.bind(relay.store),
+    hashes: relay.store.hashes.bind(relay.store),
+    registers: async () => [],
+  };
+  await vi.waitFor(
+    async () => {
+      const all = await recoverableAtRelay(core, logsOnly as unknown as typeof relay.store);
+      expect([all.includes("filler"), all.includes(secret)]).toEqual([true, false]);
+    },
+    { ...eventually, interval: 200 },
+  );
+}, 60_000);

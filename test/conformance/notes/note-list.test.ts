@@ -1,0 +1,69 @@
+/** What concerns the whole list of notes: templates, sorting, and who did what to it. */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import * as Y from "yjs";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import { describeActivity } from "@skein/client/features/notes/tree/activity-words.ts";
+import { another, eventually, together } from "../../support/app-people.ts";
+import { AppWorld } from "../../support/app-world.ts";
+
+let world: AppWorld;
+beforeEach(() => {
+  world = new AppWorld();
+  world.relay();
+});
+afterEach(() => world.end());
+
+async function write(space: LiveSpace, note: DocumentId, words: string): Promise<void> {
+  const open = await space.openNote(note);
+  const paragraph = new Y.XmlElement("paragraph");
+  paragraph.insert(0, [new Y.XmlText(words)]);
+  open.doc.getXmlFragment(open.fragment).push([paragraph]);
+  await open.close();
+}
+
+it("everybody sees who did what to the notes, and can take it back", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const garden = await ana.space.createFolder("Garden");
+  const beds = await ana.space.createNote("Beds");
+  await vi.waitFor(() => expect(ben.space.tree.get().get(beds)).toBeDefined(), eventually);
+  await ben.space.moveNote(beds, garden, "last");
+  await vi.waitFor(() => expect(ana.space.tree.get().parentOf(beds)).toBe(garden), eventually);
+  const told = async ({ space }: { readonly space: LiveSpace }) =>
+    (await space.noteActivity(3)).map((each) => {
+      const name = space.members.get().find(({ id }) => id === each.by)?.name;
+      return `${name} ${describeActivity(each, space.tree.get())}`;
+    });
+  const all = ["Ben moved “Beds” to “Garden”", "Ana created “Beds”", "Ana created “Garden”"];
+  expect([await told(ana), await told(ben)]).toEqual([all, all]);
+  // Who wrote it is known in another tab as well, which has written nothing.
+  expect(await told(await another(ben))).toEqual(all);
+  const [moved] = await ana.space.noteActivity(1);
+  expect(await ana.space.takeBackActivity(moved?.hash ?? "")).toBe(true);
+  expect(await ana.space.takeBackActivity(moved?.hash ?? "")).toBe(false);
+  await vi.waitFor(() => expect(ben.space.tree.get().parentOf(beds)).toBeUndefined(), eventually);
+});
+
+it("a template makes notes that are none, and the last written one is known", async () => {
+  const [{ space }] = await together(world, "Ana");
+  const [meeting, other] = [await space.createNote("Meeting"), await space.createNote("Other")];
+  await write(space, meeting, "Who is here?");
+  await space.makeTemplate(meeting, true);
+  await space.tagNote(meeting, { add: ["talks"] });
+  const made = await space.newFromTemplate(meeting);
+  const note = made && space.tree.get().get(made);
+  expect(note).toMatchObject({ title: "Meeting", template: false, tags: ["talks"] });
+  const open = await space.openNote(made ?? meeting);
+  expect(open.doc.getXmlFragment(open.fragment).toJSON()).toContain("Who is here?");
+  await open.close();
+
+  const stop = space.noteTimes.subscribe(() => {});
+  const timeOf = (id: DocumentId) => space.noteTimes.get().get(id) ?? 0;
+  await vi.waitFor(() => expect(timeOf(meeting)).toBeGreaterThan(0), eventually);
+  world.aheadMs = 3_600_000;
+  await write(space, other, "later");
+  await vi.waitFor(() => expect(timeOf(other)).toBeGreaterThan(timeOf(meeting)), eventually);
+  stop();
+  await space.sortNotes("changed");
+  await vi.waitFor(() => expect(space.noteSort.get()).toBe("changed"), eventually);
+});

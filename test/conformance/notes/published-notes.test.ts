@@ -1,0 +1,340 @@
+/**
+ * A note that is carried to a room on a relay, with unmodified y-websocket clients in the room.
+ *
+ * @module-tag real-time
+ */
+import type { RunningRelay } from "@skein/server/serve.ts";
+import { systemEnv } from "@skein/server/base/system-env.ts";
+import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
+import { Carrier, type CarriedNote } from "@skein/client/runtime/bridge/carrier.ts";
+import { emptyRoom } from "@skein/client/runtime/bridge/empty-room.ts";
+import type { RoomAddress } from "@skein/client/runtime/api/notes.ts";
+import { Cell } from "@skein/client/platform/observable.ts";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import * as Y from "yjs";
+import { spaceOf, together } from "../../support/app-people.ts";
+import { AppWorld } from "../../support/app-world.ts";
+import { startRelay, yjsRooms } from "../../support/relay.ts";
+import { until, YjsEditor } from "../../support/yjs-editor.ts";
+
+let relay: RunningRelay;
+let room: string;
+const carriers = new Set<Carrier>();
+const bugs: unknown[] = [];
+
+beforeAll(async () => {
+  const access = { mode: "token", token: "open sesame" } as const;
+  relay = await startRelay({
+    yjs: yjsRooms({ access }),
+  });
+});
+afterEach(() => {
+  for (const carrier of carriers) carrier.close();
+  YjsEditor.closeAll();
+  if (bugs.length > 0) throw new AggregateError(bugs, "the carrier reported bugs");
+});
+afterAll(() => relay.close());
+
+const address = (token = "open sesame"): RoomAddress => ({
+  server: `ws://127.0.0.1:${relay.port}/yjs`,
+  room,
+  token,
+});
+const newSocket = (to: string) => new WebSocket(to);
+
+/** A member's copy of the note, and how safe it is. */
+class Note implements CarriedNote {
+  readonly doc: Y.Doc;
+  readonly fragment = "content";
+  readonly readOnly = new Cell(false);
+  isHeld = () => false;
+  untilSafe = async (): Promise<void> => {};
+
+  constructor(doc = newDocument()) {
+    this.doc = doc;
+  }
+
+  get content(): Y.XmlFragment {
+    return this.doc.getXmlFragment(this.fragment);
+  }
+  get text(): string {
+    return textOf(this.content);
+  }
+}
+
+function carry(note: CarriedNote, to = address()): Carrier {
+  const onBug = (error: unknown) => bugs.push(error);
+  const carrier = new Carrier({ note, address: to, env: systemEnv, newSocket, onBug });
+  carriers.add(carrier);
+  carrier.setOnline(true);
+  return carrier;
+}
+
+const stranger = (version: 1 | 3 = 3) =>
+  new YjsEditor({ port: relay.port, room, version, token: "open sesame" }).synced();
+const contentOf = ({ doc }: YjsEditor) => doc.getXmlFragment("default");
+
+/** Paragraphs with strokes between them. */
+const textOf = (fragment: Y.XmlFragment): string =>
+  fragment
+    .toArray()
+    .map((block) => (block as Y.XmlElement).toArray().map(String).join(""))
+    .join("|");
+
+function write(fragment: Y.XmlFragment, text: string, at = fragment.length): void {
+  const block = new Y.XmlElement("paragraph");
+  block.insert(0, [new Y.XmlText(text)]);
+  fragment.insert(at, [block]);
+}
+const lineOf = (fragment: Y.XmlFragment, at: number) =>
+  (fragment.get(at) as Y.XmlElement).get(0) as Y.XmlText;
+
+it("is edited from both sides, also by an older client", async () => {
+  room = "both sides";
+  const note = new Note();
+  write(note.content, "from the note");
+  carry(note);
+  const [fred, old] = [await stranger(), await stranger(1)];
+  await until(() => textOf(contentOf(fred)) === "from the note");
+  write(contentOf(fred), "from Fred");
+  await until(() => note.text === "from the note|from Fred");
+  lineOf(contentOf(old), 0).insert(13, ", changed");
+  lineOf(note.content, 0).insert(0, "now ");
+  await until(() => note.text === "now from the note, changed|from Fred");
+  await until(() => textOf(contentOf(old)) === note.text);
+  expect(textOf(contentOf(fred))).toBe(note.text);
+});
+
+it("loses nothing while the carrier is away, and what came meanwhile is there once", async () => {
+  room = "away";
+  const note = new Note();
+  for (const text of ["one", "two", "three"]) write(note.content, text);
+  const carrier = carry(note);
+  const fred = await stranger();
+  await until(() => textOf(contentOf(fred)) === "one|two|three");
+  carrier.setOnline(false);
+  // Each takes away what the other leaves, and both write in one line.
+  contentOf(fred).delete(0, 1);
+  lineOf(contentOf(fred), 0).insert(3, " from Fred");
+  note.content.delete(2, 1);
+  lineOf(note.content, 1).insert(0, "also ");
+  write(note.content, "four");
+  carrier.setOnline(true);
+  await until(() => textOf(contentOf(fred)) === "also two from Fred|four");
+  expect(note.text).toBe("also two from Fred|four");
+});
+
+it("goes on from another device, or after a reload, as if nothing had been", async () => {
+  room = "taken over";
+  const note = new Note();
+  write(note.content, "one");
+  const first = carry(note);
+  const fred = await stranger();
+  await until(() => textOf(contentOf(fred)) === "one");
+  const second = carry(note);
+  await until(() => first.state.get().kind === "left");
+  write(contentOf(fred), "two");
+  lineOf(note.content, 0).insert(0, "number ");
+  await until(() => second.state.get().kind === "carrying");
+  await until(() => note.text === "number one|two");
+  await until(() => textOf(contentOf(fred)) === note.text);
+  // The tab dies, and both sides change before the next one leads.
+  second.close();
+  contentOf(fred).delete(1, 1);
+  lineOf(note.content, 0).insert(0, "the ");
+  carry(new Note(note.doc));
+  await until(() => textOf(contentOf(fred)) === "the number one");
+  expect(note.text).toBe("the number one");
+});
+
+it("tells the room nothing that could still be lost with this device", async () => {
+  room = "safe first";
+  const note = new Note();
+  let isSafe: () => void = () => {};
+  const safe = new Promise<void>((resolve) => (isSafe = resolve));
+  note.untilSafe = () => safe;
+  write(note.content, "not stored anywhere yet");
+  carry(note);
+  const fred = await stranger();
+  write(contentOf(fred), "from Fred");
+  await until(() => note.text.includes("from Fred"));
+  expect(textOf(contentOf(fred))).toBe("from Fred");
+  isSafe();
+  await until(() => textOf(contentOf(fred)) === note.text);
+});
+
+it("writes nothing into a note in which a word is being composed, and all of it afterwards", async () => {
+  room = "held";
+  const note = new Note();
+  const fred = await stranger();
+  write(contentOf(fred), "from Fred");
+  const whileHeld: string[] = [];
+  note.isHeld = () => whileHeld.push(note.text) < 3;
+  carry(note);
+  await until(() => note.text === "from Fred");
+  expect(whileHeld.slice(0, 3)).toEqual(["", "", ""]);
+});
+
+it("goes on after the note could not be saved for a while", async () => {
+  room = "saved again";
+  const note = new Note();
+  let isBroken = true;
+  note.untilSafe = () => (isBroken ? Promise.reject(new Error("disk full")) : Promise.resolve());
+  write(note.content, "one");
+  const carrier = carry(note);
+  const fred = await stranger();
+  await until(() => carrier.state.get().kind === "carrying");
+  isBroken = false;
+  write(note.content, "two");
+  await until(() => textOf(contentOf(fred)) === "one|two");
+  expect(note.text).toBe("one|two");
+});
+
+it("is not filled again once somebody has emptied it", async () => {
+  room = "emptied";
+  const note = new Note();
+  write(note.content, "private after all");
+  const carrier = carry(note);
+  const fred = await stranger();
+  await until(() => textOf(contentOf(fred)) === note.text);
+  expect(await emptyRoom(address(), newSocket)).toBe(true);
+  await until(() => carrier.state.get().kind === "emptied");
+  await until(() => contentOf(fred).length === 0);
+  expect(note.text).toBe("private after all");
+  const again = carry(note);
+  await until(() => again.state.get().kind === "emptied");
+  expect(contentOf(fred).length).toBe(0);
+});
+
+it.each([
+  ["arrives after the first check", true],
+  ["never arrives", false],
+])("reports whether the copy is empty when the deletion %s", async (_, arrives) => {
+  room = `late-${arrives}`;
+  const fred = await stranger();
+  write(contentOf(fred), "private after all");
+  const witness = await stranger();
+  await until(() => contentOf(witness).length === 1);
+  const checked = Promise.withResolvers<void>();
+  let sockets = 0;
+  const delayed = (to: string) => {
+    const socket = newSocket(to);
+    if (sockets++ > 0) {
+      socket.addEventListener("message", ({ data }: MessageEvent<ArrayBuffer>) => {
+        const [kind, step] = new Uint8Array(data);
+        if (kind === 0 && step === 1) checked.resolve();
+      });
+      return socket;
+    }
+    const [send, close] = [socket.send.bind(socket), socket.close.bind(socket)];
+    socket.send = (frame) => {
+      const isUpdate = frame instanceof Uint8Array && frame[0] === 0 && frame[1] !== 0;
+      if (!isUpdate) send(frame);
+      else if (arrives) void checked.promise.then(() => send(frame));
+    };
+    socket.close = () => void checked.promise.then(() => close());
+    return socket;
+  };
+  expect(await emptyRoom(address(), delayed)).toBe(arrives);
+});
+
+it("says so when the relay does not let it in", async () => {
+  room = "refused";
+  const carrier = carry(new Note(), address("open says me"));
+  await until(() => carrier.state.get().kind === "refused");
+  expect(carrier.state.get()).toEqual({ kind: "refused", reason: "token" });
+});
+
+describe("an app", () => {
+  let world: AppWorld;
+  beforeEach(() => {
+    world = new AppWorld();
+    world.relay();
+    world.rooms = `ws://127.0.0.1:${relay.port}`;
+  });
+  afterEach(() => world.end());
+
+  /** Ana and Ben, and a note that Ana's device publishes. */
+  async function published() {
+    const [ana, { space: there }] = await together(world, "Ana", "Ben");
+    const { space: here } = ana;
+    const id = await here.createNote("Bees");
+    await until(() => there.notes.get().some((note) => note.id === id));
+    await here.publishing.publish(id, "open sesame");
+    room = here.notes.get()[0]?.published?.address.room ?? "";
+    return { ana, tag: here.tag, here, there, id };
+  }
+
+  it("carries a note from the tab that leads, and from the next when that one dies", async () => {
+    const { ana, tag, there, id } = await published();
+    const second = await ana.browser.tab();
+    const beside = spaceOf(second, tag);
+    const isCarried = () => beside.publishing.carriers.get().get(id)?.kind === "carrying";
+    await until(isCarried);
+    const bens = await there.openNote(id);
+    write(bens.doc.getXmlFragment(bens.fragment), "from Ben");
+    const fred = await stranger();
+    await until(() => textOf(contentOf(fred)) === "from Ben");
+    ana.tab.die();
+    write(contentOf(fred), "from Fred");
+    await until(() => textOf(bens.doc.getXmlFragment(bens.fragment)) === "from Ben|from Fred");
+    expect(isCarried()).toBe(true);
+  });
+
+  it.each(["current", "former"])(
+    "empties the %s room of a permanently deleted note",
+    async (which) => {
+      const { here, id } = await published();
+      const note = await here.openNote(id);
+      write(note.doc.getXmlFragment(note.fragment), "from Ana");
+      const fred = await stranger();
+      await until(() => textOf(contentOf(fred)) === "from Ana");
+      if (which === "former") await here.publishing.stop(id);
+      await here.trashNote(id, true);
+      await here.deleteNotes([id]);
+      await until(() => contentOf(fred).length === 0);
+      expect(textOf(contentOf(await stranger()))).toBe("");
+    },
+  );
+
+  it("has not seen what it only carries, and hands it on to another device", async () => {
+    const { here, there, id } = await published();
+    const bens = await there.openNote(id);
+    const fragment = bens.doc.getXmlFragment(bens.fragment);
+    const fred = await stranger();
+    write(fragment, "from Ben");
+    await until(() => textOf(contentOf(fred)) === "from Ben");
+    await until(() => bens.level.get().level === "delivered");
+    // Longer than it takes until a note that is on a screen counts as seen.
+    await new Promise((resolve) => setTimeout(resolve, 1_500));
+    expect(bens.level.get().level).toBe("delivered");
+    await there.publishing.takeOver(id);
+    await until(() => there.publishing.carriers.get().get(id)?.kind === "carrying");
+    await until(() => here.publishing.carriers.get().size === 0);
+    write(contentOf(fred), "from Fred");
+    await until(() => textOf(fragment) === "from Ben|from Fred");
+    await here.publishing.stop(id);
+    await until(() => there.publishing.carriers.get().size === 0);
+  });
+
+  it("is left to the device that took over while this one was away", async () => {
+    const { ana, here, there, id } = await published();
+    await until(() => here.publishing.carriers.get().get(id)?.kind === "carrying");
+    await until(() => there.notes.get()[0]?.published !== undefined);
+    ana.browser.online.set(false);
+    await there.publishing.takeOver(id);
+    await until(() => there.publishing.carriers.get().get(id)?.kind === "carrying");
+    const bens = await there.openNote(id);
+    for (let line = 0; line < 100; line++) {
+      write(bens.doc.getXmlFragment(bens.fragment), `line ${line}`);
+    }
+    const fred = await stranger();
+    await until(() => contentOf(fred).length === 100);
+    const carrierOf = () => fred.doc.getMap("skein:bridge").get("carrier");
+    const bensMark = carrierOf();
+    ana.browser.online.set(true);
+    await until(() => here.publishing.carriers.get().size === 0);
+    await new Promise((resolve) => setTimeout(resolve, 500));
+    expect(carrierOf()).toBe(bensMark);
+  });
+});

@@ -1,0 +1,609 @@
+/**
+ * Whole apps that reach each other directly, with a relay to begin with, and then without.
+ *
+ * @module-tag slow
+ */
+import { webcrypto } from "node:crypto";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
+import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
+import { encodeFrame } from "@skein/shared/protocol/codec.ts";
+import { FrameCutter } from "@skein/shared/protocol/stream.ts";
+import { sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
+import type { Space } from "@skein/client/runtime/api/space.ts";
+import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
+import { inviteFrom, type Person, spaceOf, together } from "../../support/app-people.ts";
+import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+import { codeOf } from "../../support/by-hand.ts";
+import { PeerHub } from "../../support/peer-hub.ts";
+
+const eventually = { timeout: 15_000, interval: 20 };
+
+let world: AppWorld;
+let relay: RelayHost;
+let hub: PeerHub;
+/** To the last company's space. */
+let link = "";
+beforeEach(() => {
+  world = new AppWorld();
+  hub = new PeerHub();
+  world.peers = hub;
+  relay = world.relay();
+});
+afterEach(() => world.end());
+
+/** People in one space, all of them members for all others. */
+async function company(...names: readonly string[]): Promise<readonly Person[]> {
+  const people = await together(world, ...names);
+  const [founder] = people;
+  if (founder !== undefined) link = await inviteFrom(founder.space);
+  return people;
+}
+
+const allDirect = (people: readonly Person[]) =>
+  vi.waitFor(
+    () =>
+      expect(people.map(({ space }) => space.sync.get().devicesDirect)).toEqual(
+        people.map(() => people.length - 1),
+      ),
+    eventually,
+  );
+
+const general = (space: Space) => {
+  const [first] = space.channels.get();
+  if (first === undefined) throw new Error("no channel");
+  return space.openChannel(first.id);
+};
+
+/** What each person's device lacks, as it is shown. */
+const behind = (space: Space) =>
+  space.members.get().flatMap(({ devices }) => devices.map((device) => device.behind));
+
+it("a device that has all of mine and lacks what a third person wrote is behind", async () => {
+  const [ana, ben, eva] = await company("Ana", "Ben", "Eva");
+  if (ana === undefined || ben === undefined || eva === undefined) throw new Error("three");
+  const lacking = (...counts: readonly number[]) =>
+    counts.map((count) => ({ count, of: "everybody" }));
+  await vi.waitFor(() => expect(behind(ana.space)).toEqual(lacking(0, 0, 0)), eventually);
+  await eva.tab.app.setOffline(true);
+  const bens = await general(ben.space);
+  for (const text of ["One", "Two", "Three"]) await bens.post(text);
+  await vi.waitFor(() => expect(behind(ana.space)).toEqual(lacking(0, 0, 3)), eventually);
+});
+
+describe("who is connected with whom", () => {
+  it("is asked of others while somebody looks, and tells when changes pass", async () => {
+    const people = await company("Ana", "Ben", "Eva");
+    await allDirect(people);
+    const [ana, ben, eva] = people.map(({ space }) => space);
+    if (ana === undefined || ben === undefined || eva === undefined) throw new Error("three");
+    expect(ana.connections.get()).toEqual([]);
+    const stop = ana.watchConnections();
+    /** For each device whether it has a relay, and with how many it is connected directly. */
+    const lines = () =>
+      ana.connections
+        .get()
+        .map(({ connections: said }) => said && [said.relay !== undefined, said.peers.length]);
+    const whole = [true, 2];
+    await vi.waitFor(() => expect(lines()).toEqual([whole, whole, whole]), eventually);
+    // Nobody else looks.
+    expect(ben.connections.get()).toEqual([]);
+
+    relay.stop();
+    const alone = [false, 2];
+    await vi.waitFor(() => expect(lines()).toEqual([alone, alone, alone]), eventually);
+    const passed = () =>
+      ana.connections
+        .get()
+        .flatMap(({ connections: said }) => said?.peers ?? [])
+        .reduce((sum, each) => sum + each.passed, 0);
+    const before = passed();
+    await (await general(eva)).post("Is anybody there?");
+    await vi.waitFor(() => expect(passed()).toBeGreaterThan(before), eventually);
+    stop();
+  });
+});
+
+describe("three devices whose relay dies", () => {
+  it("go on chatting, with ticks up to read; it gets everything when it is back", async () => {
+    const people = await company("Ana", "Ben", "Eva");
+    await allDirect(people);
+    relay.stop();
+    const channels = await Promise.all(people.map(({ space }) => general(space)));
+    const [anas, bens, evas] = channels;
+    if (anas === undefined || bens === undefined || evas === undefined) throw new Error("three");
+    const posted = await anas.post("Is anybody there?");
+    if (posted.kind !== "posted") throw new Error(posted.kind);
+    await bens.post("I am");
+    for (const channel of channels) {
+      await vi.waitFor(() => expect(channel.messages.get()).toHaveLength(2), eventually);
+    }
+    const receipt = anas.receipt(posted.message);
+    await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
+    for (const channel of [bens, evas]) {
+      for (const { key } of channel.messages.get()) channel.markRead(key);
+    }
+    await vi.waitFor(() => expect(receipt.get().level).toBe("read"), eventually);
+    const ana = people[0]?.space;
+    await vi.waitFor(
+      () => expect(ana?.sync.get()).toMatchObject({ waiting: 0, equal: true, devicesDirect: 2 }),
+      eventually,
+    );
+    expect(ana?.sync.get().network.kind).not.toBe("connected");
+    expect(ana?.members.get().map(({ devices }) => devices[0]?.path)).toEqual([
+      undefined,
+      "direct",
+      "direct",
+    ]);
+
+    // Whoever comes in by the relay alone is told all of it.
+    relay.start();
+    for (const { space, tab } of people) {
+      tab.app.connectNow();
+      await vi.waitFor(() => expect(space.sync.get().network.kind).toBe("connected"), eventually);
+    }
+    world.peers = undefined;
+    const late = await world.browser("Late").tab();
+    await late.app.introduce("Late");
+    const tag = await late.app.join(link);
+    if (typeof tag !== "string") throw new Error(`${tag.reason}: ${tag.detail}`);
+    const lates = await general(spaceOf(late, tag));
+    await vi.waitFor(() => expect(lates.messages.get()).toHaveLength(2), eventually);
+  });
+});
+
+describe("in a large space", () => {
+  beforeEach(() => {
+    // As good as never: what shows within seconds was whispered.
+    world.registers = { smallSpaceLogs: 1, renewMs: 3_600_000 };
+  });
+
+  it("an author sees the ticks at once, and who has everything, long before clocks are renewed", async () => {
+    const [ana, ben, eva] = await company("Ana", "Ben", "Eva");
+    if (ana === undefined || ben === undefined || eva === undefined) throw new Error("three");
+    const anas = await general(ana.space);
+    const posted = await anas.post("Hello");
+    if (posted.kind !== "posted") throw new Error(posted.kind);
+    const receipt = anas.receipt(posted.message);
+    await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
+    // Of what others wrote nobody hears so soon.
+    const has = (of: "everybody" | "this device") => ({ count: 0, of });
+    const all = [has("everybody"), has("this device"), has("this device")];
+    await vi.waitFor(() => expect(behind(ana.space)).toEqual(all), eventually);
+    for (const { space } of [ben, eva]) {
+      const channel = await general(space);
+      await vi.waitFor(() => expect(channel.messages.get()).toHaveLength(1), eventually);
+      for (const { key } of channel.messages.get()) channel.markRead(key);
+    }
+    await vi.waitFor(() => expect(receipt.get().level).toBe("read"), eventually);
+
+    // Not so after a reload, and in another tab.
+    ana.tab.die();
+    const [again, beside] = [await ana.browser.tab(), await ana.browser.tab()];
+    for (const tab of [again, beside]) {
+      const space = spaceOf(tab, ana.space.tag);
+      await vi.waitFor(() => expect(behind(space)).toEqual(all), eventually);
+      const channel = await general(space);
+      await vi.waitFor(() => expect(channel.messages.get()).toHaveLength(1), eventually);
+      const after = channel.receipt(channel.messages.get()[0]?.key ?? "");
+      await vi.waitFor(() => expect(after.get().level).toBe("read"), eventually);
+    }
+    await (await general(spaceOf(beside, ana.space.tag))).post("And again");
+    for (const tab of [again, beside]) {
+      const channel = await general(spaceOf(tab, ana.space.tag));
+      await vi.waitFor(() => expect(channel.messages.get()).toHaveLength(2), eventually);
+      const after = channel.receipt(channel.messages.get()[1]?.key ?? "");
+      await vi.waitFor(() => expect(after.get().level).toBe("delivered"), eventually);
+    }
+  });
+
+  it("ticks come by the relay while a direct way is dead and no browser has noticed", async () => {
+    const people = await company("Ana", "Ben");
+    await allDirect(people);
+    const [ana] = people;
+    if (ana === undefined) throw new Error("two");
+    hub.loses = () => true;
+    const anas = await general(ana.space);
+    const posted = await anas.post("Hello");
+    if (posted.kind !== "posted") throw new Error(posted.kind);
+    const receipt = anas.receipt(posted.message);
+    await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
+    expect(ana.space.sync.get()).toMatchObject({ devicesOnline: 1, devicesDirect: 1 });
+  });
+
+  it("an author asks for what was whispered while their network was gone unannounced", async () => {
+    world.peers = undefined;
+    const [ana, ben] = await company("Ana", "Ben");
+    if (ana === undefined || ben === undefined) throw new Error("two");
+    const [anas, bens] = [await general(ana.space), await general(ben.space)];
+    const posted = await anas.post("Hello");
+    if (posted.kind !== "posted") throw new Error(posted.kind);
+    const receipt = anas.receipt(posted.message);
+    await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
+
+    // Whatever Ben whispers from here on is lost, and he does not know.
+    relay.losesWhispers = true;
+    for (const { key } of bens.messages.get()) bens.markRead(key);
+    await new Promise((done) => setTimeout(done, 2_000));
+    expect(receipt.get().level).toBe("delivered");
+    relay.losesWhispers = false;
+    ana.browser.online.set(false);
+    ana.browser.online.set(true);
+    await vi.waitFor(() => expect(receipt.get().level).toBe("read"), eventually);
+  });
+
+  it("an author asks who is there and has told nothing: a relay may lose it", async () => {
+    world.peers = undefined;
+    const [ana, ben] = await company("Ana", "Ben");
+    if (ana === undefined || ben === undefined) throw new Error("two");
+    const [anas, bens] = [await general(ana.space), await general(ben.space)];
+    const post = async (text: string) => {
+      const posted = await anas.post(text);
+      if (posted.kind !== "posted") throw new Error(posted.kind);
+      return anas.receipt(posted.message);
+    };
+    const isDelivered = async (receipt: Awaited<ReturnType<typeof post>>) =>
+      vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
+    await isDelivered(await post("Hello"));
+    relay.losesWhispers = true;
+    const lost = await post("Are you there?");
+    await vi.waitFor(() => expect(bens.messages.get()).toHaveLength(2), eventually);
+    // He has whispered it by then.
+    await new Promise((done) => setTimeout(done, 1_500));
+    relay.losesWhispers = false;
+    await isDelivered(lost);
+  });
+
+  it("an author who was away is told by who is there, and by what others left behind", async () => {
+    const [ana, ben, eva] = await company("Ana", "Ben", "Eva");
+    if (ana === undefined || ben === undefined || eva === undefined) throw new Error("three");
+    await eva.tab.app.setOffline(true);
+    const anas = await general(ana.space);
+    const posted = await anas.post("I have to go");
+    if (posted.kind !== "posted") throw new Error(posted.kind);
+    const receipt = anas.receipt(posted.message);
+    await vi.waitFor(() => expect(receipt.get()).toMatchObject({ delivered: 1 }), eventually);
+    await ana.tab.app.setOffline(true);
+
+    await eva.tab.app.setOffline(false);
+    for (const { space } of [ben, eva]) {
+      const channel = await general(space);
+      await vi.waitFor(() => expect(channel.messages.get()).toHaveLength(1), eventually);
+      for (const { key } of channel.messages.get()) channel.markRead(key);
+    }
+    // Ben is there when Ana comes back. Eva is not: she has looked away, as before a page may end.
+    const evas = eva.space.members.get().flatMap(({ devices }) => devices);
+    const device = evas.find(({ isThis }) => isThis)?.replica;
+    await vi.waitFor(async () => {
+      eva.tab.hide();
+      const registers = await relay.store.registers(ana.space.tag);
+      // Her clock, her name, her features, and what she has read.
+      expect(registers.filter(({ replica }) => replica === device)).toHaveLength(4);
+    }, eventually);
+    eva.tab.close();
+    await ana.tab.app.setOffline(false);
+    await vi.waitFor(() => expect(receipt.get().level).toBe("read"), eventually);
+  });
+});
+
+describe("two people without any relay", () => {
+  it("connect their devices by codes that they carry", async () => {
+    hub.isUp = false;
+    const [ana, ben] = await company("Ana", "Ben");
+    if (ana === undefined || ben === undefined) throw new Error("two");
+    relay.stop();
+    hub.isUp = true;
+    const offer = codeOf(await ana.space.makeHandCode());
+    expect(await ana.space.takeHandCode(offer)).toEqual({ kind: "refused", reason: "own code" });
+    // Broken by a messenger, with words around it.
+    const answer = codeOf(
+      await ben.space.takeHandCode(`Here: ${offer.slice(0, 90)}\n${offer.slice(90)}`),
+    );
+    const cut = await ana.space.takeHandCode(answer.slice(0, -9));
+    expect(cut).toEqual({ kind: "refused", reason: "damaged" });
+    expect(await ana.space.takeHandCode(answer)).toEqual({ kind: "connecting", name: "Ben" });
+    await allDirect([ana, ben]);
+    const [anas, bens] = [await general(ana.space), await general(ben.space)];
+    await anas.post("We have no relay");
+    await vi.waitFor(() => expect(bens.messages.get()).toHaveLength(1), eventually);
+    // It was taken: it connects nobody a second time.
+    expect(await ana.space.takeHandCode(answer)).toEqual({ kind: "refused", reason: "outdated" });
+  });
+
+  it("keep a space at its members' relay when a code is read at another address", async () => {
+    const other = world.relay("https://other.test");
+    const ana = await world.browser("Ana").tab();
+    const ben = await world.browser("Ben", other.origin).tab();
+    await ana.app.introduce("Ana");
+    await ben.app.introduce("Ben");
+    const here = spaceOf(ana, await ana.app.createSpace("Garden"));
+    await (await general(here)).post("Before you came");
+    await ben.app.join(codeOf(await here.inviteByHand()));
+    expect(spaceOf(ben, here.tag).core.record.get().relays).toEqual([relay.origin]);
+  });
+
+  it("share a space that never had one: the second one joins by a code", async () => {
+    relay.stop();
+    const [ana, ben] = [await world.browser("Ana").tab(), await world.browser("Ben").tab()];
+    await ana.app.introduce("Ana");
+    await ben.app.introduce("Ben");
+    const here = spaceOf(ana, await ana.app.createSpace("Garden"));
+    await (await general(here)).post("Before you came");
+    const invite = codeOf(await here.inviteByHand());
+    expect(await ben.app.readInvite(invite)).toMatchObject({
+      ...{ kind: "invite", space: "Garden", inviter: "Ana", mine: undefined, relay: undefined },
+    });
+    for (const cut of [20, 21, 22, 23]) {
+      expect(await ben.app.readInvite(invite.slice(0, -cut))).toMatchObject({ reason: "damaged" });
+    }
+    const tag = await ben.app.join(invite);
+    if (typeof tag !== "string") throw new Error(`${tag.reason}: ${tag.detail}`);
+    const there = spaceOf(ben, tag);
+    await here.takeHandCode(codeOf(await there.takeHandCode(invite)));
+    for (const space of [here, there]) {
+      await vi.waitFor(() => expect(space.members.get()).toHaveLength(2), eventually);
+    }
+    const bens = await general(there);
+    await vi.waitFor(() => expect(bens.messages.get()).toHaveLength(1), eventually);
+    await bens.post("I am here");
+    const anas = await general(here);
+    await vi.waitFor(() => expect(anas.messages.get()).toHaveLength(2), eventually);
+
+    relay.start();
+    for (const { app } of [ana, ben]) app.connectNow();
+    await vi.waitFor(() => expect(there.sync.get().network.kind).toBe("connected"), eventually);
+  });
+
+  it("let a known device back in by one code: the others it reaches by who took it", async () => {
+    const people = await company("Ana", "Ben", "Eva");
+    await allDirect(people);
+    relay.stop();
+    const [ana, ben, eva] = people;
+    if (ana === undefined || ben === undefined || eva === undefined) throw new Error("three");
+    // No page outlives its reload, and nobody can tell the new one of the others.
+    eva.tab.die();
+    const evas = spaceOf(await eva.browser.tab(), eva.space.tag);
+    await (await general(ben.space)).post("Where is Eva?");
+    await ana.space.takeHandCode(
+      codeOf(await evas.takeHandCode(codeOf(await ana.space.makeHandCode()))),
+    );
+    await vi.waitFor(() => expect(evas.sync.get().devicesDirect).toBe(2), eventually);
+    const { messages } = await general(evas);
+    await vi.waitFor(() => expect(messages.get()).toHaveLength(1), eventually);
+  });
+
+  it("are told what is wrong with a code of somebody else", async () => {
+    const [ana, ben] = await company("Ana", "Ben");
+    const [eva] = await company("Eva");
+    if (ana === undefined || ben === undefined || eva === undefined) throw new Error("three");
+    const reasonOf = async (code: string) => {
+      const answer = await ana.space.takeHandCode(code);
+      return answer.kind === "refused" ? answer.reason : answer.kind;
+    };
+    expect(await reasonOf(codeOf(await eva.space.makeHandCode()))).toBe("other space");
+    expect(await reasonOf("Hello")).toBe("not a code");
+    await ana.tab.app.setRelayOnly(true);
+    expect(await reasonOf(codeOf(await ben.space.makeHandCode()))).toBe("switched off");
+  });
+});
+
+it("cursors go on by a device in common where no relay is, and no direct way", async () => {
+  const people = await company("Ana", "Ben", "Eva");
+  const id = await people[0]?.space.createNote("Plan");
+  if (id === undefined) throw new Error("nobody");
+  await allDirect(people);
+  await vi.waitFor(
+    () => expect(people.map(({ space }) => space.notes.get().length)).toEqual([1, 1, 1]),
+    eventually,
+  );
+  relay.stop();
+  hub.isUp = false;
+  hub.cutOne();
+  const notes = await Promise.all(people.map(({ space }) => space.openNote(id)));
+  for (const [at, { awareness }] of notes.entries()) awareness.setLocalStateField("at", at);
+  await vi.waitFor(
+    () => expect(notes.map(({ awareness }) => awareness.getStates().size)).toEqual([3, 3, 3]),
+    eventually,
+  );
+  expect(hub.openChannels).toBe(2);
+});
+
+describe("direct connections", () => {
+  it("come about over a device in common when there is no relay any more", async () => {
+    const people = await company("Ana", "Ben", "Eva");
+    await allDirect(people);
+    relay.stop();
+    // Whoever lost whom, only the third one is left to tell them of each other.
+    for (let round = 0; round < 3; round++) {
+      expect(hub.cutOne()).toBe(true);
+      expect(hub.openChannels).toBe(2);
+      await vi.waitFor(() => expect(hub.openChannels).toBe(3), eventually);
+      await allDirect(people);
+    }
+  });
+
+  it("are not set up with somebody who tells everybody at once where to try", async () => {
+    const people = await company("Ana", "Ben", "Eva");
+    await allDirect(people);
+    const [ana] = people;
+    if (ana === undefined) throw new Error("three");
+    const { core } = spaceOf(await ana.browser.tab(), ana.space.tag);
+    // Right after a connection was made, another one with the same device is refused anyway.
+    await new Promise((done) => setTimeout(done, 600));
+    const made = hub.made;
+    const description = {
+      ...{ user: "user", password: "a".repeat(22), fingerprint: new Uint8Array(32) },
+      candidates: [{ type: "host", priority: 1, port: 80, address: "192.0.2.1" }],
+    } as const;
+    for (const kind of ["offer", "call"] as const) {
+      const attempt = crypto.getRandomValues(new Uint8Array(8));
+      const signal = kind === "call" ? { kind, attempt } : { kind, attempt, round: 0, description };
+      const sealed = await core.sealWhisper(
+        encodeWhisperContent({ kind: "signal", signal }),
+        undefined,
+      );
+      // Ana's leading tab passes on what another tab of hers has sealed.
+      const wish = { kind: "whisper", space: ana.space.tag, sealed } as const;
+      core.device.tabs.post({ kind: "wish", wish });
+    }
+    // Whispers keep their order: who has heard what was said next has heard those.
+    await (await general(ana.space)).post("Did you hear that?");
+    for (const { space } of people) {
+      const { messages } = await general(space);
+      await vi.waitFor(() => expect(messages.get()).toHaveLength(1), eventually);
+    }
+    expect(hub.made).toBe(made);
+  });
+
+  it("are not set up with somebody who has the keys and is no member, and diagnostics say so", async () => {
+    const people = await company("Ana", "Ben");
+    await allDirect(people);
+    const [ana, ben] = people;
+    if (ana === undefined || ben === undefined) throw new Error("two");
+    const { core } = ben.space;
+    const { suite } = core.device;
+    const { secret, publicKey } = await suite.newSigningPair();
+    const outsider = { ...core.sealer, secret, publicKey, replica: replicaIdOf(suite, publicKey) };
+    const to = ana.space.core.replica;
+    /** As if Ben's device had passed it on. */
+    const pass = (publicKey: Uint8Array, whisper: Uint8Array): void => {
+      const cutter = new FrameCutter();
+      cutter.push(encodeFrame({ type: "whisper", space: 0, publicKey, whisper }));
+      hub.inject(cutter.take() ?? new Uint8Array());
+    };
+    const call = async (sealer: EntrySealer): Promise<void> => {
+      // Right after a connection was made, another one with the same device is refused anyway.
+      await new Promise((done) => setTimeout(done, 600));
+      const nonce = crypto.getRandomValues(new Uint8Array(16));
+      const description = {
+        ...{ user: "user", password: "a".repeat(22), fingerprint: new Uint8Array(32) },
+        candidates: [],
+      };
+      const signal = { attempt: new Uint8Array(8), round: 0, description };
+      for (const kind of ["offer", "call"] as const) {
+        const plain = encodeWhisperContent({ kind: "signal", signal: { kind, ...signal } });
+        const counter = kind === "offer" ? 1 : 2;
+        const whisper = await sealWhisper(sealer, { to, nonce, counter, plain });
+        pass(sealer.publicKey, whisper);
+      }
+      await new Promise((done) => setTimeout(done, 300));
+    };
+    const ofNoMember = async () =>
+      Number(/(\d+) of no member/.exec(await ana.tab.app.diagnostics())?.[1] ?? 0);
+    const before = await ofNoMember();
+    const made = hub.made;
+    await call(outsider);
+    expect(hub.made).toBe(made);
+    await call(core.sealer);
+    await expect.poll(() => hub.made, eventually).toBeGreaterThan(made);
+
+    const unheardOf = await core.sealWhisper(new Uint8Array(), to);
+    const forged = unheardOf.slice();
+    forged[forged.length - 1] = (forged.at(-1) ?? 0) ^ 1;
+    for (const whisper of [forged, unheardOf, unheardOf]) pass(core.sealer.publicKey, whisper);
+    const told = async (words: RegExp) =>
+      vi.waitFor(async () => expect(await ana.tab.app.diagnostics()).toMatch(words), eventually);
+    for (const reason of ["1 forged", "1 malformed", "\\d+ heard before"]) {
+      await told(new RegExp(`whispers ignored: .*\\b${reason}`));
+    }
+    // A newcomer's come ahead of what makes them a member.
+    expect(await ofNoMember()).toBe(before + 2);
+    // What is no frame at all ends the connection.
+    hub.inject(new Uint8Array(9).fill(255));
+    await told(/ [0-9a-f]{8} let go at .*Z \(\d+\): ./);
+  });
+
+  it("somebody who forges what others say of themselves keeps nobody busy", async () => {
+    const people = await company("Ana", "Ben", "Eva");
+    const [ana, ben] = people;
+    if (ana === undefined || ben === undefined) throw new Error("three");
+    const { core } = spaceOf(await ana.browser.tab(), ana.space.tag);
+    const replica = ben.space.core.replica;
+    const forged = new Uint8Array(64).fill(1);
+    const rumours = Array.from({ length: 100 }, (_, index) => ({
+      ...{ replica: index % 2 === 0 ? replica : core.replica, signature: forged },
+      ...{ incarnation: 2 ** 47, version: index, status: "left" as const },
+      ...{ where: undefined, typing: false },
+    }));
+    const plain = encodeWhisperContent({ kind: "presence", rumours });
+    const sealed = await core.sealWhisper(plain, undefined);
+    const verify = vi.spyOn(webcrypto.subtle, "verify");
+    const checks = () =>
+      verify.mock.calls.filter(([, , signature]) => equalBytes(signature as Uint8Array, forged));
+    // Ana's leading tab passes on what another tab of hers has sealed.
+    const wish = { kind: "whisper", space: ana.space.tag, sealed } as const;
+    core.device.tabs.post({ kind: "wish", wish });
+    await vi.waitFor(() => expect(checks().length).toBeGreaterThanOrEqual(2), eventually);
+    // As long as it takes to check all of them.
+    await (await general(ana.space)).post("Did you hear that?");
+    const { messages } = await general(ben.space);
+    await vi.waitFor(() => expect(messages.get()).toHaveLength(1), eventually);
+    // By Ben's device and by Eva's.
+    expect(checks()).toHaveLength(2);
+    verify.mockRestore();
+  });
+
+  it("end with Work offline and with Relays only, and come back after", async () => {
+    const people = await company("Ana", "Ben");
+    await allDirect(people);
+    const [ana] = people;
+    if (ana === undefined) throw new Error("two");
+    await ana.tab.app.setRelayOnly(true);
+    await vi.waitFor(() => expect(hub.openChannels).toBe(0), eventually);
+    expect(ana.space.sync.get().network.kind).toBe("connected");
+    await ana.tab.app.setRelayOnly(false);
+    await allDirect(people);
+    await ana.tab.app.setOffline(true);
+    await vi.waitFor(() => expect(hub.openChannels).toBe(0), eventually);
+  });
+
+  it("are not made by a tab that missed that the address is to be hidden, and leads now", async () => {
+    const people = await company("Ana", "Ben");
+    await allDirect(people);
+    const [ana] = people;
+    if (ana === undefined) throw new Error("two");
+    const second = await ana.browser.tab();
+    ana.browser.muted.add(ana.tab.number);
+    await ana.tab.app.setRelayOnly(true);
+    await vi.waitFor(() => expect(hub.openChannels).toBe(0), eventually);
+    ana.tab.die();
+    const { sync } = spaceOf(second, ana.space.tag);
+    await vi.waitFor(() => {
+      expect(sync.get().network.kind).toBe("connected");
+      expect(sync.get().devicesOnline).toBe(1);
+    }, eventually);
+    // As long as it takes to call somebody.
+    await new Promise((done) => setTimeout(done, 1_500));
+    expect(hub.openChannels).toBe(0);
+    expect(second.app.relayOnly.get()).toBe(true);
+  });
+
+  it("end also when the disk is too full to remember that the address is to be hidden", async () => {
+    const people = await company("Ana", "Ben");
+    await allDirect(people);
+    const [ana] = people;
+    if (ana === undefined) throw new Error("two");
+    ana.browser.full = true;
+    await expect(ana.tab.app.setRelayOnly(true)).rejects.toThrow("full");
+    await vi.waitFor(() => expect(hub.openChannels).toBe(0), eventually);
+    ana.browser.full = false;
+  });
+
+  it("are made anew after they broke, and after a reload", async () => {
+    const people = await company("Ana", "Ben");
+    await allDirect(people);
+    hub.cut();
+    await allDirect(people);
+    const [ana, ben] = people;
+    if (ana === undefined || ben === undefined) throw new Error("two");
+    for (const { browser, tab, space } of [ana, ben]) {
+      tab.die();
+      const again = await browser.tab();
+      await vi.waitFor(
+        () => expect(spaceOf(again, space.tag).sync.get().devicesDirect).toBe(1),
+        eventually,
+      );
+    }
+  });
+});

@@ -1,0 +1,93 @@
+/** A relay keeps a file for as long as somebody of its space comes by. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { LeaderFiles } from "@skein/client/runtime/files/leader-files.ts";
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import { another, eventually, talking, type Talker, textsIn } from "../../support/app-people.ts";
+import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+
+let world: AppWorld;
+let relay: RelayHost;
+beforeEach(() => {
+  world = new AppWorld();
+  relay = world.relay();
+});
+afterEach(() => world.end());
+
+/** For half a minute at most, until the relay is asked to keep something. */
+async function visit({ space }: Talker): Promise<void> {
+  const asked = vi.spyOn(relay.store, "keepBlobs");
+  await vi.waitFor(() => expect(space.sync.get().network.kind).toBe("connected"), eventually);
+  const untilMs = world.aheadMs + 30_000;
+  await vi.waitFor(() => {
+    world.aheadMs = Math.min(untilMs, world.aheadMs + 1_000);
+    space.syncNow();
+    expect(asked).toHaveResolved();
+  }, eventually);
+  asked.mockRestore();
+}
+
+/** Only the relay has it then. */
+async function sendFile(ana: Talker): Promise<void> {
+  const files = await ana.space.files();
+  const object = await files.keep(new Blob(["Dear Ben"]), () => {}, new AbortController().signal);
+  const file = { name: "letter.txt", object, preview: undefined };
+  await files.say([file]);
+  await ana.channel.post("A letter", undefined, [file]);
+  await vi.waitFor(async () => expect(await files.free([object])).toHaveLength(1), eventually);
+}
+
+it("each day's first visit counts, also a short one", async () => {
+  const [ana] = await talking(world, "Ana");
+  await sendFile(ana);
+  await visit(ana);
+  ana.tab.close();
+  world.aheadMs += 2 * dayMs;
+  await visit(await another(ana));
+  const nowMs = world.env.clock.now();
+  expect(await relay.store.sweepBlobs(nowMs + 29 * dayMs, 100)).toBe(0);
+  expect(await relay.store.sweepBlobs(nowMs + 31 * dayMs, 100)).toBe(1);
+});
+
+it("a visit counts also for files that it hears of late", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  ben.tab.close();
+  await sendFile(ana);
+  await ana.space.core.untilSent(ana.space.core.head.get());
+  ana.tab.close();
+  world.aheadMs += 27 * dayMs;
+  const slow = Promise.withResolvers<void>();
+  const read = relay.store.read.bind(relay.store);
+  vi.spyOn(relay.store, "read").mockImplementation((...all) =>
+    slow.promise.then(() => read(...all)),
+  );
+  const back = await another(ben);
+  await vi.waitFor(() => expect(back.space.sync.get().network.kind).toBe("connected"), eventually);
+  for (let second = 0; second < 12; second++) {
+    world.aheadMs += 1_000;
+    back.space.syncNow();
+    await sleep(50);
+  }
+  slow.resolve();
+  await vi.waitFor(() => expect(textsIn(back.channel)).toEqual(["A letter"]), eventually);
+  await visit(back);
+  expect(await relay.store.sweepBlobs(world.env.clock.now() + 29 * dayMs, 100)).toBe(0);
+});
+
+it("a device that stays connected looks again by itself", async () => {
+  const [ana] = await talking(world, "Ana");
+  const files = new LeaderFiles({
+    core: ana.space.core,
+    sessions: () => [],
+    isAtRest: () => true,
+    renewMore: () => Promise.resolve(true),
+    onChanged: () => {},
+  });
+  onTestFinished(() => files.close());
+  files.connected();
+  world.aheadMs += 60_000;
+  files.tick();
+  const inMs = files.wakeAtMs() - world.env.clock.now();
+  expect(inMs).toBeGreaterThan(0);
+  expect(inMs).toBeLessThan(dayMs);
+});

@@ -1,0 +1,61 @@
+/** The `skein` command, started with the machine's own Node in a folder with a space in its name. */
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { UserCommand } from "../../support/command.ts";
+
+const executable = join(import.meta.dirname, "../../../scripts/skein.mjs");
+const started: UserCommand[] = [];
+let folder = "";
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), "skein command "));
+});
+afterEach(async () => {
+  await Promise.all(started.splice(0).map((each) => each.stop()));
+  rmSync(folder, { recursive: true });
+});
+
+function skein(words: string, environment = {}) {
+  const command = new UserCommand(folder, ["node", executable, ...words.split(" ")], environment);
+  started.push(command);
+  return command;
+}
+
+test("flags beat the environment, which beats .env", async () => {
+  const file = "SKEIN_SPACE_TOKEN=0123456789abcdef\nSKEIN_DATA=file\nSKEIN_ORIGIN=http://file.test";
+  writeFileSync(join(folder, ".env"), file);
+  const relay = skein("serve --port 0 --data flag", {
+    SKEIN_DATA: "env",
+    SKEIN_ORIGIN: "http://env.test",
+  });
+  expect(await relay.address()).toBe("http://env.test");
+  expect(await relay.printed(/relay is \w+/)).toBe("relay is private");
+  expect(await relay.stop()).toBe(0);
+  expect(readdirSync(folder).toSorted()).toEqual([".env", "flag"]);
+});
+
+test("--env-file replaces .env, and killing the launcher stops the relay", async () => {
+  writeFileSync(join(folder, ".env"), "SKEIN_SPACE_TOKEN=0123456789abcdef");
+  writeFileSync(join(folder, "other"), "\ufeffSKEIN_PORT=0\r\nSKEIN_DATA=a#b\r\n");
+  const relay = skein("serve --env-file other");
+  const address = await relay.address();
+  expect(await relay.printed(/relay is \w+/)).toBe("relay is public");
+  expect(readdirSync(folder)).toContain("a#b");
+  await relay.stop("SIGKILL");
+  await expect(fetch(address)).rejects.toThrow("fetch failed");
+});
+
+test.each([
+  ["serve --help", 0, /--env-file[^]*SKEIN_SPACE_TOKEN/],
+  ["peer --help", 0, /--link/],
+  ["serve --version", 0, /^\d+\.\d+\.\d+\n$/],
+  ["serv", 2, /Did you mean serve/],
+  ["serve --port x", 2, /--port.*65535/],
+  ["serve --data --port=0", 2, /--data.*needs a value/],
+])("skein %s exits with %i", async (words, code, output) => {
+  const command = skein(words);
+  expect(await command.closed).toBe(code);
+  expect(code === 0 ? command.stdout : command.stderr).toMatch(output);
+});

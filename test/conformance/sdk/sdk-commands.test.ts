@@ -1,0 +1,80 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type Message, openSkein } from "@skein/client/sdk/index.ts";
+import { expect, it, onTestFinished } from "vitest";
+import { startRelay } from "../../support/relay.ts";
+
+const main = join(import.meta.dirname, "../../../scripts/cli/main.ts");
+const patience = { timeout: 60_000 };
+
+it("send, tail and note work on one folder, online and offline", async () => {
+  const cwd = mkdtempSync(join(tmpdir(), "skein commands "));
+  const relay = await startRelay();
+  const device = await openSkein({
+    data: join(cwd, "owner"),
+    relay: relay.address,
+    relayOnly: true,
+  });
+  onTestFinished(async () => {
+    await Promise.all([device.close(), relay.close()]);
+    rmSync(cwd, { recursive: true });
+  });
+  const skein = (args: string[], input: string | Buffer = "") => {
+    const child = spawn(process.execPath, [main, ...args], { cwd });
+    onTestFinished(() => void child.kill());
+    const output = { out: "", err: "" };
+    child.stdout.setEncoding("utf8").on("data", (text: string) => (output.out += text));
+    child.stderr.setEncoding("utf8").on("data", (text: string) => (output.err += text));
+    child.stdin.end(input);
+    return {
+      child,
+      output,
+      done: once(child, "close").then(() => ({ ...output, code: child.exitCode })),
+    };
+  };
+  const space = await device.createSpace("Workshop");
+
+  writeFileSync(join(cwd, "build.txt"), "ok");
+  const send = ["send", "-", "--link", await space.invite(), "--name", "CI", "--file", "build.txt"];
+  expect(await skein(send, "Build\r\npassed\r\n").done).toMatchObject({ code: 0, err: "" });
+  await expect
+    .poll(() => space.messages("general"), patience)
+    .toMatchObject([{ text: "Build\npassed", author: { name: "CI" }, files: [{ size: 2 }] }]);
+
+  const utf16 = Buffer.from("\uFEFF# Café\r\n\r\n- one\r\n", "utf16le");
+  expect(await skein(["note", "put", "Menu", "--create"], utf16).done).toMatchObject({ code: 0 });
+  await expect.poll(() => space.readNote("Menu"), patience).toBe("# Café\n\n- one\n");
+  await space.updateNote("Menu", (text) => `${text}- two\n`);
+  await space.sync();
+  expect((await skein(["note", "put", "Menu"]).done).err).toContain("The input is empty");
+  expect((await skein(["note", "get", "Menu"]).done).out).toBe("# Café\n\n- one\n- two\n");
+  expect(await skein(["note", "get", "Menu", "--output", "menu.md"]).done).toMatchObject({
+    code: 0,
+    out: "",
+  });
+  expect(readFileSync(join(cwd, "menu.md"), "utf8")).toBe("# Café\n\n- one\n- two\n");
+
+  const tail = skein(["tail", "--json"]);
+  const texts = () =>
+    tail.output.out
+      .trim()
+      .split("\n")
+      .map((line) => (JSON.parse(line) as Message).text);
+  await expect.poll(texts, patience).toEqual(["Build\npassed"]);
+  await space.send("general", "\u009b2J");
+  await expect.poll(texts, patience).toEqual(["Build\npassed", "\u009b2J"]);
+  expect(tail.output.out).not.toContain("\u009b");
+  expect((await skein(["send", "hello", "--timeout", "1"]).done).err).toContain(
+    "in use by a running peer",
+  );
+  tail.child.kill();
+  expect((await tail.done).code).toBe(0);
+
+  await relay.close();
+  const offline = await skein(["send", "later", "--timeout", "1"]).done;
+  expect(offline.code).toBe(3);
+  expect(offline.err).toContain("Saved, but not sent yet");
+}, 240_000);

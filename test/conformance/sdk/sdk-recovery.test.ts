@@ -1,0 +1,281 @@
+/** One person on several devices of the SDK: recovery, revocation and erasure. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import * as Y from "yjs";
+import { blockKey, blockValue } from "@skein/client/model/settings/blocking.ts";
+import { arrive, joined, spaceOf, talking } from "../../support/app-people.ts";
+import { conversationOf } from "../../support/chatting.ts";
+import { sharingOf, written } from "../../support/note-places.ts";
+import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+import { serveStorage } from "../../support/relay-storage-routes.ts";
+import { read, runtimes, SdkInWorld, write } from "../../support/sdk-in-world.ts";
+
+describe.each(runtimes)("%s", (runtime) => {
+  let world: AppWorld;
+  let relay: RelayHost;
+  let sdk: SdkInWorld;
+  beforeEach(() => {
+    world = new AppWorld();
+    relay = world.relay();
+    serveStorage(world, relay);
+    sdk = new SdkInWorld(world, runtime);
+  });
+  afterEach(() => sdk.end());
+
+  async function person(options = {}) {
+    const ana = await sdk.open({ name: "Ana", ...options });
+    const space = await ana.createSpace("Studio");
+    await write(space, "one");
+    await space.sync();
+    return { ana, space, words: await ana.recoveryWords() };
+  }
+
+  it("recovers the spaces from before and after the words were shown, as the same member", async () => {
+    const { ana, space, words } = await person();
+    await (await ana.createSpace("Later")).sync();
+    await ana.close();
+    const next = await sdk.open();
+    const spaces = await next.recover(` ${words.toUpperCase()}\n`);
+    expect(spaces.map(({ name }) => name).toSorted()).toEqual(["Later", "Studio"]);
+    expect(await read(next.space(space.id))).toBe("one");
+    expect(await next.space(space.id).members()).toMatchObject([
+      { name: "Ana", role: "owner", isMe: true },
+    ]);
+    expect(await next.recover(words)).toHaveLength(2);
+  });
+
+  it.each(["editor", "reader"] as const)(
+    "recovers as %s after the keys changed meanwhile",
+    async (role) => {
+      const { space } = await person();
+      const ben = await sdk.open({ name: "Ben" });
+      await ben.join(await space.invite({ role }));
+      const words = await ben.recoveryWords();
+      await (await sdk.open({ name: "Cleo" })).join(await space.invite());
+      await sleep(2_000);
+      await ben.close();
+      await space.removeMember("Cleo");
+      await write(space, " two");
+      await space.sync();
+      const [recovered] = await (await sdk.open()).recover(words);
+      expect(await read(recovered!)).toBe("one two");
+    },
+  );
+
+  it("recovers from a private relay without its token", async () => {
+    relay.stop();
+    relay.token = "secret";
+    relay.start();
+    const { words } = await person({ token: "secret" });
+    expect(await (await sdk.open()).recover(words)).toHaveLength(1);
+    const unknown = await (await sdk.open()).recoveryWords();
+    await expect((await sdk.open()).recover(unknown)).rejects.toMatchObject({ code: "not-found" });
+  });
+
+  it("accepts the right words after words that the relay does not know", async () => {
+    const { words } = await person();
+    const next = await sdk.open();
+    const unknown = `${"abandon ".repeat(11)}about`;
+    for (let attempt = 0; attempt < 2; attempt++)
+      await expect(next.recover(unknown)).rejects.toMatchObject({ code: "not-found" });
+    expect(await next.recover(words)).toHaveLength(1);
+  });
+
+  it("recovers a person who has no space yet", async () => {
+    const ana = await sdk.open();
+    const words = await ana.recoveryWords();
+    await ana.close();
+    expect(await (await sdk.open()).recover(words)).toEqual([]);
+  });
+
+  it("rejects the calls that need a stopped relay, and still finds a stored space", async () => {
+    const { ana, space, words } = await person();
+    relay.stop();
+    const [fresh, ben] = [await sdk.open(), await sdk.open()];
+    await ben.createSpace("Offline");
+    await sleep(1_000);
+    const calls = [
+      fresh.recover(words),
+      ben.recoveryWords(),
+      ana.findOrCreateSpace("New"),
+      ben.findOrCreateSpace("New", { token: "secret" }),
+    ];
+    const codes = Promise.all(
+      calls.map((call) => call.catch(({ code }: { code: string }) => code)),
+    );
+    expect(await Promise.race([codes, sleep(25_000)])).toEqual(calls.map(() => "unreachable"));
+    expect((await ana.findOrCreateSpace("Studio")).id).toBe(space.id);
+    relay.start();
+    expect(await fresh.recover(words)).toHaveLength(1);
+  });
+
+  it("rejects a removed member's used link, and accepts a new one", async () => {
+    const { space } = await person();
+    const [ben, link] = [await sdk.open({ name: "Ben" }), await space.invite()];
+    await ben.join(link);
+    await sleep(2_000);
+    await space.removeMember("Ben", { endInvites: true });
+    await sleep(10_000);
+    await expect(ben.join(link)).rejects.toMatchObject({ code: "invite-refused" });
+    expect(await read(await ben.join(await space.invite()))).toBe("one");
+  });
+
+  it("hides the cursor while another device has blocked a member", async () => {
+    const { ana, space, words } = await person();
+    const ben = await sdk.open();
+    const watching = (await ben.join(await space.invite())).connect("plan", new Y.Doc());
+    const key = blockKey(ben.app.me.get()!.member);
+    await ana.app.engine.account.setSetting(key, blockValue([]));
+    await space.sync();
+    const [recovered] = await (await sdk.open()).recover(words);
+    const { awareness } = recovered!.connect("plan", new Y.Doc());
+    const seenAfter = async (cursor: number) => {
+      await sleep(2_000);
+      awareness.setLocalState({ cursor });
+      await sleep(2_000);
+      return watching.awareness.getStates().get(awareness.clientID);
+    };
+    expect(await seenAfter(1)).toBeUndefined();
+    await ana.app.engine.account.setSetting(key, "");
+    expect(await seenAfter(2)).toEqual({ cursor: 2 });
+  });
+
+  it("revokes the app in its guest links, private notes and conversations", async () => {
+    const [ana, ben] = await talking(world, "Ana", "Ben");
+    const { app } = ana.tab;
+    await written(ana, spaceOf(ana.tab, await app.onlyMe(ana.space.tag)), "Diary", "Plums");
+    await conversationOf("direct", ana, ben);
+    const sharing = await sharingOf(ana, await written(ana, ana.space, "Plan", "Dig"));
+    const link = await sharing.createLink("editor");
+    await joined((await arrive(world, "Gus")).tab, link);
+    await sleep(5_000);
+    const [words, { device }] = [await app.recoveryWords(), app.me.get()!];
+    ben.tab.app.close();
+    await app.setOffline(true);
+
+    const page = await sdk.open();
+    await page.recover(words!);
+    expect(await page.revokeDevice(device)).toEqual({ pendingSpaces: [] });
+    expect(page.spaces()).toHaveLength(1);
+    await page.close();
+    await expect((await sdk.open()).join(link)).rejects.toMatchObject({ code: "invite-refused" });
+    await app.setOffline(false);
+    await sleep(20_000);
+    const networks = [...app.engine.link.status.get().spaces.values()].map(
+      ({ network }) => network.kind,
+    );
+    expect(networks).toEqual(Array(5).fill("refused"));
+  });
+
+  it("rejects wrong words, and another person's, and changes nothing", async () => {
+    const { ana, words } = await person();
+    const fresh = await sdk.open();
+    for (const wrong of ["", words.replace(/^\w+/, "zzz"), words.replace(/^\w+/, "")])
+      await expect(fresh.recover(wrong)).rejects.toMatchObject({ code: "invalid-input" });
+    expect(await fresh.devices()).toEqual([]);
+    await expect(ana.recover(await fresh.recoveryWords())).rejects.toMatchObject({
+      code: "refused",
+    });
+    expect(await ana.recoveryWords()).toBe(words);
+  });
+
+  it("creates one space for concurrent calls in two tabs, offline", async () => {
+    relay.stop();
+    const first = await sdk.open();
+    const second = await sdk.open({}, first.browser);
+    const found = await Promise.all(
+      [first, first, second].map((tab) => tab.findOrCreateSpace("Studio")),
+    );
+    expect(new Set(found.map(({ id }) => id)).size).toBe(1);
+    expect(second.spaces()).toHaveLength(1);
+  });
+
+  it("finds the space while recovery still waits for the relay", async () => {
+    const { space, words } = await person();
+    relay.stop();
+    const next = await sdk.open();
+    const calls = Promise.all([next.recover(words), next.findOrCreateSpace("Studio")]);
+    await sleep(5_000);
+    relay.start();
+    expect((await calls)[1].id).toBe(space.id);
+    expect(next.spaces()).toHaveLength(1);
+  });
+
+  it("keeps finding its own space after joining one of the same name", async () => {
+    const { space } = await person();
+    const ben = await sdk.open();
+    const own = await ben.findOrCreateSpace("Studio");
+    await ben.join(await space.invite());
+    expect((await ben.findOrCreateSpace("Studio")).id).toBe(own.id);
+  });
+
+  it("locks out a revoked device, and the words still work", async () => {
+    const { ana, space, words } = await person();
+    const phone = await sdk.open();
+    await phone.recover(words);
+    for (const device of [phone, ana]) await device.forgetRecoveryWords(words);
+    await expect(phone.recoveryWords()).rejects.toMatchObject({ code: "not-found" });
+    await sleep(2_000);
+    const [own, other] = await ana.devices();
+    expect(other).toMatchObject({ isThis: false, state: "online", hasWords: false });
+    await expect(ana.revokeDevice(own!.id, { words })).rejects.toThrow("`erase`");
+    await expect(ana.revokeDevice(other!.id)).rejects.toThrow("`words`");
+    expect(await ana.revokeDevice(other!.id, { words })).toEqual({ pendingSpaces: [] });
+    await write(space, " two");
+    expect(await ana.devices()).toMatchObject([{ isThis: true }, { state: "revoked" }]);
+    await space.sync();
+    await sleep(5_000);
+    expect(await read(phone.space())).toBe("one");
+    expect((await phone.devices())[0]).toMatchObject({ isThis: true, state: "revoked" });
+    await expect(phone.recover(words)).rejects.toThrow("revoked");
+    await expect(phone.space().sync()).rejects.toThrow("This device was revoked");
+    await expect(phone.space().invite()).rejects.toThrow("This device was revoked");
+    await phone.erase();
+    await ana.close();
+    const [recovered] = await (await sdk.open()).recover(words);
+    expect(await read(recovered!)).toBe("one two");
+  });
+
+  it("names the spaces that a revoked device can read until their owner connects", async () => {
+    const { ana, space } = await person();
+    const ben = await sdk.open();
+    await ben.join(await space.invite());
+    await (await sdk.open()).recover(await ben.recoveryWords());
+    await sleep(2_000);
+    await ana.close();
+    const { id } = (await ben.devices())[1]!;
+    expect(await ben.revokeDevice(id)).toEqual({ pendingSpaces: [space.id] });
+    await sdk.open({}, ana.browser);
+    await sleep(10_000);
+    expect(await ben.revokeDevice(id)).toEqual({ pendingSpaces: [] });
+  });
+
+  it("sends its changes before it erases itself, and is then listed as erased", async () => {
+    const { ana, space, words } = await person();
+    await write(space, " two");
+    await ana.erase();
+    const next = await sdk.open();
+    await next.recover(words);
+    expect(await read(next.space())).toBe("one two");
+    expect(await next.devices()).toMatchObject([{ state: "online" }, { state: "erased" }]);
+  });
+
+  it("erases unsent changes only with force", async () => {
+    const { ana, space } = await person();
+    relay.stop();
+    await write(space, " two");
+    await expect(ana.erase()).rejects.toMatchObject({ code: "unreachable" });
+    expect(await read(space)).toBe("one two");
+    await ana.erase({ force: true });
+    await expect(space.files()).rejects.toMatchObject({ code: "closed" });
+  });
+
+  it("erases a device that starts offline with everything sent", async () => {
+    const { ana } = await person();
+    await sleep(5_000);
+    await ana.close();
+    relay.stop();
+    await (await sdk.open({}, ana.browser)).erase();
+    expect(ana.browser.disks.size).toBe(0);
+  });
+});

@@ -1,0 +1,884 @@
+/**
+ * All that anybody has thought of trying with a relay, as one table: what they do and how it ends. Of each: nothing
+ * was said but that answer, no verb of the store changed anything, and whoever was there before goes on undisturbed.
+ * What such things come to in detail, and more of their kind made by dice, stands in relay-hostile.test.ts.
+ */
+import { equal } from "node:assert/strict";
+import { beforeAll, describe, expect, test } from "vitest";
+import { quickSuite } from "@skein/shared/crypto/quick-suite.contract.ts";
+import type { SigningKey } from "@skein/shared/crypto/suite.ts";
+import { bodyDropLabel, bodyDropStatement, encodeBodyDrop } from "@skein/shared/log/body-drop.ts";
+import { zeroHash } from "@skein/shared/log/chain.ts";
+import type { Run } from "@skein/shared/log/entry.ts";
+import {
+  encodeTruncation,
+  truncationLabel,
+  truncationStatement,
+} from "@skein/shared/log/truncation.ts";
+import { encodeFrame } from "@skein/shared/protocol/codec.ts";
+import type { Frame, Hello, Mode } from "@skein/shared/protocol/messages.ts";
+import { newKeys, sealRotation } from "@skein/shared/space/rotation.ts";
+import { BlobClient, type PassOptions, testBlob } from "../../support/blob-client.ts";
+import { RelayClient, testRandom, TestSpace, UpgradeRefused } from "../../support/relay-client.ts";
+import { type Outcome, WatchedRelay } from "../../support/watched-relay.ts";
+
+const suite = quickSuite(testRandom);
+const random = (length: number) => testRandom.bytes(length);
+const flipped = (bytes: Uint8Array, at = bytes.length - 1) => bytes.with(at, (bytes[at] ?? 0) ^ 1);
+
+let relay: WatchedRelay;
+/** Where somebody else writes all the time. */
+let space: TestSpace;
+/** Of neighbours, at the same relay. */
+let beside: TestSpace;
+/** Its keys have changed since, because an owner was removed: these are the ones of before. */
+let changed: TestSpace;
+let newest: readonly Uint8Array[];
+/** Of which the relay has never heard. */
+let unknown: TestSpace;
+const kept = testBlob(300);
+const codeHash = random(16);
+
+beforeAll(async () => {
+  relay = await WatchedRelay.start();
+  ({ space } = relay);
+  [beside, changed, unknown] = [
+    await TestSpace.found(),
+    await TestSpace.found(),
+    await TestSpace.found(),
+  ];
+  await relay.admit(beside);
+  await relay.admit(changed);
+  await (await BlobClient.open(relay.port, space)).put(kept);
+  const member = await relay.enter(space);
+  member.client.send(invite(member.number, { codeHash }));
+  equal((await member.client.next("done"))?.code, 0);
+  const owner = await relay.enter(changed);
+  const { order, keys } = await changeOf(changed, { twice: true });
+  newest = keys.certificates;
+  owner.client.send({ type: "truncate", space: owner.number, request: 1, order });
+  equal((await owner.client.next("done"))?.code, 0);
+  for (const { client } of [member, owner]) await client.close();
+  return () => relay.close(["origin", "host"]);
+});
+
+const invite = (number: number, more: Partial<Extract<Frame, { type: "invite" }>> = {}): Frame => ({
+  ...{ type: "invite", space: number, request: 7, codeHash: random(16), uses: 0 },
+  ...{ expiresMs: Date.now() + 60_000, preview: random(50), keys: random(200) },
+  ...more,
+});
+
+async function changeOf(
+  { founded, tag }: TestSpace,
+  { twice = false, admin = founded.seeds.admin as Uint8Array } = {},
+) {
+  const keys = await newKeys(suite, testRandom, { ...founded, admin }, twice);
+  const by = { certificates: keys.certificates, admin: keys.seeds.admin };
+  const handed = { grants: [], gone: [], older: [] };
+  const [order] = await sealRotation(suite, testRandom, tag, founded.contentKey, by, handed);
+  if (order === undefined) throw new Error("no order");
+  return { keys, order };
+}
+
+/** What somebody does, and how it ends for them. */
+type Row<Act> = readonly [what: string, outcome: Outcome, act: Act];
+
+// Who has said nothing yet
+
+const greeting = (nonce: Uint8Array = random(16)): Frame => ({
+  ...{ type: "greet", versionMin: 1, versionMax: 1, party: "device", durable: true },
+  ...{ nonce, capabilities: 0 },
+});
+const greet = encodeFrame(greeting());
+
+const bytes: readonly Row<Uint8Array | string>[] = [
+  ["nothing", "bye 4400", new Uint8Array()],
+  ["one zero", "bye 4400", Uint8Array.of(0)],
+  ["a frame of a type that there is not", "bye 4400", Uint8Array.of(0x7f, 1, 2, 3)],
+  ["half a greeting", "bye 4400", greet.subarray(0, 10)],
+  ["a greeting and a byte", "bye 4400", Uint8Array.of(...greet, 0)],
+  ["a greeting of a party that is neither", "bye 4400", greet.with(3, 9)],
+  ["a greeting whose versions stand the wrong way round", "bye 4400", greet.with(1, 9)],
+  ["a version to come", "bye 4406", greet.with(1, 2).with(2, 9)],
+  ["a number that never ends", "bye 4400", new Uint8Array(10).fill(0xff).with(0, 0x06)],
+  ["a number that is longer than it need be", "bye 4400", Uint8Array.of(0x06, 0x80, 0x00)],
+  ["a list that says it is endless", "bye 4413", Uint8Array.of(0x16, 0xff, 0xff, 0xff, 0x7f)],
+  ["text", "bye 4400", "\u0006\u0001"],
+  ["a request in the middle of a WebSocket", "bye 4400", "GET / HTTP/1.1\r\n\r\n"],
+  ["a ping before any greeting", "bye 4431", encodeFrame({ type: "ping", token: 1 })],
+  ["noise of a kilobyte", "bye 4400", random(1_024).with(0, 0xee)],
+  ["more than may be said without a proof", "bye 4401", new Uint8Array(5_000)],
+  ["more than a frame may hold", "bye 1009", new Uint8Array(262_145)],
+];
+
+// Who has greeted, and proven nothing
+
+const replica = () => relay.bystander.replica.id;
+const publicKey = () => relay.bystander.replica.pair.publicKey;
+const signature = random(64);
+
+/** Everything that a session could be told, in a space that nobody was let into. */
+const speech: readonly Row<() => Frame>[] = [
+  ["a second greeting", greeting],
+  ["a digest", () => ({ type: "digest", space: 0, logs: random(16), registers: random(16) })],
+  [
+    "a list of logs",
+    () => ({
+      type: "heads",
+      space: 0,
+      since: new Uint8Array(16),
+      heads: [relay.bystander.replica.head],
+    }),
+  ],
+  ["a list of registers", () => ({ type: "versions", space: 0, rows: [] })],
+  ["news", () => ({ type: "news", space: 0, heads: [], versions: [] })],
+  [
+    "the name of somebody's log",
+    () => ({
+      ...{ type: "alias", log: 0, space: 0, replica: replica(), publicKey: publicKey() },
+      epoch: relay.bystander.replica.epoch,
+    }),
+  ],
+  [
+    "an entry",
+    () => ({ type: "entry", log: 0, seq: 2, distance: 1, sealed: random(40), signature }),
+  ],
+  [
+    "entries",
+    () => ({
+      ...{ type: "entries", log: 0, first: 1, signature },
+      items: [
+        {
+          epoch: relay.bystander.replica.epoch,
+          writer: { kind: "opens", nonce: random(16) },
+          body: { kind: "sealed", sealed: random(40) },
+        },
+      ],
+    }),
+  ],
+  [
+    "a wish for somebody's entries",
+    () => ({ type: "want", space: 0, replica: replica(), first: 1, last: 3, form: "entries" }),
+  ],
+  [
+    "a wish for their hashes",
+    () => ({ type: "want", space: 0, replica: replica(), first: 1, last: 3, form: "hashes" }),
+  ],
+  ["hashes", () => ({ type: "hashes", space: 0, replica: replica(), first: 1, hashes: [] })],
+  ["a word of having stored", () => ({ type: "stored", logs: [{ yourLog: 0, seq: 1 }] })],
+  [
+    "a register",
+    () => ({ type: "register", space: 0, publicKey: publicKey(), register: random(300) }),
+  ],
+  [
+    "a whisper",
+    () => ({ type: "whisper", space: 0, publicKey: publicKey(), whisper: random(300) }),
+  ],
+  ["a fork", () => ({ type: "fork", space: 0, replica: replica(), seq: 1, hash: random(32) })],
+  [
+    "a branch",
+    () => ({
+      ...{ type: "branch", space: 0, publicKey: publicKey(), seq: 2, from: 2 },
+      ...{ hash: random(32), base: random(32) },
+    }),
+  ],
+  ["an invite", () => invite(0)],
+  ["the end of an invite", () => ({ type: "uninvite", space: 0, request: 1, codeHash })],
+  ["a wish to keep a blob", () => ({ type: "keep", space: 0, request: 1, blobs: [kept.id] })],
+  ["a wish for a blob", () => ({ type: "get", space: 0, request: 1, blob: kept.id })],
+  ["a blob", () => ({ type: "blob", space: 0, request: 1, isAnswer: false, bytes: random(40) })],
+  ["an order to let go", () => ({ type: "truncate", space: 0, request: 1, order: random(300) })],
+  ["a change of keys", () => ({ type: "rotation", yourSpace: 0, rotation: random(300) })],
+  ["a welcome", () => ({ type: "welcome", yourSpace: 0, mySpace: 0, certificate: 0, present: [] })],
+  ["an answer to no question", () => ({ type: "done", request: 0, code: 0, detail: "" })],
+].map(([what, frame]) => [what, "bye 4431", frame] as Row<() => Frame>);
+
+// Who shows keys that are not theirs, or no longer
+
+const byHello: readonly Row<(client: RelayClient) => Promise<Hello>>[] = [
+  ["a proof by dice", "leave 4401", async (c) => ({ ...(await c.hello(space)), proof: signature })],
+  [
+    "a proof of zeros",
+    "leave 4401",
+    async (c) => ({ ...(await c.hello(space)), proof: new Uint8Array(64) }),
+  ],
+  [
+    "the read key's proof, for writing",
+    "leave 4401",
+    async (c) => ({ ...(await c.hello(space, [], { mode: "read" })), mode: "write" }),
+  ],
+  [
+    "the write key's proof, for reading",
+    "leave 4401",
+    async (c) => ({ ...(await c.hello(space)), mode: "read" }),
+  ],
+  [
+    "the proof of another connection",
+    "leave 4401",
+    async () => {
+      const other = await relay.greeted();
+      const hello = await other.hello(space);
+      await other.close();
+      return hello;
+    },
+  ],
+  [
+    "another space's proof",
+    "leave 4401",
+    async (c) => ({ ...(await c.hello(space)), proof: (await c.hello(unknown)).proof }),
+  ],
+  [
+    "another space's keys, whole",
+    "leave 4401",
+    async (c) => ({ ...(await c.hello(unknown)), tag: space.tag }),
+  ],
+  [
+    "a certificate with other keys in it",
+    "leave 4401",
+    async (c) => {
+      const hello = await c.hello(unknown);
+      const [own = zeroHash] = hello.certificates;
+      const [theirs = zeroHash] = (await c.hello(space)).certificates;
+      // Their beginning, and keys of one's own.
+      const mixed = Uint8Array.of(...theirs.subarray(0, 54), ...own.subarray(54));
+      return { ...hello, tag: space.tag, certificates: [mixed] };
+    },
+  ],
+  [
+    "a certificate of a version to come",
+    "leave 4406",
+    async (c) => {
+      const hello = await c.hello(space);
+      return { ...hello, certificates: hello.certificates.map((each) => each.with(0, 9)) };
+    },
+  ],
+  [
+    "a certificate of the simulator's suite",
+    "leave 4406",
+    async (c) => {
+      const hello = await c.hello(space);
+      return { ...hello, certificates: hello.certificates.map((each) => each.with(1, 0)) };
+    },
+  ],
+  [
+    "the same certificate twice",
+    "leave 4401",
+    async (c) => {
+      const hello = await c.hello(space);
+      return { ...hello, certificates: [...hello.certificates, ...hello.certificates] };
+    },
+  ],
+  [
+    "somebody else's replica, without its proof",
+    "leave 4401",
+    async (c) => ({
+      ...(await c.hello(space)),
+      replicas: [{ publicKey: publicKey(), proof: signature }],
+    }),
+  ],
+  [
+    "a replica whose key is a point of small order",
+    "leave 4401",
+    async (c) => ({
+      ...(await c.hello(space)),
+      replicas: [{ publicKey: new Uint8Array(32).with(0, 1), proof: new Uint8Array(64) }],
+    }),
+  ],
+  [
+    "a replica whose key is no canonical point",
+    "leave 4401",
+    async (c) => ({
+      ...(await c.hello(space)),
+      replicas: [{ publicKey: new Uint8Array(32).fill(0xff), proof: signature }],
+    }),
+  ],
+  ["a new space, without the operator's token", "leave 4404", (c) => c.hello(unknown)],
+  [
+    "a new space, and a wrong proof",
+    "leave 4401",
+    async (c) => ({ ...(await c.hello(unknown)), proof: signature }),
+  ],
+  ["the keys of before a change", "leave 4401", (c) => c.hello(changed)],
+  [
+    "certificate n − 1 after n, signed by who was an owner",
+    "leave 4401",
+    async (c) => byOwnRow(c, 1),
+  ],
+  ["a rival of the newest certificate, likewise", "leave 4401", async (c) => byOwnRow(c, 2)],
+  ["a longer row than the one that counts", "leave 4401", async (c) => byOwnRow(c, 5)],
+  [
+    "the newest certificate alone, without its keys",
+    "leave 4401",
+    async (c) => ({ ...(await c.hello(changed)), certificates: newest }),
+  ],
+];
+
+/** A hello under certificates that a former owner signs for themselves, from the first one on. */
+async function byOwnRow(client: RelayClient, length: number): Promise<Hello> {
+  const certificates: Uint8Array[] = [changed.founded.certificate];
+  let { admin, write }: { admin: Uint8Array; write: Uint8Array } = changed.founded.seeds;
+  while (certificates.length <= length) {
+    const certificate = certificates.at(-1) ?? zeroHash;
+    const next = await newKeys(suite, testRandom, { certificate, admin }, false);
+    certificates.push(...next.certificates);
+    ({ admin, write } = next.seeds);
+  }
+  const own: TestSpace = Object.assign(Object.create(TestSpace.prototype) as TestSpace, {
+    founded: changed.founded,
+    write: await suite.signingPairFromSeed(write),
+  });
+  return { ...(await client.hello(own)), certificates };
+}
+
+// Who was let in, and means ill
+
+type Insider = Awaited<ReturnType<WatchedRelay["enter"]>>;
+type Deed = (insider: Insider) => Promise<unknown> | void;
+
+const order = async (
+  key: SigningKey,
+  { number = 9, tag = space.tag }: { number?: number; tag?: TestSpace["tag"] } = {},
+): Promise<Uint8Array> => {
+  const row = { publicKey: publicKey(), seq: 2, hash: relay.bystander.replica.hashAt(2) };
+  const statement = { suite: 1, space: tag, number, snapshot: zeroHash, rows: [row] } as const;
+  const signed = await suite.sign(key, truncationLabel, truncationStatement(statement));
+  return encodeTruncation({ ...statement, signature: signed });
+};
+
+const bodyDrop = async (key: SigningKey, by: "author" | "owner"): Promise<Uint8Array> => {
+  const entries = [{ seq: 1, hash: relay.bystander.replica.hashAt(1) }];
+  const statement = { suite: 1, space: space.tag, log: replica(), by, dueMs: 0, entries } as const;
+  const signed = await suite.sign(key, bodyDropLabel, bodyDropStatement(statement));
+  return encodeBodyDrop({ ...statement, signature: signed });
+};
+
+const truncate = async ({ client, number }: Insider, bytesOf: Promise<Uint8Array>) =>
+  client.send({ type: "truncate", space: number, request: 3, order: await bytesOf });
+
+const ofReaders: readonly Row<Deed>[] = [
+  [
+    "an entry",
+    "leave 4403",
+    async ({ client, replica: own }) => client.push(space, own, await own.write(1)),
+  ],
+  ["an invite", "done 4403", ({ client, number }) => client.send(invite(number))],
+  [
+    "the end of somebody's invite",
+    "done 4403",
+    ({ client, number }) => client.send({ type: "uninvite", space: number, request: 1, codeHash }),
+  ],
+  [
+    "a blob",
+    "kept 4403",
+    ({ client, number }) =>
+      client.send({
+        ...{ type: "blob", space: number, request: 1, isAnswer: false },
+        bytes: random(40),
+      }),
+  ],
+  ["an order to let go", "done 4403", (own) => truncate(own, order(space.write.secret))],
+  [
+    "a change of keys, with an owner's own signature",
+    "done 4403",
+    (own) =>
+      truncate(
+        own,
+        changeOf(space).then((change) => change.order),
+      ),
+  ],
+  [
+    "a whisper in somebody's name",
+    "bye 4403",
+    async ({ client, number }) =>
+      client.send({
+        ...{ type: "whisper", space: number, publicKey: publicKey() },
+        whisper: await relay.bystander.replica.whisper(undefined),
+      }),
+  ],
+  [
+    "somebody's own register, which they have not proven to be",
+    "no word",
+    async ({ client, number }) => {
+      const { bytes: register } = await relay.bystander.replica.register(1);
+      client.send({ type: "register", space: number, publicKey: publicKey(), register });
+    },
+  ],
+];
+
+const withEntry = (run: Run, at: number, change: Partial<Run["entries"][number]>): Run => ({
+  ...run,
+  entries: run.entries.map((entry, index) => (index === at ? { ...entry, ...change } : entry)),
+});
+
+const brokenRuns: readonly Row<(run: Run) => Run>[] = [
+  [
+    "a body that was changed",
+    "bye 4409",
+    (run) => withEntry(run, 1, { body: { kind: "sealed", sealed: random(80) } }),
+  ],
+  [
+    "a signature that was changed",
+    "bye 4409",
+    (run) => ({ ...run, signature: flipped(run.signature, 5) }),
+  ],
+  ["a signature of zeros", "bye 4409", (run) => ({ ...run, signature: new Uint8Array(64) })],
+  [
+    "a signature whose scalar is too large",
+    "bye 4409",
+    (run) => ({ ...run, signature: run.signature.with(63, 0xff) }),
+  ],
+  [
+    "bodies in another order",
+    "bye 4409",
+    (run) => {
+      const bodies = run.entries.map(({ body }) => body).toReversed();
+      const entries = run.entries.map((entry, at) => ({
+        ...entry,
+        body: bodies[at] ?? entry.body,
+      }));
+      return { ...run, entries };
+    },
+  ],
+  ["the last entry left out", "bye 4409", (run) => ({ ...run, entries: run.entries.slice(0, -1) })],
+  [
+    "an entry of another epoch",
+    "bye 4409",
+    (run) => withEntry(run, 2, { epoch: "0123456789abcdef" as Run["entries"][number]["epoch"] }),
+  ],
+  [
+    "an entry of another writer session",
+    "bye 4409",
+    (run) => withEntry(run, 3, { writer: { kind: "continues", distance: 1 } }),
+  ],
+  [
+    "an entry that was emptied",
+    "bye 4409",
+    (run) => withEntry(run, 1, { body: { kind: "hollow", hash: zeroHash, length: 80 } }),
+  ],
+];
+
+const ofWriters: readonly Row<Deed>[] = [
+  ...brokenRuns.map(([what, outcome, broken]): Row<Deed> => [
+    `entries with ${what}`,
+    outcome,
+    async ({ client, replica: own }) => client.push(space, own, broken(await own.write(4))),
+  ]),
+  [
+    "a log under a key that is not its replica's",
+    "bye 4409",
+    ({ client, number, replica: { epoch, pair } }) =>
+      client.send({
+        ...{ type: "alias", log: 0, space: number, replica: replica(), epoch },
+        publicKey: pair.publicKey,
+      }),
+  ],
+  [
+    "entries behind somebody's own, signed by themselves",
+    "bye 4409",
+    async ({ client, replica: own }) => {
+      const run = await own.write(1);
+      const first = relay.bystander.replica.length + 1;
+      client.push(space, relay.bystander.replica, { ...run, replica: replica(), first });
+    },
+  ],
+  [
+    "entries whose first ones they keep to themselves",
+    "want",
+    async ({ client, replica: own }) => {
+      await own.write(3);
+      client.push(space, own, await own.run(3, 3));
+    },
+  ],
+  [
+    "entries of a log that was never announced",
+    "bye 4431",
+    ({ client }) =>
+      client.send({
+        ...{ type: "entry", log: 9, seq: 2, distance: 1 },
+        ...{ sealed: random(40), signature },
+      }),
+  ],
+  [
+    "a digest of a space that was never announced",
+    "bye 4431",
+    ({ client }) =>
+      client.send({ type: "digest", space: 9, logs: random(16), registers: random(16) }),
+  ],
+  [
+    "a word of having stored what was never sent",
+    "bye 4431",
+    ({ client }) => client.send({ type: "stored", logs: [{ yourLog: 99, seq: 1 }] }),
+  ],
+  [
+    "another space under the same number",
+    "bye 4431",
+    async ({ client }) => client.send(await client.hello(changed, [], { number: 0 })),
+  ],
+  [
+    "a register that was changed",
+    "bye 4409",
+    async ({ client, number, replica: own }) => {
+      const { publicKey: key, bytes: register } = await own.register(1);
+      const changedBytes = flipped(register);
+      client.send({ type: "register", space: number, publicKey: key, register: changedBytes });
+    },
+  ],
+  [
+    "somebody's register under their own key",
+    "bye 4409",
+    async ({ client, number, replica: own }) => {
+      const { bytes: register } = await relay.bystander.replica.register(1);
+      client.send({ type: "register", space: number, publicKey: own.pair.publicKey, register });
+    },
+  ],
+  [
+    "a register of another space",
+    "bye 4409",
+    async ({ client, number }) => {
+      const { publicKey: key, bytes: register } = await (await changed.newReplica()).register(1);
+      client.send({ type: "register", space: number, publicKey: key, register });
+    },
+  ],
+  [
+    "a register of a version to come",
+    "bye 4406",
+    async ({ client, number, replica: own }) => {
+      const { publicKey: key, bytes: register } = await own.register(1);
+      client.send({
+        type: "register",
+        space: number,
+        publicKey: key,
+        register: register.with(0, 9),
+      });
+    },
+  ],
+  [
+    "a whisper in somebody's name",
+    "bye 4403",
+    async ({ client, number }) =>
+      client.send({
+        ...{ type: "whisper", space: number, publicKey: publicKey() },
+        whisper: await relay.bystander.replica.whisper(undefined),
+      }),
+  ],
+  [
+    "a whisper of another space",
+    "bye 4403",
+    async ({ client, number }) => {
+      const elsewhere = await changed.newReplica();
+      client.send({
+        ...{ type: "whisper", space: number, publicKey: elsewhere.pair.publicKey },
+        whisper: await elsewhere.whisper(undefined),
+      });
+    },
+  ],
+  [
+    "a whisper of a version to come",
+    "bye 4406",
+    async ({ client, number, replica: own }) =>
+      client.send({
+        ...{ type: "whisper", space: number, publicKey: own.pair.publicKey },
+        whisper: (await own.whisper(undefined)).with(0, 9),
+      }),
+  ],
+  [
+    "an order to let go that no owner has signed",
+    "done 4409",
+    (own) => truncate(own, order(space.write.secret)),
+  ],
+  [
+    "an owner's order for another space",
+    "done 4409",
+    async (own) => truncate(own, order(await adminOf(space), { tag: changed.tag })),
+  ],
+  [
+    "an order that is none",
+    "done 4406",
+    (own) => truncate(own, Promise.resolve(random(90).with(0, 77))),
+  ],
+  [
+    "an order to empty somebody's entries, signed by themselves",
+    "done 4409",
+    (own) => truncate(own, bodyDrop(own.replica.pair.secret, "author")),
+  ],
+  [
+    "the same as an owner, who they are not",
+    "done 4409",
+    (own) => truncate(own, bodyDrop(own.replica.pair.secret, "owner")),
+  ],
+  [
+    "new keys for the space, signed by themselves",
+    "done 4409",
+    (own) =>
+      truncate(
+        own,
+        changeOf(space, { admin: space.founded.seeds.write }).then((c) => c.order),
+      ),
+  ],
+  [
+    "new keys of another space",
+    "done 4409",
+    (own) =>
+      truncate(
+        own,
+        changeOf(unknown).then((change) => change.order),
+      ),
+  ],
+  [
+    "a change of keys that was changed on its way",
+    "done 4409",
+    (own) =>
+      truncate(
+        own,
+        changeOf(space).then((change) => flipped(change.order)),
+      ),
+  ],
+  [
+    "a change of keys, outside of a hello",
+    "bye 4431",
+    ({ client }) => client.send({ type: "rotation", yourSpace: 0, rotation: random(300) }),
+  ],
+  [
+    "the answer to a question about blobs that nobody has asked",
+    "bye 4431",
+    ({ client, number }) =>
+      client.send({
+        ...{ type: "blob", space: number, request: 1, isAnswer: true },
+        bytes: random(40),
+      }),
+  ],
+  [
+    "a wish for a blob that the space does not have",
+    "lacking",
+    ({ client, number }) =>
+      client.send({ type: "get", space: number, request: 1, blob: testBlob(9).id }),
+  ],
+];
+
+const adminOf = async ({ founded }: TestSpace) =>
+  (await suite.signingPairFromSeed(founded.seeds.admin)).secret;
+
+/** Of another space, with all that its members have. */
+const ofNeighbours: readonly Row<Deed>[] = [
+  [
+    "an invite under a code that is in use",
+    "done 4403",
+    ({ client, number }) => client.send(invite(number, { codeHash })),
+  ],
+  [
+    "a wish for a blob",
+    "lacking",
+    ({ client, number }) => client.send({ type: "get", space: number, request: 1, blob: kept.id }),
+  ],
+  [
+    "a wish to keep a blob",
+    "lacking",
+    ({ client, number }) =>
+      client.send({ type: "keep", space: number, request: 1, blobs: [kept.id] }),
+  ],
+  [
+    "a wish for entries",
+    "no word",
+    ({ client, number }) =>
+      client.send({
+        ...{ type: "want", space: number, replica: replica(), first: 1, last: 1 },
+        form: "entries",
+      }),
+  ],
+];
+
+// Over HTTP
+
+const withPass =
+  (pass: PassOptions | (() => PassOptions | Promise<PassOptions>), init: RequestInit = {}) =>
+  async () => {
+    const blobs = await BlobClient.open(
+      relay.port,
+      space,
+      typeof pass === "function" ? await pass() : pass,
+    );
+    return blobs.request(kept.id, init);
+  };
+
+const requests: readonly Row<() => Promise<Response>>[] = [
+  ["for a blob without a pass", "HTTP 401", () => relay.ask(`/blobs/${space.tag}/${kept.id}`)],
+  [
+    "for a blob with a pass that is none",
+    "HTTP 401",
+    () => relay.ask(`/blobs/${space.tag}/${kept.id}`, { headers: { authorization: "Skein AAAA" } }),
+  ],
+  ["for a blob with an expired pass", "HTTP 401", withPass(() => ({ untilMs: Date.now() - 1 }))],
+  [
+    "for a blob with a pass for a year",
+    "HTTP 401",
+    withPass(() => ({ untilMs: Date.now() + 31_536_000_000 })),
+  ],
+  [
+    "for a blob with a pass for another relay",
+    "HTTP 401",
+    withPass({ origin: "https://elsewhere.example" }),
+  ],
+  [
+    "for a blob with another space's pass",
+    "HTTP 401",
+    withPass(() => ({ key: unknown.write.secret })),
+  ],
+  [
+    "for a blob with a pass for another space",
+    "HTTP 401",
+    withPass(() => ({ space: unknown.tag })),
+  ],
+  [
+    "for a blob with the read key's pass for writing",
+    "HTTP 401",
+    withPass(() => ({ mode: "write", key: space.read.secret })),
+  ],
+  [
+    "for a blob of a space, with the keys that it had before",
+    "HTTP 401",
+    async () => (await BlobClient.open(relay.port, changed)).request(kept.id),
+  ],
+  [
+    "to bring a blob as a reader",
+    "HTTP 403",
+    async () => (await BlobClient.open(relay.port, space, { mode: "read" })).put(testBlob(40)),
+  ],
+  [
+    "to bring other bytes than the blob has",
+    "HTTP 409",
+    async () =>
+      (await BlobClient.open(relay.port, space)).put({ ...testBlob(40), id: testBlob(41).id }),
+  ],
+  [
+    "to bring more than a blob may hold",
+    "HTTP 413",
+    async () => (await BlobClient.open(relay.port, space)).put(testBlob(262_161)),
+  ],
+  [
+    "to let go of a blob, as no owner",
+    "HTTP 403",
+    async () => (await BlobClient.open(relay.port, space)).drop([kept.id], space.write.secret),
+  ],
+  ["to delete a blob", "HTTP 405", withPass({}, { method: "DELETE" })],
+  [
+    "for a blob for a page of another host",
+    "HTTP 403",
+    withPass({}, { headers: { origin: "https://elsewhere.example" } }),
+  ],
+  [
+    "for a blob by a path that leads out of its folder",
+    "HTTP 404",
+    async () => (await BlobClient.open(relay.port, space)).request("..%2f..%2fetc%2fpasswd"),
+  ],
+  ["for a file of the machine", "HTTP 404", () => relay.ask("/..%2f..%2f..%2fetc%2fpasswd")],
+  ["for an invite by a guess", "HTTP 404", () => relay.ask(`/invites/${"00".repeat(16)}`)],
+  [
+    "for the keys of an invite by a guess",
+    "HTTP 404",
+    () => relay.ask(`/invites/${"00".repeat(16)}`, { method: "POST" }),
+  ],
+  [
+    "to delete an invite",
+    "HTTP 405",
+    () => relay.ask(`/invites/${"00".repeat(16)}`, { method: "DELETE" }),
+  ],
+  [
+    "for a new space without the token",
+    "HTTP 401",
+    () => relay.ask("/spaces", { method: "POST", body: unknown.founded.certificate.slice() }),
+  ],
+  [
+    "for a new space with a token by a guess",
+    "HTTP 401",
+    () =>
+      relay.ask("/spaces", {
+        method: "POST",
+        headers: { authorization: `Bearer ${relay.token}?` },
+        body: unknown.founded.certificate.slice(),
+      }),
+  ],
+  [
+    "for a new space under a certificate that nobody has signed",
+    "HTTP 400",
+    () =>
+      relay.ask("/spaces", {
+        method: "POST",
+        headers: { authorization: `Bearer ${relay.token}` },
+        body: flipped(unknown.founded.certificate).slice(),
+      }),
+  ],
+  [
+    "for the app, with a body",
+    "HTTP 413",
+    () => relay.ask("/", { method: "POST", body: "x".repeat(1_000) }),
+  ],
+  ["for the metrics, which are on another port", "HTTP 404", () => relay.ask("/metrics")],
+  ["for an address without end", "HTTP 414", () => relay.ask(`/${"x".repeat(3_000)}`)],
+];
+
+// Doors that are shut
+
+const doors: readonly Row<Parameters<typeof RelayClient.connect>[1]>[] = [
+  ["the relay from another host's page", "upgrade 403", { origin: "https://elsewhere.example" }],
+  ["the relay from a page without a host", "upgrade 403", { origin: "null" }],
+  [
+    "the relay under a name that is not its own",
+    "upgrade 403",
+    { headers: { host: "rebound.example" } },
+  ],
+  ["a Yjs room, where there are none", "upgrade 404", { path: "/yjs/garden" }],
+  ["a Yjs room without a name", "upgrade 404", { path: "/yjs/" }],
+  ["a WebSocket where the app is", "upgrade 404", { path: "/" }],
+];
+
+// The table
+
+describe("a relay and its people are not disturbed by", () => {
+  test.each(bytes)("who begins with %s → %s", async (_what, outcome, sent) => {
+    const client = await RelayClient.connect(relay.port);
+    expect(await comingOf(client, outcome, () => client.socket.send(sent))).toBe(outcome);
+  });
+  test.each(speech)("who has proven nothing and says %s → %s", async (_what, outcome, frame) => {
+    const client = await relay.greeted();
+    expect(await comingOf(client, outcome, () => client.send(frame()))).toBe(outcome);
+  });
+  test.each(byHello)("who shows %s → %s", async (_what, outcome, hello) => {
+    const client = await relay.greeted();
+    const show = async () => client.send(await hello(client));
+    expect(await comingOf(client, outcome, show)).toBe(outcome);
+  });
+  test.each(ofReaders)("a reader who sends %s → %s", async (_what, outcome, deed) => {
+    expect(await comingOfInsider(space, "read", outcome, deed)).toBe(outcome);
+  });
+  test.each(ofWriters)("a member who sends %s → %s", async (_what, outcome, deed) => {
+    expect(await comingOfInsider(space, "write", outcome, deed)).toBe(outcome);
+  });
+  test.each(ofNeighbours)("a neighbour who sends %s → %s", async (_what, outcome, deed) => {
+    expect(await comingOfInsider(beside, "write", outcome, deed)).toBe(outcome);
+  });
+  test.each(requests)("who asks %s → %s", async (_what, outcome, request) => {
+    const attempt = async (): Promise<Outcome> => `HTTP ${(await request()).status}`;
+    expect(await relay.undisturbed(attempt)).toBe(outcome);
+  });
+  test.each(doors)("who knocks at %s → %s", async (_what, outcome, options) => {
+    const attempt = async (): Promise<Outcome> => {
+      const refusal = await RelayClient.connect(relay.port, options).catch((e: unknown) => e);
+      if (refusal instanceof UpgradeRefused) return `upgrade ${refusal.status}`;
+      throw new Error("the door was open");
+    };
+    expect(await relay.undisturbed(attempt)).toBe(outcome);
+  });
+});
+
+const comingOf = (client: RelayClient, awaited: Outcome, act: () => unknown) =>
+  relay.undisturbed(() => relay.told(client, act, awaited));
+
+async function comingOfInsider(home: TestSpace, mode: Mode, awaited: Outcome, deed: Deed) {
+  const insider = await relay.enter(home, mode);
+  return comingOf(insider.client, awaited, () => deed(insider));
+}
+
+test("at least a hundred things were tried", () => {
+  const rows = [bytes, speech, byHello, ofReaders, ofWriters, ofNeighbours, requests, doors].flat();
+  expect(new Set(rows.map(([what]) => what)).size).toBeGreaterThanOrEqual(100);
+});

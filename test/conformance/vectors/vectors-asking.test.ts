@@ -1,0 +1,107 @@
+/** Asking to come in, against the golden vector, which was computed with another library. */
+import { expect, it } from "vitest";
+import { webcrypto } from "node:crypto";
+import { realEnv } from "@skein/client/runtime/compose/platform.ts";
+import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { nobleSuite } from "@skein/shared/crypto/noble-suite.ts";
+import { replicaId, spaceTag } from "@skein/shared/id/id.ts";
+import { decodeAsked, encodeAsked } from "@skein/shared/space/asked.ts";
+import {
+  answerSecretOf,
+  anteroomOf,
+  decodeDesk,
+  encodeDesk,
+  openAnswer,
+  openRequest,
+  sealAnswer,
+  sealRequest,
+} from "@skein/shared/space/asking.ts";
+import { openPreview } from "@skein/shared/space/invite-bundle.ts";
+import {
+  bytesOf,
+  type Field,
+  fieldOf,
+  hexOf,
+  loadVectors,
+  type SeedVector,
+} from "../../support/vectors.ts";
+
+interface AskingVector {
+  readonly code: string;
+  readonly secret: string;
+  readonly preview: { readonly plain: readonly Field[]; readonly bytes: string };
+  readonly desk: readonly Field[];
+  readonly anteroom: string;
+  readonly asker: SeedVector;
+  readonly replica: string;
+  readonly member: string;
+  readonly request: { readonly plain: readonly Field[]; readonly bytes: readonly Field[] };
+  readonly letIn: readonly Field[];
+  readonly declined: readonly Field[];
+  readonly asked: readonly Field[];
+}
+
+const { random } = realEnv(webcrypto as unknown as Crypto);
+const suite = nobleSuite(random);
+const [vector] = loadVectors<AskingVector>("asking.json");
+if (vector === undefined) throw new Error("no vector");
+const place = {
+  anteroom: spaceTag(fromHex(vector.anteroom)),
+  asker: replicaId(fromHex(vector.replica)),
+};
+const answerSecret = fieldOf(vector.request.plain, "answer secret");
+
+it("a link says where to ask, and members know the same place", async () => {
+  const token = { code: fromHex(vector.code), secret: fromHex(vector.secret) };
+  const preview = await openPreview(suite, token, fromHex(vector.preview.bytes));
+  const desk = decodeDesk(bytesOf(vector.desk));
+  if (typeof preview === "string" || isMalformed(desk)) throw new Error("it cannot be read");
+  const { publicKey } = await suite.agreementPairFromSeed(desk.agreementSeed);
+  expect(preview.asking).toEqual({ secret: desk.secret, desk: publicKey });
+  expect((await anteroomOf(suite, desk.secret)).tag).toBe(vector.anteroom);
+  expect(toHex(encodeDesk(desk))).toBe(hexOf(vector.desk));
+});
+
+it("a request is opened at the desk alone, and tells whose it is", async () => {
+  const desk = await suite.agreementPairFromSeed(fieldOf(vector.desk, "agreement secret"));
+  const padded = new Uint8Array([...bytesOf(vector.request.bytes), 0, 0, 0]);
+  const opened = await openRequest(suite, desk, place, padded);
+  expect(opened).toMatchObject({ name: "Ben", answerSecret });
+  expect(opened?.introduction.memberId).toBe(vector.member);
+  const others = await suite.newAgreementPair();
+  expect(await openRequest(suite, others, place, padded)).toBeUndefined();
+  const asAnother = { ...place, asker: replicaId(new Uint8Array(16)) };
+  expect(await openRequest(suite, desk, asAnother, padded)).toBeUndefined();
+
+  const introduction = new Uint8Array([
+    ...fieldOf(vector.request.plain, "device certificate"),
+    ...fieldOf(vector.request.plain, "replica certificate"),
+  ]);
+  const again = { name: "Ben", answerSecret, introduction };
+  const sealed = await sealRequest(suite, desk.publicKey, place, again);
+  expect(await openRequest(suite, desk, place, sealed ?? padded)).toEqual(opened);
+  // Signed for another replica: somebody passes on what they have read.
+  const stolen = await sealRequest(suite, desk.publicKey, asAnother, again);
+  expect(await openRequest(suite, desk, asAnother, stolen ?? padded)).toBeUndefined();
+});
+
+it("an answer is opened by who has asked, and written by nobody who has not read the request", async () => {
+  expect(await answerSecretOf(suite, { seed: fromHex(vector.asker.seed) })).toEqual(answerSecret);
+  const letIn = await openAnswer(suite, place, answerSecret, bytesOf(vector.letIn));
+  expect(letIn).toMatchObject({ kind: "let in", keys: { seeds: { role: "editor" } } });
+  const declined = { kind: "declined" } as const;
+  expect(await openAnswer(suite, place, answerSecret, bytesOf(vector.declined))).toEqual(declined);
+  const forged = await sealAnswer(suite, random, place, new Uint8Array(32), declined);
+  expect(await openAnswer(suite, place, answerSecret, forged)).toBeUndefined();
+  if (letIn === undefined) throw new Error("nobody was let in");
+  const again = await sealAnswer(suite, random, place, answerSecret, letIn);
+  expect(await openAnswer(suite, place, answerSecret, again)).toEqual(letIn);
+});
+
+it("what was asked has these bytes among a person's settings", () => {
+  const asked = decodeAsked(bytesOf(vector.asked));
+  if (isMalformed(asked)) throw asked;
+  expect(asked).toMatchObject({ state: "waiting", relay: "https://notes.example", role: "editor" });
+  expect(toHex(encodeAsked(asked))).toBe(hexOf(vector.asked));
+});

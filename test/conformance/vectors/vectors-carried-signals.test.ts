@@ -1,0 +1,24 @@
+/** The golden vector of a signal that a space carries for a conversation: docs/protocol.md section 8.5. */
+import { expect, it } from "vitest";
+import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
+import {
+  decodeWhisperContent,
+  encodeWhisperContent,
+} from "@skein/shared/gossip/whisper-content.ts";
+import { encodeHandCode } from "@skein/shared/sync/hand-code.ts";
+import { bytesOf, type Field, hexOf, loadVectors } from "../../support/vectors.ts";
+
+interface Vector {
+  readonly name: string;
+  readonly bytes: readonly Field[];
+}
+
+it.each(loadVectors<Vector>("carried-signals.json"))("$name", ({ bytes }) => {
+  const field = (name: string) => fromHex(hexOf(bytes.filter(([each]) => each === name)));
+  const code = encodeHandCode({
+    publicKey: field("replica public key"),
+    whisper: field("whisper"),
+  });
+  expect(toHex(encodeWhisperContent({ kind: "carried", code }))).toBe(hexOf(bytes));
+  expect(decodeWhisperContent(bytesOf(bytes))).toEqual({ kind: "carried", code });
+});

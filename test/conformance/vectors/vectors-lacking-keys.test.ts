@@ -1,0 +1,66 @@
+/** The golden vectors of keys that a device lacks, and is given: docs/protocol.md section 9.3. */
+import { expect, it } from "vitest";
+import { concatBytes, fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
+import { nobleSuite } from "@skein/shared/crypto/noble-suite.ts";
+import { openWithKey, sealToKey } from "@skein/shared/crypto/sealing-to-key.ts";
+import {
+  decodeWhisperContent,
+  encodeWhisperContent,
+} from "@skein/shared/gossip/whisper-content.ts";
+import { replicaId } from "@skein/shared/id/id.ts";
+import { AES256GCM, H, KDF, X25519, x25519PublicKey } from "../../support/open-ssl.ts";
+import { bytesOf, type Field, fieldOf, hexOf, loadVectors } from "../../support/vectors.ts";
+
+interface Vector {
+  readonly name: string;
+  readonly keys: readonly string[];
+  readonly bytes: readonly Field[];
+}
+interface Question extends Vector {
+  readonly attempt: number;
+  readonly logs: readonly string[];
+}
+interface Answer extends Vector {
+  readonly space: string;
+  readonly recipient: { readonly secret: string };
+  readonly ephemeral: { readonly secret: string };
+}
+const [question, answer] = loadVectors<Vector>("lacking-keys.json") as [Question, Answer];
+
+/** Dice that were thrown before. */
+const suite = (secret = "") => nobleSuite({ bytes: () => fromHex(secret), fraction: () => 0 });
+
+it("a device says what it lacks", () => {
+  const logs = question.logs.map((log, at) => ({
+    replica: replicaId(fromHex(log)),
+    epoch: epochIdOf(suite(), fromHex(question.keys[at] ?? "")),
+  }));
+  const content = { kind: "lack", attempt: question.attempt, logs } as const;
+  expect(toHex(encodeWhisperContent(content))).toBe(hexOf(question.bytes));
+  expect(decodeWhisperContent(bytesOf(question.bytes))).toEqual(content);
+  for (const [at, { epoch }] of logs.entries()) {
+    const name = H("skein/epoch", fromHex(question.keys[at] ?? "")).subarray(0, 8);
+    expect(epoch).toBe(name.toString("hex"));
+  }
+});
+
+it("and is given it, for its own eyes", async () => {
+  const keys = concatBytes(...answer.keys.map(fromHex));
+  const [space, secret] = [fromHex(answer.space), fromHex(answer.recipient.secret)];
+  const once = fromHex(answer.ephemeral.secret);
+  const [own, ephemeral] = [x25519PublicKey(secret), x25519PublicKey(once)];
+  const key = KDF(X25519(once, own), "skein/sealed/1", Buffer.concat([ephemeral, own]));
+  const sealed = AES256GCM(key, new Uint8Array(12), keys, space);
+  expect(toHex(sealed)).toBe(toHex(fieldOf(answer.bytes, "sealed")));
+
+  const given = await sealToKey(suite(answer.ephemeral.secret), new Uint8Array(own), keys, space);
+  if (given === undefined) throw new Error("a key that agrees with nobody");
+  const content = { kind: "keys", ...given } as const;
+  expect(toHex(encodeWhisperContent(content))).toBe(hexOf(answer.bytes));
+  const read = decodeWhisperContent(bytesOf(answer.bytes));
+  if (isMalformed(read) || read.kind !== "keys") throw new Error("it reads otherwise");
+  const pair = await suite(answer.recipient.secret).newAgreementPair();
+  expect(await openWithKey(suite(), pair, read.ephemeral, read.sealed, space)).toEqual(keys);
+});

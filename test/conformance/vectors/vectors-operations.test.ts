@@ -1,0 +1,273 @@
+/**
+ * Operations and rumours against the golden vectors: our code writes the values beside them to exactly
+ * these bytes, reads them back, and believes the signatures that others made.
+ */
+import { describe, expect, it } from "vitest";
+import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { decode } from "@skein/shared/bytes/reader.ts";
+import { Writer } from "@skein/shared/bytes/writer.ts";
+import { encodeAmendment, isAmendment } from "@skein/shared/chat/amendment.ts";
+import { encodeFile, fileOf } from "@skein/shared/chat/file.ts";
+import { draftPost, postKind, understandChannel } from "@skein/shared/chat/post.ts";
+import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
+import { nobleSuite } from "@skein/shared/crypto/noble-suite.ts";
+import { readRumour, type Rumour, verifyRumour, writeRumour } from "@skein/shared/gossip/rumour.ts";
+import {
+  decodeWhisperContent,
+  encodeWhisperContent,
+} from "@skein/shared/gossip/whisper-content.ts";
+import { type DocumentId, replicaId, spaceTag } from "@skein/shared/id/id.ts";
+import { knownDocument } from "@skein/shared/log/known-document.ts";
+import {
+  encodeNamedVersion,
+  encodeVersionName,
+  type NamedVersion,
+  namedVersionsIn,
+} from "@skein/shared/note/named-version.ts";
+import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
+import { decodeIntroduction, encodeIntroduction } from "@skein/shared/device/register-values.ts";
+import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
+import {
+  encodeMembershipOperation,
+  type MembershipOperation,
+  understandMembership,
+} from "@skein/shared/space/membership-operation.ts";
+import { encodeSetting, setKind, understandSetting } from "@skein/shared/space/setting.ts";
+import { S } from "../../support/open-ssl.ts";
+import {
+  bytesOf,
+  type Field,
+  fieldOf,
+  hexOf,
+  loadVectors,
+  type SeedVector,
+} from "../../support/vectors.ts";
+
+interface OperationVector {
+  readonly name: string;
+  readonly kind: number;
+  /** What it says, byte strings aside; null for what this version parks. */
+  readonly value: Readonly<Record<string, unknown>> | null;
+  readonly payload: readonly Field[];
+}
+
+interface RumourVector {
+  readonly name: string;
+  readonly label: string;
+  readonly signer: SeedVector;
+  readonly space: string;
+  readonly value: Omit<Rumour, "replica" | "signature" | "where"> & {
+    readonly where: string | null;
+  };
+  readonly bytes: readonly Field[];
+}
+
+interface AdmissionVector {
+  readonly name: string;
+  readonly signer: SeedVector;
+}
+
+const suite = nobleSuite({ bytes: (length) => new Uint8Array(length), fraction: () => 0 });
+interface IntroductionVector {
+  readonly name: string;
+  readonly value: {
+    readonly deps: readonly (readonly [replica: string, seq: number])[];
+    readonly lamport: number;
+    readonly document: string;
+  };
+  readonly bytes: readonly Field[];
+}
+
+const operations = loadVectors<OperationVector>("operations.json");
+const files = loadVectors<OperationVector>("files.json");
+const rumours = loadVectors<RumourVector>("rumours.json");
+
+const rawOf = ({ kind, payload }: OperationVector): RawOperation => ({
+  kind,
+  payload: bytesOf(payload),
+});
+const operationOf = (name: string): RawOperation => {
+  const found = operations.find((each) => each.name === name);
+  if (found === undefined) throw new Error(`no vector ${name}`);
+  return rawOf(found);
+};
+
+describe.each(operations.map((vector) => [vector.name, vector] as const))("%s", (_, vector) => {
+  const raw = rawOf(vector);
+
+  it("means what stands beside it", () => {
+    // Those had their bytes before they had a meaning; later vectors tell it.
+    if (["remove", "role"].includes(vector.name)) return;
+    expect(meaningOf(raw)).toEqual(vector.value);
+  });
+
+  it("is written to exactly these bytes", () => {
+    expect(toHex(rewritten(raw).payload)).toBe(hexOf(vector.payload));
+    expect(rewritten(raw).kind).toBe(vector.kind);
+  });
+});
+
+describe.each(files.map((vector) => [vector.name, vector] as const))("%s", (_, vector) => {
+  const raw = rawOf(vector);
+
+  it("means what stands beside it", () => {
+    expect(inHex(fileOf(raw))).toEqual(vector.value);
+  });
+
+  it("is written to exactly these bytes, and void where they break the form", () => {
+    const file = fileOf(raw);
+    if (file === undefined) throw new Error("not understood");
+    expect(encodeFile(file)).toEqual({ kind: vector.kind, payload: raw.payload });
+    for (const payload of [raw.payload.slice(0, -1), Uint8Array.of(...raw.payload, 0)]) {
+      expect(fileOf({ ...raw, payload })).toBeUndefined();
+    }
+  });
+});
+
+interface VersionVector {
+  readonly kind: number;
+  readonly value: NamedVersion;
+  readonly payload: readonly Field[];
+}
+
+it("versions of a note that somebody named are read, and written to exactly these bytes", () => {
+  const [version, rename] = loadVectors<VersionVector>("named-versions.json");
+  if (version === undefined || rename === undefined) throw new Error("no vectors");
+  const replica = replicaId(new Uint8Array(16));
+  const [raw, renamed] = [version, rename].map(({ kind, payload }, index) => ({
+    ...{ kind, payload: bytesOf(payload), lamport: 1 },
+    id: { replica, seq: 1, index },
+  })) as [RawOperation & Stamp, RawOperation & Stamp];
+  expect(namedVersionsIn([raw])).toMatchObject([version.value]);
+  expect(namedVersionsIn([raw, renamed])).toMatchObject([{ ...version.value, ...rename.value }]);
+  const series = raw.payload.subarray(0, 8);
+  const written = encodeNamedVersion(version.value, series) ?? [];
+  expect([...written, encodeVersionName(series, rename.value.name)]).toMatchObject([
+    { kind: raw.kind, payload: raw.payload },
+    { kind: renamed.kind, payload: renamed.payload },
+  ]);
+});
+
+/** As JSON has it: bytes in hexadecimal, nothing as null. */
+const inHex = (value: unknown): unknown =>
+  JSON.parse(
+    JSON.stringify(value, (_, item: unknown) =>
+      item instanceof Uint8Array ? toHex(item) : (item ?? null),
+    ),
+  );
+
+/** What an operation says, without what stands in its fields: keys, hashes and signatures. */
+function meaningOf(raw: RawOperation): Readonly<Record<string, unknown>> | null {
+  const understood = understand(raw);
+  if (understood.kind === "void") throw new Error(understood.reason);
+  if (understood.kind === "parked") return null;
+  const said = Object.entries(understood.op);
+  if (raw.kind === setKind) {
+    return Object.fromEntries(
+      said.map(([key, value]) => [key, value instanceof Uint8Array ? toHex(value) : (value ?? "")]),
+    );
+  }
+  return Object.fromEntries(
+    said
+      .filter(([, value]) => !(value instanceof Uint8Array))
+      .map(([key, value]) => [key, (value as unknown) ?? null]),
+  );
+}
+
+function understand(raw: RawOperation) {
+  if (raw.kind === postKind || isAmendment(raw.kind)) return understandChannel(raw);
+  return raw.kind === setKind ? understandSetting(raw) : understandMembership(raw);
+}
+
+/** The operation as our encoders write what our decoders read; parked ones stay as they are. */
+function rewritten(raw: RawOperation): RawOperation {
+  if (raw.kind === postKind || isAmendment(raw.kind)) {
+    const understood = understandChannel(raw);
+    if (understood.kind !== "known") throw new Error("not understood");
+    if (understood.op.kind !== "post") return encodeAmendment(understood.op);
+    const draft = draftPost(understood.op.text, understood.op.timeMs);
+    if (draft.kind !== "ready") throw new Error(draft.reason);
+    return draft.operation;
+  }
+  if (raw.kind === setKind) {
+    const understood = understandSetting(raw);
+    if (understood.kind !== "known") throw new Error("not understood");
+    return encodeSetting(understood.op);
+  }
+  const understood = understandMembership(raw);
+  if (understood.kind === "void") throw new Error(understood.reason);
+  if (understood.kind === "parked") return understood.raw;
+  const op: MembershipOperation = understood.op;
+  return encodeMembershipOperation(op);
+}
+
+it("a founder's first entry makes them a member", async () => {
+  const [genesis] = loadVectors<AdmissionVector>("admissions.json");
+  const [first] = rumours;
+  if (genesis === undefined || first === undefined) throw new Error("vectors are missing");
+  const space = spaceTag(fromHex(first.space));
+  const replica = replicaIdOf(suite, fromHex(first.signer.public));
+  const gate = new MembershipGate({
+    suite,
+    space,
+    adminKey: fromHex(genesis.signer.public),
+    salt: new Uint8Array(16),
+  });
+  const plain = {
+    deps: [],
+    lamport: 1,
+    document: knownDocument(suite, space, "membership"),
+    operations: [operationOf("introduce"), operationOf("genesis of a shared space")],
+  };
+  await gate.examine([{ replica, seq: 1, hash: new Uint8Array(32), plain }]);
+  expect(gate.unfounded).toEqual([]);
+  expect(gate.admitted(replica)).toBe(true);
+  expect(gate.membership.spaceName).toBe("Gärtchen");
+});
+
+describe.each(rumours.map((vector) => [vector.name, vector] as const))(
+  "a rumour: %s",
+  (_, vector) => {
+    const rumour: Rumour = {
+      ...vector.value,
+      where: (vector.value.where ?? undefined) as DocumentId | undefined,
+      replica: replicaId(fieldOf(vector.bytes, "replica")),
+      signature: fieldOf(vector.bytes, "signature"),
+    };
+
+    it("is these bytes", () => {
+      const writer = new Writer();
+      writeRumour(writer, rumour);
+      expect(toHex(writer.finish())).toBe(hexOf(vector.bytes));
+      expect(decode(bytesOf(vector.bytes), readRumour)).toEqual(rumour);
+    });
+
+    it("is signed as OpenSSL signs it", async () => {
+      const said = fromHex(vector.space + hexOf(vector.bytes.slice(0, -1)));
+      const signature = S(fromHex(vector.signer.seed), vector.label, said);
+      expect(toHex(signature)).toBe(toHex(rumour.signature));
+      const [key, space] = [fromHex(vector.signer.public), spaceTag(fromHex(vector.space))];
+      expect(await verifyRumour(suite, key, space, rumour)).toBe(true);
+    });
+
+    it("travels in a whisper", () => {
+      const plain = encodeWhisperContent({ kind: "presence", rumours: [rumour] });
+      expect(toHex(plain)).toBe(`0101${hexOf(vector.bytes)}`);
+      expect(decodeWhisperContent(plain)).toEqual({ kind: "presence", rumours: [rumour] });
+    });
+  },
+);
+
+describe.each(loadVectors<IntroductionVector>("introductions.json"))("$name", (vector) => {
+  it("is read and written in a register as an entry would say it", () => {
+    const { deps, lamport, document } = vector.value;
+    const plain = decodeIntroduction(bytesOf(vector.bytes));
+    if (isMalformed(plain)) throw plain;
+    const { operations: said, ...rest } = plain;
+    const named = deps.map(([replica, seq]) => ({ replica, seq }));
+    expect(rest).toEqual({ deps: named, lamport, document });
+    expect(said.map(({ kind }) => kind)).toEqual([0x15]);
+    expect(toHex(encodeIntroduction(plain))).toBe(hexOf(vector.bytes));
+  });
+});

@@ -1,0 +1,122 @@
+/** The golden vectors of new keys (docs/protocol.md section 9), in both directions. */
+import { describe, expect, it } from "vitest";
+import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { nobleSuite } from "@skein/shared/crypto/noble-suite.ts";
+import {
+  decodeWhisperContent,
+  encodeWhisperContent,
+} from "@skein/shared/gossip/whisper-content.ts";
+import { deviceId, spaceTag } from "@skein/shared/id/id.ts";
+import { isRefusal } from "@skein/shared/log/refusal.ts";
+import { certificateHash, parseAccessCertificate } from "@skein/shared/protocol/access.ts";
+import { encodeRotation, verifyRotation } from "@skein/shared/protocol/rotation.ts";
+import { decodeEpoch, encodeEpoch } from "@skein/shared/space/epoch-operation.ts";
+import { Epochs } from "@skein/shared/space/epochs.ts";
+import {
+  openGrants,
+  openOlder,
+  openRotation,
+  type OwnKeys,
+  saltOf,
+  sealRotation,
+} from "@skein/shared/space/rotation.ts";
+import { joinedKeys } from "@skein/shared/space/writing-key.ts";
+import { bytesOf, type Field, fieldOf, hexOf, loadVectors } from "../../support/vectors.ts";
+
+interface RotationVector {
+  readonly name: string;
+  readonly contentKeys: readonly [string, string];
+  readonly readSeed: string;
+  readonly writeSeed: string;
+  readonly adminSeed: string;
+  readonly before: string;
+  readonly certificate: readonly Field[];
+  readonly device: { readonly id: string; readonly secret: string; readonly public: string };
+  readonly gone: string;
+  readonly older: string;
+  readonly epoch: readonly Field[];
+  readonly plain: readonly Field[];
+  readonly record: readonly Field[];
+  readonly plea: readonly Field[];
+  readonly other: string;
+  readonly joined: string;
+}
+
+const vectors = loadVectors<RotationVector>("rotations.json");
+let dice: Uint8Array<ArrayBuffer>[] = [];
+const random = { bytes: () => dice.shift() ?? new Uint8Array(32), fraction: () => 0 };
+const suite = nobleSuite(random);
+
+/** Noble's secrets are their bytes. */
+async function agreementPair({ secret }: RotationVector["device"]): Promise<OwnKeys["agreement"]> {
+  dice = [fromHex(secret)];
+  return suite.newAgreementPair();
+}
+
+describe.each(vectors)("$name", (vector) => {
+  const [firstKey, contentKey] = vector.contentKeys.map(fromHex) as [Uint8Array, Uint8Array];
+  const certificate = bytesOf(vector.certificate);
+  const bytes = bytesOf(vector.record);
+  const space = spaceTag(fieldOf(vector.record, "space tag"));
+
+  it("binds the content key to the certificate", () => {
+    expect(saltOf(suite, contentKey)).toEqual(fieldOf(vector.certificate, "salt"));
+  });
+
+  it("stands in the log, and gives a device its keys", async () => {
+    const epoch = decodeEpoch(bytesOf(vector.epoch));
+    if (isMalformed(epoch)) throw epoch;
+    expect(toHex(encodeEpoch(epoch.certificate, epoch.grants))).toBe(hexOf(vector.epoch));
+    const agreement = await agreementPair(vector.device);
+    expect(toHex(agreement.publicKey)).toBe(vector.device.public);
+    const own = { device: deviceId(fromHex(vector.device.id)), agreement, firstKey };
+    const given = await openGrants(suite, space, own, certificate, epoch.grants);
+    const seeds = { role: "editor", read: fromHex(vector.readSeed) };
+    expect(given).toEqual({ contentKey, seeds: { ...seeds, write: fromHex(vector.writeSeed) } });
+  });
+
+  it("lies at a relay, sealed under the key of before", async () => {
+    const rotation = await verifyRotation(suite, space, bytes);
+    if (isRefusal(rotation)) throw new Error(rotation.words);
+    expect(toHex(encodeRotation(rotation))).toBe(hexOf(vector.record));
+    const handed = await openRotation(suite, firstKey, rotation);
+    expect(handed?.gone).toEqual([vector.gone]);
+    const agreement = await agreementPair(vector.device);
+    const own = { device: deviceId(fromHex(vector.device.id)), agreement };
+    const older = await openOlder(suite, space, own, handed?.older ?? []);
+    expect(older.map(toHex)).toEqual([vector.older]);
+
+    dice = [rotation.sealed.slice(0, 12)];
+    const by = { certificates: [certificate], admin: fromHex(vector.adminSeed) };
+    const [again] = await sealRotation(suite, random, space, firstKey, by, handed ?? never());
+    expect(toHex(again ?? new Uint8Array())).toBe(hexOf(vector.record));
+  });
+
+  it("is asked for by who was forgotten", () => {
+    const plea = decodeWhisperContent(bytesOf(vector.plea));
+    const before = parseAccessCertificate(fromHex(vector.before));
+    if (isMalformed(plea) || plea.kind !== "plea" || isMalformed(before))
+      throw new Error("no plea");
+    expect(plea.certificates.map(toHex)).toEqual([toHex(certificateHash(suite, before))]);
+    expect(plea.operations.map(({ kind }) => kind)).toEqual([0x01, 0x13]);
+    expect(toHex(encodeWhisperContent(plea))).toBe(hexOf(vector.plea));
+  });
+
+  it("is joined with another change that was made apart from it", () => {
+    const epochs = new Epochs(suite);
+    const other = fromHex(vector.other);
+    for (const [seq, key] of [contentKey, other].entries()) {
+      const rival = certificate.slice();
+      rival.set(saltOf(suite, key), 38);
+      const id = { replica: vector.device.id as never, seq, index: 0 };
+      epochs.take({ id, lamport: seq }, encodeEpoch(rival, []));
+    }
+    const joined = joinedKeys(suite, epochs.all, [firstKey, contentKey, other]);
+    expect(joined.map(toHex)).toEqual([vector.joined]);
+  });
+});
+
+function never(): never {
+  throw new Error("a record that does not open");
+}

@@ -1,0 +1,42 @@
+/** The golden vectors of what somebody who was shut out says of others: docs/protocol.md section 9.2. */
+import { expect, it } from "vitest";
+import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
+import { memberId, replicaId } from "@skein/shared/id/id.ts";
+import {
+  encodeMembershipOperation,
+  understandMembership,
+} from "@skein/shared/space/membership-operation.ts";
+import {
+  decodeUnheardWord,
+  encodeUnheardWord,
+  unheardWordKind,
+} from "@skein/shared/space/unheard-word.ts";
+import { bytesOf, type Field, hexOf, loadVectors } from "../../support/vectors.ts";
+
+interface Vector {
+  readonly name: string;
+  readonly seq: number;
+  readonly lamport: number;
+  readonly member: string;
+  readonly cut: readonly [log: string, seq: number];
+  readonly seen: readonly [log: string, seq: number];
+  readonly bytes: readonly Field[];
+}
+
+const seenLog = ([log, seq]: Vector["cut"]) => ({ replica: replicaId(fromHex(log)), seq });
+
+it.each(loadVectors<Vector>("unheard-words.json"))("$name", (vector) => {
+  const { seq, lamport, member, cut, seen, bytes } = vector;
+  const operations = [
+    { kind: "remove", member: memberId(fromHex(member)), cut: [seenLog(cut)] } as const,
+    { kind: "seen", logs: [seenLog(seen)] } as const,
+  ].map(encodeMembershipOperation);
+  const word = encodeUnheardWord({ seq, lamport, operations });
+  expect(word.kind).toBe(0x1a);
+  expect(toHex(word.payload)).toBe(hexOf(bytes));
+  const raw = { kind: unheardWordKind, payload: bytesOf(bytes) };
+  expect(decodeUnheardWord(raw)).toEqual({ seq, lamport, operations });
+  // In a log it says nothing.
+  expect(understandMembership(raw).kind).toBe("parked");
+  expect(decodeUnheardWord({ ...raw, payload: raw.payload.subarray(0, -1) })).toBeUndefined();
+});
