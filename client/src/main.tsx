@@ -105,7 +105,7 @@ async function start(): Promise<void> {
   shown.resolve();
   collectDestination();
   watchUpdates();
-  import("./ui/keyboard-ways.ts").then(
+  import("./ui/keyboard-navigation.ts").then(
     ({ watchKeyboardNavigation }) => watchKeyboardNavigation(),
     // The Tab key still reaches everything without it, and the next page load tries again.
     () => {},
@@ -149,7 +149,7 @@ function connectToLab(app: App): void {
   const query = new URLSearchParams(location.search);
   const tab = Number(query.get("hand"));
   if (query.get("replica") !== "lab" || !Number.isInteger(tab) || tab < 1) return;
-  void import("./lab/hand.ts").then(({ serveLabCommands }) => serveLabCommands(app, tab));
+  void import("./lab/serve-commands.ts").then(({ serveLabCommands }) => serveLabCommands(app, tab));
 }
 
 /** Stops the browser from navigating to a file that is dropped outside a drop target. */

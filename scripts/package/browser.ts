@@ -11,7 +11,7 @@ const entry = join(root, "client/src/sdk/browser/index.ts");
 /** The app loads these on demand. Here they come with the entry, so that they work offline. */
 const eager = [
   "client/src/runtime/devices/await-revocations.ts",
-  "client/src/runtime/devices/beginnings.ts",
+  "client/src/runtime/devices/first-setup.ts",
   "client/src/runtime/invites/invites.ts",
   "client/src/runtime/spaces/ending-at-relay.ts",
   "client/src/runtime/spaces/forget-space.ts",

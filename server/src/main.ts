@@ -171,7 +171,7 @@ async function openBus(
   }
   const [{ RedisBus }, { clusterRates }] = await Promise.all([
     import("./bus/redis.ts"),
-    import("./limits/fleet-rates.ts"),
+    import("./limits/cluster-rates.ts"),
   ]);
   const cluster = isRedisCluster ? { otherUrls } : undefined;
   const bus = new RedisBus({ url, cluster, limits: relayLimits, log });

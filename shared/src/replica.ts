@@ -23,10 +23,10 @@ import { entriesWithin } from "./clock/version-vector.ts";
 import { Delivery, readyOf } from "./device/delivery.ts";
 import { LogOpener } from "./device/log-opener.ts";
 import type { Gate } from "./device/gate.ts";
-import type { OwnRegisterStore } from "./device/register-desk.ts";
+import type { OwnRegisterStore } from "./device/own-register-store.ts";
 import type { Installation } from "./device/snapshot/installation.ts";
 import { applyMax } from "./device/applying.ts";
-import { ambiguousLogs } from "./device/snapshot/unplaced.ts";
+import { ambiguousLogs } from "./device/snapshot/ambiguous-logs.ts";
 import type {
   Application as Outcome,
   AppliedState,
@@ -39,7 +39,7 @@ import type { EpochId, RegisterName, ReplicaId, SpaceTag } from "./id/id.ts";
 import type { LogHead, Split, SplitOff, StoredRegister, VerifiedRun } from "./log/store.ts";
 import type { VerifyingSuite } from "./log/suite.ts";
 import { codes } from "./protocol/codes.ts";
-import type { BlobShelf } from "./sync/blob-line.ts";
+import type { BlobShelf } from "./sync/blob-requests.ts";
 import { Effects } from "./sync/effects.ts";
 import { Exchange, type ExchangeHost, type LogsSplit } from "./sync/exchange.ts";
 import type { Listed } from "./sync/comparison.ts";

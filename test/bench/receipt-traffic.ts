@@ -6,8 +6,8 @@
  */
 import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
 import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
-import { ReceiptSender } from "@skein/shared/device/receipt-post.ts";
-import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import { ReceiptSender } from "@skein/shared/device/receipt-messages.ts";
+import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { type RegisterPace, registerPace } from "@skein/shared/device/register-pace.ts";
 import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";

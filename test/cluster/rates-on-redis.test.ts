@@ -2,7 +2,7 @@
 import { BlockList } from "node:net";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { RedisBus } from "../../server/src/bus/redis.ts";
-import { clusterRates } from "../../server/src/limits/fleet-rates.ts";
+import { clusterRates } from "../../server/src/limits/cluster-rates.ts";
 import { relayLimits } from "../../server/src/limits/limits.ts";
 import { openLog } from "../../server/src/base/log.ts";
 import { RedisServer } from "../support/redis.ts";

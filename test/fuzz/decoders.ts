@@ -30,7 +30,7 @@ import {
   decodeHistories,
   encodeHistoryIndex,
   encodeHistories,
-} from "@skein/shared/read-models/handed-past.ts";
+} from "@skein/shared/read-models/shared-note-history.ts";
 import { newSegment, unpackSegment } from "@skein/shared/device/log-segments.ts";
 import {
   decodeItems as decodeFeatures,

@@ -14,7 +14,7 @@ import { verifyHead } from "@skein/shared/log/chain.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { lastSeq, type Run } from "@skein/shared/log/entry.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import type { Hole } from "@skein/shared/sync/mending.ts";
+import type { Hole } from "@skein/shared/sync/log-repair.ts";
 import type { Prng } from "@skein/shared/simulated/prng.ts";
 import type { SimDevice } from "./sim-device.ts";
 import type { World } from "./world.ts";

@@ -11,7 +11,7 @@ import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
 import type { Replica } from "@skein/shared/replica.ts";
-import type { Hole } from "@skein/shared/sync/mending.ts";
+import type { Hole } from "@skein/shared/sync/log-repair.ts";
 import { catalog, channel, note } from "./books.ts";
 import { heal, strike } from "./faults.ts";
 import { healingDeadline } from "./healing.ts";

@@ -11,7 +11,7 @@ import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import { memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
 import type { AgreementPair, Suite } from "@skein/shared/crypto/suite.ts";
 import { openHeld } from "@skein/shared/device/opening.ts";
-import { RegisterValues } from "@skein/shared/device/register-board.ts";
+import { RegisterValues } from "@skein/shared/device/register-topics.ts";
 import type { DeviceStore } from "@skein/shared/device/store.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";

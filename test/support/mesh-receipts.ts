@@ -4,14 +4,14 @@
  * device in common.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
-import { ReceiptSender } from "@skein/shared/device/receipt-post.ts";
+import { ReceiptSender } from "@skein/shared/device/receipt-messages.ts";
 import {
   decodeWhisperContent,
   encodeWhisperContent,
 } from "@skein/shared/gossip/whisper-content.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { parseWhisper } from "@skein/shared/protocol/whisper.ts";
-import { MessageForwarder } from "@skein/shared/sync/passing-on.ts";
+import { MessageForwarder } from "@skein/shared/sync/message-forwarder.ts";
 import { openWhisper, sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import type { MeshRoom } from "./mesh-room.ts";
 import type { Tab } from "@skein/shared/simulated/party.ts";

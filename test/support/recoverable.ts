@@ -2,11 +2,11 @@
 import type { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { type ObjectRef, openObject } from "@skein/shared/crypto/sealed-object.ts";
-import { decodeHistoryIndex } from "@skein/shared/read-models/handed-past.ts";
+import { decodeHistoryIndex } from "@skein/shared/read-models/shared-note-history.ts";
 import { openHeld } from "@skein/shared/device/opening.ts";
-import { RegisterValues } from "@skein/shared/device/register-board.ts";
+import { RegisterValues } from "@skein/shared/device/register-topics.ts";
 import { decodeManifest } from "@skein/shared/device/snapshot/manifest.ts";
-import { SnapshotStore } from "@skein/shared/device/snapshot/shelf.ts";
+import { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts";
 import type { DeviceStore } from "@skein/shared/device/store.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";

@@ -6,7 +6,7 @@ import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Connection, Wire } from "@skein/shared/sync/connection.ts";
 import { MemoryBusHub } from "@skein/server/bus/memory.ts";
 import { Relay } from "@skein/server/sync/relay.ts";
-import { takeChainPage } from "@skein/server/http/chain-pages.ts";
+import { takeChainPage } from "@skein/server/http/chain-routes.ts";
 import { inviteReports } from "@skein/server/http/reports.ts";
 import { admitSpace, type Applicant } from "@skein/server/http/space-admission.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";

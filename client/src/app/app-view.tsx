@@ -6,8 +6,8 @@ import { t } from "../language/t.ts";
 import { shownTitle } from "../model/note/note-labels.ts";
 import type { App } from "../runtime/api/app.ts";
 import { placeKeysOf } from "../platform/place-keys.ts";
-import { messageJumpRequest } from "../features/common/sought-message.ts";
-import { threadInList } from "../features/common/between.ts";
+import { messageJumpRequest } from "../features/common/message-jump.ts";
+import { threadInList } from "../features/common/comment-requests.ts";
 import {
   documentOf,
   isComparison,
@@ -18,7 +18,7 @@ import {
   takeInvite,
   type Place,
 } from "../model/places/place.ts";
-import { useJoinRequestOutcomes } from "../features/invites/use-let-in.ts";
+import { useJoinRequestOutcomes } from "../features/invites/use-join-request-outcomes.ts";
 import { sideAfter } from "./side-after.ts";
 import { SpaceView } from "./space-view.tsx";
 import { TypedAhead } from "../features/find/typed-ahead.tsx";
@@ -41,7 +41,7 @@ import { showTheme, themeOf, themeSetting } from "../ui/theme.ts";
 import { audienceWith } from "../runtime/api/audiences.ts";
 import type { Space } from "../runtime/api/space.ts";
 
-const Onboarding = later(async () => (await import("./first-minute.tsx")).Onboarding);
+const Onboarding = later(async () => (await import("./onboarding.tsx")).Onboarding);
 const Lab = later(async () => (await import("../lab/lab-view.tsx")).LabView);
 // Tooltips are optional: if they fail to load, buttons still have their own labels.
 const Tips = later(() =>

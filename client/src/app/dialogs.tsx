@@ -5,7 +5,7 @@ import { SignOutDialog } from "../features/devices/sign-out-dialog.tsx";
 import { PublishDialog } from "../features/notes/publish-dialog.tsx";
 import { PrimaryOwnerDialog } from "../features/presence/primary-owner-dialog.tsx";
 import { RemoveMemberDialog } from "../features/presence/managing.tsx";
-import { ManualConnectDialog } from "../features/sync/hand-dialog.tsx";
+import { ManualConnectDialog } from "../features/sync/manual-connect-dialog.tsx";
 import { useAppNavigation, type Overlay } from "../features/common/app-context.ts";
 import { later } from "../ui/later.tsx";
 import { DescribeChannelDialog, NewChannelDialog } from "../features/channels/channel-dialogs.tsx";
@@ -21,7 +21,7 @@ import {
   NewFolderDialog,
   NoteIconDialog,
 } from "../features/notes/tree/note-dialogs.tsx";
-import { RetentionDialog } from "../features/channels/stays-dialog.tsx";
+import { RetentionDialog } from "../features/channels/retention-dialog.tsx";
 import { TokenDialog } from "../features/spaces/token-dialog.tsx";
 import {
   JoinDialog,

@@ -28,7 +28,7 @@ import { FindButton, Sidebar, SidebarContent } from "./sidebar.tsx";
 import { SideBeside } from "./side-beside.tsx";
 import { SkipLinks } from "./skip-links.tsx";
 import { SpaceSwitcher } from "../features/spaces/space-switcher.tsx";
-import { ProblemsBar } from "../features/spaces/troubles-bar.tsx";
+import { ProblemsBar } from "../features/spaces/problems-bar.tsx";
 import { TasksLink } from "../features/tasks/tasks-link.tsx";
 import { UnreadLink } from "../features/unread/unread-link.tsx";
 import { Unread } from "../features/unread/unread.tsx";

@@ -4,9 +4,9 @@ import type { Network } from "../runtime/api/sync.ts";
 import type { Observable } from "../platform/observable.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
-import { troubleWords } from "../runtime/api/trouble-words.ts";
+import { troubleWords } from "../runtime/api/problem-text.ts";
 import { strandedAdvice } from "../sdk/unsendable.ts";
-import { counted } from "../model/text/list-words.ts";
+import { counted } from "../model/text/formatting.ts";
 
 /** The delay before a change is logged, because networks often drop for a moment. */
 const logAfterMs = 2_000;

@@ -9,7 +9,7 @@ import { Catalog, type CatalogEdit } from "@skein/shared/catalog/catalog.ts";
 import type { CatalogNote } from "@skein/shared/catalog/catalog-view.ts";
 import { NoteTree } from "@skein/shared/catalog/note-tree.ts";
 import { changeKind } from "../runtime/core/operation-kinds.ts";
-import { randomWord, between } from "./idea.ts";
+import { randomWord, between } from "./edit-input.ts";
 import type { DocumentPorts, LabDocument, TextLine } from "./lab-document.ts";
 import { Tail } from "./tail.ts";
 

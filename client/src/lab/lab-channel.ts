@@ -4,7 +4,7 @@ import { draftPost } from "@skein/shared/chat/post.ts";
 import type { MessageRecord } from "@skein/shared/read-models/message-rows.ts";
 import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import { documentId } from "@skein/shared/id/id.ts";
-import { between, randomWords } from "./idea.ts";
+import { between, randomWords } from "./edit-input.ts";
 import type { DocumentPorts, LabDocument, TextLine } from "./lab-document.ts";
 
 const channel = documentId(new Uint8Array(8).fill(0xc4));

@@ -14,7 +14,7 @@ import { type NotePeer, NotePeers } from "../runtime/core/note-peers.ts";
 import { updateKind } from "../runtime/core/operation-kinds.ts";
 import { addParagraph, boldnessOf, paragraphsOf, textOf } from "./paragraphs.ts";
 import { recordedTypists, recordedBefore } from "./recording.ts";
-import { randomWord, between, randomWords } from "./idea.ts";
+import { randomWord, between, randomWords } from "./edit-input.ts";
 import type { DocumentPorts, LabDocument, TextLine } from "./lab-document.ts";
 import { Tail } from "./tail.ts";
 

@@ -10,7 +10,7 @@ import { readPeer, writePeer } from "@skein/shared/crdt/engine/peer.ts";
 import type { TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import { documentId } from "@skein/shared/id/id.ts";
 import { updateKind } from "../runtime/core/operation-kinds.ts";
-import { EditInput } from "./idea.ts";
+import { EditInput } from "./edit-input.ts";
 import type { DocumentPorts, LabDocument, TextLine } from "./lab-document.ts";
 import type { OperationValue } from "./operations.ts";
 import { linesOf } from "./shown-value.ts";

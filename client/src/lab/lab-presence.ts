@@ -15,7 +15,7 @@ import { isRefusal } from "@skein/shared/log/refusal.ts";
 import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper.ts";
 import { Gossiper, type Outgoing } from "@skein/shared/presence/gossiper.ts";
 import type { Tab } from "@skein/shared/simulated/party.ts";
-import { MessageForwarder } from "@skein/shared/sync/passing-on.ts";
+import { MessageForwarder } from "@skein/shared/sync/message-forwarder.ts";
 import { openWhisper, sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { replicasMax } from "./scenario.ts";

@@ -4,7 +4,7 @@
  */
 import { seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import { shareUnchanged } from "./kept.ts";
+import { shareUnchanged } from "./share-unchanged.ts";
 import type { TextLine } from "./lab-document.ts";
 import type { LabReplica } from "./lab-replica.ts";
 import type { LabWorld } from "./lab-world.ts";

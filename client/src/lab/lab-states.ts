@@ -14,7 +14,7 @@ import {
 } from "@skein/shared/crypto/sealed-register.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
-import { EditInput } from "./idea.ts";
+import { EditInput } from "./edit-input.ts";
 import type { DocumentPorts, LabDocument, TextLine } from "./lab-document.ts";
 import { linesOf } from "./shown-value.ts";
 import type { StateValue } from "./states.ts";

@@ -11,7 +11,7 @@ import { List, type ListOperation } from "@skein/shared/crdt/op/list.ts";
 import { LwwMap, type SetOperation } from "@skein/shared/crdt/op/lww-map.ts";
 import { OrSet, type OrSetOperation } from "@skein/shared/crdt/op/or-set.ts";
 import { bytesOfId, idBytes, replicaId } from "@skein/shared/id/id.ts";
-import type { EditInput } from "./idea.ts";
+import type { EditInput } from "./edit-input.ts";
 import type { OperationKind } from "./scenario.ts";
 import { inRows, inWords, type Shown } from "./shown-value.ts";
 

@@ -18,7 +18,7 @@ import { pnCounter } from "@skein/shared/crdt/lattice/pn-counter.ts";
 import { textValue } from "@skein/shared/crdt/lattice/state-codec.ts";
 import { listCodec } from "@skein/shared/crdt/op/list-codec.ts";
 import { List, type ListOperation, type ListState } from "@skein/shared/crdt/op/list.ts";
-import type { EditInput } from "./idea.ts";
+import type { EditInput } from "./edit-input.ts";
 import type { StateKind } from "./scenario.ts";
 import { inRows, inWords, type Shown } from "./shown-value.ts";
 

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { crewTabs, TabCrew } from "./tab-crew.ts";
-import { type LabTabMessage, labChannelName } from "./tab-talk.ts";
+import { type LabTabMessage, labChannelName } from "./tab-commands.ts";
 
 it("a tab that was loading when all were closed is closed when it is back", async () => {
   const crew = new TabCrew({ dice: new Prng(1), now: () => 0, open: () => true });

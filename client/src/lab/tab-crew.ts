@@ -1,17 +1,17 @@
 /**
- * Drives real tabs of the app from the lab (the sync demo) and collects their reports (hand.ts).
+ * Drives real tabs of the app from the lab (the sync demo) and collects their reports (serve-commands.ts).
  * They write, reload and go offline, and the leader tab, which owns the network, is closed.
  */
 import type { Random } from "@skein/shared/env.ts";
 import { Cell } from "../platform/observable.ts";
-import { randomWord, between } from "./idea.ts";
+import { randomWord, between } from "./edit-input.ts";
 import {
   labDevice,
   type LabTabCommand,
   type LabTabMessage,
   type LabTabReport,
   labChannelName,
-} from "./tab-talk.ts";
+} from "./tab-commands.ts";
 
 export const crewTabs = 4;
 const commandEveryMs = 700;

@@ -4,7 +4,7 @@
  * remembered.
  */
 import type { LiveApp } from "../runtime/compose/app.ts";
-import { isTransientRefusal, refusalWords } from "../runtime/api/refusal-words.ts";
+import { isTransientRefusal, refusalWords } from "../runtime/api/refusal-text.ts";
 
 /** @public */
 export { joinedBy, UsedLinks } from "../runtime/invites/used-links.ts";

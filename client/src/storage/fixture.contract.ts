@@ -9,7 +9,7 @@ import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { orderKey } from "@skein/shared/crdt/order-key.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { amendmentStores, putAmendment } from "@skein/shared/read-models/amendment-rows.ts";
-import { indexReplies } from "@skein/shared/read-models/answer-rows.ts";
+import { indexReplies } from "@skein/shared/read-models/reply-rows.ts";
 import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
 import {
   dueEntries,
@@ -19,7 +19,7 @@ import {
 } from "@skein/shared/read-models/expiry-rows.ts";
 import { putFileRow } from "@skein/shared/read-models/file-rows.ts";
 import { DraftFiles } from "@skein/shared/read-models/draft-files.ts";
-import { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
+import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import type { Key, Kv } from "@skein/shared/device/kv.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import {
@@ -41,7 +41,7 @@ import { dump, story, testSuite } from "@skein/shared/device/store.contract.ts";
 import { encodeSessions } from "@skein/shared/device/snapshot/contents.ts";
 import { type Manifest, partDigest, type Stored } from "@skein/shared/device/snapshot/manifest.ts";
 import type { PendingPart } from "@skein/shared/device/snapshot/pending-rows.ts";
-import { SnapshotStore } from "@skein/shared/device/snapshot/shelf.ts";
+import { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import { blobId, epochId, registerName, type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
 import {
@@ -49,7 +49,7 @@ import {
   readStoredVersions,
   versionText,
 } from "@skein/shared/read-models/version-rows.ts";
-import { SearchIndexStore } from "@skein/shared/read-models/word-rows.ts";
+import { SearchIndexStore } from "@skein/shared/read-models/search-index-rows.ts";
 import { type Branch, branchIdOf } from "@skein/shared/log/branch.ts";
 import type { Entry } from "@skein/shared/log/entry.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";

@@ -14,7 +14,7 @@ import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { VersionRow } from "@skein/shared/protocol/messages.ts";
 import type { NewSpace } from "@skein/shared/space/new-space.ts";
-import { noShelf } from "@skein/shared/sync/blob-line.ts";
+import { noShelf } from "@skein/shared/sync/blob-requests.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import { Exchange } from "@skein/shared/sync/exchange.ts";
 import type { Session } from "@skein/shared/sync/session.ts";

@@ -24,7 +24,7 @@ import {
   encodeBlobPass,
   passLifeMsMax,
 } from "@skein/shared/protocol/blob-pass.ts";
-import type { BlobAnswer, BlobRequest, BlobsAside } from "@skein/shared/sync/blob-line.ts";
+import type { BlobAnswer, BlobRequest, BlobsAside } from "@skein/shared/sync/blob-requests.ts";
 import type { RelayOrigin } from "./address.ts";
 
 export type Fetch = (address: string, init: RequestInit) => Promise<Response>;

@@ -11,7 +11,7 @@ import { isRefusal } from "@skein/shared/log/refusal.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper.ts";
 import type { NewSpace } from "@skein/shared/space/new-space.ts";
-import { noShelf } from "@skein/shared/sync/blob-line.ts";
+import { noShelf } from "@skein/shared/sync/blob-requests.ts";
 import type { Listed } from "@skein/shared/sync/comparison.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import { Exchange, type ExchangeHost } from "@skein/shared/sync/exchange.ts";

@@ -10,7 +10,7 @@ import { decodeFrame, encodeFrame } from "@skein/shared/protocol/codec.ts";
 import { type Code, codes } from "@skein/shared/protocol/codes.ts";
 import type { Frame } from "@skein/shared/protocol/messages.ts";
 import { newSpace } from "@skein/shared/space/new-space.ts";
-import { noShelf } from "@skein/shared/sync/blob-line.ts";
+import { noShelf } from "@skein/shared/sync/blob-requests.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import { Exchange } from "@skein/shared/sync/exchange.ts";
 import type { RelayOrigin } from "./address.ts";

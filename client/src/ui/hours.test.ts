@@ -18,7 +18,7 @@ afterEach(() => {
 });
 
 const noon = new Date(2026, 10, 18, 12, 5).getTime();
-const clockTime = async (atMs: number) => (await import("./time-words.ts")).clockTime(atMs);
+const clockTime = async (atMs: number) => (await import("./time-text.ts")).clockTime(atMs);
 
 it("hours run to 12 or to 24 as they did the last time, and are looked up again later", async () => {
   const here = new Intl.DateTimeFormat(undefined, { hour: "numeric" }).resolvedOptions().hour12;

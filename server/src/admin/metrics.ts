@@ -1,7 +1,7 @@
 /** The relay's Prometheus metrics. Values are read from `Meter` and components at scrape time. */
 import { collectDefaultMetrics, Counter, Gauge, type Metric, Registry } from "prom-client";
 import type { Bus } from "../bus/bus.ts";
-import type { ClusterBalancer } from "../http/fleet.ts";
+import type { ClusterBalancer } from "../http/cluster-balancer.ts";
 import type { Meter, Tally } from "../base/meter.ts";
 import type { Relay } from "../sync/relay.ts";
 import type { Sockets } from "../http/socket.ts";

@@ -6,7 +6,7 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { mkdir, open, readdir, readFile, rename, unlink } from "node:fs/promises";
 import { join } from "node:path";
-import { TaskSemaphore } from "../limits/turns.ts";
+import { TaskSemaphore } from "../limits/task-semaphore.ts";
 import { type BlobBytes, type CopyName, copyName } from "./blob-bytes.ts";
 import { StoreUnavailable } from "../base/store-errors.ts";
 

@@ -11,7 +11,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Histogram } from "prom-client";
 import { ErrorReply, RedisClient } from "redis";
-import type { ScriptRunner } from "../limits/fleet-rates.ts";
+import type { ScriptRunner } from "../limits/cluster-rates.ts";
 import type { RelayLimits } from "../limits/limits.ts";
 import type { Log } from "../base/log.ts";
 import type { BusHealth, Subscription } from "./bus.ts";

@@ -5,7 +5,7 @@
  */
 import type { Histogram } from "prom-client";
 import type { Log } from "../base/log.ts";
-import type { ScriptRunner } from "../limits/fleet-rates.ts";
+import type { ScriptRunner } from "../limits/cluster-rates.ts";
 import type { RelayLimits } from "../limits/limits.ts";
 import type { BusHealth, Subscription } from "./bus.ts";
 import { type Listener, RedisChannels } from "./redis-channels.ts";

@@ -7,7 +7,7 @@ import { randomInt } from "node:crypto";
 import type { Metric } from "prom-client";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { ScriptRunner } from "../limits/fleet-rates.ts";
+import type { ScriptRunner } from "../limits/cluster-rates.ts";
 import type { RelayLimits } from "../limits/limits.ts";
 import type { Log } from "../base/log.ts";
 import type { Bus, BusHealth, Subscription } from "./bus.ts";

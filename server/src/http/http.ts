@@ -17,7 +17,7 @@ import {
   setRetryAfter,
 } from "../net/answers.ts";
 import type { AppFiles } from "./app-files.ts";
-import type { BlobRoutes } from "./blob-pages.ts";
+import type { BlobRoutes } from "./blob-routes.ts";
 import type { Tls } from "../base/tls-files.ts";
 import { Attempts } from "../limits/attempts.ts";
 import { type RelayLimits, requestsFactors } from "../limits/limits.ts";

@@ -18,7 +18,7 @@ import type { NewRate } from "../limits/rate.ts";
 import { isBlockedError } from "../store/registry.ts";
 import { isSameToken } from "../base/token.ts";
 import type { VisitorOf } from "../net/visitor.ts";
-import { takeChainPage } from "./chain-pages.ts";
+import { takeChainPage } from "./chain-routes.ts";
 import {
   type AdmissionOptions,
   type AdmissionRefusal,

@@ -28,7 +28,7 @@ import { pushRequestIn, secretIn, subscriptionIn } from "../push/requests.ts";
 import { Vapid } from "../push/vapid.ts";
 import type { PushStore } from "../store/push-store.ts";
 import type { RelayStore } from "../store/store.ts";
-import { type BlobRoutesOptions, readBody } from "./blob-pages.ts";
+import { type BlobRoutesOptions, readBody } from "./blob-routes.ts";
 import { PassVerifier } from "./passes.ts";
 
 export interface PushOptions extends PushConfig {

@@ -1,6 +1,6 @@
 /**
  * Accepts or refuses WebSocket upgrades, and enforces the limits that span all connections.
- * `net/line.ts` enforces those of one connection. A connection carries either the sync protocol
+ * `net/limited-socket.ts` enforces those of one connection. A connection carries either the sync protocol
  * (`sync/relay.ts`) or the Yjs protocol (`yjs/rooms.ts`).
  */
 import type { IncomingMessage } from "node:http";
@@ -16,7 +16,12 @@ import { capabilities } from "@skein/shared/protocol/messages.ts";
 import type { Connection, Ending, Wire } from "@skein/shared/sync/connection.ts";
 import { HeartbeatSender, type HeartbeatTarget } from "../net/beats.ts";
 import type { RelayLimits } from "../limits/limits.ts";
-import { LimitedSocket, type SocketRates, socketRates, type ProtocolHandler } from "../net/line.ts";
+import {
+  LimitedSocket,
+  type SocketRates,
+  socketRates,
+  type ProtocolHandler,
+} from "../net/limited-socket.ts";
 import type { Log } from "../base/log.ts";
 import type { Meter, UpgradeRefusal } from "../base/meter.ts";
 import { STATUS_CODES } from "../net/node-http.ts";

@@ -1,6 +1,6 @@
 /**
  * Per-minute rate limits. A single relay counts in memory. The interface is asynchronous because a
- * cluster counts in Redis (`fleet-rates.ts`).
+ * cluster counts in Redis (`cluster-rates.ts`).
  */
 import { createRequire } from "node:module";
 import type { RateLimiterAbstract, RateLimiterMemory, RateLimiterRes } from "rate-limiter-flexible";

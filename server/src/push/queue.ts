@@ -7,7 +7,7 @@ import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { isAllowedEndpoint, type WebPushSubscription } from "@skein/shared/protocol/push.ts";
 import type { Log } from "../base/log.ts";
-import { TaskSemaphore } from "../limits/turns.ts";
+import { TaskSemaphore } from "../limits/task-semaphore.ts";
 import type { PushStore } from "../store/push-store.ts";
 import type { Vapid } from "./vapid.ts";
 

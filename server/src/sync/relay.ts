@@ -29,7 +29,7 @@ import {
 import { Effects } from "@skein/shared/sync/effects.ts";
 import type { Bus } from "../bus/bus.ts";
 import { encodePublication } from "../bus/publication.ts";
-import { TaskSemaphore } from "../limits/turns.ts";
+import { TaskSemaphore } from "../limits/task-semaphore.ts";
 import { relayLimits } from "../limits/limits.ts";
 import { Room, type RoomOptions } from "./room.ts";
 import { rememberCertificates } from "./certificate-history.ts";

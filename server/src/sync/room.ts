@@ -25,13 +25,13 @@ import { parseWhisper } from "@skein/shared/protocol/whisper.ts";
 import type { Connection, LogNumbers } from "@skein/shared/sync/connection.ts";
 import type { Effects } from "@skein/shared/sync/effects.ts";
 import { Exchange, type ExchangeHost, type LogsSplit } from "@skein/shared/sync/exchange.ts";
-import type { BlobShelf } from "@skein/shared/sync/blob-line.ts";
+import type { BlobShelf } from "@skein/shared/sync/blob-requests.ts";
 import { Session } from "@skein/shared/sync/session.ts";
 import { dropBodies } from "./body-drops.ts";
 import { restoreBodies } from "./body-restores.ts";
 import type { Bus, Subscription } from "../bus/bus.ts";
 import { decodePublication, encodePublication, type Publication } from "../bus/publication.ts";
-import { StorePoller, nextPollMs } from "../bus/catching-up.ts";
+import { StorePoller, nextPollMs } from "../bus/store-poller.ts";
 import { relayLimits } from "../limits/limits.ts";
 import { takeRotation } from "./rotations.ts";
 import {
@@ -41,7 +41,7 @@ import {
   type StoredCertificate,
 } from "../store/store.ts";
 import { begin, takeOrder, unheldOf } from "./truncation.ts";
-import type { TaskSemaphore } from "../limits/turns.ts";
+import type { TaskSemaphore } from "../limits/task-semaphore.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
 import { Inboxes } from "./inboxes.ts";
 

@@ -3,7 +3,7 @@
  * connection, with a code that says whether to reconnect.
  */
 import type { Env } from "@skein/shared/env.ts";
-import type { LimitedSocket, ProtocolHandler } from "../net/line.ts";
+import type { LimitedSocket, ProtocolHandler } from "../net/limited-socket.ts";
 import type { RelayLimits } from "../limits/limits.ts";
 import { type Pace, paces } from "../net/outgoing.ts";
 import type { AwarenessSource } from "./awareness.ts";

@@ -5,7 +5,7 @@
  */
 import { Worker } from "node:worker_threads";
 import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
-import { TaskSemaphore } from "../limits/turns.ts";
+import { TaskSemaphore } from "../limits/task-semaphore.ts";
 import type { Compacted, CompactionInput } from "./compaction.ts";
 import type { CompactionMessage } from "./compaction-worker.ts";
 import type { StoredSnapshot, YjsStore } from "../store/yjs-store.ts";

@@ -4,7 +4,7 @@ import * as encoding from "lib0/encoding";
 import * as awarenessProtocol from "y-protocols/awareness";
 import * as syncProtocol from "y-protocols/sync";
 import * as Y from "yjs";
-import type { ProtocolHandler } from "../net/line.ts";
+import type { ProtocolHandler } from "../net/limited-socket.ts";
 import type { YjsSocket } from "./client.ts";
 import type { YjsRooms } from "./rooms.ts";
 

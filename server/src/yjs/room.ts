@@ -10,11 +10,11 @@ import { isMalformed, type Malformed } from "@skein/shared/bytes/malformed.ts";
 import type { Env } from "@skein/shared/env.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Bus, Subscription } from "../bus/bus.ts";
-import { nextPollMs } from "../bus/catching-up.ts";
+import { nextPollMs } from "../bus/store-poller.ts";
 import type { RelayLimits } from "../limits/limits.ts";
 import type { Meter } from "../base/meter.ts";
 import { TokenBucket } from "../limits/token-bucket.ts";
-import type { TaskSemaphore } from "../limits/turns.ts";
+import type { TaskSemaphore } from "../limits/task-semaphore.ts";
 import { Arrivals } from "./arrivals.ts";
 import { Audience } from "./audience.ts";
 import { Awareness } from "./awareness.ts";
@@ -22,7 +22,7 @@ import type { CacheBudget } from "./cache-budget.ts";
 import type { ClientHost, YjsClient } from "./client.ts";
 import type { Compactor } from "./compactor.ts";
 import { emptyRoomBytes, type HeldMemory, type MemoryHolder } from "./held-memory.ts";
-import { YjsStorePoller } from "./looks.ts";
+import { YjsStorePoller } from "./store-poller.ts";
 import { encodeParts, MergedUpdates } from "./merged-updates.ts";
 import {
   type AwarenessState,

@@ -5,12 +5,12 @@
  */
 import type { Env } from "@skein/shared/env.ts";
 import type { Bus } from "../bus/bus.ts";
-import type { ProtocolHandler } from "../net/line.ts";
+import type { ProtocolHandler } from "../net/limited-socket.ts";
 import type { RelayLimits } from "../limits/limits.ts";
 import type { Log } from "../base/log.ts";
 import type { Meter } from "../base/meter.ts";
 import { isSameToken } from "../base/token.ts";
-import { TaskSemaphore } from "../limits/turns.ts";
+import { TaskSemaphore } from "../limits/task-semaphore.ts";
 import { addressOfRoom } from "../store/yjs-address.ts";
 import { CacheBudget } from "./cache-budget.ts";
 import { DeniedClient, YjsClient, type YjsSocket } from "./client.ts";

@@ -1,8 +1,8 @@
-/** Reads a device's stored files. Every space serves them to peers, whereas file-shelf.ts can load later. */
+/** Reads a device's stored files. Every space serves them to peers, whereas file-store.ts can load later. */
 import { nameOfObject } from "../crypto/sealed-object.ts";
 import type { ObjectRef } from "../crypto/sealed-object.ts";
 import type { BlobId, SpaceTag } from "../id/id.ts";
-import type { BlobShelf } from "../sync/blob-line.ts";
+import type { BlobShelf } from "../sync/blob-requests.ts";
 import type { Kv } from "./kv.ts";
 import { stores } from "./stores.ts";
 

@@ -15,7 +15,7 @@ import type { BlobId } from "../id/id.ts";
 import { blobListMax, fileChunkIdOf } from "../log/blob.ts";
 import { codes } from "../protocol/codes.ts";
 import type { Session } from "../sync/session.ts";
-import type { DeviceFileStore } from "./file-shelf.ts";
+import type { DeviceFileStore } from "./file-store.ts";
 import { KvFailure } from "./kv.ts";
 
 /** Why a transfer is stalled. */

@@ -21,7 +21,7 @@ import {
 } from "../protocol/access.ts";
 import { type Code, codes } from "../protocol/codes.ts";
 import { capabilities, type Frame, type Hello, type Mode } from "../protocol/messages.ts";
-import type { BlobsAside } from "../sync/blob-line.ts";
+import type { BlobsAside } from "../sync/blob-requests.ts";
 import {
   Connection,
   type ConnectionHost,

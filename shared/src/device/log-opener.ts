@@ -24,7 +24,7 @@ import type { Delivery, OpenedEntry } from "./delivery.ts";
 import type { Gate } from "./gate.ts";
 import { type HashedRun, openEntries, type OpenedRun, type Opening } from "./opening.ts";
 import type { DeviceStore } from "./store.ts";
-import { EncryptedRunCache } from "./unopened.ts";
+import { EncryptedRunCache } from "./encrypted-run-cache.ts";
 
 /** Entries that may wait per log: a full run, so the next is decrypted while one is applied. */
 const aheadMax = runEntriesMax;

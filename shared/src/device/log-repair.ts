@@ -7,7 +7,7 @@
  * stored as received, overlapping the next segment (segment-rows.ts handles that).
  *
  * An entry that is erased here but intact in the run gets its body back, because its author
- * cancelled it too late (hollowing.ts).
+ * cancelled it too late (erasure.ts).
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import type { SpaceTag } from "../id/id.ts";

@@ -1,9 +1,9 @@
-/** Lists pending uploads. It is separate from file-shelf.ts to keep the initial bundle small. */
+/** Lists pending uploads. It is separate from file-store.ts to keep the initial bundle small. */
 import type { BlobId, SpaceTag } from "../id/id.ts";
 import { beginningWith, partOf } from "./key.ts";
 import type { Kv } from "./kv.ts";
 import { stores } from "./stores.ts";
-import type { StoredFile } from "./file-shelf.ts";
+import type { StoredFile } from "./file-store.ts";
 
 /** The ids of files that only this device has completely. It is read before the first paint. */
 export async function outgoingFiles(kv: Kv, space: SpaceTag): Promise<readonly BlobId[]> {

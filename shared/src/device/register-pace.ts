@@ -3,7 +3,7 @@
  * read each log. They are vectors with a row per log, stored in registers (signed values that every
  * device syncs). With n devices, a round costs n² vectors of up to n rows, which a small space can
  * afford every second. In a large one, each author gets their receipts immediately
- * (receipt-post.ts), and a rare broadcast covers offline devices and lost messages.
+ * (receipt-messages.ts), and a rare broadcast covers offline devices and lost messages.
  */
 export interface RegisterPace {
   /** A space with at most this many logs is not throttled. */

@@ -87,7 +87,7 @@ export const laterSharing = (a: Sharing, b: Sharing): Sharing => {
   return a.shares ? b : a;
 };
 
-/** A pointer to the note history that a device shares (handed-past.ts). */
+/** A pointer to the note history that a device shares (shared-note-history.ts). */
 export interface SharedHistoryRef {
   /** The index object, or undefined if nothing is shared. */
   readonly index: ObjectRef | undefined;

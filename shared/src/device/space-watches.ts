@@ -12,7 +12,7 @@ import { accessLabels, accessProofMessage, shownCertificates } from "../protocol
 import { codes } from "../protocol/codes.ts";
 import { limits } from "../protocol/limits.ts";
 import type { Hello } from "../protocol/messages.ts";
-import { noShelf } from "../sync/blob-line.ts";
+import { noShelf } from "../sync/blob-requests.ts";
 import { type Connection, type Leave, newLogNumbers, type Welcome } from "../sync/connection.ts";
 import type { Effects } from "../sync/effects.ts";
 import { Holdings } from "../sync/holdings.ts";

@@ -34,11 +34,11 @@ export const stores = {
   registers: "registers",
   /** [space, blob id] → an encrypted chunk of a snapshot object. */
   blobs: "blobs",
-  /** [space, name] → the state of a fully or partly stored file (file-shelf.ts). */
+  /** [space, name] → the state of a fully or partly stored file (file-store.ts). */
   keptFiles: "keptFiles",
-  /** [space, name] → a file that is waiting for upload (file-shelf.ts). */
+  /** [space, name] → a file that is waiting for upload (file-store.ts). */
   outgoing: "outgoing",
-  /** [space, blob id] → an encrypted chunk of a file (file-shelf.ts). */
+  /** [space, blob id] → an encrypted chunk of a file (file-store.ts). */
   pieces: "pieces",
   /** space → the newest checkpoint (device/snapshot). */
   checkpoints: "checkpoints",
@@ -58,7 +58,7 @@ export const stores = {
   amendments: "amendments",
   /**
    * [space, channel, Lamport time of a message, order key] → a reply to it. space → the progress of
-   * indexing older replies (answer-rows.ts). Derived.
+   * indexing older replies (reply-rows.ts). Derived.
    */
   answers: "answers",
   /** [space, channel, order key] → a pin or unpin (amendment-rows.ts). Derived. */
@@ -90,7 +90,7 @@ export const stores = {
   parked: "parked",
   /** [space, document, key] → a snapshot part that has not arrived. Derived. */
   pending: "pending",
-  /** [space, kind of row, document, …] → the search index (word-rows.ts). Derived. */
+  /** [space, kind of row, document, …] → the search index (search-index-rows.ts). Derived. */
   words: "words",
   /** space → the cached catalog for views. Derived. */
   catalogs: "catalogs",

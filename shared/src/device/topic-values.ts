@@ -2,7 +2,7 @@
 import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed, type Malformed } from "../bytes/malformed.ts";
 import type { VersionVector } from "../clock/version-vector.ts";
-import type { RegisterTopic } from "./register-board.ts";
+import type { RegisterTopic } from "./register-topics.ts";
 import {
   alwaysShared,
   decodeSharedHistoryRef,

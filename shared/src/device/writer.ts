@@ -65,7 +65,7 @@ export interface WriterOptions {
   /** Called when an entry is committed, and the leader may send it. */
   readonly onAppended: (written: WrittenEntry) => void;
   /**
-   * Whether an entry may be cancelled before it is sent (hollowing.ts). Its dependencies then go in
+   * Whether an entry may be cancelled before it is sent (erasure.ts). Its dependencies then go in
    * a separate, earlier entry, because later entries rely on them.
    */
   readonly mayBeTakenBack?: () => boolean;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { ReplicaId } from "../id/id.ts";
-import { ProbeTimeout } from "./patience.ts";
+import { ProbeTimeout } from "./probe-timeout.ts";
 import { Prober, type ProberStep } from "./prober.ts";
 import { Ring } from "./ring.ts";
 

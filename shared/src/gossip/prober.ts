@@ -17,7 +17,7 @@
  */
 import type { Random } from "../env.ts";
 import type { ReplicaId } from "../id/id.ts";
-import { ProbeTimeout } from "./patience.ts";
+import { ProbeTimeout } from "./probe-timeout.ts";
 
 /** The number of replicas asked to probe indirectly: k in SWIM. */
 const helpersMax = 3;

@@ -447,7 +447,7 @@ function usedShells({ changed, beforeState }: Y.Transaction, lines: Lines): Read
 /**
  * Inserts typed text directly after the last visible character. Yjs would put it after adjacent
  * deleted characters, where it looks like a concurrent edit inside the deleted range. That position
- * is the only way to detect such edits (client/src/features/notes/aids/left-words.ts).
+ * is the only way to detect such edits (client/src/features/notes/aids/stranded-text.ts).
  */
 function insertAfterVisible(item: Y.Item, { local, origin }: Y.Transaction): void {
   const { parent, content, left } = item;

@@ -22,7 +22,7 @@ import { Newcomer } from "./newcomer.ts";
 import { News } from "./news.ts";
 import { Presence, type PresenceOptions } from "./presence.ts";
 import { knowsFew, knowsNobody, Reply } from "./reply.ts";
-import { GossipRateLimits } from "./restraint.ts";
+import { GossipRateLimits } from "./rate-limits.ts";
 import type { OwnPresence } from "./voice.ts";
 
 const gossiperTimes = {

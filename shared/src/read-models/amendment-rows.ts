@@ -8,7 +8,7 @@ import { orderKey } from "../crdt/order-key.ts";
 import type { Delivered } from "../crdt/crdt.ts";
 import { type Amendment, amendedAt } from "../crdt/op/amendment.ts";
 import type { DocumentId, SpaceTag } from "../id/id.ts";
-import { replyRowOf, replyRowKey } from "./answer-rows.ts";
+import { replyRowOf, replyRowKey } from "./reply-rows.ts";
 import { beginningWith } from "../device/key.ts";
 import type { Reading, Writing } from "../device/kv.ts";
 import { stores } from "../device/stores.ts";

@@ -1,6 +1,6 @@
 /**
  * Stores the files attached to an unsent message, so any tab that opens the channel restores them
- * with the draft text. Their chunks are in the file store (file-shelf.ts).
+ * with the draft text. Their chunks are in the file store (file-store.ts).
  */
 import { type AttachedFile, objectsOf } from "../chat/file.ts";
 import { nameOfObject } from "../crypto/sealed-object.ts";

@@ -4,7 +4,7 @@ import type { VerifyingSuite } from "../log/suite.ts";
 import { amendmentStores } from "./amendment-rows.ts";
 import type { OpenedEntry } from "../device/delivery.ts";
 import { putRelayErasure } from "./expiry-rows.ts";
-import { erasureStores, eraseInSegment } from "./hollowing.ts";
+import { erasureStores, eraseInSegment } from "./erasure.ts";
 import { beginningWith } from "../device/key.ts";
 import type { Kv, Writing } from "../device/kv.ts";
 import { stores } from "../device/stores.ts";

@@ -26,13 +26,13 @@ import type { OpenedEntry } from "../device/delivery.ts";
 import { queuedErasures } from "./erasure-queue.ts";
 import { disappears, type ExpiringOptions, openStored } from "./expiring.ts";
 import { putRelayErasure } from "./expiry-rows.ts";
-import { erasureStores, eraseEntryBody, undo, undoneStores } from "./hollowing.ts";
+import { erasureStores, eraseEntryBody, undo, undoneStores } from "./erasure.ts";
 import { beginningWith, partOf } from "../device/key.ts";
 import type { Key, Kv, Writing } from "../device/kv.ts";
 import { insertMessages, messagesAt } from "./message-rows.ts";
 import { ReadModels } from "./read-models.ts";
 import { stores } from "../device/stores.ts";
-import { invalidateSearchIndex } from "./word-rows.ts";
+import { invalidateSearchIndex } from "./search-index-rows.ts";
 import type { DoneErasure } from "../device/snapshot/erasures.ts";
 
 /** Everything that this device holds of one deleted message. */

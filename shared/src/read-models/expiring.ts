@@ -22,7 +22,7 @@ import {
   putRelayErasure,
   postponeExpiry,
 } from "./expiry-rows.ts";
-import { isErasableEntry, erasureStores, eraseEntryBody, undo, undoneStores } from "./hollowing.ts";
+import { isErasableEntry, erasureStores, eraseEntryBody, undo, undoneStores } from "./erasure.ts";
 import type { Kv } from "../device/kv.ts";
 import { openHeld } from "../device/opening.ts";
 import type { DeviceStore } from "../device/store.ts";

@@ -16,7 +16,7 @@ import { queueErasure } from "./erasure-queue.ts";
 import { putExpiry } from "./expiry-rows.ts";
 import { putFileRow } from "./file-rows.ts";
 import { channelCounts, insertMessages, placeMessages } from "./message-rows.ts";
-import { invalidateSearchIndex } from "./word-rows.ts";
+import { invalidateSearchIndex } from "./search-index-rows.ts";
 
 /** @param known the operation kinds of an app version. */
 export const projectionOf = (known: ModelOf): Projection => ({

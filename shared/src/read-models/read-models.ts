@@ -9,7 +9,7 @@ import type { Delivered } from "../crdt/crdt.ts";
 import type { Amendment } from "../crdt/op/amendment.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import { amendmentsAfter, amendmentsOf, pinsOf } from "./amendment-rows.ts";
-import { type ReplyRow, repliesAfter, repliesBetween } from "./answer-rows.ts";
+import { type ReplyRow, repliesAfter, repliesBetween } from "./reply-rows.ts";
 import { filesBefore, filesBetween } from "./file-rows.ts";
 import type { Kv, Reading, Writing } from "../device/kv.ts";
 import {

@@ -12,9 +12,9 @@ import { KvDeviceStore } from "../read-models/device-store.ts";
 import type { Gate } from "../device/gate.ts";
 import { type Kv, KvFailure } from "../device/kv.ts";
 import type { SpaceAccess } from "../device/link.ts";
-import { RegisterValues, type RegisterTopic, topicName } from "../device/register-board.ts";
+import { RegisterValues, type RegisterTopic, topicName } from "../device/register-topics.ts";
 import { ReadModels } from "../read-models/read-models.ts";
-import { OwnRegisterStore } from "../device/register-desk.ts";
+import { OwnRegisterStore } from "../device/own-register-store.ts";
 import type { RegisterPace } from "../device/register-pace.ts";
 import type { CutLimits } from "../read-models/snapshot/channel-segments.ts";
 import type { SnapshotEngines } from "../device/snapshot/checkpoint-builder.ts";
@@ -23,7 +23,7 @@ import { readOnlySnapshotBlobs } from "../device/snapshot/coordinator.ts";
 import { SnapshotKeeper } from "../read-models/snapshot/keeper.ts";
 import type { MemberOf } from "../device/snapshot/notice.ts";
 import type { SnapshotPolicy } from "../device/snapshot/policy.ts";
-import { SnapshotStore } from "../device/snapshot/shelf.ts";
+import { SnapshotStore } from "../device/snapshot/stored-snapshots.ts";
 import type {
   SnapshotMaintenanceHost,
   SnapshotMaintenanceProblem,
@@ -36,7 +36,7 @@ import { replicaIdOf } from "../log/replica-key.ts";
 import type { LogHead, Split, StoredRegister } from "../log/store.ts";
 import { readReplicaBase, Replica, type ReplicaHost } from "../replica.ts";
 import type { NewSpace } from "../space/new-space.ts";
-import { type BlobShelf, noShelf } from "../sync/blob-line.ts";
+import { type BlobShelf, noShelf } from "../sync/blob-requests.ts";
 import type { Listed } from "../sync/comparison.ts";
 import type { Session } from "../sync/session.ts";
 import { isAddressed } from "../log/addressed.ts";

@@ -14,7 +14,7 @@ import { chainHashes } from "../log/chain.ts";
 import { type Run, runEntriesMax } from "../log/entry.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { flowBytes } from "./flow.ts";
-import type { Holder } from "./mending.ts";
+import type { Holder } from "./log-repair.ts";
 
 /** The hashes of an entry and of its predecessor. */
 export interface Place {

@@ -2,7 +2,7 @@
 import { type Code, codes } from "../protocol/codes.ts";
 import { limits } from "../protocol/limits.ts";
 import type { Frame } from "../protocol/messages.ts";
-import type { BlobShelf } from "./blob-line.ts";
+import type { BlobShelf } from "./blob-requests.ts";
 import type { Effects } from "./effects.ts";
 
 type Of<Type extends Frame["type"]> = Extract<Frame, { type: Type }>;

@@ -10,7 +10,7 @@ import { SparseMap } from "../bytes/sparse.ts";
 import { equalBytes } from "../bytes/bytes.ts";
 import type { RegisterName, ReplicaId } from "../id/id.ts";
 import type { Frame, HeadRow, VersionRow } from "../protocol/messages.ts";
-import type { BranchAnnouncements } from "./branch-words.ts";
+import type { BranchAnnouncements } from "./branch-announcements.ts";
 import type { Cursors } from "./cursors.ts";
 import { pages, Pages } from "./pages.ts";
 import type { Sending } from "./sending.ts";

@@ -23,7 +23,7 @@ import type { LogHead, Split, VerifiedRun } from "../log/store.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { limits } from "../protocol/limits.ts";
 import type { Holdings } from "./holdings.ts";
-import type { Holder } from "./mending.ts";
+import type { Holder } from "./log-repair.ts";
 
 export interface ForksOptions {
   readonly suite: VerifyingSuite;

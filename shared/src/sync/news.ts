@@ -14,7 +14,7 @@ import type { RegisterName, ReplicaId } from "../id/id.ts";
 import type { StoredRegister } from "../log/store.ts";
 import { limits } from "../protocol/limits.ts";
 import type { Frame, HeadRow, VersionRow } from "../protocol/messages.ts";
-import type { BranchAnnouncements } from "./branch-words.ts";
+import type { BranchAnnouncements } from "./branch-announcements.ts";
 import type { Cursors } from "./cursors.ts";
 import type { Session, SessionOwner } from "./session.ts";
 

@@ -36,7 +36,7 @@ import {
   newCounter,
   newLogNumbers,
 } from "./connection.ts";
-import type { BlobShelf } from "./blob-line.ts";
+import type { BlobShelf } from "./blob-requests.ts";
 import { Effects } from "./effects.ts";
 import { Exchange, type ExchangeHost, type LogsSplit } from "./exchange.ts";
 import type { Listed } from "./comparison.ts";

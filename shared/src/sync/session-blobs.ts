@@ -2,7 +2,7 @@
 import { codes } from "../protocol/codes.ts";
 import type { Frame } from "../protocol/messages.ts";
 import { BlobAnswers } from "./blob-answers.ts";
-import { type BlobAnswer, BlobRequestQueue, type BlobRequest } from "./blob-line.ts";
+import { type BlobAnswer, BlobRequestQueue, type BlobRequest } from "./blob-requests.ts";
 import type { Session, SessionOwner } from "./session.ts";
 
 type Of<Type extends Frame["type"]> = Extract<Frame, { type: Type }>;

@@ -3,7 +3,7 @@ import { framedBlobBytesMax, blobIdOf } from "../log/blob.ts";
 import { encodeFrame } from "../protocol/codec.ts";
 import { codes } from "../protocol/codes.ts";
 import { limits } from "../protocol/limits.ts";
-import type { BlobAnswer } from "./blob-line.ts";
+import type { BlobAnswer } from "./blob-requests.ts";
 import {
   Author,
   newEnv,

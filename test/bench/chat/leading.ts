@@ -1,6 +1,6 @@
 /** How long somebody waits who is led far into a channel: to a day, a thread, or the first unread message. */
 import type { Page } from "@playwright/test";
-import { isoDay } from "@skein/client/ui/time-words.ts";
+import { isoDay } from "@skein/client/ui/time-text.ts";
 import { led, ledToUnread, openingMs, threadShown } from "./watching.ts";
 
 /** From the key that says "go there". Answers also with when the message there was written; 0 leads to the first. */

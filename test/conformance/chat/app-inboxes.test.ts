@@ -6,7 +6,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { inboxNameOf } from "@skein/shared/device/addressed-receipts.ts";
-import { RegisterValues } from "@skein/shared/device/register-board.ts";
+import { RegisterValues } from "@skein/shared/device/register-topics.ts";
 import {
   another,
   eventually,

@@ -6,7 +6,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { bookmarkKey, bookmarkValue } from "@skein/client/model/settings/bookmarks.ts";
 import type { Message, OpenChannel } from "@skein/client/runtime/api/chat.ts";
-import { createFileDownloader } from "@skein/client/runtime/api/bring-file.ts";
+import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
 import { forward } from "@skein/client/runtime/api/forward.ts";
 import { savedMessages } from "@skein/client/runtime/export/saved-messages.ts";
 import { Element, Text } from "@skein/client/model/content/content.ts";

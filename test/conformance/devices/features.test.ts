@@ -1,7 +1,7 @@
 /** The `features` register. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { outdatedDevices } from "@skein/client/runtime/core/features.ts";
-import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { another, eventually, spaceOf, together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { untilIdle } from "../../support/idle.ts";

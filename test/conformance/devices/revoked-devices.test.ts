@@ -13,14 +13,14 @@ import { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
 import { newReplica } from "@skein/client/runtime/core/space-records.ts";
 import { readEpochs } from "@skein/client/runtime/keys/key-change.ts";
 import { LackingKeys } from "@skein/client/runtime/keys/lacking-keys.ts";
-import { answerKeyRequest } from "@skein/client/runtime/keys/pleas.ts";
+import { answerKeyRequest } from "@skein/client/runtime/keys/key-requests.ts";
 import { RevocationDelivery } from "@skein/client/runtime/keys/revocation-delivery.ts";
 import { revocationPlan } from "@skein/client/runtime/keys/revocation-plan.ts";
 import { RevocationWatch } from "@skein/client/runtime/keys/revocation-state.ts";
 import { knownCertificate } from "@skein/client/runtime/core/key-record.ts";
 import { preferencesOf, recipientsIn } from "@skein/client/runtime/push/recipients.ts";
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
-import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { openHandover } from "@skein/shared/space/handover.ts";
 import {

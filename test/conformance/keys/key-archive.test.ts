@@ -4,12 +4,12 @@
  * @module-tag slow
  */
 import { expect, it, onTestFinished, vi } from "vitest";
-import { createFileDownloader } from "@skein/client/runtime/api/bring-file.ts";
+import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { keysToHand } from "@skein/client/runtime/core/key-record.ts";
 import { compareBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
-import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { decodeKeyPage, encodeKeyPage } from "@skein/shared/space/key-pages.ts";
 import {
   another,

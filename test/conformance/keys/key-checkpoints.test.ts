@@ -7,7 +7,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { changeMember, readEpochs } from "@skein/client/runtime/keys/key-change.ts";
-import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { offersOf } from "@skein/shared/device/snapshot/notice.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { isRetired } from "@skein/shared/space/epoch-operation.ts";

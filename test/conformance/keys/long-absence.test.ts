@@ -4,7 +4,7 @@
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { pillState } from "@skein/client/features/sync/pill-words.ts";
+import { pillState } from "@skein/client/features/sync/pill-state.ts";
 import { withKeysAhead, withKeysOfRelay } from "@skein/client/runtime/core/key-record.ts";
 import { changeMember, handBack } from "@skein/client/runtime/keys/key-change.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";

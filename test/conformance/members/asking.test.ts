@@ -1,6 +1,6 @@
 /** A link by which one asks to come in: docs/protocol.md section 10.4. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { memberEventParts } from "@skein/client/features/presence/history-words.ts";
+import { memberEventParts } from "@skein/client/features/presence/member-event-text.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import {
   arrive,

@@ -1,6 +1,6 @@
 /** What somebody writes who was removed, on the devices of those who stay: docs/protocol.md section 4.2. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { memberEventParts } from "@skein/client/features/presence/history-words.ts";
+import { memberEventParts } from "@skein/client/features/presence/member-event-text.ts";
 import type { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
 import { lastSeq } from "@skein/shared/log/entry.ts";
 import type { VerifiedRun } from "@skein/shared/log/store.ts";

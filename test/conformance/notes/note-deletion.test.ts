@@ -8,7 +8,7 @@ import * as Y from "yjs";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { queueRelayErasure } from "@skein/shared/read-models/erased-documents.ts";
-import { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
+import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";

@@ -1,6 +1,6 @@
 /** A space that runs out of logs. The limit is lowered, because thousands of logs take long to sync. */
 import { expect, it, onTestFinished } from "vitest";
-import { createFileDownloader } from "@skein/client/runtime/api/bring-file.ts";
+import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import {
   arrive,

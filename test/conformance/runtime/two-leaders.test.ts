@@ -4,7 +4,7 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { Segment } from "@skein/shared/device/log-segments.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
-import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { Lock } from "@skein/shared/device/writer.ts";
 import type { Env } from "@skein/shared/env.ts";
 import { documentId } from "@skein/shared/id/id.ts";

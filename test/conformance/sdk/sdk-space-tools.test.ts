@@ -1,5 +1,5 @@
 /** The SDK's invites, files and moves between relays. */
-import { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
+import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";

@@ -7,12 +7,12 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
-import { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
+import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { decodeManifest } from "@skein/shared/device/snapshot/manifest.ts";
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
-import { SnapshotStore } from "@skein/shared/device/snapshot/shelf.ts";
+import { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts";
 import { Session } from "@skein/shared/sync/session.ts";
 import { plainText } from "@skein/client/model/content/content.ts";
 import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";

@@ -7,7 +7,7 @@ import {
   decodeHistories,
   encodeHistoryIndex,
   encodeHistories,
-} from "@skein/shared/read-models/handed-past.ts";
+} from "@skein/shared/read-models/shared-note-history.ts";
 import {
   decodeSharedHistoryRef,
   encodeSharedHistoryRef,

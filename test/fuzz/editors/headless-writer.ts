@@ -5,7 +5,7 @@ import * as Y from "yjs";
 import { newDocument, remoteOrigin } from "@skein/shared/crdt/engine/yjs-document.ts";
 import { defineNote, trackSchemaVersion, noteContent } from "@skein/shared/note/note-schema.ts";
 import { noteExtensions } from "../../../client/src/features/notes/editor/extensions.ts";
-import { makeSchemaTolerant } from "../../../client/src/features/notes/editor/patient-schema.ts";
+import { makeSchemaTolerant } from "../../../client/src/features/notes/editor/tolerant-schema.ts";
 import { noteKit } from "../../../client/src/model/note/note-kit.ts";
 
 type View = Editor["view"];

@@ -2,7 +2,7 @@
 import { pollResults } from "@skein/client/model/chat/poll-results.ts";
 import { type Content, plainText } from "@skein/client/model/content/content.ts";
 import { LiveContent } from "@skein/client/model/content/live-content.ts";
-import { createFileDownloader } from "@skein/client/runtime/api/bring-file.ts";
+import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
 import type { ChannelRow, Message, Receipt } from "@skein/client/runtime/api/chat.ts";
 import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";

@@ -7,7 +7,7 @@ import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Switch, TextField } from "../../ui/field.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { isArchivedOrLeft } from "../common/away.ts";
+import { isArchivedOrLeft } from "../common/archived-or-left.ts";
 import { MemberPicker } from "./member-picker.tsx";
 import { Form } from "../../ui/form.tsx";
 import { SubmitAction } from "../../ui/dialog-actions.tsx";

@@ -8,7 +8,7 @@ import { attempt } from "../../ui/attempt.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useSpace, useAppNavigation, type AppNavigation } from "../common/app-context.ts";
-import { restoreChannel } from "../common/bring-back.ts";
+import { restoreChannel } from "../common/restore-channel.ts";
 import { focusChannels } from "./focus-channels.ts";
 
 /** Identifies a channel by ids, since getting its `Space` would load an unloaded conversation. */

@@ -6,7 +6,7 @@ import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useObservable } from "../../ui/observable.ts";
-import { isArchivedOrLeft } from "../common/away.ts";
+import { isArchivedOrLeft } from "../common/archived-or-left.ts";
 import { ChannelItem, ConversationItem } from "./channel-item.tsx";
 import { pathOf } from "../../model/places/place.ts";
 import { Unread } from "../unread/unread.tsx";

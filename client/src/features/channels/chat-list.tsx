@@ -7,7 +7,7 @@ import type { Place } from "../../model/places/place.ts";
 import type { ChatList as OpenChatList, ChatRow } from "../../runtime/api/chat-list.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
-import { clockTime, formatTimeAgo, sameDay } from "../../ui/time-words.ts";
+import { clockTime, formatTimeAgo, sameDay } from "../../ui/time-text.ts";
 import { useOpen } from "../../ui/use-open.ts";
 import { useAppNavigation, useSpace } from "../common/app-context.ts";
 import { useMayWrite } from "../common/may-write.ts";

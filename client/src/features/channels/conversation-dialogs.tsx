@@ -7,14 +7,14 @@ import { OfflineHostWarning } from "../common/offline-host-warning.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
-import { pendingMembersWarning } from "./awaited-words.ts";
+import { pendingMembersWarning } from "./pending-members-text.ts";
 import { focusChannels } from "./focus-channels.ts";
 import { MemberPicker } from "./member-picker.tsx";
 import { Form } from "../../ui/form.tsx";
 import { SubmitAction } from "../../ui/dialog-actions.tsx";
 import { useAction } from "../../ui/use-action.ts";
 import { useBlocked } from "../common/moderating.tsx";
-import { formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/formatting.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 
 interface CloseProps {

@@ -3,10 +3,10 @@ import { useState } from "react";
 import { Input, Label, TextField } from "react-aria-components";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import { messageJumpRequest } from "../common/sought-message.ts";
+import { messageJumpRequest } from "../common/message-jump.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Dialog } from "../../ui/dialog.tsx";
-import { beginningOfDay, isoDay } from "../../ui/time-words.ts";
+import { beginningOfDay, isoDay } from "../../ui/time-text.ts";
 import { Form } from "../../ui/form.tsx";
 import { SubmitAction } from "../../ui/dialog-actions.tsx";
 

@@ -7,7 +7,7 @@ import { usePhone } from "../../ui/media.ts";
 import type { MenuEntry } from "../../ui/menu.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useSpace } from "../common/app-context.ts";
-import { isArchivedOrLeft } from "../common/away.ts";
+import { isArchivedOrLeft } from "../common/archived-or-left.ts";
 
 export function useOrderEntries({ id, pinned }: ChannelRow): MenuEntry[] {
   const space = useSpace();

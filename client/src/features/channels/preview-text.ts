@@ -1,7 +1,7 @@
 /** The line that summarises a chat's last message. */
 import { t } from "../../language/t.ts";
 import { messagePlainText } from "../../model/chat/markdown.ts";
-import { fileLabel } from "../../model/files/file-words.ts";
+import { fileLabel } from "../../model/files/transfer-text.ts";
 import { isPicture } from "../../model/files/voice.ts";
 import type { Message } from "../../runtime/api/chat.ts";
 import { translateMarkers } from "../../model/chat/markers.ts";

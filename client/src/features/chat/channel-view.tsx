@@ -4,8 +4,8 @@ import { ChevronLeft, Hash, Megaphone, Paperclip, Users } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { ChannelRow, Message, OpenChannel } from "../../runtime/api/chat.ts";
-import { restoreChannel } from "../common/bring-back.ts";
-import { isArchivedOrLeft } from "../common/away.ts";
+import { restoreChannel } from "../common/restore-channel.ts";
+import { isArchivedOrLeft } from "../common/archived-or-left.ts";
 import { ConversationIcon } from "../channels/channel-item.tsx";
 import { ChannelMenu } from "../channels/channel-menu.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -19,16 +19,16 @@ import { later, Meanwhile } from "../../ui/later.tsx";
 import { useLate, useObservable, useShown } from "../../ui/observable.ts";
 import { useOpen } from "../../ui/use-open.ts";
 import { bringsFiles, choose } from "./choosing.ts";
-import { RetentionHint } from "./channel-stays.tsx";
+import { RetentionHint } from "./channel-retention.tsx";
 import { Composer } from "./composer.tsx";
 import { MessageList, type MessageJump } from "./message-list.tsx";
-import { MentionContext, useMentionable } from "./message-words.tsx";
-import { mayOfferNotifications } from "../common/notify-moment.ts";
+import { MentionContext, useMentionable } from "./message-content.tsx";
+import { mayOfferNotifications } from "../common/notification-offer.ts";
 import { openChannels } from "../common/open-channels.ts";
 import { takeAhead } from "./opened-ahead.ts";
 import { placeIn } from "../common/reading-place.ts";
-import { messageJumpRequest } from "../common/sought-message.ts";
-import { typingText } from "./typing-words.ts";
+import { messageJumpRequest } from "../common/message-jump.ts";
+import { typingText } from "./typing-text.ts";
 import {
   replyRequest,
   ConversingContext,

@@ -7,7 +7,7 @@ import type { Space } from "../../runtime/api/space.ts";
 import { Cell } from "../../platform/observable.ts";
 import { attempt } from "../../ui/attempt.ts";
 import type { Work } from "../../runtime/api/work.ts";
-import { formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/formatting.ts";
 import { openChannels } from "../common/open-channels.ts";
 import { beginWork } from "../common/work.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";

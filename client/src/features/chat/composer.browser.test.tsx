@@ -22,7 +22,7 @@ import "../../ui/base.css";
 import { ChannelView } from "./channel-view.tsx";
 import { ThreadPanel } from "./thread-panel.tsx";
 import { choose } from "./choosing.ts";
-import { messageJumpRequest } from "../common/sought-message.ts";
+import { messageJumpRequest } from "../common/message-jump.ts";
 import type { FilePlace } from "../../runtime/api/files.ts";
 
 // The first of them loads most of the app, file by file.

@@ -18,12 +18,12 @@ import { BareButton } from "../../ui/bare-button.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { useGrowing } from "../../ui/growing.ts";
 import { isComposing, isPlain, isSending } from "../../ui/keys.ts";
-import { formatBytes, formatBytesOverLimit } from "../../model/text/list-words.ts";
+import { formatBytes, formatBytesOverLimit } from "../../model/text/formatting.ts";
 import { Failure } from "../../ui/failure.tsx";
 import { focusWhenFree } from "../../ui/focus-when-free.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { useLate, useMaybeObservable, useObservable } from "../../ui/observable.ts";
-import { troubleWords } from "../../runtime/api/trouble-words.ts";
+import { troubleWords } from "../../runtime/api/problem-text.ts";
 import {
   beginRecording,
   beginSending,
@@ -36,7 +36,7 @@ import {
 import { EmojiPanel } from "./emoji-panel.tsx";
 import { type Completion, completed, completionAt } from "../../model/chat/mentions.ts";
 import { MemberNames, nameId, pressInNames } from "./member-names.tsx";
-import { MentionContext } from "./message-words.tsx";
+import { MentionContext } from "./message-content.tsx";
 import {
   toStoredNoteLinks,
   spaceOfNotes,
@@ -46,7 +46,7 @@ import {
 import { ConversingContext, mayEdit } from "../common/writing.ts";
 import { useStrayKeys } from "./stray-keys.ts";
 import type { Drafting } from "./thread-draft.ts";
-import { ComposerContextBar } from "./writing-about.tsx";
+import { ComposerContextBar } from "./composer-context-bar.tsx";
 import { editableText } from "../../model/chat/member-mentions.ts";
 import { linkableNotes } from "../../runtime/api/audiences.ts";
 import "./composer.css";

@@ -2,11 +2,11 @@
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { t } from "../../language/t.ts";
 import { placeEvents, type SpaceEvent } from "../../model/chat/space-events.ts";
-import { formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/formatting.ts";
 import { type OpenChannel, stampOfName } from "../../runtime/api/chat.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { useMaybeObservable, useObservable, useShown } from "../../ui/observable.ts";
-import { formatDay, sameDay } from "../../ui/time-words.ts";
+import { formatDay, sameDay } from "../../ui/time-text.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
 
 /** Lets a reopened channel show its lines at once, so that its messages do not move. */

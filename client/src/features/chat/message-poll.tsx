@@ -5,7 +5,7 @@ import { type Poll, withPollFooter } from "@skein/shared/chat/poll.ts";
 import { t } from "../../language/t.ts";
 import { editableText } from "../../model/chat/member-mentions.ts";
 import { pollResults } from "../../model/chat/poll-results.ts";
-import { formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/formatting.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -13,7 +13,7 @@ import { useAppNavigation } from "../common/app-context.ts";
 import { useMayWrite } from "../common/may-write.ts";
 import { useMayPost } from "../common/moderating.tsx";
 import { mayChange } from "../common/writing.ts";
-import { MentionContext, MessageText } from "./message-words.tsx";
+import { MentionContext, MessageText } from "./message-content.tsx";
 import "./message-poll.css";
 
 interface MessagePollProps {

@@ -4,7 +4,7 @@ import type { Message, OpenChannel, Reaction } from "../../runtime/api/chat.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
-import { formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/formatting.ts";
 import { useMayWrite } from "../common/may-write.ts";
 import "./message-reactions.css";
 

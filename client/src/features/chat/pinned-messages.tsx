@@ -7,7 +7,7 @@ import { BareButton } from "../../ui/bare-button.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Panel } from "../../ui/menu.tsx";
-import { formatDateTime } from "../../ui/time-words.ts";
+import { formatDateTime } from "../../ui/time-text.ts";
 import { excerpt, textOrFileNames } from "./message-quote.tsx";
 import "./pinned-messages.css";
 

@@ -1,7 +1,7 @@
 /** Lists a member's changes to a channel that failed because it had become announcement-only. */
 import { type ReactNode, useEffect, useState } from "react";
 import { t } from "../../language/t.ts";
-import { formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/formatting.ts";
 import type { ChannelRow } from "../../runtime/api/chat.ts";
 import { type RefusedChange, requireModeration } from "../../runtime/api/moderation.ts";
 import { attempt } from "../../ui/attempt.ts";

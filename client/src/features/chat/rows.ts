@@ -4,7 +4,7 @@
  * Authors' clocks affect only the separators.
  */
 import type { Message } from "../../runtime/api/chat.ts";
-import { sameDay } from "../../ui/time-words.ts";
+import { sameDay } from "../../ui/time-text.ts";
 
 export type Row =
   | { readonly kind: "day"; readonly key: string; readonly atMs: number }

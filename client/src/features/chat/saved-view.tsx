@@ -10,7 +10,7 @@ import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
-import { formatDateTime } from "../../ui/time-words.ts";
+import { formatDateTime } from "../../ui/time-text.ts";
 import { useOpen } from "../../ui/use-open.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { mentionLocationText } from "../unread/inbox.ts";

@@ -3,7 +3,7 @@ import { useEffect, useState } from "react";
 import type { ChannelNews, OpenChannel } from "../../runtime/api/chat.ts";
 import type { Observable } from "../../platform/observable.ts";
 import { useSpace } from "../common/app-context.ts";
-import type { ReadMarker } from "../unread/marking.ts";
+import type { ReadMarker } from "../unread/read-marker.ts";
 import { ReadWatch } from "./read-watch.ts";
 
 /**
@@ -43,7 +43,7 @@ function createReadTracker(
       else void marking.then((loaded) => (loaded ? loaded.saw(key) : channel.markRead(key)));
     }),
     lead: (message: string) => {
-      marking ??= import("../unread/marking.ts").then(
+      marking ??= import("../unread/read-marker.ts").then(
         (part) => new part.ReadMarker(channel, news, seen),
         () => undefined,
       );

@@ -4,7 +4,7 @@ import { Check, MoreHorizontal, Pencil, RotateCcw, Trash2 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
 import { isolate, t } from "../../language/t.ts";
-import { MentionContext, MessageText, useMentionable } from "../chat/message-words.tsx";
+import { MentionContext, MessageText, useMentionable } from "../chat/message-content.tsx";
 import type { ReadWatch } from "../chat/read-watch.ts";
 import { useReadWatch } from "../chat/use-read-watch.ts";
 import type { Message } from "../../runtime/api/chat.ts";
@@ -19,7 +19,7 @@ import { useNarrow } from "../../ui/media.ts";
 import { Menu } from "../../ui/menu.tsx";
 import { showNotice } from "../../ui/notices.tsx";
 import { useMaybeObservable, useNow, useObservable, useShown } from "../../ui/observable.ts";
-import { formatDateTime } from "../../ui/time-words.ts";
+import { formatDateTime } from "../../ui/time-text.ts";
 import { useOpen } from "../../ui/use-open.ts";
 import {
   commentedRange,
@@ -27,7 +27,7 @@ import {
   threadInList,
   threadInText,
   threadPlaces,
-} from "../common/between.ts";
+} from "../common/comment-requests.ts";
 import { CommentField } from "./comment-field.tsx";
 import { GuestComments, useEditLinks } from "./guest-comments.tsx";
 import { type CommentThread, type NoteComments, draftName } from "../../runtime/api/comments.ts";

@@ -6,7 +6,7 @@ import { type ReactNode, useCallback } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
-import { formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/formatting.ts";
 import type { NoteComments } from "../../runtime/api/comments.ts";
 import type { GuestLink } from "../../runtime/api/note-sharing.ts";
 import type { Space } from "../../runtime/api/space.ts";

@@ -4,7 +4,7 @@
  */
 import { t } from "../../language/t.ts";
 import type { Receipt } from "../../runtime/api/chat.ts";
-import { faultWords } from "../../runtime/api/trouble-words.ts";
+import { faultWords } from "../../runtime/api/problem-text.ts";
 import type { Glyph } from "../../ui/shape.tsx";
 
 /** @public */

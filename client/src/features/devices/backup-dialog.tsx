@@ -7,9 +7,9 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { isoDay } from "../../ui/time-words.ts";
+import { isoDay } from "../../ui/time-text.ts";
 import { Unlocked } from "./unlocked.tsx";
-import { backupDamageText } from "./backup-words.ts";
+import { backupDamageText } from "./backup-text.ts";
 import { Form, FormError } from "../../ui/form.tsx";
 import { DoneAction } from "../../ui/dialog-actions.tsx";
 

@@ -23,7 +23,7 @@ import {
   linkingRefusalText,
   mixUpText,
   oneTimeCode,
-} from "./linking-words.ts";
+} from "./linking-text.ts";
 import type { Linking } from "../../runtime/api/devices.ts";
 import { Form, FormError } from "../../ui/form.tsx";
 import { DoneAction } from "../../ui/dialog-actions.tsx";

@@ -17,7 +17,7 @@ import {
   directConversationsText,
   type ResetStep,
   resetStepText,
-} from "./new-keys-words.ts";
+} from "./key-reset-text.ts";
 import { FormError } from "../../ui/form.tsx";
 import "./new-keys-dialog.css";
 

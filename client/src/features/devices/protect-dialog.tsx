@@ -11,7 +11,7 @@ import { Choice, Switch, TextField } from "../../ui/field.tsx";
 import { Form, FormError } from "../../ui/form.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useAppNavigation } from "../common/app-context.ts";
-import { mixUpText, wrongRecoveryWordsText } from "./linking-words.ts";
+import { mixUpText, wrongRecoveryWordsText } from "./linking-text.ts";
 
 const charactersMin = 12;
 const options = [

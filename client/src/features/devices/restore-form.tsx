@@ -4,7 +4,7 @@ import { t } from "../../language/t.ts";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
-import { faultOf } from "./backup-words.ts";
+import { faultOf } from "./backup-text.ts";
 import { Form } from "../../ui/form.tsx";
 
 export function RestoreForm({ onClose }: { readonly onClose: () => void }) {

@@ -5,7 +5,7 @@
 import { type ReactNode, useMemo, useState } from "react";
 import { X } from "lucide-react";
 import { t } from "../../language/t.ts";
-import { formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/formatting.ts";
 import type { RevocationState } from "../../runtime/api/revocation.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { rich } from "../../ui/rich.tsx";

@@ -6,7 +6,7 @@ import type { DeviceAct } from "../../runtime/api/revocation.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Switch } from "../../ui/field.tsx";
 import { useMaybeObservable, useNow } from "../../ui/observable.ts";
-import { formatTimeAgo } from "../../ui/time-words.ts";
+import { formatTimeAgo } from "../../ui/time-text.ts";
 import { deviceActionText, progressRows, revocationStatusText } from "./revocation-text.ts";
 import { useRevocations } from "./use-revocations.ts";
 import "./revocation-progress.css";

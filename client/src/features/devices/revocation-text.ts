@@ -1,6 +1,6 @@
 /** Interface text for device revocation. */
 import { t } from "../../language/t.ts";
-import { formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/formatting.ts";
 import type { DeviceAct, RevocationRow, RevocationState } from "../../runtime/api/revocation.ts";
 
 /**

@@ -9,7 +9,7 @@ import { TextField } from "../../ui/field.tsx";
 import { Form } from "../../ui/form.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useApp } from "../common/app-context.ts";
-import { mixUpText, wrongRecoveryWordsText } from "./linking-words.ts";
+import { mixUpText, wrongRecoveryWordsText } from "./linking-text.ts";
 
 type Purpose =
   | "link a device"

@@ -2,10 +2,10 @@
 import { FileText, X } from "lucide-react";
 import { t } from "../../language/t.ts";
 import { IconButton } from "../../ui/button.tsx";
-import { formatBytes } from "../../model/text/list-words.ts";
+import { formatBytes } from "../../model/text/formatting.ts";
 import { useObservable } from "../../ui/observable.ts";
 import type { ChosenFile, ChosenFiles } from "./chosen-files.ts";
-import { fileLabel } from "../../model/files/file-words.ts";
+import { fileLabel } from "../../model/files/transfer-text.ts";
 import { formatSeconds, isVoice } from "../../model/files/voice.ts";
 import { largeBytes } from "./sizes.ts";
 import "./chosen-list.css";

@@ -10,7 +10,7 @@ import { Button } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useJumpToMessage } from "./use-jump-to-message.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
-import { formatDay } from "../../ui/time-words.ts";
+import { formatDay } from "../../ui/time-text.ts";
 import { FileCard, Picture } from "./message-files.tsx";
 import { useSpaceFiles } from "./use-space-files.ts";
 import type { SpaceFiles, FilePage, ListedFile } from "../../runtime/api/files.ts";

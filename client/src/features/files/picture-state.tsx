@@ -2,7 +2,7 @@
 import { RotateCw } from "lucide-react";
 import type { Transfer } from "@skein/shared/device/file-transfers.ts";
 import { t } from "../../language/t.ts";
-import { describeTransfer } from "../../model/files/file-words.ts";
+import { describeTransfer } from "../../model/files/transfer-text.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { Fleeting } from "../../ui/fleeting.tsx";
 import { useTryNow } from "./use-try-now.ts";

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useState } from "react";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import { plainName } from "../../model/files/file-words.ts";
+import { plainName } from "../../model/files/transfer-text.ts";
 import {
   percentUsed,
   policyText,
@@ -11,7 +11,7 @@ import {
   quotaLabels,
   quotaText,
 } from "../../model/files/quota.ts";
-import { formatBytes } from "../../model/text/list-words.ts";
+import { formatBytes } from "../../model/text/formatting.ts";
 import type { ListedFile } from "../../runtime/api/files.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -19,7 +19,7 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useApp, useAppNavigation } from "../common/app-context.ts";
-import { messageJumpRequest } from "../common/sought-message.ts";
+import { messageJumpRequest } from "../common/message-jump.ts";
 import { placeOfFile } from "./file-place.ts";
 import { useRelayUsage } from "./use-relay-usage.ts";
 import { useSpaceFiles } from "./use-space-files.ts";

@@ -2,7 +2,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { ListedFile } from "../../runtime/api/files.ts";
 import { useNarrow } from "../../ui/media.ts";
 import { useAppNavigation } from "../common/app-context.ts";
-import { messageJumpRequest } from "../common/sought-message.ts";
+import { messageJumpRequest } from "../common/message-jump.ts";
 
 /** Returns a function that jumps to a file's message, even if a note is open instead. */
 export function useJumpToMessage(): (space: SpaceTag, listed: ListedFile) => void {

@@ -9,7 +9,7 @@ import { marked } from "../../model/text/words.ts";
 import { useSpace } from "../common/app-context.ts";
 import { rich } from "../../ui/rich.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/formatting.ts";
 import { useBlocked } from "../common/moderating.tsx";
 import { noteAudiences } from "../../runtime/api/audiences.ts";
 

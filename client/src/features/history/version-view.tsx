@@ -8,10 +8,10 @@ import { Choice, TextField } from "../../ui/field.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
-import { formatDateTime } from "../../ui/time-words.ts";
+import { formatDateTime } from "../../ui/time-text.ts";
 import { compare, type Shown, withAuthors } from "../../model/history/compare.ts";
 import { personClass, ShownText } from "./shown-text.tsx";
-import { authorsText, bylineText } from "./version-words.ts";
+import { authorsText, bylineText } from "./version-text.ts";
 import type {
   Author,
   NoteHistory,

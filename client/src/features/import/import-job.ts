@@ -8,7 +8,7 @@ import type { DateOrder } from "../../model/import/chats/chat-export.ts";
 import { notesOfSpace } from "../../model/import/space-export.ts";
 import { keepNoteOf } from "../../model/import/sources/keep.ts";
 import { Unreadable, type Vault } from "../../model/import/vault-file.ts";
-import { formatBytes } from "../../model/text/list-words.ts";
+import { formatBytes } from "../../model/text/formatting.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";

@@ -15,17 +15,11 @@ import { Choice, TextField } from "../../ui/field.tsx";
 import { showNotice } from "../../ui/notices.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Dialog } from "../../ui/dialog.tsx";
-import { formatDateTime, formatInviteExpiry } from "../../ui/time-words.ts";
+import { formatDateTime, formatInviteExpiry } from "../../ui/time-text.ts";
 import { InvitePolicy } from "./invite-policy.tsx";
-import {
-  inviteState,
-  inviteSummary,
-  inviteUses,
-  isEnding,
-  reusableInvite,
-} from "./invite-words.ts";
+import { inviteState, inviteSummary, inviteUses, isEnding, reusableInvite } from "./invite-text.ts";
 import { QrCode } from "../../ui/qr-code.tsx";
-import { roleWords } from "../common/role-words.ts";
+import { roleWords } from "../common/role-text.ts";
 import { FormError } from "../../ui/form.tsx";
 import "./invite-dialog.css";
 

@@ -13,10 +13,10 @@ import type { InvitePreview, InviteRefusal } from "../../runtime/api/invites.ts"
 import { useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
-import { OwnJoinRequests } from "./asked.tsx";
+import { OwnJoinRequests } from "./own-join-requests.tsx";
 import { JoinPreview } from "./join-preview.tsx";
 import { JoinWait } from "./join-wait.tsx";
-import { refusalWords } from "../../runtime/api/refusal-words.ts";
+import { refusalWords } from "../../runtime/api/refusal-text.ts";
 import { Form } from "../../ui/form.tsx";
 import "./join-form.css";
 

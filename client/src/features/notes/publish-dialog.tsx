@@ -20,7 +20,7 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { Disclosure } from "../../ui/disclosure.tsx";
 import { Shape } from "../../ui/shape.tsx";
 import { useOpen } from "../../ui/use-open.ts";
-import { connectionExample, publishingStatus } from "./publish-words.ts";
+import { connectionExample, publishingStatus } from "./publishing-status.ts";
 import { Form, FormError } from "../../ui/form.tsx";
 import { DoneAction, SubmitAction } from "../../ui/dialog-actions.tsx";
 import "./publish-dialog.css";

@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo } from "react";
 import { t } from "../../language/t.ts";
-import { formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/formatting.ts";
 import { rich } from "../../ui/rich.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { useSpace } from "../common/app-context.ts";

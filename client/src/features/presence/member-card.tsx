@@ -8,9 +8,9 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { useAppNavigation, useSpace } from "../common/app-context.ts";
 import { useBlocked } from "../common/moderating.tsx";
-import { roleWords } from "../common/role-words.ts";
-import { namesakeWarning } from "../safety/safety-words.ts";
-import { presenceText } from "./presence-words.ts";
+import { roleWords } from "../common/role-text.ts";
+import { namesakeWarning } from "../safety/safety-text.ts";
+import { presenceText } from "./presence-text.ts";
 import { useDirectMessage } from "./use-direct-message.ts";
 import "./member-card.css";
 

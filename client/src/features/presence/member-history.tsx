@@ -7,15 +7,15 @@ import type {
   MemberHistory,
   MemberTrace,
 } from "../../runtime/api/members.ts";
-import { roleWords } from "../common/role-words.ts";
+import { roleWords } from "../common/role-text.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
-import { formatDay, sameDay, formatDateTime } from "../../ui/time-words.ts";
+import { formatDay, sameDay, formatDateTime } from "../../ui/time-text.ts";
 import { useTitles } from "../common/titles.ts";
-import { memberEventParts, writtenText } from "./history-words.ts";
+import { memberEventParts, writtenText } from "./member-event-text.ts";
 import "./member-history.css";
 
 const eventsAtOnce = 100;

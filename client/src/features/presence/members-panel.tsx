@@ -4,18 +4,18 @@ import { t } from "../../language/t.ts";
 import type { ConversationRow } from "../../runtime/api/chat.ts";
 import type { MemberRow } from "../../runtime/api/members.ts";
 import { InviteButton } from "../invites/invite-button.tsx";
-import { roleWords } from "../common/role-words.ts";
+import { roleWords } from "../common/role-text.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
-import { namesakeWarning } from "../safety/safety-words.ts";
+import { namesakeWarning } from "../safety/safety-text.ts";
 import { RemovedMembers } from "./managing.tsx";
 import { MemberMenu } from "./member-menu.tsx";
 import { inOrder } from "./members-list.tsx";
-import { presenceText } from "./presence-words.ts";
+import { presenceText } from "./presence-text.ts";
 import { PrimaryOwner } from "./primary-owner.tsx";
 import { PanelHead } from "../common/panel-head.tsx";
 import { BlockedMembers } from "./blocking.tsx";
@@ -25,7 +25,7 @@ import { hasGuests } from "../../runtime/api/audiences.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import "./members-panel.css";
 
-const JoinRequests = later(async () => (await import("./askers.tsx")).JoinRequests);
+const JoinRequests = later(async () => (await import("./join-requests.tsx")).JoinRequests);
 
 export function MembersPanel() {
   const space = useSpace();

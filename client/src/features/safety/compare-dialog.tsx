@@ -18,7 +18,7 @@ import { useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
 import { useOpen } from "../../ui/use-open.ts";
 import { compareLink, type Compared, comparedWith } from "./compare-link.ts";
-import { namesakeWarning } from "./safety-words.ts";
+import { namesakeWarning } from "./safety-text.ts";
 import "./compare-dialog.css";
 
 interface CloseProps {

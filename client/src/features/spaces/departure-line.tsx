@@ -7,7 +7,7 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
-import { formatDay, sameDay } from "../../ui/time-words.ts";
+import { formatDay, sameDay } from "../../ui/time-text.ts";
 import { useAppNavigation, useSpace } from "../common/app-context.ts";
 import { BarLine } from "../common/bar-line.tsx";
 

@@ -8,7 +8,7 @@ import { mod } from "../../ui/keys.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useObservable } from "../../ui/observable.ts";
-import { isArchivedOrLeft } from "../common/away.ts";
+import { isArchivedOrLeft } from "../common/archived-or-left.ts";
 import { useNewNote } from "../notes/tree/new-note.ts";
 import "./home.css";
 

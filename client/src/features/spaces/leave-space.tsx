@@ -10,7 +10,7 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { showNotice } from "../../ui/notices.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
-import { pendingMembersWarning } from "../channels/awaited-words.ts";
+import { pendingMembersWarning } from "../channels/pending-members-text.ts";
 import { unsendable } from "./unsendable.ts";
 import { FormError } from "../../ui/form.tsx";
 import "./leave-space.css";

@@ -13,7 +13,7 @@ import { browserPlatform } from "../../runtime/compose/platform.ts";
 import type { LiveSpace } from "../../runtime/compose/space.ts";
 import "../../ui/theme.css";
 import "../../ui/base.css";
-import { pendingMembersWarning } from "../channels/awaited-words.ts";
+import { pendingMembersWarning } from "../channels/pending-members-text.ts";
 import { LeaveDialog } from "../channels/conversation-dialogs.tsx";
 import { SpaceContext, AppNavigationContext } from "../common/app-context.ts";
 import { NewKeysDialog } from "../devices/new-keys-dialog.tsx";

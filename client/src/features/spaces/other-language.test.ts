@@ -26,8 +26,8 @@ it("adds nothing to an English member's tasks with a German Welcome note", async
 });
 
 it("formats dates, lists and sizes in German, and tolerates an invalid time", async () => {
-  const { formatDay } = await import("../../ui/time-words.ts");
-  const { formatBytes, formatNames } = await import("../../model/text/list-words.ts");
+  const { formatDay } = await import("../../ui/time-text.ts");
+  const { formatBytes, formatNames } = await import("../../model/text/formatting.ts");
   const nowMs = new Date(2026, 5, 1).getTime();
   expect(formatDay(new Date(2024, 2, 3).getTime(), nowMs)).toBe("3. März 2024");
   expect(() => formatDay(Number.MAX_SAFE_INTEGER, nowMs)).not.toThrow();

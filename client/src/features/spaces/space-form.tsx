@@ -4,7 +4,7 @@ import { t } from "../../language/t.ts";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
-import { createSpaceWithWelcome, type CreatedSpace } from "./found-space.ts";
+import { createSpaceWithWelcome, type CreatedSpace } from "./create-space.ts";
 import { Form } from "../../ui/form.tsx";
 import { useAction } from "../../ui/use-action.ts";
 

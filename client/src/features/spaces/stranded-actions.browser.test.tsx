@@ -10,7 +10,7 @@ import { LogDamage } from "../../runtime/spaces/log-damage.ts";
 import "../../ui/theme.css";
 import "../../ui/base.css";
 import { AppNavigationContext } from "../common/app-context.ts";
-import { ProblemList } from "./troubles-bar.tsx";
+import { ProblemList } from "./problems-bar.tsx";
 
 it("offers to delete the outdated copy only after exporting it", async () => {
   const kv = new MemoryDisk(deviceStores).open();

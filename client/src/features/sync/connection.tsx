@@ -8,7 +8,7 @@ import { Button } from "../../ui/button.tsx";
 import { Switch } from "../../ui/field.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
-import { formatTimeUntil } from "../../ui/time-words.ts";
+import { formatTimeUntil } from "../../ui/time-text.ts";
 import { RelayProblem } from "./relay-problem.tsx";
 
 export function Connection() {

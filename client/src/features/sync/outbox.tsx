@@ -7,11 +7,11 @@ import { type RefObject, useRef } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { StallReason } from "@skein/shared/device/file-transfers.ts";
 import { t } from "../../language/t.ts";
-import { describeStall } from "../../model/files/file-words.ts";
+import { describeStall } from "../../model/files/transfer-text.ts";
 import { useTryNow } from "../files/use-try-now.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import type { OutboxItem, TakenBack } from "../../runtime/api/sync.ts";
-import { faultWords, storageCaution } from "../../runtime/api/trouble-words.ts";
+import { faultWords, storageCaution } from "../../runtime/api/problem-text.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
@@ -28,8 +28,8 @@ import {
   linesOf,
   unsentReasonText,
   waitingFilesText,
-} from "./outbox-words.ts";
-import { useStalledFiles } from "./use-standing-files.ts";
+} from "./outbox-text.ts";
+import { useStalledFiles } from "./use-stalled-files.ts";
 import "./outbox.css";
 
 /** The maximum number of lines. The heading shows the full count. */

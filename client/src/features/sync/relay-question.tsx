@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from "react";
 import { t } from "../../language/t.ts";
 import type { Trouble } from "../../runtime/api/app.ts";
-import { troubleWords } from "../../runtime/api/trouble-words.ts";
+import { troubleWords } from "../../runtime/api/problem-text.ts";
 import { rich } from "../../ui/rich.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";

@@ -9,11 +9,11 @@ import type { ComparedDevice, Comparison } from "../../runtime/api/sync.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
-import { formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/formatting.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { Shape, type ShapeName } from "../../ui/shape.tsx";
-import { comparisonReport, comparisonSummary } from "./comparison-words.ts";
+import { comparisonReport, comparisonSummary } from "./comparison-text.ts";
 import { nameOfDevice } from "./connection-graph.ts";
 import { useTitles } from "../common/titles.ts";
 

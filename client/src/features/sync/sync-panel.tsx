@@ -7,13 +7,13 @@ import {
   inSentence,
   connectionPathText,
   devicePresenceText,
-} from "../presence/presence-words.ts";
-import { storageCaution } from "../../runtime/api/trouble-words.ts";
+} from "../presence/presence-text.ts";
+import { storageCaution } from "../../runtime/api/problem-text.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
-import { formatBytes } from "../../model/text/list-words.ts";
+import { formatBytes } from "../../model/text/formatting.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { showNotice } from "../../ui/notices.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
@@ -22,7 +22,7 @@ import { nameOfDevice } from "./connection-graph.ts";
 import { ConnectionPicture } from "./connection-picture.tsx";
 import { Outbox } from "./outbox.tsx";
 import { PanelHead } from "../common/panel-head.tsx";
-import { pillText } from "./pill-words.ts";
+import { pillText } from "./pill-state.ts";
 import { usePill } from "./use-pill.ts";
 import "./sync-panel.css";
 

@@ -10,7 +10,7 @@ import { BareButton } from "../../ui/bare-button.tsx";
 import { usePhone } from "../../ui/media.ts";
 import { useNow } from "../../ui/observable.ts";
 import { Shape, type ShapeName } from "../../ui/shape.tsx";
-import { isCalm, pillAside, pillLabel, type PillState } from "./pill-words.ts";
+import { isCalm, pillAside, pillLabel, type PillState } from "./pill-state.ts";
 import { usePill } from "./use-pill.ts";
 import "./sync-pill.css";
 

@@ -5,7 +5,7 @@ import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { online } from "../../ui/media.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { heldSteady } from "../common/held-steady.ts";
-import { pillRules, pillState, type PillState, troublesOf } from "./pill-words.ts";
+import { pillRules, pillState, type PillState, troublesOf } from "./pill-state.ts";
 
 export function usePill(): PillState {
   const { app } = useAppNavigation();

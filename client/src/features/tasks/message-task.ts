@@ -8,7 +8,7 @@ import { noteLabel, taskNoteTitle, shownTitle } from "../../model/note/note-labe
 import { bindAssignees } from "../../model/tasks/bind-assignees.ts";
 import { dueText } from "../../model/tasks/due-date.ts";
 import { assigneesOf } from "../../model/tasks/task.ts";
-import { formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/formatting.ts";
 import type { App } from "../../runtime/api/app.ts";
 import { hasGuests, noteAudiences } from "../../runtime/api/audiences.ts";
 import type { Space } from "../../runtime/api/space.ts";

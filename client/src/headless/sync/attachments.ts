@@ -9,7 +9,7 @@ import { splitName } from "../../model/export/file-names.ts";
 import type { Found } from "../../model/export/surroundings.ts";
 import { pictureKind, previewPixelsMax } from "../../model/files/picture-kind.ts";
 import { nameOf } from "../../model/import/vault-map.ts";
-import type { createFileDownloader } from "../../runtime/api/bring-file.ts";
+import type { createFileDownloader } from "../../runtime/api/file-downloader.ts";
 import { NoteFiles } from "../../runtime/files/note-files.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { elementsIn } from "../../sdk/note-text.ts";

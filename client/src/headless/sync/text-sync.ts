@@ -9,7 +9,7 @@ import { nodesOf } from "../../model/export/space-file.ts";
 import type { Found } from "../../model/export/surroundings.ts";
 import { tagsInText } from "../../model/import/foreign-text.ts";
 import { parseFrontMatter } from "../../model/import/front-matter.ts";
-import { createFileDownloader } from "../../runtime/api/bring-file.ts";
+import { createFileDownloader } from "../../runtime/api/file-downloader.ts";
 import { checkWritable } from "../../sdk/channels.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { elementsIn, parseNote } from "../../sdk/note-text.ts";

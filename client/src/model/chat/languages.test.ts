@@ -2,7 +2,7 @@ import { compileMessage } from "@lingui/message-utils/compileMessage";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { catalog } from "../../language/catalog.ts";
 import { messageKey } from "../../language/translator.ts";
-import type { Notified } from "./notification-words.ts";
+import type { Notified } from "./notification-text.ts";
 
 const translations = {
   "Forwarded from {name}": "Переслано від {name}",
@@ -57,7 +57,7 @@ it("stores headers in English and translates them for display", async () => {
 });
 
 it("recognises a voice message by its English name", async () => {
-  const { fileLabel } = await import("../files/file-words.ts");
+  const { fileLabel } = await import("../files/transfer-text.ts");
   expect(fileLabel("Voice message.m4a")).toBe("Голосове повідомлення");
 });
 
@@ -72,7 +72,7 @@ it.each<[string, string, Partial<Notified> & { namesMe?: boolean }]>([
 ])(
   "pushes %j and shows it in the receiver's language",
   async (sent, shown, { namesMe = false, ...rest }) => {
-    const { notificationText, pushText } = await import("./notification-words.ts");
+    const { notificationText, pushText } = await import("./notification-text.ts");
     const { pushTexts } = await import("./push-texts.ts");
     const { translateTitle } = await import("./push-titles.ts");
     const messages = [{ author: "Ana ($&)", text: "Hi", namesMe }];

@@ -1,6 +1,6 @@
 /**
  * Parses the Markdown subset of chat messages: bold, italic, code, code blocks, quotes, lists,
- * links and mentions. It produces tokens that message-words.tsx renders, so no HTML is ever
+ * links and mentions. It produces tokens that message-content.tsx renders, so no HTML is ever
  * generated or parsed. Anything else stays as typed. Parsing takes linear time for any input.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";

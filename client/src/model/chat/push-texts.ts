@@ -3,7 +3,7 @@ import { formatList } from "../../language/format.ts";
 import { locale, t } from "../../language/t.ts";
 import type { PushTexts } from "../../platform/push-port.ts";
 import { assignmentText } from "./assignment.ts";
-import { notificationText, type Notified, pushText } from "./notification-words.ts";
+import { notificationText, type Notified, pushText } from "./notification-text.ts";
 import { taskNoteTitle } from "../note/note-labels.ts";
 
 type Place = Partial<Notified>;

@@ -10,7 +10,7 @@ import {
   type MarkdownSerializerState,
 } from "prosemirror-markdown";
 import { type Content, Element, isLine, normalized, type Run, Text } from "../content/content.ts";
-import { NoteSchemaFilter } from "../content/note-form.ts";
+import { NoteSchemaFilter } from "../content/note-schema-filter.ts";
 import { isLinkAddress } from "../note/links.ts";
 import type { FileAttributes } from "../note/note-file.ts";
 import { noteKit } from "../note/note-kit.ts";

@@ -1,7 +1,7 @@
 import { getSchema } from "@tiptap/core";
 import { expect, it } from "vitest";
 import { noteKit } from "./note-kit.ts";
-import { makeSchemaTolerant } from "../../features/notes/editor/patient-schema.ts";
+import { makeSchemaTolerant } from "../../features/notes/editor/tolerant-schema.ts";
 
 it("no document decides how the page looks, or where a link opens", () => {
   const schema = getSchema(noteKit);

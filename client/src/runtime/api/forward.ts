@@ -5,7 +5,7 @@ import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { forwardedText } from "../../model/chat/forwarded.ts";
 import { textWithResults } from "../../model/chat/poll-results.ts";
-import { createFileDownloader } from "./bring-file.ts";
+import { createFileDownloader } from "./file-downloader.ts";
 import type { Message } from "./chat.ts";
 import type { SpaceFiles } from "./files.ts";
 import { withoutNoteLinks } from "./note-links.ts";

@@ -1,6 +1,6 @@
 /** User-facing text that names a space and its readers. */
 import { t } from "../../language/t.ts";
-import { formatNames } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/formatting.ts";
 import type { SpaceDescription } from "./space-kind.ts";
 
 const readersMax = 20;

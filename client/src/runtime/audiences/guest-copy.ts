@@ -7,7 +7,7 @@ import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { t, withoutIsolates } from "../../language/t.ts";
 import { type Content, Element, isSame, type Piece, sizeOf } from "../../model/content/content.ts";
 import { merge } from "../../model/content/merge.ts";
-import { NoteSchemaFilter } from "../../model/content/note-form.ts";
+import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
 import { GuestRedaction } from "../../model/content/redact.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import type { GuestRole } from "../api/note-sharing.ts";

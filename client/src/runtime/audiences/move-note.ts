@@ -6,7 +6,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { type Content, isSame } from "../../model/content/content.ts";
 import { merge } from "../../model/content/merge.ts";
-import { NoteSchemaFilter } from "../../model/content/note-form.ts";
+import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
 import { withoutTitles } from "../../model/content/redact.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
 import { SharingRefused } from "../api/note-sharing.ts";

@@ -6,7 +6,7 @@
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import { DeviceFileStore, isWhole, type StoredFile } from "@skein/shared/device/file-shelf.ts";
+import { DeviceFileStore, isWhole, type StoredFile } from "@skein/shared/device/file-store.ts";
 import { FileTransfers } from "@skein/shared/device/file-transfers.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";

@@ -9,7 +9,7 @@ import {
   chunkEncryptor,
   objectChunkCount,
 } from "@skein/shared/crypto/sealed-object.ts";
-import { DeviceFileStore, chunksPerPart } from "@skein/shared/device/file-shelf.ts";
+import { DeviceFileStore, chunksPerPart } from "@skein/shared/device/file-store.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
 import { fileChunkIdOf } from "@skein/shared/log/blob.ts";
 import type { Readable } from "../api/files.ts";

@@ -21,12 +21,12 @@
 import type * as Y from "yjs";
 import type { Loss } from "../api/notes.ts";
 import { type Content, sizeOf } from "../../model/content/content.ts";
-import { isMassDeletion } from "../../model/content/great-loss.ts";
+import { isMassDeletion } from "../../model/content/mass-deletion.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { merge } from "../../model/content/merge.ts";
-import { NoteSchemaFilter } from "../../model/content/note-form.ts";
+import { NoteSchemaFilter } from "../../model/content/note-schema-filter.ts";
 import { bridgesOf, commonOf, contentOf, lossKey } from "./room.ts";
-import { UnseenTextRescue } from "../../model/content/unread.ts";
+import { UnseenTextRescue } from "../../model/content/unseen-text-rescue.ts";
 
 /**
  * The most that a room may exceed its note by. It is more than one paste allows, and far below the

@@ -12,7 +12,7 @@ import { type DocumentId, prefixOf } from "@skein/shared/id/id.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
-import { announceErased } from "../outbox/hollow-entries.ts";
+import { announceErased } from "../outbox/erased-entries.ts";
 import { mayOrderDrops } from "./body-drops.ts";
 import { forgetEditsIn } from "./draft.ts";
 

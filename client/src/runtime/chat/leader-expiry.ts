@@ -16,7 +16,7 @@ import {
 import { dueRelayErasures, nextExpiryMs } from "@skein/shared/read-models/expiry-rows.ts";
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import { announceErased } from "../outbox/hollow-entries.ts";
+import { announceErased } from "../outbox/erased-entries.ts";
 import { dropKeyIn, mayOrderDrops } from "./body-drops.ts";
 import { forgetEdits } from "./draft.ts";
 import { eraseDeleted } from "./erase-deleted.ts";

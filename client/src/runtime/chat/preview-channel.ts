@@ -5,7 +5,7 @@
  */
 import { restrictionsIn } from "@skein/shared/chat/announcements.ts";
 import { mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
-import { RegisterValues } from "@skein/shared/device/register-board.ts";
+import { RegisterValues } from "@skein/shared/device/register-topics.ts";
 import { type ChannelOptions, LiveChannel } from "./channel.ts";
 
 /** Undefined if there is no outline, or if what the channel shows depends on someone's rights. */

@@ -7,7 +7,7 @@
 import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { compareStamps, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
-import type { ReplyRow } from "@skein/shared/read-models/answer-rows.ts";
+import type { ReplyRow } from "@skein/shared/read-models/reply-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelAmendments } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";

@@ -14,7 +14,7 @@ import { newDevice } from "../core/new-device.ts";
 import { NotePeers } from "../core/note-peers.ts";
 import { trackTransactions } from "../core/pending-work.ts";
 import { EngineCore } from "../core/engine-core.ts";
-import { Troubles } from "../core/troubles.ts";
+import { Troubles } from "../core/problems.ts";
 import { webSuite } from "../crypto/web-suite.ts";
 import { EngineApp } from "../leader/engine-app.ts";
 import { EngineTab } from "../leader/engine-tab.ts";

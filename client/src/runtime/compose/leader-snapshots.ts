@@ -11,7 +11,7 @@ import type { SpaceCore } from "../app-core/space-core.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 import { betweenReads } from "../core/steady-reads.ts";
 import { kindOf } from "../core/space-kind.ts";
-import { LeaderHistories } from "../history/leader-pasts.ts";
+import { LeaderHistories } from "../history/leader-histories.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { hasCarriers } from "../notes/has-carriers.ts";
 import { EngineSnapshots, type EngineSnapshotsOptions } from "../spaces/engine-snapshots.ts";

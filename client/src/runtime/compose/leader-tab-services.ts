@@ -9,7 +9,7 @@ import { schedulerOf } from "../core/engine-device.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { OwnSpaces } from "../devices/own-spaces.ts";
 import { JoinRequester } from "../invites/asked.ts";
-import { JoinRequestInbox } from "../invites/front-desk.ts";
+import { JoinRequestInbox } from "../invites/join-request-inbox.ts";
 import { maintainSummary } from "../conversations/idle-summary.ts";
 import { publishPhoto } from "../profiles/publish-photo.ts";
 import { Searches } from "../search/searches.ts";

@@ -5,7 +5,7 @@ import { CannotOpenDatabase } from "../../storage/cannot-open.ts";
 import { databaseName } from "../../storage/idb-kv.ts";
 import { relayOrigin } from "../../transport/address.ts";
 import type { Device } from "../app-core/device.ts";
-import { Troubles } from "../core/troubles.ts";
+import { Troubles } from "../core/problems.ts";
 import { lazyBulk } from "../crypto/bulk.ts";
 import { webSuite } from "../crypto/web-suite.ts";
 import { DeviceLock } from "../lock/device-lock.ts";

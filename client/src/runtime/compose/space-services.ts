@@ -10,7 +10,7 @@ import { Removals } from "../chat/removals.ts";
 import { ChannelList } from "../conversations/channel-list.ts";
 import { ChannelSettings } from "../conversations/channel-settings.ts";
 import { Conversations, type ListedConversation } from "../conversations/conversations.ts";
-import type { AttentionReporter } from "../core/attention-desk.ts";
+import type { AttentionReporter } from "../core/attention-reporter.ts";
 import type { LeaderLink } from "../app-core/leader-link.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { SpaceDeletion } from "../erasure/space-deletion.ts";

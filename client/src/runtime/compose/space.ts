@@ -39,7 +39,7 @@ import type { LiveChannel } from "../chat/channel.ts";
 import { openChannel } from "../chat/open-channel.ts";
 import type { Removals } from "../chat/removals.ts";
 import type { Conversations, ListedConversation } from "../conversations/conversations.ts";
-import type { AttentionReporter } from "../core/attention-desk.ts";
+import type { AttentionReporter } from "../core/attention-reporter.ts";
 import type { LeaderLink } from "../app-core/leader-link.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { askerRows, inviteRows } from "../invites/invite-rows.ts";

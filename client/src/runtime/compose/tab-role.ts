@@ -7,7 +7,7 @@ import type { Leader, LeaderCopies, LeaderPush } from "./leader.ts";
 import type { Notifier } from "../unread/notifier.ts";
 import { deviceKey, quietKey } from "../../model/settings/notify-settings.ts";
 import { nested } from "../../platform/observable.ts";
-import type { UserActivity } from "../core/onlookers.ts";
+import type { UserActivity } from "../core/user-activity.ts";
 import type { OwnSpacesHost } from "../devices/own-spaces.ts";
 import {
   EngineRole,

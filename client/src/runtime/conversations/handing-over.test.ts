@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { HeldHandovers } from "@skein/shared/device/register-board.ts";
+import type { HeldHandovers } from "@skein/shared/device/register-topics.ts";
 import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Device } from "../app-core/device.ts";
 import { HandingOver } from "./handing-over.ts";

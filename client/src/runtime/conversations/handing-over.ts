@@ -6,7 +6,7 @@
  * devices get the keys like the first.
  */
 import { memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
-import type { HeldHandovers } from "@skein/shared/device/register-board.ts";
+import type { HeldHandovers } from "@skein/shared/device/register-topics.ts";
 import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { verifyCertificateChain } from "@skein/shared/protocol/access.ts";
 import {

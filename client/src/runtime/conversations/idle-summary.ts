@@ -16,7 +16,7 @@ import { IdleContext, isSettled } from "./idle-context.ts";
 import { type IdleSummary, putSummary, readBacklog } from "./idle-rows.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { hasUnsentPushes } from "../push/sender.ts";
-import { readNotifiedState } from "../unread/told-rows.ts";
+import { readNotifiedState } from "../unread/notified-rows.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 import { addWorkSource, namesWhere } from "../core/pending-work.ts";
 import { pendingReadmissions } from "./readmissions.ts";

@@ -6,7 +6,7 @@ import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
 import type { EngineCore } from "./engine-core.ts";
 import { spaceRecords } from "./space-records.ts";
-import type { Troubles } from "./troubles.ts";
+import type { Troubles } from "./problems.ts";
 import { Scheduler } from "../../platform/scheduler.ts";
 
 const pollMs = 50;

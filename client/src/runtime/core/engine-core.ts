@@ -15,7 +15,7 @@ import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
 import type { Gate } from "@skein/shared/device/gate.ts";
-import { RegisterValues, type RegisterTopic } from "@skein/shared/device/register-board.ts";
+import { RegisterValues, type RegisterTopic } from "@skein/shared/device/register-topics.ts";
 import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
 import type { Appending, WriterPosition, WrittenEntry } from "@skein/shared/device/writer.ts";
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";

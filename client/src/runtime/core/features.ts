@@ -3,7 +3,7 @@
  * register, a signed value that syncs to all members.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
-import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import type { Member, MemberReplica } from "@skein/shared/space/membership.ts";
 import type { EngineCore } from "./engine-core.ts";

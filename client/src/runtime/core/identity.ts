@@ -2,7 +2,7 @@
  * This device's identity: the user's name and member keys, and the device's own keys and
  * certificate. The device's secrets are non-extractable handles (web-suite.ts). The member's secret
  * is a seed in bytes, because it is shown as recovery words. Only managing devices store it
- * (custody.ts). The record is first written when the user enters a name (beginnings.ts) or links
+ * (custody.ts). The record is first written when the user enters a name (first-setup.ts) or links
  * the device (linking.ts).
  */
 import type { AgreementPair, SigningPair } from "@skein/shared/crypto/suite.ts";

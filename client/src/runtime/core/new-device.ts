@@ -3,7 +3,7 @@ import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { EngineDevice } from "./engine-device.ts";
 import { ReadPrivacy } from "./read-privacy.ts";
 import { TabChannel } from "./tabs.ts";
-import { TypingScheduler } from "./typing-turns.ts";
+import { TypingScheduler } from "./typing-scheduler.ts";
 
 type DeviceParts = Required<
   Omit<EngineDevice, "env" | "tabs" | "privacy" | "shown" | "previewed" | "typing">

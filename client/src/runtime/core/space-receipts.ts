@@ -4,7 +4,7 @@
  * (stored, signed values) and ephemeral messages.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import type { RegisterTopic } from "@skein/shared/device/register-board.ts";
+import type { RegisterTopic } from "@skein/shared/device/register-topics.ts";
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { type LedgerState, ReceiptLedger } from "@skein/shared/receipt/ledger.ts";

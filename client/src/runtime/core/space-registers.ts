@@ -3,7 +3,7 @@
  * register is a device's signed value on one topic, of which only the newest version is stored.
  */
 import type { Memo } from "@skein/shared/bytes/memo.ts";
-import { namesOf, type RegisterTopic } from "@skein/shared/device/register-board.ts";
+import { namesOf, type RegisterTopic } from "@skein/shared/device/register-topics.ts";
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";

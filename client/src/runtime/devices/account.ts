@@ -69,7 +69,7 @@ export class Account {
 
   async introduce(name: string): Promise<void> {
     assertName(name);
-    const { newPerson } = await import("./beginnings.ts");
+    const { newPerson } = await import("./first-setup.ts");
     const identity = await this.record.add(await newPerson(this.#device, name));
     this.identity.set(identity);
     this.#storage.rememberKept();

@@ -24,7 +24,7 @@ import {
 import { type NewSpace, spaceOfSecret } from "@skein/shared/space/new-space.ts";
 import { type RelayOrigin, relayName, relayOrigin } from "../../transport/address.ts";
 import { Meeting } from "../../transport/meeting.ts";
-import { newPerson } from "./beginnings.ts";
+import { newPerson } from "./first-setup.ts";
 import { memberOf } from "./custody.ts";
 import { custodyKey } from "./device-requests.ts";
 import type { PersonalSettings } from "../core/settings.ts";

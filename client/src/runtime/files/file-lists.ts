@@ -4,7 +4,7 @@ import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { type OrderKey, orderKey } from "@skein/shared/crdt/order-key.ts";
 import { signedId } from "@skein/shared/crdt/op/amendment.ts";
 import { type ChannelFile, filesAfter } from "@skein/shared/read-models/file-rows.ts";
-import { type DeviceFileStore, isWhole } from "@skein/shared/device/file-shelf.ts";
+import { type DeviceFileStore, isWhole } from "@skein/shared/device/file-store.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";

@@ -7,7 +7,7 @@ import { type AttachedFile, objectsOf } from "@skein/shared/chat/file.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import { DraftFiles } from "@skein/shared/read-models/draft-files.ts";
-import { DeviceFileStore, isWhole } from "@skein/shared/device/file-shelf.ts";
+import { DeviceFileStore, isWhole } from "@skein/shared/device/file-store.ts";
 import type { StallReason, Transfer } from "@skein/shared/device/file-transfers.ts";
 import type { OrderKey } from "@skein/shared/crdt/order-key.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";

@@ -7,7 +7,7 @@ import { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import { filesAfter } from "@skein/shared/read-models/file-rows.ts";
 import { DraftFiles } from "@skein/shared/read-models/draft-files.ts";
-import type { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
+import type { DeviceFileStore } from "@skein/shared/device/file-store.ts";
 import type { FileTransfers } from "@skein/shared/device/file-transfers.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";

@@ -4,8 +4,8 @@
  * ended.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
-import { decodeHistoryIndex } from "@skein/shared/read-models/handed-past.ts";
-import type { RegisterValues } from "@skein/shared/device/register-board.ts";
+import { decodeHistoryIndex } from "@skein/shared/read-models/shared-note-history.ts";
+import type { RegisterValues } from "@skein/shared/device/register-topics.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { RelayStorage } from "../relays/relay-storage.ts";

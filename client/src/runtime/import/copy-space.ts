@@ -1,7 +1,7 @@
 /** Copies a space's notes and open channels into a new space, by exporting and importing them in one step. */
 import { t } from "../../language/t.ts";
 import { readSpaceFile, spaceFileName } from "../../model/export/space-file.ts";
-import { createFileDownloader } from "../api/bring-file.ts";
+import { createFileDownloader } from "../api/file-downloader.ts";
 import type { CopiedSpace } from "../api/app.ts";
 import type { Space } from "../api/space.ts";
 import { ExportRefused } from "../api/transfer.ts";

@@ -23,7 +23,7 @@ import type { RelayTransport } from "../../transport/relay-transport.ts";
 import type { InviteRefusal } from "../api/invites.ts";
 import { allAsked } from "./asked-rows.ts";
 import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
-import { requestLifeMs } from "./front-desk.ts";
+import { requestLifeMs } from "./join-request-inbox.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import { entranceOf, type Entrance, type FoundInvite, findInvite, refusal } from "./invites.ts";
 import type { Observable } from "../../platform/observable.ts";

@@ -38,7 +38,7 @@ import {
   withKeysToRead,
   withShown,
 } from "../core/key-record.ts";
-import { unsentRulings } from "./pleas.ts";
+import { unsentRulings } from "./key-requests.ts";
 import { recoveryKeys } from "./recovery-grants.ts";
 import type { SignedEpochs } from "./signed-epochs.ts";
 import type { EngineCore } from "../core/engine-core.ts";

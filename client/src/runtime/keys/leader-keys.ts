@@ -25,7 +25,7 @@ import { changeMember, handBack, readEpochs } from "./key-change.ts";
 import { hashOf, knownCertificate, shownKeys } from "../core/key-record.ts";
 import { keysAside } from "../core/keys-aside.ts";
 import { LackingKeys } from "./lacking-keys.ts";
-import { answerKeyRequest } from "./pleas.ts";
+import { answerKeyRequest } from "./key-requests.ts";
 import {
   renewInvites,
   withdrawInvites,

@@ -2,7 +2,9 @@ import { codes } from "@skein/shared/protocol/codes.ts";
 import { expect, it, vi } from "vitest";
 import { RelayReentry } from "./relay-reentry.ts";
 
-vi.mock("./pleas.ts", () => ({ encryptKeyRequest: () => Promise.resolve(Uint8Array.of(1)) }));
+vi.mock("./key-requests.ts", () => ({
+  encryptKeyRequest: () => Promise.resolve(Uint8Array.of(1)),
+}));
 
 it("asks again when newer keys are refused while it waits to retry the older ones", async () => {
   const refusal = { kind: "refused", relay: "", code: codes.unproven, reason: "keys have changed" };

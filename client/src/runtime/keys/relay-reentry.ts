@@ -11,7 +11,7 @@ import type { Network } from "../api/sync.ts";
 import { hashOf, isTooFarAhead, shownKeys } from "../core/key-record.ts";
 import { deriveNextKeys } from "../devices/personal-keys.ts";
 import { hasOutdatedKeys } from "./outdated-keys.ts";
-import { encryptKeyRequest } from "./pleas.ts";
+import { encryptKeyRequest } from "./key-requests.ts";
 import { type LeaderKeysOptions, keyRequestMsMax, never } from "./key-options.ts";
 import { backoffMs } from "../../platform/scheduler.ts";
 

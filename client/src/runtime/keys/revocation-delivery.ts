@@ -4,7 +4,7 @@
  * read-only members, who have no log. The work is derived from stored state, so it survives
  * restarts.
  */
-import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import {

@@ -3,7 +3,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Cell, Events } from "../../platform/observable.ts";
 import type { SpaceAwareness } from "../core/engine-link.ts";
 import type { Answer, LeaderRequest } from "../core/leader-requests.ts";
-import type { UserActivity } from "../core/onlookers.ts";
+import type { UserActivity } from "../core/user-activity.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import type { LeaderCommand } from "../core/tabs.ts";
 import { answerTab, type Handlers } from "./answers.ts";

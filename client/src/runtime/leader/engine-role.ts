@@ -2,7 +2,7 @@
  * Takes part in the election of the leader, the one tab of a device that syncs. It loads and
  * creates the leader's services when this tab wins, and closes them afterwards.
  */
-import type { AttentionReporter } from "../core/attention-desk.ts";
+import type { AttentionReporter } from "../core/attention-reporter.ts";
 import type { DeviceSettingsRecord } from "../core/device-settings.ts";
 import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import type { EngineLink } from "../core/engine-link.ts";

@@ -3,14 +3,14 @@
  * membership, snapshots, presence and receipts. Everything else plugs in as a feature.
  */
 import { FileReads, withFileChunks } from "@skein/shared/device/file-reads.ts";
-import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { readOnlySnapshotBlobs } from "@skein/shared/device/snapshot/coordinator.ts";
-import { SnapshotStore } from "@skein/shared/device/snapshot/shelf.ts";
+import { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts";
 import type { EpochId, RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Signal } from "@skein/shared/protocol/signal.ts";
 import { Replica, type ReplicaBase } from "@skein/shared/replica.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
-import { MessageForwarder } from "@skein/shared/sync/passing-on.ts";
+import { MessageForwarder } from "@skein/shared/sync/message-forwarder.ts";
 import { CarriedSignals } from "../peers/carried-signals.ts";
 import type { LeaderFeature } from "../core/leader-feature.ts";
 import { LeaderServices } from "../core/leader-service.ts";
@@ -19,15 +19,15 @@ import { KeyArchive } from "../keys/key-archive.ts";
 import { startKeyCheckpoints } from "../keys/leader-checkpoints.ts";
 import { LeaderKeys } from "../keys/leader-keys.ts";
 import { RevocationDelivery } from "../keys/revocation-delivery.ts";
-import { DeviceIntroduction } from "../members/coming-in.ts";
+import { DeviceIntroduction } from "../members/device-introduction.ts";
 import { FirstDevices } from "../members/further-devices.ts";
 import { LeaderRanks } from "../keys/leader-ranks.ts";
 import { LeaderTerms } from "../keys/leader-terms.ts";
 import { LateEntries } from "../members/late-entries.ts";
-import { SeenEntriesReporter } from "../members/leader-sight.ts";
+import { SeenEntriesReporter } from "../members/seen-entries-reporter.ts";
 import { ConnectionWatch } from "../peers/connection-watch.ts";
 import { LeaderPresence } from "../peers/leader-presence.ts";
-import { ReceiptRowWriter } from "../receipts/kept-receipts.ts";
+import { ReceiptRowWriter } from "../receipts/receipt-row-writer.ts";
 import { LeaderMarks } from "../receipts/leader-marks.ts";
 import { LeaderReceipts } from "../receipts/leader-receipts.ts";
 import { sealKeyWhisper, shouldAnswerKeyRequest, presentOwners } from "../spaces/key-whispers.ts";

@@ -1,6 +1,6 @@
 /** Creates the engine's services that run once in every tab, for the whole device. */
 import { relayName } from "../../transport/address.ts";
-import { AttentionReporter } from "../core/attention-desk.ts";
+import { AttentionReporter } from "../core/attention-reporter.ts";
 import { DeviceSettingsRecord } from "../core/device-settings.ts";
 import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import type { EngineLink } from "../core/engine-link.ts";

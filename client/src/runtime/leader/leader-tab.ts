@@ -4,7 +4,7 @@ import { Alarm } from "../../transport/alarm.ts";
 import { DeviceSettingsRecord } from "../core/device-settings.ts";
 import type { EngineDevice } from "../core/engine-device.ts";
 import type { SpaceAwareness } from "../core/engine-link.ts";
-import { UserActivity } from "../core/onlookers.ts";
+import { UserActivity } from "../core/user-activity.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { SpaceTokens } from "../core/space-tokens.ts";
 import type { OwnSpacesHost } from "../devices/own-spaces.ts";

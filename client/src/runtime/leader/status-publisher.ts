@@ -6,7 +6,7 @@ import type { Network } from "../api/sync.ts";
 import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import type { SpaceTokens } from "../core/space-tokens.ts";
 import type { LeaderStatus, SpaceStatus } from "../core/status.ts";
-import type { JoinRequestInbox } from "../invites/front-desk.ts";
+import type { JoinRequestInbox } from "../invites/join-request-inbox.ts";
 import type { LeaderRelays } from "../relays/leader-relays.ts";
 import type { LeaderNetwork } from "./leader-network.ts";
 import type { LedSpaces } from "./led-spaces.ts";

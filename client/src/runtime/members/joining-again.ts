@@ -13,7 +13,7 @@ import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { signAdmission } from "@skein/shared/space/admission.ts";
 import { encodeMembershipOperation, inviteId } from "@skein/shared/space/membership-operation.ts";
 import { schedulerOf } from "../core/engine-device.ts";
-import type { DeviceIntroductionOptions } from "./coming-in.ts";
+import type { DeviceIntroductionOptions } from "./device-introduction.ts";
 
 const pollMs = 50;
 /** The invite's entry may follow a long history, or be invalid. */

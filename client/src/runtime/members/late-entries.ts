@@ -1,7 +1,7 @@
 /**
  * Decides when a reader's device undoes the late entries of removed and demoted members and revoked
  * devices. It waits first, because a writer who has applied them too is about to make them count
- * (leader-sight.ts). The device's own entries stay, since they may exist nowhere else.
+ * (seen-entries-reporter.ts). The device's own entries stay, since they may exist nowhere else.
  */
 import type { SnapshotCoordinator } from "@skein/shared/device/snapshot/coordinator.ts";
 import { lateEntriesIn } from "@skein/shared/device/snapshot/rewind.ts";

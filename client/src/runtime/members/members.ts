@@ -3,7 +3,7 @@ import { seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts
 import { registerPace, renewEveryMs } from "@skein/shared/device/register-pace.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { namesFounder } from "@skein/shared/space/founder.ts";
-import { removersForGood } from "@skein/shared/space/shutting-out.ts";
+import { removersForGood } from "@skein/shared/space/permanent-removal.ts";
 import type { Behind, DeviceRow, LastSeen, MemberRow, RemovedMember } from "../api/members.ts";
 import { foundingOf } from "../core/founding.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";

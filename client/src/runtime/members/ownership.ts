@@ -1,7 +1,7 @@
 /** Derives who manages a space's owners and who may invite, for views. */
 import { namesFounder } from "@skein/shared/space/founder.ts";
 import { invitableRole } from "@skein/shared/space/membership.ts";
-import { removersForGood } from "@skein/shared/space/shutting-out.ts";
+import { removersForGood } from "@skein/shared/space/permanent-removal.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { Ownership, Role } from "../api/members.ts";
 import { outdatedDevices } from "../core/features.ts";

@@ -19,7 +19,7 @@ import type { OpenNotes } from "../notes/open-notes.ts";
 import { updateKind } from "../core/operation-kinds.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { titlePattern } from "../../model/text/words.ts";
-import { linkFirstMention } from "../../model/mentions/link-words.ts";
+import { linkFirstMention } from "../../model/mentions/link-first-mention.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 

@@ -24,7 +24,7 @@ import {
   signedId,
 } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
-import { replyRowOf, type ReplyRow } from "@skein/shared/read-models/answer-rows.ts";
+import { replyRowOf, type ReplyRow } from "@skein/shared/read-models/reply-rows.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ChannelReads } from "./channel-reads.ts";

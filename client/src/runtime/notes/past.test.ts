@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import * as Y from "yjs";
 import { peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.ts";
-import type { SharedNoteHistory } from "@skein/shared/read-models/handed-past.ts";
+import type { SharedNoteHistory } from "@skein/shared/read-models/shared-note-history.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { ReadModels } from "@skein/shared/read-models/read-models.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
@@ -21,7 +21,7 @@ import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
 import { plainText } from "../../model/content/content.ts";
 import { readNodes } from "../../model/export/space-file.ts";
-import { historyToShare, mergeSharedHistory } from "../history/handed-versions.ts";
+import { historyToShare, mergeSharedHistory } from "../history/shared-versions.ts";
 import {
   storeNoteHistory,
   type NotesHolder,

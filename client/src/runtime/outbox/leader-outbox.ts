@@ -32,7 +32,7 @@ export class LeaderOutbox implements LeaderFeature {
     this.#options.handing.look();
   }
 
-  /** Requests entries that were cancelled here but had already been sent: see hollowing.ts. */
+  /** Requests entries that were cancelled here but had already been sent: see erasure.ts. */
   onListed(session: Session, listed: Listed): void {
     const { replica, handing, effects } = this.#options;
     const hasAll = listed.kind === "equal" ? listed.what === "heads" : listed.kind === "heads";
@@ -54,7 +54,7 @@ export class LeaderOutbox implements LeaderFeature {
     const { core, onRestored } = this.#options;
     const doubt = await readAlreadySentRange(core.device.kv, core.tag);
     if (doubt === undefined) return;
-    const { restoreCancelledEntries } = await import("./bringing-back.ts");
+    const { restoreCancelledEntries } = await import("./restore-cancelled.ts");
     const entries = await restoreCancelledEntries(core, doubt);
     if (entries.length > 0) onRestored(entries);
   }

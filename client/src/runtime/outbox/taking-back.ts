@@ -4,14 +4,14 @@ import { fileKind, fileOf, objectsOf, authoredText } from "@skein/shared/chat/fi
 import { postOf } from "@skein/shared/chat/post.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
-import { eraseUnsentEntries } from "@skein/shared/read-models/hollowing.ts";
+import { DeviceFileStore } from "@skein/shared/device/file-store.ts";
+import { eraseUnsentEntries } from "@skein/shared/read-models/erasure.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import type { TakenBack } from "../api/sync.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import { whileNotSending } from "./handing.ts";
-import { announceErased } from "./hollow-entries.ts";
+import { announceErased } from "./erased-entries.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import { openOwn } from "./own-entries.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";

@@ -21,7 +21,7 @@ import {
   type ShownContent,
   type WhisperContent,
 } from "@skein/shared/gossip/whisper-content.ts";
-import type { Addressee } from "@skein/shared/device/receipt-post.ts";
+import type { Addressee } from "@skein/shared/device/receipt-messages.ts";
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
@@ -32,11 +32,11 @@ import type { Signal } from "@skein/shared/protocol/signal.ts";
 import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
-import type { MessageForwarder } from "@skein/shared/sync/passing-on.ts";
+import type { MessageForwarder } from "@skein/shared/sync/message-forwarder.ts";
 import { openWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
-import { forgottenAfterMs } from "../core/attention-desk.ts";
+import { forgottenAfterMs } from "../core/attention-reporter.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import type { IgnoredBecause, PresenceFact } from "../core/status.ts";
 import type { Attention } from "../core/tabs.ts";

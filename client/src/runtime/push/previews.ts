@@ -7,7 +7,7 @@ import { type AmendedMessage, signedId } from "@skein/shared/crdt/op/amendment.t
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { isOthersTask } from "../../model/chat/assignment.ts";
 import { alerted } from "../../model/chat/member-mentions.ts";
-import { pushText } from "../../model/chat/notification-words.ts";
+import { pushText } from "../../model/chat/notification-text.ts";
 import { isQuietIn } from "../../model/settings/push-preferences.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 import { textOf } from "../messages/amended-messages.ts";

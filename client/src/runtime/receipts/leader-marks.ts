@@ -10,8 +10,8 @@
  *    unread.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import type { RegisterTopic } from "@skein/shared/device/register-board.ts";
-import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import type { RegisterTopic } from "@skein/shared/device/register-topics.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { Sharing } from "@skein/shared/device/register-values.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { EngineCore } from "../core/engine-core.ts";

@@ -1,12 +1,12 @@
 /**
  * In the leader tab, exchanges a large space's receipts as ephemeral (unstored) messages, because
  * the stored registers that also carry them are published less often there. It sends how far this
- * device has received and read each log (shared/device/receipt-post.ts), receives the same from
+ * device has received and read each log (shared/device/receipt-messages.ts), receives the same from
  * others, and asks for a resend after a loss. An empty receipt message is that request. It sends
  * nothing in small spaces, or between members who both get receipts through an inbox at the relay.
  */
-import { type Addressee, ReceiptSender } from "@skein/shared/device/receipt-post.ts";
-import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import { type Addressee, ReceiptSender } from "@skein/shared/device/receipt-messages.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { LeaderPresence } from "../peers/leader-presence.ts";

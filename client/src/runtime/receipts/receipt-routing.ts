@@ -5,7 +5,7 @@
  */
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { hasInboxes } from "@skein/shared/device/inbox-sync.ts";
-import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { registerPace } from "@skein/shared/device/register-pace.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Replica } from "@skein/shared/replica.ts";

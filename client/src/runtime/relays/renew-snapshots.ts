@@ -3,10 +3,10 @@ import { dominates, type VersionVector } from "@skein/shared/clock/version-vecto
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { RegisterName } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
-import { namesOf, RegisterValues } from "@skein/shared/device/register-board.ts";
+import { namesOf, RegisterValues } from "@skein/shared/device/register-topics.ts";
 import { blobsOf, vectorOf } from "@skein/shared/device/snapshot/manifest.ts";
 import { type MemberOf, offersOf } from "@skein/shared/device/snapshot/notice.ts";
-import { SnapshotStore } from "@skein/shared/device/snapshot/shelf.ts";
+import { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts";
 import { SnapshotSource } from "@skein/shared/device/snapshot/source.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";

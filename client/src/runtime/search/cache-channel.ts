@@ -1,6 +1,6 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { ChannelIndexer } from "./channel-words.ts";
+import { ChannelIndexer } from "./channel-indexer.ts";
 // This import needs a bundler, so the SDK's search must not load this file.
 import { openIndex } from "./index-thread.ts";
 

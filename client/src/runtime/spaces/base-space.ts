@@ -8,7 +8,7 @@ import type { EngineLink } from "../core/engine-link.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { memberRows } from "../members/members.ts";
-import { ownRole, waitingForFirst } from "../members/own-standing.ts";
+import { ownRole, waitingForFirst } from "../members/own-role.ts";
 import { ownership } from "../members/ownership.ts";
 import { Ending } from "./ending.ts";
 import { spaceNameOf, storeName } from "./space-summary.ts";

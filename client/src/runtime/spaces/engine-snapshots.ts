@@ -2,8 +2,8 @@
  * Runs a space's snapshots in the leader tab. It gives the `SnapshotCoordinator` what only the
  * runtime has: the members, whether the user is idle, and an owner's keys.
  */
-import { topicName } from "@skein/shared/device/register-board.ts";
-import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import { topicName } from "@skein/shared/device/register-topics.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type {
   KeeperHost,
   KeeperOptions,
@@ -16,7 +16,7 @@ import type {
 } from "@skein/shared/device/snapshot/document-history.ts";
 import { type MemberOf, offersOf } from "@skein/shared/device/snapshot/notice.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
-import type { SnapshotStore } from "@skein/shared/device/snapshot/shelf.ts";
+import type { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts";
 import type { RelayRequest, Answer } from "@skein/shared/device/link.ts";
 import type { RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
 import {

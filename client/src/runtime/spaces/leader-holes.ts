@@ -1,11 +1,11 @@
 /**
  * Tracks ranges of entries that are unreadable on this device (holes), for display to the user.
- * They are requested from peers immediately (shared/sync/mending.ts), and a hole that is repaired
+ * They are requested from peers immediately (shared/sync/log-repair.ts), and a hole that is repaired
  * within seconds is not reported.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import type { Hole } from "@skein/shared/sync/mending.ts";
+import type { Hole } from "@skein/shared/sync/log-repair.ts";
 import type { HoleFact } from "../core/status.ts";
 
 /** How long a repair may take before the user is told. */

@@ -1,5 +1,5 @@
 /** Derives a space's sync status, which every tab displays, from the leader tab's services. */
-import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { tooManyLogs } from "@skein/shared/sync/exchange.ts";
 import type { Replica } from "@skein/shared/replica.ts";

@@ -2,8 +2,8 @@
  * Reads back this device's stored registers, so that new values get higher version numbers. A
  * register is a signed value, such as a profile, of which only the newest version is kept.
  */
-import { type RegisterTopic, topicName } from "@skein/shared/device/register-board.ts";
-import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import { type RegisterTopic, topicName } from "@skein/shared/device/register-topics.ts";
+import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { RegisterName } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { Replica, ReplicaBase } from "@skein/shared/replica.ts";

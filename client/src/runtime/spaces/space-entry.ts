@@ -109,4 +109,4 @@ export class SpaceEntry<Core extends EngineCore> {
  * Works offline too, because the service worker caches the module.
  * @public
  */
-export const loadBeginnings = () => import("../devices/beginnings.ts");
+export const loadBeginnings = () => import("../devices/first-setup.ts");

@@ -1,5 +1,5 @@
 /** Reports the unfinished saving and sync work of a tab (see core/pending-work.ts). */
-import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import type { Effects } from "@skein/shared/sync/effects.ts";
 import type { EngineDevice } from "../core/engine-device.ts";

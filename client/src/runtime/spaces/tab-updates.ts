@@ -6,7 +6,7 @@ import type { NetworkSettings } from "../core/network-settings.ts";
 import type { EngineDirectory } from "../core/space-directory.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { applyRebase, noteCopiedPosts } from "../core/rebased.ts";
-import { reportSpaceProblems } from "./space-troubles.ts";
+import { reportSpaceProblems } from "./space-problems.ts";
 import { kindOf } from "../core/space-kind.ts";
 
 /** Returns the functions that unsubscribe. */

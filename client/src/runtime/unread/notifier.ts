@@ -20,7 +20,7 @@ import { covers, mergeVectors, type VersionVector } from "@skein/shared/clock/ve
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import { notificationText } from "../../model/chat/notification-words.ts";
+import { notificationText } from "../../model/chat/notification-text.ts";
 import { pathOf } from "../../model/places/place.ts";
 import type { SpaceSummary } from "../api/app.ts";
 import type { Device } from "../app-core/device.ts";
@@ -34,10 +34,10 @@ import {
   quietHoursOf,
 } from "../../model/settings/notify-settings.ts";
 import { type Observable, sameValue } from "../../platform/observable.ts";
-import type { UserActivity } from "../core/onlookers.ts";
+import type { UserActivity } from "../core/user-activity.ts";
 import type { OpenSpace } from "../app-core/open-space.ts";
 import type { LeaderStatus } from "../core/status.ts";
-import { putNotifiedState, readNotifiedState, type NotifiedState } from "./told-rows.ts";
+import { putNotifiedState, readNotifiedState, type NotifiedState } from "./notified-rows.ts";
 import type { NotificationPort, SystemNotification } from "../../platform/ports.ts";
 import type { Timer } from "../../platform/scheduler.ts";
 

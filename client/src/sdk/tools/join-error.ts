@@ -1,6 +1,6 @@
 /** Explains why `join` failed. */
 import type { InviteRefusal } from "../../runtime/api/invites.ts";
-import { isTransientRefusal, refusalWords } from "../../runtime/api/refusal-words.ts";
+import { isTransientRefusal, refusalWords } from "../../runtime/api/refusal-text.ts";
 import { SkeinError } from "../errors.ts";
 
 export function joinError(refusal: InviteRefusal): SkeinError {

@@ -30,7 +30,7 @@ import type { PushStore } from "../push-store.ts";
 import { PostgresYjsStore } from "./yjs-store.ts";
 import type { YjsStore } from "../yjs-store.ts";
 import { GroupCommit } from "../group-commit.ts";
-import { KeyedQueue } from "../in-order.ts";
+import { KeyedQueue } from "../keyed-queue.ts";
 import { postgresBlobBytes } from "./blob-bytes.ts";
 import { blobTable } from "./blobs.ts";
 import { putCertificate, readCertificate } from "./certificates.ts";

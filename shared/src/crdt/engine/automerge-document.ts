@@ -21,7 +21,7 @@ import { Malformed } from "../../bytes/malformed.ts";
 import { Writer } from "../../bytes/writer.ts";
 import type { Applied } from "./applied.ts";
 import { changeOperationsMax, type ReadChange, readChange } from "./automerge-change.ts";
-import { writeChecksummed, readChecksummed } from "./kept-bytes.ts";
+import { writeChecksummed, readChecksummed } from "./checksummed.ts";
 
 /** Automerge's low-level API (`put`, `delete`, `getAll`, …), which takes object ids. */
 export type Handle = ReturnType<typeof getBackend>;
@@ -345,7 +345,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
   // Snapshots
 
   /**
-   * Serializes the document for storage and transfer, inside the envelope of `kept-bytes.ts`:
+   * Serializes the document for storage and transfer, inside the envelope of `checksummed.ts`:
    * `list(actor 16 ‖ seq varint ‖ last operation varint) ‖ list(waiting actor 16 ‖ change bytes) ‖
    * Automerge document`. Throws while a local change has not come back from the log, because a
    * snapshot may hold only what is in a log.

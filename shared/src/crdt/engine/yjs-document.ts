@@ -15,7 +15,7 @@ import { concatBytes } from "../../bytes/bytes.ts";
 import { Malformed } from "../../bytes/malformed.ts";
 import type { Applied } from "./applied.ts";
 import { omissionOrigin } from "./omission.ts";
-import { writeChecksummed, readChecksummed } from "./kept-bytes.ts";
+import { writeChecksummed, readChecksummed } from "./checksummed.ts";
 import { patchDocument, runsUnderKeys } from "./yjs-patches.ts";
 import {
   type Deletion,
@@ -462,7 +462,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
   // Snapshots
 
   /**
-   * Serializes the document for storage and transfer, inside the envelope of `kept-bytes.ts`:
+   * Serializes the document for storage and transfer, inside the envelope of `checksummed.ts`:
    * `list(waiting client u64 ‖ update bytes) ‖ Yjs update of version 2`. Throws if there are
    * untaken edits, because a snapshot may hold only what is in a log.
    */

@@ -1,5 +1,5 @@
 /**
- * Coordinates one space's snapshots in the leader tab. It connects catching up (arrival.ts) and
+ * Coordinates one space's snapshots in the leader tab. It connects catching up (bootstrap.ts) and
  * idle maintenance (maintenance.ts) to the database, the network and the membership record. Devices
  * offer, confirm and request snapshots in signed values called notices.
  */
@@ -15,29 +15,29 @@ import { knownDocument } from "../../log/known-document.ts";
 import type { LogHead, Split } from "../../log/store.ts";
 import type { TruncationRow } from "../../log/truncation.ts";
 import { codes } from "../../protocol/codes.ts";
-import type { BlobShelf } from "../../sync/blob-line.ts";
+import type { BlobShelf } from "../../sync/blob-requests.ts";
 import type { Exchange } from "../../sync/exchange.ts";
 import type { Listed } from "../../sync/comparison.ts";
 import type { Session } from "../../sync/session.ts";
 import type { DocumentReads } from "../document-reads.ts";
 import type { Gate } from "../gate.ts";
 import { KvFailure } from "../kv.ts";
-import type { RegisterValues } from "../register-board.ts";
-import type { OwnRegisterStore } from "../register-desk.ts";
+import type { RegisterValues } from "../register-topics.ts";
+import type { OwnRegisterStore } from "../own-register-store.ts";
 import type { Application, AppliedState, DeviceStore } from "../store.ts";
-import { SnapshotBootstrap, type SnapshotBootstrapHost } from "./arrival.ts";
+import { SnapshotBootstrap, type SnapshotBootstrapHost } from "./bootstrap.ts";
 import type { CutLimits } from "./channel-format.ts";
 import type { CheckpointPorts, CheckpointRules, SnapshotEngines } from "./checkpoint-builder.ts";
 import type { DocumentPorts } from "./document-history.ts";
 import type { DoneErasure, ErasedDocuments } from "./erasures.ts";
-import { PendingPartQueue } from "./filling.ts";
+import { PendingPartQueue } from "./pending-part-queue.ts";
 import type { Installation } from "./installation.ts";
 import type { Manifest } from "./manifest.ts";
 import type { MemberOf, Offer } from "./notice.ts";
 import { type SnapshotPolicy, snapshotPolicy } from "./policy.ts";
 import type { RebaseRules } from "./rebase.ts";
 import { rewind } from "./rewind.ts";
-import type { SnapshotStore } from "./shelf.ts";
+import type { SnapshotStore } from "./stored-snapshots.ts";
 import { SnapshotSource } from "./source.ts";
 import type { Rebased } from "./unsent.ts";
 import {

@@ -5,7 +5,7 @@ import type { Amendment } from "../../crdt/op/amendment.ts";
 import { afterEach, describe, expect, test } from "vitest";
 import { branchIdOf } from "../../log/branch.ts";
 import { KvDeviceStore } from "../../read-models/device-store.ts";
-import { undo, undoneStores } from "../../read-models/hollowing.ts";
+import { undo, undoneStores } from "../../read-models/erasure.ts";
 import type { KvUnderTest } from "../kv.contract.ts";
 import { type Durability, type Kv, KvFailure } from "../kv.ts";
 import { ReadModels } from "../../read-models/read-models.ts";
@@ -37,7 +37,7 @@ import {
   type Stored,
 } from "./manifest.ts";
 import { Checkpointer, openAll, SealedHistory, writers } from "./sealed-history.contract.ts";
-import { SnapshotStore } from "./shelf.ts";
+import { SnapshotStore } from "./stored-snapshots.ts";
 
 const [ana, ben, cleo] = writers;
 

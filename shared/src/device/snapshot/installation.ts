@@ -50,9 +50,9 @@ import {
   nameOfPending,
   putPending,
 } from "./pending-rows.ts";
-import { putInstalledSnapshot, type InstalledSnapshot } from "./shelf.ts";
-import { putSnapshot, restartTails } from "./tail-beginnings.ts";
-import { isBranchOf, ambiguousLogs } from "./unplaced.ts";
+import { putInstalledSnapshot, type InstalledSnapshot } from "./stored-snapshots.ts";
+import { putSnapshot, restartTails } from "./restart-tails.ts";
+import { isBranchOf, ambiguousLogs } from "./ambiguous-logs.ts";
 import { appendRebased, dropReplaced } from "./rebase-rows.ts";
 import { type OwnLogState, type Rebase, replacesUnsent } from "./unsent.ts";
 

@@ -23,8 +23,8 @@ import type { ReplicaId, SpaceTag } from "../../id/id.ts";
 import { ifBranch } from "../../log/branch.ts";
 import type { TruncationRow } from "../../log/truncation.ts";
 import type { Session } from "../../sync/session.ts";
-import type { RegisterValues } from "../register-board.ts";
-import type { OwnRegisterStore } from "../register-desk.ts";
+import type { RegisterValues } from "../register-topics.ts";
+import type { OwnRegisterStore } from "../own-register-store.ts";
 import type { CheckpointPorts, CheckpointRules } from "./checkpoint-builder.ts";
 import type { DoneErasure, ErasedDocuments } from "./erasures.ts";
 import {
@@ -44,7 +44,7 @@ import {
   withVerdict,
 } from "./notice.ts";
 import type { SnapshotPolicy } from "./policy.ts";
-import type { HeldSnapshot, SnapshotStore } from "./shelf.ts";
+import type { HeldSnapshot, SnapshotStore } from "./stored-snapshots.ts";
 import type { SnapshotSource } from "./source.ts";
 import { LocalCheckpoints } from "./local-checkpoints.ts";
 import { Witnessing } from "./witnessing.ts";

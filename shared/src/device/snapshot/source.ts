@@ -17,7 +17,7 @@ import {
   manifestBytesMax,
 } from "./manifest.ts";
 import type { Published } from "./notice.ts";
-import type { SnapshotStore } from "./shelf.ts";
+import type { SnapshotStore } from "./stored-snapshots.ts";
 
 export interface SourceOptions {
   readonly suite: Suite;

@@ -3,7 +3,7 @@ import type { Stamp } from "../../crdt/crdt.ts";
 import type { ReplicaId } from "../../id/id.ts";
 import type { LogHead, VerifiedRun } from "../../log/store.ts";
 import type { Manifest } from "./manifest.ts";
-import { ambiguousLogs } from "./unplaced.ts";
+import { ambiguousLogs } from "./ambiguous-logs.ts";
 
 export interface OwnLogState {
   readonly replica: ReplicaId;

@@ -9,7 +9,7 @@ import { signerOf } from "../../log/branch.ts";
 import { hasErasedPart, hasSameContent, predatesErasure } from "./erasures.ts";
 import { canonicalDigest, type Manifest, vectorOf } from "./manifest.ts";
 import { type Offer, offerKey, type SnapshotNotice, verdictsOn, withVerdict } from "./notice.ts";
-import type { InstalledSnapshot } from "./shelf.ts";
+import type { InstalledSnapshot } from "./stored-snapshots.ts";
 import { erasedIn, isSameVector, type LocalCheckpoints } from "./local-checkpoints.ts";
 import type { SnapshotMaintenanceOptions } from "./maintenance.ts";
 

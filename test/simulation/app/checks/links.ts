@@ -1,5 +1,5 @@
 /** A link that is offered admits, and one that is shown as ended does not. */
-import { openInvites } from "@skein/client/features/invites/invite-words.ts";
+import { openInvites } from "@skein/client/features/invites/invite-text.ts";
 import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
 import type { App } from "@skein/client/runtime/api/app.ts";
 import type { InviteRow } from "@skein/client/runtime/api/invites.ts";

@@ -8,7 +8,7 @@ import {
   threadInList,
   threadInText,
   threadPlaces,
-} from "../../common/between.ts";
+} from "../../common/comment-requests.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import { anchorAt, rangeOf, textIn, type TextRange } from "./comment-anchors.ts";
 import { followComments } from "./follow-comments.ts";

@@ -5,9 +5,9 @@
  * therefore records which characters are copies of which (cuts.ts), and every writable editor
  * applies these repairs on opening and after remote changes:
  *
- * 1. Only one copy of each character stays (there-twice.ts). All peers delete the same copies, so
+ * 1. Only one copy of each character stays (duplicates.ts). All peers delete the same copies, so
  *    it does not matter how many of them do it.
- * 2. Text follows the character after which it was typed (left-words.ts). Its author moves it, or
+ * 2. Text follows the character after which it was typed (stranded-text.ts). Its author moves it, or
  *    another peer if the author has left. A move is recorded like a split, so rule 1 resolves
  *    concurrent moves.
  * 3. Undoing text also deletes its copies, whoever made them. This includes copies that arrive
@@ -36,8 +36,8 @@ import {
   charIdSetOf,
 } from "./cuts.ts";
 import { keepCaret } from "./kept-caret.ts";
-import { moveStrandedText, hasStrandedText } from "./left-words.ts";
-import { findDuplicates } from "./there-twice.ts";
+import { moveStrandedText, hasStrandedText } from "./stranded-text.ts";
+import { findDuplicates } from "./duplicates.ts";
 import { inPlaceOf, UndoneChars, addCopiesToUndoStep } from "./undo-copies.ts";
 
 /**

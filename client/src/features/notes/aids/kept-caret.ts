@@ -7,7 +7,7 @@ import {
 } from "@tiptap/y-tiptap";
 import * as Y from "yjs";
 import { isIn, type CopiedRange } from "./cuts.ts";
-import { indexAfter, charIdAtIndex } from "./left-words.ts";
+import { indexAfter, charIdAtIndex } from "./stranded-text.ts";
 
 interface Binding {
   readonly type: Y.XmlFragment;

@@ -7,7 +7,7 @@ import { largestOf, largestSetting } from "../../files/sizes.ts";
 import type { App } from "../../../runtime/api/app.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import type { Space } from "../../../runtime/api/space.ts";
-import { formatBytes, formatBytesOverLimit } from "../../../model/text/list-words.ts";
+import { formatBytes, formatBytesOverLimit } from "../../../model/text/formatting.ts";
 import { attributesOf } from "../../../model/note/file-attributes.ts";
 import type { FileAttributes } from "../../../model/note/note-file.ts";
 import { placeForFiles } from "../editor/place.ts";

@@ -18,7 +18,7 @@ import {
   charIdSetOf,
   textWith,
 } from "./cuts.ts";
-import { winnersIn } from "./there-twice.ts";
+import { winnersIn } from "./duplicates.ts";
 
 type Step = Y.UndoManager["undoStack"][number];
 
@@ -78,7 +78,7 @@ function* copiesToUndo(
 /**
  * Records characters restored by undo as copies of the best-ranked copy that this session deleted.
  * Peers may have deleted their own copies in favour of that one, so the restored character must win
- * wherever it won (there-twice.ts).
+ * wherever it won (duplicates.ts).
  */
 export function inPlaceOf(
   doc: Y.Doc,

@@ -4,7 +4,7 @@
  */
 import type { Editor } from "@tiptap/core";
 import { t } from "../../../language/t.ts";
-import { formatNames } from "../../../model/text/list-words.ts";
+import { formatNames } from "../../../model/text/formatting.ts";
 import { Cell, derived, type Observable, until } from "../../../platform/observable.ts";
 import type { App } from "../../../runtime/api/app.ts";
 import { isOnDevice, linkableNotes } from "../../../runtime/api/audiences.ts";

@@ -10,7 +10,7 @@ import { InlineRules } from "./inline-rules.ts";
 import { LinkKeys } from "../../../model/note/links.ts";
 import { noteKit } from "../../../model/note/note-kit.ts";
 import { LargePastes, type PasteStatus, type PasteOptions } from "./paste.ts";
-import { UnknownNode, UnknownMark } from "./patient-schema.ts";
+import { UnknownNode, UnknownMark } from "./tolerant-schema.ts";
 import { QuietBinding } from "./quiet-binding.ts";
 import { SettledCaret } from "./settled-caret.ts";
 import { BlockDirection } from "./text-direction.ts";

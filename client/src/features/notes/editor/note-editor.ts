@@ -12,7 +12,7 @@ import type { OpenNote } from "../../../runtime/api/notes.ts";
 import type { CaretsOptions } from "./carets.ts";
 import { noteExtensions } from "./extensions.ts";
 import type { PasteStatus, PasteOptions } from "./paste.ts";
-import { makeSchemaTolerant } from "./patient-schema.ts";
+import { makeSchemaTolerant } from "./tolerant-schema.ts";
 import { isBindable, staysBindable } from "./bindable.ts";
 
 export interface NoteEditorOptions {

@@ -1,7 +1,7 @@
 /** Creates, lists and revokes a note's guest links. */
 import { type ReactNode, useState } from "react";
 import { t } from "../../../language/t.ts";
-import { formatNames } from "../../../model/text/list-words.ts";
+import { formatNames } from "../../../model/text/formatting.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import type { GuestLink, GuestRole, NoteSharing } from "../../../runtime/api/note-sharing.ts";
 import { Button } from "../../../ui/button.tsx";
@@ -12,7 +12,7 @@ import { showNotice } from "../../../ui/notices.tsx";
 import { useMaybeObservable, useNow, useObservable } from "../../../ui/observable.ts";
 import { useApp, useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { useMayWrite } from "../../common/may-write.ts";
-import { openInvites } from "../../invites/invite-words.ts";
+import { openInvites } from "../../invites/invite-text.ts";
 import { problemOf } from "./use-sharing.ts";
 import { until } from "../../../platform/observable.ts";
 

@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from "react";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../../../language/t.ts";
-import { formatNames } from "../../../model/text/list-words.ts";
+import { formatNames } from "../../../model/text/formatting.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import type { SpaceDescription } from "../../../runtime/api/space-kind.ts";
 import { readersInWords, spaceTitle } from "../../../runtime/api/space-text.ts";

@@ -7,8 +7,8 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import { useMayWrite } from "../../common/may-write.ts";
 import { showNotice } from "../../../ui/notices.tsx";
 import { useNow, useObservable } from "../../../ui/observable.ts";
-import { formatDateTime } from "../../../ui/time-words.ts";
-import { describeActivity } from "./activity-words.ts";
+import { formatDateTime } from "../../../ui/time-text.ts";
+import { describeActivity } from "./activity-text.ts";
 import type { NoteActivity } from "../../../runtime/api/notes.ts";
 import "./activity-dialog.css";
 

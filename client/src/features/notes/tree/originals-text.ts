@@ -1,6 +1,6 @@
 /** Says what a permanent deletion does to the originals of moved notes, and who can read those that remain. */
 import { t } from "../../../language/t.ts";
-import { formatNames } from "../../../model/text/list-words.ts";
+import { formatNames } from "../../../model/text/formatting.ts";
 import type { DeletionPlan, PlannedOriginal } from "../../../runtime/api/note-sharing.ts";
 import { readersInWords, spaceTitle } from "../../../runtime/api/space-text.ts";
 import { shownTitle } from "../../../model/note/note-labels.ts";

@@ -9,7 +9,7 @@ import { useMayWrite } from "../../common/may-write.ts";
 import { useObservable } from "../../../ui/observable.ts";
 import { later, Meanwhile } from "../../../ui/later.tsx";
 import type { Deletion } from "./delete-dialog.tsx";
-import { flaggedRows } from "./rows-away.ts";
+import { flaggedRows } from "./flagged-rows.ts";
 import { noteLabel } from "../../../model/note/note-labels.ts";
 import "./trash-view.css";
 

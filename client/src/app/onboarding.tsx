@@ -1,0 +1,203 @@
+/** Onboarding: the user enters a name, then creates or joins a space. No account is needed. */
+import { useState } from "react";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { t } from "../language/t.ts";
+import { useApp, useAppNavigation } from "../features/common/app-context.ts";
+import { rich } from "../ui/rich.tsx";
+import { attempt } from "../ui/attempt.ts";
+import { Avatar } from "../ui/avatar.tsx";
+import { Button } from "../ui/button.tsx";
+import { NewNameField } from "../features/common/new-name-field.tsx";
+import { Mark } from "../ui/mark.tsx";
+import { later, Meanwhile } from "../ui/later.tsx";
+import { useObservable } from "../ui/observable.ts";
+import { InstallHint } from "../features/devices/install-hint.tsx";
+import { OwnJoinRequests } from "../features/invites/own-join-requests.tsx";
+import { JoinForm } from "../features/invites/join-form.tsx";
+import { linksDevice } from "../model/places/place.ts";
+import { LanguagePicker } from "../features/settings/language-picker.tsx";
+import { SpaceForm } from "../features/spaces/space-form.tsx";
+import { ProblemList } from "../features/spaces/problems-bar.tsx";
+import { Form } from "../ui/form.tsx";
+import { useAction } from "../ui/use-action.ts";
+import "./first-minute.css";
+
+const LinkDevice = later(
+  async () => (await import("../features/devices/link-device.tsx")).LinkDevice,
+);
+const Arriving = later(async () => (await import("../features/devices/arriving.tsx")).Arriving);
+
+export interface OnboardingProps {
+  /** The link that the user opened: an invite to join with, or a link from another device. */
+  readonly link: string | undefined;
+  readonly onLinkDone: () => void;
+}
+
+export function Onboarding({ link, onLinkDone }: OnboardingProps) {
+  const { app, go } = useAppNavigation();
+  const me = useObservable(app.me);
+  const [isJoining, setJoining] = useState(false);
+  const [isLinking, setLinking] = useState(false);
+  const [hasSkipped, setSkipped] = useState(false);
+  const [wasNew] = useState(me === undefined);
+  const isLinked = wasNew && me?.isFurther === true;
+  const device = link !== undefined && linksDevice(link) ? link : undefined;
+  const invite = device === undefined ? link : undefined;
+  const endJoining = (): void => {
+    onLinkDone();
+    setJoining(false);
+  };
+  const step = () => {
+    if (!isLinked && (device !== undefined || (isLinking && me === undefined))) {
+      return (
+        <>
+          <h1 className="first-title">{t("Link your devices")}</h1>
+          <LinkDevice
+            link={device}
+            onClose={() => {
+              onLinkDone();
+              setLinking(false);
+            }}
+          />
+        </>
+      );
+    }
+    // This step also asks a new user's name, and stays mounted while that is saved.
+    if (invite !== undefined || isJoining) {
+      return (
+        <>
+          <h1 className="first-title">{isJoining ? t("Join a space") : t("You’re invited")}</h1>
+          <JoinForm
+            link={invite}
+            startsFocused={invite === undefined}
+            onJoined={(space, place) => {
+              endJoining();
+              // Back leads from the conversation to the list, not out of the app.
+              go({ kind: "space", space, list: undefined }, { replace: true });
+              if (place.kind === "channel") go(place);
+            }}
+            onCancel={endJoining}
+          />
+        </>
+      );
+    }
+    if (me === undefined) return <NameStep />;
+    return me.isFurther && !hasSkipped ? (
+      <Arriving onSkip={() => setSkipped(true)} />
+    ) : (
+      <SpaceStep name={me.name} onJoin={() => setJoining(true)} onLinkDone={onLinkDone} />
+    );
+  };
+  return (
+    <main className="first" data-region="content">
+      <ProblemList hasDetails={false} />
+      <div className="first-inner">
+        <Mark size={44} />
+        <Meanwhile>{step()}</Meanwhile>
+        {me === undefined && !isLinking && device === undefined && (
+          <Button look="quiet" wide onPress={() => setLinking(true)}>
+            {t("I use Skein on another device")}
+          </Button>
+        )}
+        {me === undefined && !isLinking && <InstallHint link={link} />}
+        {(me === undefined || invite !== undefined) && !isLinking && <LanguagePicker link={link} />}
+      </div>
+    </main>
+  );
+}
+
+function NameStep() {
+  const app = useApp();
+  const [name, setName] = useState("");
+  const trimmed = name.trim();
+  const { busy, failed, run } = useAction(() => app.introduce(trimmed));
+  return (
+    <>
+      <h1 className="first-title">{t("Welcome to Skein")}</h1>
+      <p className="first-lead">
+        {t("Notes and chat that live on your devices, work offline, and that no server can read.")}
+      </p>
+      <Form
+        className="first-form"
+        onSubmit={() => {
+          if (trimmed !== "") run();
+        }}
+      >
+        <NewNameField
+          value={name}
+          onChange={setName}
+          failed={failed}
+          hint={t("Others will see this name. You can change it at any time.")}
+          after={
+            <span className="first-avatar" aria-hidden="true">
+              <Avatar id={trimmed === "" ? undefined : "000006"} name={trimmed} size={36} />
+            </span>
+          }
+        />
+        <Button submits look="primary" wide isDisabled={trimmed === ""} isBusy={busy}>
+          {t("Continue")}
+        </Button>
+      </Form>
+      <p className="first-fine">{t("No account, no e-mail address, no password.")}</p>
+    </>
+  );
+}
+
+interface SpaceStepProps extends Pick<OnboardingProps, "onLinkDone"> {
+  readonly onJoin: () => void;
+  readonly name: string;
+}
+
+function SpaceStep({ name, onJoin, onLinkDone }: SpaceStepProps) {
+  const { app, go } = useAppNavigation();
+  const away = useObservable(app.away);
+  const open = (space: SpaceTag) => {
+    onLinkDone();
+    go({ kind: "space", space, list: undefined }, { replace: true });
+  };
+  return (
+    <>
+      <h1 className="first-title">{rich("Hello, {name}", { name: <bdi>{name}</bdi> })}</h1>
+      <p className="first-lead">
+        {t("A space holds the notes and channels of a group, or just your own.")}
+      </p>
+      <SpaceForm
+        onFounded={({ space, welcome }) => {
+          onLinkDone();
+          go(
+            welcome === undefined
+              ? { kind: "space", space, list: undefined }
+              : { kind: "note", space, note: welcome },
+            { replace: true },
+          );
+        }}
+      />
+      <div className="first-or">
+        <span>{t("or")}</span>
+      </div>
+      <Button wide onPress={onJoin}>
+        {t("Join with a link")}
+      </Button>
+      <OwnJoinRequests />
+      {away.map((removedSpace) => (
+        <Button
+          key={removedSpace.tag}
+          wide
+          onPress={() =>
+            attempt(
+              app.bringBack(removedSpace.tag).then((isRestored) => {
+                if (isRestored) open(removedSpace.tag);
+              }),
+              t("It could not be opened. Please try again."),
+            )
+          }
+        >
+          {t("Open {space} on this device", { space: removedSpace.name })}
+        </Button>
+      ))}
+    </>
+  );
+}
+
+/** @public Former names, for programs written against earlier releases. */
+export { Onboarding as FirstMinute, type OnboardingProps as FirstMinuteProps };

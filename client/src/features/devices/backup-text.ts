@@ -1,0 +1,41 @@
+/** Interface text that explains why a backup cannot be opened or is incomplete. */
+import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
+import { t } from "../../language/t.ts";
+import type { SealedFault } from "../../model/backup/sealed-file.ts";
+import { formatNames } from "../../model/text/formatting.ts";
+import type { Backup } from "../../runtime/api/transfer.ts";
+
+const unnamedSpaceLabels: Readonly<Partial<Record<SpaceKind, string>>> = {
+  personal: t("your settings", { context: "name of a space in a backup" }),
+  direct: t("a direct conversation", { context: "name of a space in a backup" }),
+};
+
+const faultMessages: Readonly<Record<SealedFault, string>> = {
+  "no backup": t("This file is not a Skein backup."),
+  "newer version": t("This backup is from a newer version of Skein. Reload the page to update."),
+  "wrong passphrase": t("Incorrect passphrase."),
+  damaged: t("The file is damaged or incomplete. Try another copy."),
+};
+
+/** Returns undefined if the error was not caused by the file. */
+export function faultOf(error: unknown): string | undefined {
+  if (!(error instanceof Error) || !("fault" in error)) return undefined;
+  return faultMessages[error.fault as SealedFault];
+}
+
+/** Returns undefined if the backup is complete. */
+export function backupDamageText({ damaged }: Pick<Backup, "damaged">): string | undefined {
+  if (damaged.length === 0) return undefined;
+  const names = new Set(
+    damaged.map(
+      ({ kind, name, title }) => title ?? unnamedSpaceLabels[kind] ?? t("“{name}”", { name }),
+    ),
+  );
+  return t(
+    "This backup is incomplete. Part of the history of {spaces} is damaged on this device and has not been recovered yet. Keep your earlier backups, and back up again when a device with that history is online.",
+    { spaces: formatNames([...names]) },
+  );
+}
+
+/** @public Former names, for programs written against earlier releases. */
+export { backupDamageText as damageWords };

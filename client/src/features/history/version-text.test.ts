@@ -1,0 +1,34 @@
+import { expect, it } from "vitest";
+import { clockTime } from "../../ui/time-text.ts";
+import { authorsText, versionTimeText } from "./version-text.ts";
+import type { NoteVersion } from "../../runtime/api/history.ts";
+
+const at = (day: number, hour: number, minute = 0) =>
+  new Date(2026, 11, day, hour, minute).getTime();
+const nowMs = at(23, 18);
+
+it("says from when to when, and nothing twice", () => {
+  const span = (fromMs: number | undefined, toMs: number) =>
+    versionTimeText({ fromMs, toMs, name: undefined, toldBy: undefined }, nowMs);
+  expect(span(at(23, 14, 5), at(23, 14, 20))).toBe(
+    `${clockTime(at(23, 14, 5))} to ${clockTime(at(23, 14, 20))}`,
+  );
+  expect(span(at(23, 14, 5), at(23, 14, 5) + 9_000)).toBe(clockTime(at(23, 14, 5)));
+  expect(span(at(22, 23, 50), at(23, 0, 10))).toBe(
+    `Yesterday, ${clockTime(at(22, 23, 50))} to ${clockTime(at(23, 0, 10))}`,
+  );
+  expect(span(undefined, at(23, 14))).toBe("As first synced to this device");
+  const named = { fromMs: 0, toMs: at(22, 9), name: "Draft", toldBy: undefined };
+  expect(versionTimeText(named, nowMs)).toBe(`Yesterday, ${clockTime(at(22, 9))}`);
+});
+
+it("says on whose device a note was known first", () => {
+  const span = (toldBy: NoteVersion["toldBy"]) =>
+    versionTimeText({ fromMs: undefined, toMs: nowMs, name: undefined, toldBy }, nowMs);
+  expect(span("own")).toBe("As first synced to another device of yours");
+  expect(span({ id: undefined, name: "Ana" })).toBe("As first synced to Ana’s device");
+});
+
+it("names who is known", () => {
+  expect(authorsText([{ id: undefined, name: "" }])).toBe("somebody");
+});

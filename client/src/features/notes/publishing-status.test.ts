@@ -1,0 +1,91 @@
+import { describe, expect, it } from "vitest";
+import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { DeviceRow, MemberRow } from "../../runtime/api/members.ts";
+import type { CarrierState } from "../../runtime/api/notes.ts";
+import { connectionExample, publishingStatus, trashedMessage } from "./publishing-status.ts";
+
+const [mine, anas, gone] = ["1a", "2b", "3c"].map((byte) => byte.repeat(16)) as ReplicaId[];
+const address = { server: "wss://relay.example/yjs", room: "5e".repeat(16), token: undefined };
+
+const member = (
+  name: string,
+  isMe: boolean,
+  device: Partial<DeviceRow>,
+  role: MemberRow["role"] = "editor",
+): MemberRow => ({
+  id: name as MemberId,
+  name,
+  isMe,
+  role,
+  presence: "online",
+  lastSeen: undefined,
+  where: undefined,
+  typingIn: undefined,
+  isVerified: false,
+  namesake: undefined,
+  devices: [
+    {
+      ...{
+        behind: undefined,
+        presence: "online",
+        path: "relay",
+        isThis: false,
+        lastSeen: undefined,
+      },
+      ...{ replica: anas as ReplicaId, ...device },
+    },
+  ],
+});
+
+const said = (
+  by: ReplicaId | undefined,
+  carrier?: CarrierState,
+  presence: DeviceRow["presence"] = "online",
+) =>
+  publishingStatus({ address, by }, carrier, [
+    member("Ben", true, { replica: mine as ReplicaId, isThis: true }),
+    member("Ana", false, { presence }),
+  ]);
+
+describe("who publishes a note", () => {
+  it("is told by name, and whether the copy waits for them", () => {
+    expect(said(anas)).toMatchObject({ words: "Published by Ana’s device.", needsPerson: false });
+    const away = said(anas, undefined, "offline");
+    expect(away.needsPerson).toBe(true);
+    expect(away.words).toContain("offline");
+    for (const nobody of [gone, undefined]) expect(said(nobody).needsPerson).toBe(true);
+    const reader = member("Ana", false, {}, "reader");
+    expect(publishingStatus({ address, by: anas }, undefined, [reader]).needsPerson).toBe(true);
+  });
+
+  it("is up to date on this device only while it carries", () => {
+    const others: readonly (CarrierState | undefined)[] = [
+      undefined,
+      { kind: "connecting" },
+      { kind: "taking over" },
+      { kind: "asking" },
+      { kind: "left" },
+      { kind: "emptied" },
+      { kind: "refused", reason: "token" },
+    ];
+    expect(said(mine, { kind: "carrying" }).words).toContain("up to date");
+    for (const state of others) expect(said(mine, state).words).not.toContain("up to date");
+  });
+});
+
+it("a note in the trash may still be open to others, and that is said", () => {
+  expect(trashedMessage("“Bees”", undefined)).toBe("“Bees” is in the trash.");
+  expect(trashedMessage("“Bees”", { by: "1a" as ReplicaId, address })).toMatch(
+    /^“Bees” is in the trash\. .* copy .* relay/u,
+  );
+});
+
+describe("the code for another editor", () => {
+  it("has the address, and the token where there is one", () => {
+    const { server, room } = address;
+    expect(connectionExample(address)).toContain(`"${server}",\n  "${room}",\n  doc,\n);`);
+    expect(connectionExample({ ...address, token: "a/b" })).toContain(
+      '{ params: { token: "a/b" } },',
+    );
+  });
+});

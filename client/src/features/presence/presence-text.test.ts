@@ -1,0 +1,56 @@
+import { expect, it } from "vitest";
+import {
+  syncLagText,
+  connectionPathText,
+  devicePresenceText,
+  presenceText,
+} from "./presence-text.ts";
+
+const now = 1_000_000_000;
+const seen = (via: string | undefined) => ({ atMs: now - 121_000, via });
+
+it.each([
+  ["You", { presence: "online", lastSeen: undefined, isMe: true }],
+  ["Online", { presence: "online", lastSeen: undefined, isMe: false }],
+  ["Away", { presence: "away", lastSeen: undefined, isMe: false }],
+  ["Last seen 2 min ago", { presence: "offline", lastSeen: seen(undefined), isMe: false }],
+  ["Last seen 2 min ago", { presence: "offline", lastSeen: seen("Ana"), isMe: false }],
+  ["Offline", { presence: "offline", lastSeen: undefined, isMe: false }],
+] as const)("a member is %s", (words, member) => {
+  expect(presenceText(member, now)).toBe(words);
+});
+
+it("names the member who last heard from a device", () => {
+  expect(devicePresenceText({ presence: "offline", lastSeen: seen("Ana") }, now)).toBe(
+    "Last seen 2 min ago via Ana",
+  );
+  expect(devicePresenceText({ presence: "online", lastSeen: seen("Ana") }, now)).toBe("Online");
+});
+
+it("tells how somebody is reached, each way once", () => {
+  const [direct, relay, away] = [
+    { path: "direct" },
+    { path: "relay" },
+    { path: undefined },
+  ] as const;
+  expect(connectionPathText([direct])).toBe("directly connected");
+  expect(connectionPathText([direct, away, relay, direct])).toBe(
+    "directly connected and through the relay",
+  );
+  expect(connectionPathText([away])).toBe("");
+});
+
+it.each([
+  ["This device", { isThis: true, behind: { count: 0, of: "everybody" } }],
+  ["Up to date", { isThis: false, behind: { count: 0, of: "everybody" } }],
+  ["1 change behind", { isThis: false, behind: { count: 1, of: "everybody" } }],
+  ["5 changes behind", { isThis: false, behind: { count: 5, of: "everybody" } }],
+  ["Has all your changes", { isThis: false, behind: { count: 0, of: "this device" } }],
+  [
+    "Missing 5 changes from this device",
+    { isThis: false, behind: { count: 5, of: "this device" } },
+  ],
+  ["No sync status yet", { isThis: false, behind: undefined }],
+] as const)("a device: %s", (words, device) => {
+  expect(syncLagText(device)).toBe(words);
+});

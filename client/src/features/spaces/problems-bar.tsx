@@ -1,0 +1,320 @@
+/** The bar above the main content that shows errors and notices, which are never pop-ups. */
+import { useEffect, useState, type ReactNode } from "react";
+import { MonitorSmartphone, X } from "lucide-react";
+import { t } from "../../language/t.ts";
+import type { Trouble } from "../../runtime/api/app.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { mayOfferNotifications } from "../common/notification-offer.ts";
+import { useApp, useSpace, useAppNavigation } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { isElsewhere } from "../../ui/attention.ts";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { afterFrames } from "../../ui/frames.ts";
+import { later, Meanwhile } from "../../ui/later.tsx";
+import { useMaybeObservable, useObservable, useShown } from "../../ui/observable.ts";
+import { Shape } from "../../ui/shape.tsx";
+import { waitingUpdate } from "../common/updates.ts";
+import { BarLine } from "../common/bar-line.tsx";
+import {
+  furtherDevicesWords,
+  storageCaution,
+  troubleWords,
+} from "../../runtime/api/problem-text.ts";
+import "./troubles-bar.css";
+
+/** The maximum number of problems shown at once. Only the newest of each kind is considered. */
+const shownMax = 2;
+
+/** The bar inside a space. It adds that space's notices, and can open the sync panel. */
+export function ProblemsBar({
+  isTalking,
+  open,
+}: {
+  readonly isTalking: boolean;
+  /** The space, or the conversation that is open in it. */
+  readonly open?: Space;
+}) {
+  const waiting = useObservable(useSpace().waitingForFirst);
+  const isRemoved = useObservable(useSpace().isRemoved);
+  const isRefused = useShown(useSpace().sync, (sync) => sync.network.kind === "refused");
+  const logsUsed = useShown(useSpace().sync, (sync) => sync.logsUsed);
+  const hasRevoked = useMaybeObservable(open?.hasRevokedDevices) === true;
+  const space = useSpace();
+  const isLeft = useMaybeObservable(space.isLeftElsewhere);
+  const isOpenLeft = useMaybeObservable(open?.isLeftElsewhere);
+  const left = isLeft ? space : isOpenLeft ? open : undefined;
+  const ending = useObservable(space.ending);
+  return (
+    <ProblemList hasDetails>
+      <Meanwhile>{(left || ending) && <DepartureLine left={left} />}</Meanwhile>
+      <ElsewhereLine />
+      <Meanwhile>{open && hasRevoked && <RevocationLine space={open} />}</Meanwhile>
+      {isTalking && <NewDevicesLine />}
+      {waiting && !isRemoved && !isRefused && (
+        <p className="trouble trouble-calm">
+          <Shape of="clock" />
+          <span className="trouble-words">
+            {t("You’re in. Waiting for a member’s device; you can write now.")}
+          </span>
+        </p>
+      )}
+      <Meanwhile>
+        <UnfinishedWorkLines />
+      </Meanwhile>
+      <NotifyLine />
+      <Meanwhile>
+        <DataLossWarning />
+        {logsUsed !== undefined && <DeviceLimitWarning used={logsUsed} />}
+        {open && <QuotaWarning space={open} />}
+      </Meanwhile>
+    </ProblemList>
+  );
+}
+
+// Optional: if it fails to load, notifications can still be turned on in Settings.
+const NotifyOffer = later(() =>
+  import("../unread/notify-offer.tsx").then(
+    (part) => part.NotifyOffer,
+    () => () => null,
+  ),
+);
+const StorageActions = later<{ readonly isErased: boolean }>(() =>
+  import("./storage-actions.tsx").then(
+    (part) => part.StorageActions,
+    () => () => null,
+  ),
+);
+const StrandedActions = later(async () => (await import("./stranded-actions.tsx")).StrandedActions);
+const DepartureLine = later(async () => (await import("./departure-line.tsx")).DepartureLine);
+const stopsSaving = ({ kind }: Trouble): boolean =>
+  kind.startsWith("storage") || kind === "update needed";
+const DataLossWarning = later(() =>
+  afterFrames(2)
+    .then(() => import("../devices/data-loss-warning.tsx"))
+    .then(
+      (part) => part.DataLossWarning,
+      () => () => null,
+    ),
+);
+const UnfinishedWorkLines = later(() =>
+  afterFrames(2)
+    .then(() => import("./unfinished-work.tsx"))
+    .then(
+      (part) => part.UnfinishedWorkLines,
+      () => () => null,
+    ),
+);
+const DeviceLimitWarning = later<{ readonly used: number }>(() =>
+  import("./device-limit.tsx").then(
+    (part) => part.DeviceLimitWarning,
+    () => () => null,
+  ),
+);
+const RelayQuestion = later(async () => (await import("../sync/relay-question.tsx")).RelayQuestion);
+
+/**
+ * Asks whether a restored space has moved to this relay. It is shown only in that space, which may
+ * stay at the other address permanently.
+ */
+function ElsewhereLine(): ReactNode {
+  const { tag } = useSpace();
+  const trouble = useObservable(useApp().troubles).find(
+    (each) => each.kind === "relay elsewhere" && each.space === tag,
+  );
+  if (trouble?.kind !== "relay elsewhere") return null;
+  return (
+    <Meanwhile>
+      <RelayQuestion trouble={trouble} />
+    </Meanwhile>
+  );
+}
+
+const QuotaWarning = later<{ readonly space: Space }>(() =>
+  afterFrames(2)
+    .then(() => import("../files/quota-warning.tsx"))
+    .then(
+      (part) => part.QuotaWarning,
+      () => () => null,
+    ),
+);
+const RevocationLine = later<{ readonly space: Space }>(() =>
+  import("../devices/revocation-line.tsx").then(
+    (part) => part.RevocationLine,
+    () => () => null,
+  ),
+);
+
+function NotifyLine() {
+  const unread = useShown(useApp().spaces, (all) => all.reduce((sum, one) => sum + one.unread, 0));
+  const isMentioned = useShown(useSpace().news, (all) =>
+    all.some((one) => one.mentions.length > 0),
+  );
+  useEffect(() => {
+    if (isMentioned || (unread > 0 && isElsewhere())) mayOfferNotifications.set(true);
+  }, [unread, isMentioned]);
+  if (!useObservable(mayOfferNotifications)) return null;
+  return (
+    <Meanwhile>
+      <NotifyOffer />
+    </Meanwhile>
+  );
+}
+
+/**
+ * Announces members' new devices until it is dismissed. It appears above every channel and
+ * conversation, because a device that only reads would not show up in any of them.
+ */
+function NewDevicesLine() {
+  const { show } = useAppNavigation();
+  const space = useSpace();
+  const members = useObservable(space.furtherDevices);
+  if (members.length === 0) return null;
+  const { title, advice } = furtherDevicesWords(members);
+  return (
+    <BarLine>
+      <MonitorSmartphone size={16} aria-hidden />
+      <span className="trouble-words">
+        <b>{title}</b> {advice}
+      </span>
+      {members.some(({ isMe }) => isMe) && (
+        <Button size="small" onPress={() => show({ kind: "settings", section: "devices" })}>
+          {t("Your devices")}
+        </Button>
+      )}
+      <IconButton
+        label={t("Close")}
+        onPress={() => attempt(space.knowDevices(), t("That could not be saved."))}
+      >
+        <X aria-hidden />
+      </IconButton>
+    </BarLine>
+  );
+}
+
+export interface ProblemListProps {
+  readonly hasDetails: boolean;
+  /** Additional notices, shown before the problems. */
+  readonly children?: ReactNode;
+}
+
+export function ProblemList({ hasDetails, children }: ProblemListProps) {
+  const { app } = useAppNavigation();
+  const update = useObservable(waitingUpdate);
+  const troubles = useObservable(app.troubles);
+  const storage = useObservable(app.storage);
+  const isUnsaved = useObservable(app.unsaved);
+  const mustStay = (trouble: Trouble): boolean => isUnsaved && stopsSaving(trouble);
+  const [closed, setClosed] = useState<ReadonlySet<string>>(new Set());
+  const close = (key: string) => setClosed(new Set([...closed, key]));
+
+  const newestByKind = new Map<string, Trouble>();
+  for (const trouble of troubles) {
+    // The end of a guest link is announced above its note.
+    const isRemoval = trouble.kind === "access ended" && trouble.why === "removed";
+    if (isRemoval && app.space(trouble.space)?.guestNote?.get() !== undefined) continue;
+    newestByKind.set(trouble.kind, trouble);
+  }
+  // A fork that the user must repair takes priority over newer forks.
+  const stranded = troubles.find(
+    (each) =>
+      each.kind === "fork" && each.isStranded === true && app.space(each.space) !== undefined,
+  );
+  if (stranded !== undefined) newestByKind.set("fork", stranded);
+  newestByKind.delete("relay elsewhere");
+  if (update !== undefined) newestByKind.set(update.kind, update);
+  const shown = [...newestByKind.values()]
+    .filter((trouble) => mustStay(trouble) || !closed.has(keyOf(trouble)))
+    .toReversed()
+    .slice(0, shownMax);
+  const isPrivate = storage.isPrivate && !closed.has("private");
+
+  return (
+    <output className="troubles">
+      {children}
+      {shown.map((trouble) => (
+        <ProblemLine
+          key={keyOf(trouble)}
+          trouble={trouble}
+          hasDetails={hasDetails}
+          onClose={mustStay(trouble) ? undefined : () => close(keyOf(trouble))}
+        />
+      ))}
+      {isPrivate && (
+        <BarLine>
+          <Shape of="alert" />
+          <span className="trouble-words">{storageCaution(storage)}</span>
+          <IconButton label={t("Close")} onPress={() => close("private")}>
+            <X aria-hidden />
+          </IconButton>
+        </BarLine>
+      )}
+    </output>
+  );
+}
+
+function ProblemLine({
+  trouble,
+  hasDetails,
+  onClose,
+}: {
+  readonly trouble: Trouble;
+  readonly hasDetails: boolean;
+  readonly onClose: (() => void) | undefined;
+}) {
+  const { app, setSide, show } = useAppNavigation();
+  const spaces = useObservable(app.spaces);
+  const about =
+    "space" in trouble ? (app.space(trouble.space)?.within ?? trouble.space) : undefined;
+  const named = spaces.find(({ tag }) => tag === about)?.name;
+  const inner =
+    "space" in trouble && trouble.space !== about && app.space(trouble.space)?.kind.get();
+  const { title, advice, weight, action } = troubleWords(trouble, named, inner);
+  return (
+    <BarLine weight={weight}>
+      <Shape of={weight === "calm" ? "syncing" : "alert"} />
+      <span className="trouble-words">
+        <b>{t("{sentence}.", { sentence: title })}</b> {advice}
+      </span>
+      {stopsSaving(trouble) && (
+        <Meanwhile>
+          <StorageActions isErased={trouble.kind === "storage evicted"} />
+        </Meanwhile>
+      )}
+      {trouble.kind === "fork" && trouble.isStranded === true && (
+        <Meanwhile>
+          <StrandedActions tag={trouble.space} />
+        </Meanwhile>
+      )}
+      {action !== undefined && (hasDetails || action.does !== "open sync") && (
+        <Button
+          size="small"
+          onPress={() => {
+            if (action.does === "open sync") setSide({ kind: "sync" });
+            else if (trouble.kind === "token needed") show({ ...trouble, kind: "token" });
+            else if (trouble.kind === "relay moved") show({ ...trouble, kind: "relay" });
+            else if (trouble.kind === "update ready") trouble.reload();
+            else location.reload();
+          }}
+        >
+          {action.label}
+        </Button>
+      )}
+      {onClose && (
+        <IconButton label={t("Close")} onPress={onClose}>
+          <X aria-hidden />
+        </IconButton>
+      )}
+    </BarLine>
+  );
+}
+
+function keyOf(trouble: Trouble): string {
+  return `${trouble.kind} ${"space" in trouble ? trouble.space : ""} ${trouble.atMs}`;
+}
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  ProblemList as Troubles,
+  type ProblemListProps as TroublesProps,
+  ProblemsBar as TroublesBar,
+};

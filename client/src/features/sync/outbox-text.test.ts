@@ -1,0 +1,71 @@
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { expect, it } from "vitest";
+import type { OutboxItem } from "../../runtime/api/sync.ts";
+import {
+  asideOf,
+  groupsOf,
+  labelOf,
+  unsentReasonText,
+  linesOf,
+  waitingFilesText,
+} from "./outbox-text.ts";
+
+const item = (kind: OutboxItem["kind"], document: string, label = ""): OutboxItem => ({
+  ...{ kind, label, document: document as DocumentId },
+  ...{ key: `${document} ${label}`, sinceMs: 0, canTakeBack: false },
+});
+
+it("what waits stands by conversation and note, whatever has waited longest first", () => {
+  const waiting = [
+    item("message", "general", "one"),
+    item("note", "harvest"),
+    item("message", "general", "two"),
+  ];
+  expect(groupsOf(waiting).map(({ items }) => items.map(labelOf))).toEqual([
+    ["one", "two"],
+    ["Note edit"],
+  ]);
+});
+
+it("nothing is said twice of an item", () => {
+  expect(asideOf(item("amendment", "general", "👍"), 0)).toMatch(/^Message edit, /);
+  expect(asideOf(item("message", "general", "one"), 0)).not.toMatch(/essage/);
+  expect(asideOf(item("structure", "catalog"), 0)).not.toMatch(/hange/);
+});
+
+it("a change without words says which one it is", () => {
+  const change = item("amendment", "general");
+  expect(labelOf({ ...change, does: "delete" })).toBe("Message deletion");
+  expect(asideOf({ ...change, does: "delete" }, 0)).toBe("just now");
+  expect(asideOf({ ...change, does: "unreact", label: "👍" }, 0)).toMatch(/^Reaction removed, /);
+});
+
+it("whoever looks is told why it waits, and until when", () => {
+  const waiting = { kind: "waiting", relay: "a", retryAtMs: 8_000, reason: "" } as const;
+  expect(unsentReasonText(waiting, 0)).toBe("The relay cannot be reached. Next try in 8\u00A0s.");
+  expect(unsentReasonText({ kind: "off" }, 0)).toMatch(/turn off “Work offline”/);
+});
+
+it("files that wait are named, as far as their names are known", () => {
+  expect([[], ["a\u202E.png"], ["a", "b", "c", "d"]].map(waitingFilesText)).toEqual([
+    "A file waits.",
+    "“a.png” waits.",
+    "“a”, “b” and 2 others wait.",
+  ]);
+});
+
+it("the changes of a note are one line, where the first of them stood", () => {
+  const line = (key: string, kind: OutboxItem["kind"], document: string) =>
+    ({ key, kind, document }) as OutboxItem;
+  const items = [
+    line("1", "note", "a"),
+    line("2", "message", "c"),
+    line("3", "note", "a"),
+    line("4", "message", "c"),
+  ];
+  expect(linesOf(items)).toMatchObject([
+    { key: "1", count: 2 },
+    { key: "2", count: 1 },
+    { key: "4", count: 1 },
+  ]);
+});

@@ -1,0 +1,40 @@
+import { expect, it } from "vitest";
+import { type Content, Element, plainText, Text } from "../content/content.ts";
+import { titlePattern } from "../text/words.ts";
+import { linkFirstMention } from "./link-first-mention.ts";
+
+const text = (...runs: readonly (string | readonly [text: string, mark: string])[]) =>
+  new Text(
+    runs.map((run) =>
+      typeof run === "string"
+        ? { text: run, marks: {} }
+        : { text: run[0], marks: { [run[1]]: true } },
+    ),
+  );
+const block = (name: string, ...children: Content) => new Element(name, {}, children);
+const link = new Element("noteLink", { note: "00000000000000aa", title: "Bee keeping" }, []);
+const linked = (content: Content) => {
+  const said = titlePattern("Bee keeping");
+  if (said === undefined) throw new Error("no title");
+  return linkFirstMention(content, said, link);
+};
+
+it("links the first words that name the note, where a link can stand", () => {
+  const before = [
+    block("codeBlock", text("bee keeping")),
+    block("paragraph", text(["bee keeping", "code"], " and ", ["bee keeping", "link"])),
+    block("callout", block("paragraph", text("On ", ["bee", "bold"], " keeping, and bee keeping"))),
+  ];
+  const after = linked(before);
+  expect(after.slice(0, 2)).toEqual(before.slice(0, 2));
+  expect(after[2]).toEqual(
+    block("callout", block("paragraph", text("On "), link, text(", and bee keeping"))),
+  );
+  expect(plainText(linked(after))).toContain(", and ");
+  expect(linked(linked(after))).toEqual(linked(after));
+});
+
+it("leaves a text as it is where nothing names it", () => {
+  const content = [block("paragraph", text("Bumblebee keeping"))];
+  expect(linked(content)).toBe(content);
+});

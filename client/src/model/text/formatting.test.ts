@@ -1,0 +1,37 @@
+import { describe, expect, it } from "vitest";
+import { formatBytes, formatBytesOverLimit, counted, formatNames } from "./formatting.ts";
+
+describe("names in words", () => {
+  it.each([
+    [[], ""],
+    [["Ana"], "Ana"],
+    [["Ana", "Ben"], "Ana and Ben"],
+    [["Ana", "Ben", "Cleo"], "Ana, Ben and Cleo"],
+    [["Ana", "Ben", "Cleo", "Dai", "Eva"], "Ana, Ben and 3 others"],
+  ])("%j are %s", (names, words) => {
+    expect(formatNames(names)).toBe(words);
+  });
+});
+
+it("one is not many", () => {
+  expect(counted(1, "device")).toBe("1 device");
+  expect(counted(0, "device")).toBe("0 devices");
+  expect(counted(1_200, "entry", "entries")).toBe("1,200 entries");
+});
+
+it("what is too much never reads the same as its limit", () => {
+  expect(formatBytesOverLimit(100_400_000, 100e6)).toBe("just over 100 MB");
+  expect(formatBytesOverLimit(100_600_000, 100e6)).toBe("101 MB");
+});
+
+it("bytes come in the unit that fits", () => {
+  expect([1, 999, 1_000, 16_384, 1_500_000, 25_300_000, 2_400_000_000].map(formatBytes)).toEqual([
+    "1 byte",
+    "999 bytes",
+    "1 KB",
+    "16 KB",
+    "1.5 MB",
+    "25 MB",
+    "2.4 GB",
+  ]);
+});

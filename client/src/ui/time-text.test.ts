@@ -1,0 +1,95 @@
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import {
+  formatTimeAgo,
+  formatByTime,
+  formatDay,
+  formatInviteExpiry,
+  sameDay,
+  formatTimeUntil,
+} from "./time-text.ts";
+
+/** A Wednesday, at noon where the test runs. */
+const now = new Date(2026, 10, 18, 12, 0).getTime();
+const at = (...parts: [number, number, number, number?, number?]) => new Date(...parts).getTime();
+const second = 1_000;
+const hour = 3_600 * second;
+
+describe("a day", () => {
+  it.each([
+    [at(2026, 10, 18, 0, 0), "Today"],
+    [at(2026, 10, 18, 23, 59), "Today"],
+    [at(2026, 10, 17, 23, 59), "Yesterday"],
+    [at(2026, 10, 16, 9), "Monday"],
+    [at(2026, 10, 11, 9), "Wednesday 11 November"],
+    [at(2026, 10, 20, 9), "Friday 20 November"],
+    [at(2025, 2, 3, 9), "3 March 2025"],
+  ])("%i is %s", (atMs, words) => {
+    expect(formatDay(atMs, now)).toBe(words);
+  });
+
+  it("ends at midnight, not after 24 hours", () => {
+    expect(sameDay(at(2026, 10, 17, 23, 59), at(2026, 10, 18, 0, 0))).toBe(false);
+    expect(sameDay(at(2026, 10, 18, 0, 0), at(2026, 10, 18, 23, 59))).toBe(true);
+  });
+});
+
+describe("how long ago", () => {
+  it.each([
+    [now - 10 * second, "just now"],
+    [now + hour, "just now"],
+    [now - 125 * second, "2 min ago"],
+    [now - 3 * hour, "3 h ago"],
+    [at(2026, 10, 17, 9), "yesterday"],
+    [at(2026, 10, 16, 13), "2 days ago"],
+    [at(2026, 10, 15, 23), "3 days ago"],
+    [at(2026, 10, 13, 9), "5 days ago"],
+    [at(2026, 9, 3, 9), "3 Oct"],
+  ])("%i was %s", (atMs, words) => {
+    expect(formatTimeAgo(atMs, now)).toBe(words);
+  });
+});
+
+it("what is long ago has its year, and what a clock says of the far future is not just now", () => {
+  const [before, ahead] = [new Date(2019, 1, 1), new Date(2040, 2, 3)];
+  expect([before, ahead].map((at) => formatTimeAgo(at.getTime(), now))).toEqual([
+    "1 Feb 2019",
+    "3 Mar 2040",
+  ]);
+});
+
+describe("how long until", () => {
+  it.each([
+    [now - hour, "1\u00A0s"],
+    [now + 7_200, "8\u00A0s"],
+    [now + 300 * second, "5\u00A0min"],
+    [now + 5 * hour, "5\u00A0h"],
+  ])("%i is in %s", (atMs, words) => {
+    expect(formatTimeUntil(atMs, now)).toBe(words);
+  });
+});
+
+describe("a checkpoint", () => {
+  it("names the day only when it is another one", () => {
+    expect(formatByTime(at(2026, 10, 18, 9, 5), now)).toMatch(/^by 0?9:05/);
+    expect(formatByTime(at(2026, 10, 17, 9, 5), now)).toMatch(/^by yesterday, 0?9:05/);
+  });
+});
+
+describe("the end of an invite", () => {
+  it.each([
+    [undefined, "never expires"],
+    [now, "expired"],
+    [now + 7 * 24 * hour, "expires in 7 days"],
+    [now + 30 * hour, "expires in 30\u00A0h"],
+  ])("%s: %s", (atMs, words) => {
+    expect(formatInviteExpiry(atMs, now)).toBe(words);
+  });
+});
+
+it("yesterday is the day before, also where that had 23 hours", () => {
+  vi.stubEnv("TZ", "Europe/Berlin");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const monday = new Date(2026, 2, 30, 0, 30).getTime();
+  const days = [28, 29].map((day) => formatDay(new Date(2026, 2, day, 12).getTime(), monday));
+  expect(days).toEqual(["Saturday", "Yesterday"]);
+});

@@ -1,0 +1,78 @@
+import { expect, test } from "vitest";
+import { idBytes, spaceTag } from "@skein/shared/id/id.ts";
+import { MemoryBusHub } from "../bus/memory.ts";
+import { ClusterBalancer, stepsPerRound } from "./cluster-balancer.ts";
+import { relayLimits as limits } from "../limits/limits.ts";
+import { systemEnv } from "../base/system-env.ts";
+
+/** Relays on one bus, in whose time nothing happens by itself. */
+function stage() {
+  const hub = new MemoryBusHub();
+  let nowMs = 0;
+  const env = { ...systemEnv, clock: { now: () => nowMs } };
+  const relay = (connections: number) => {
+    const sentAway: number[] = [];
+    const sockets = {
+      stayingCount: connections,
+      sendAway(count: number, retryAfterMs: () => number) {
+        expect(retryAfterMs()).toBe(0);
+        sentAway.push(count);
+        sockets.stayingCount -= count;
+      },
+    };
+    return {
+      sockets,
+      sentAway,
+      fleet: new ClusterBalancer({ bus: hub.connect(), sockets, env, limits }),
+    };
+  };
+  /** One round, in which each hears what the others have told. */
+  const pass = async (...relays: readonly ReturnType<typeof relay>[]) => {
+    for (let step = 0; step < stepsPerRound; step++) {
+      for (const { fleet } of relays) fleet.step();
+      await new Promise((resolve) => setImmediate(resolve));
+    }
+    nowMs += limits.fleetRoundMs;
+  };
+  return { hub, relay, pass };
+}
+
+test("relays know of each other, until one leaves or is not heard any more", async () => {
+  const { relay, pass } = stage();
+  const [a, b, c] = [relay(10), relay(10), relay(10)];
+  await pass(a, b, c);
+  expect([a, b, c].map(({ fleet }) => fleet.size)).toEqual([3, 3, 3]);
+  b.fleet.leave();
+  b.fleet.leave();
+  await pass(a, b, c);
+  expect([a, c].map(({ fleet }) => fleet.size)).toEqual([2, 2]);
+  for (let round = 0; round < 3; round++) await pass(a);
+  expect(a.fleet.size).toBe(2);
+  await pass(a);
+  expect(a.fleet.size).toBe(1);
+});
+
+test("the fullest lets people move over, a few in each step", async () => {
+  const { relay, pass } = stage();
+  const [full, free] = [relay(2_000), relay(0)];
+  await pass(full, free);
+  await pass(full, free);
+  await pass(full, free);
+  expect(full.sentAway).toEqual([4, 4, 4, 4, 4, 8, 8, 8, 8, 8]);
+  expect(free.sentAway).toEqual([]);
+  // Those who leave a relay that ends come without being sent.
+  full.fleet.leave();
+  await pass(full, free);
+  expect(full.sentAway).toHaveLength(10);
+});
+
+test("what is no report changes nothing", async () => {
+  const { hub, relay, pass } = stage();
+  const one = relay(10);
+  const speaker = hub.connect();
+  for (const bytes of [[], [2, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1], [1, 1, 1]]) {
+    speaker.publish(spaceTag(new Uint8Array(idBytes.space)), Uint8Array.from(bytes));
+  }
+  await pass(one);
+  expect(one.fleet.size).toBe(1);
+});

@@ -1,0 +1,106 @@
+import { beforeEach, describe, expect, it } from "vitest";
+import { Keyring } from "../crypto/keyring.ts";
+import { nobleSuite } from "../crypto/noble-suite.ts";
+import type { EntrySealer } from "../crypto/seal.ts";
+import { blobId, spaceTag } from "../id/id.ts";
+import { replicaIdOf } from "../log/replica-key.ts";
+import type { StoredRegister } from "../log/store.ts";
+import { OwnRegisterStore } from "./own-register-store.ts";
+import { noNotice, type Published, type Verdict } from "./snapshot/notice.ts";
+
+let nowMs = 0;
+const random = {
+  bytes: (length: number) => crypto.getRandomValues(new Uint8Array(length)),
+  fraction: () => 0,
+};
+const env = { clock: { now: () => nowMs }, random };
+const topic = { kind: "snapshot" } as const;
+
+const bytes = (fill: number) => new Uint8Array(32).fill(fill);
+const snapshotOf = (entries: number): Published => ({
+  digest: bytes(entries),
+  root: { key: bytes(1), size: 9, chunks: [blobId(bytes(2))] },
+  entries,
+});
+const verdictOn = (fill: number): Verdict => ({ digest: bytes(fill), agrees: true });
+
+async function sealed(desk: OwnRegisterStore): Promise<StoredRegister> {
+  nowMs += 1_000;
+  const [register] = await desk.takeDue();
+  if (register === undefined) throw new Error("nothing is due");
+  return register;
+}
+
+describe("a device that was put back in time, and hears late of a notice of its own (invariant 3)", () => {
+  let sealer: EntrySealer;
+  /** As it was in the copy; and what it went on to say. */
+  let copied: StoredRegister;
+  let forgotten: StoredRegister;
+  let desk: OwnRegisterStore;
+
+  beforeEach(async () => {
+    const suite = nobleSuite(random);
+    const pair = await suite.newSigningPair();
+    const space = spaceTag(new Uint8Array(16).fill(1));
+    const keyring = new Keyring(suite, space, random.bytes(32));
+    sealer = { keyring, space, replica: replicaIdOf(suite, pair.publicKey), ...pair };
+    const before = new OwnRegisterStore(env, sealer);
+    before.setNotice({ ...noNotice, published: snapshotOf(10) });
+    copied = await sealed(before);
+    before.setNotice({ ...noNotice, published: snapshotOf(40), verdicts: [verdictOn(1)] });
+    forgotten = await sealed(before);
+    desk = new OwnRegisterStore(env, sealer);
+    await desk.readBack(topic, copied);
+  });
+
+  it.each(["before", "after"])("keeps its offer, %s it has sealed another", async (when) => {
+    desk.setNotice({ ...desk.notice, wants: true, verdicts: [verdictOn(2)] });
+    if (when === "after") await sealed(desk);
+    await desk.readBack(topic, forgotten);
+    const next = await sealed(desk);
+    const other = new OwnRegisterStore(env, sealer);
+    await other.readBack(topic, next);
+    const verdicts = [verdictOn(1), verdictOn(2)];
+    expect(other.notice).toEqual({ published: snapshotOf(40), verdicts, wants: true });
+    expect(next.number).toBe(forgotten.number + 1);
+    // Nothing more is to be said, whichever it hears of again.
+    for (const register of [copied, forgotten, next]) await desk.readBack(topic, register);
+    expect(desk.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
+  });
+
+  it("keeps a newer one that it has made since", async () => {
+    desk.setNotice({ ...desk.notice, published: snapshotOf(50) });
+    await desk.readBack(topic, forgotten);
+    expect(desk.notice.published).toEqual(snapshotOf(50));
+  });
+
+  it("keeps it also where the forgotten one has a higher number", async () => {
+    desk.setNotice({ ...desk.notice, published: snapshotOf(50) });
+    await sealed(desk);
+    const elsewhere = new OwnRegisterStore(env, sealer);
+    await elsewhere.readBack(topic, forgotten);
+    elsewhere.setNotice({ ...elsewhere.notice, wants: true });
+    await desk.readBack(topic, await sealed(elsewhere));
+    await elsewhere.readBack(topic, await sealed(desk));
+    expect(elsewhere.notice.published).toEqual(snapshotOf(50));
+    expect(elsewhere.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
+  });
+
+  it.each([
+    ["not sealed yet", false, 1],
+    ["sealed under the same number", true, 1],
+    ["sealed under a lower one", true, 2],
+  ])("does not offer again what it has withdrawn, %s", async (_, isSealed, versions) => {
+    const elsewhere = new OwnRegisterStore(env, sealer);
+    await elsewhere.readBack(topic, copied);
+    let newest = copied;
+    for (let version = 1; version <= versions; version++) {
+      elsewhere.setNotice({ ...elsewhere.notice, verdicts: [verdictOn(version)] });
+      newest = await sealed(elsewhere);
+    }
+    desk.setNotice({ ...desk.notice, published: undefined });
+    if (isSealed) await sealed(desk);
+    for (const register of [copied, newest]) await desk.readBack(topic, register);
+    expect(desk.notice).toEqual({ ...noNotice, verdicts: [verdictOn(versions)] });
+  });
+});

@@ -1,0 +1,211 @@
+import { beforeEach, describe, expect, it } from "vitest";
+import type { VersionVector } from "../clock/version-vector.ts";
+import { Keyring } from "../crypto/keyring.ts";
+import { nobleSuite } from "../crypto/noble-suite.ts";
+import { receiptRowsMax } from "../gossip/receipt-part.ts";
+import { encodeWhisperContent } from "../gossip/whisper-content.ts";
+import { type DocumentId, type MemberId, type ReplicaId, spaceTag } from "../id/id.ts";
+import type { StoredRegister } from "../log/store.ts";
+import { replicaIdOf } from "../log/replica-key.ts";
+import { type ReceiptMessage, type ReceiptAudience, ReceiptSender } from "./receipt-messages.ts";
+import { OwnRegisterStore } from "./own-register-store.ts";
+import type { RegisterPace } from "./register-pace.ts";
+
+const replica = (name: string) => name.padEnd(32, "0") as ReplicaId;
+const member = (letter: string) => letter.repeat(32) as MemberId;
+const [me, ana, ben] = [member("a"), member("b"), member("c")];
+const [self, myPhone, anas, anasPhone, bens] = ["a1", "a2", "b1", "b2", "c1"].map(replica) as [
+  ReplicaId,
+  ReplicaId,
+  ReplicaId,
+  ReplicaId,
+  ReplicaId,
+];
+const channel = "11".repeat(8) as DocumentId;
+const read = { kind: "read", document: channel } as const;
+const memberOf = (log: ReplicaId): MemberId | undefined => {
+  if (log === self) return undefined;
+  return { a: me, b: ana, c: ben }[log.slice(0, 1)];
+};
+const vector = (...rows: readonly (readonly [ReplicaId, number])[]): VersionVector => new Map(rows);
+
+let nowMs = 0;
+const random = {
+  bytes: (length: number) => crypto.getRandomValues(new Uint8Array(length)),
+  fraction: () => 0,
+};
+const env = { clock: { now: () => nowMs }, random };
+
+async function newDesk(pace: RegisterPace): Promise<OwnRegisterStore> {
+  const suite = nobleSuite(random);
+  const pair = await suite.newSigningPair();
+  const space = spaceTag(new Uint8Array(16).fill(1));
+  const keyring = new Keyring(suite, space, random.bytes(32));
+  const sealer = { keyring, space, replica: replicaIdOf(suite, pair.publicKey), ...pair };
+  return new OwnRegisterStore(env, sealer, pace);
+}
+
+/** Commits what is due. Returns what others get at once. */
+async function commit(desk: OwnRegisterStore): Promise<readonly StoredRegister[]> {
+  return (await desk.takeDue()).filter((register) => !desk.holdBack(register));
+}
+
+let desk: OwnRegisterStore;
+let post: ReceiptSender;
+beforeEach(async () => {
+  nowMs = 100_000;
+  desk = await newDesk({ smallSpaceLogs: 2, renewMs: 30_000 });
+  post = new ReceiptSender(env, desk);
+});
+
+const people = (...here: readonly ReplicaId[]): ReceiptAudience => ({
+  here: here.map((each) => ({ replica: each, incarnation: 1 })),
+  memberOf,
+  me,
+});
+const tell = (...here: readonly ReplicaId[]): readonly ReceiptMessage[] =>
+  post.take(() => people(...here));
+
+describe("in a large space", () => {
+  beforeEach(() => desk.clockMoved(vector([self, 5], [anas, 7], [bens, 3])));
+
+  it("a mark leaves in no way from when reading is kept secret until it is taken back", async () => {
+    await commit(desk);
+    desk.takeHeldBack(true);
+    tell(anas);
+    desk.markRead(read, vector([anas, 6]));
+    await commit(desk);
+    desk.markRead(read, vector([anas, 7]));
+    desk.holdReads();
+    nowMs += 60_000;
+    expect([tell(anas), await commit(desk), desk.takeHeldBack(true)]).toEqual([[], [], []]);
+    expect(desk.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
+    desk.setSharing({ shares: true, since: 0 });
+    expect(await commit(desk)).toHaveLength(1);
+  });
+
+  it("an author's devices are told at once how far theirs are here, and nobody else", () => {
+    const parts = (log: ReplicaId, seq: number) => [
+      { document: undefined, vector: vector([log, seq]) },
+    ];
+    expect(tell(myPhone, anas, anasPhone, bens)).toEqual([
+      { to: anas, parts: parts(anas, 7) },
+      { to: anasPhone, parts: parts(anas, 7) },
+      { to: bens, parts: parts(bens, 3) },
+    ]);
+    expect(post.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
+  });
+
+  it("nobody is told twice within a second, and then all that is due together", () => {
+    tell(anas, bens);
+    desk.clockMoved(vector([anas, 8]));
+    nowMs += 400;
+    expect(tell(anas, bens)).toEqual([]);
+    desk.clockMoved(vector([anas, 9]));
+    desk.markRead(read, vector([anas, 8]));
+    expect(post.wakeAtMs()).toBe(101_000);
+    nowMs = 101_000;
+    expect(tell(anas, bens)).toEqual([
+      {
+        to: anas,
+        parts: [
+          { document: undefined, vector: vector([anas, 9]) },
+          { document: channel, vector: vector([anas, 8]) },
+        ],
+      },
+    ]);
+  });
+
+  it("this person's other devices hear of all that was read", () => {
+    desk.markRead(read, vector([anas, 7], [bens, 3]));
+    expect(tell(myPhone)).toEqual([
+      { to: myPhone, parts: [{ document: channel, vector: vector([anas, 7], [bens, 3]) }] },
+    ]);
+  });
+
+  it("who comes later, comes back, begins anew or may have missed it is told then", () => {
+    tell(bens);
+    const comes = (...here: readonly ReplicaId[]): readonly ReplicaId[] => {
+      nowMs += 1_000;
+      post.look();
+      return tell(...here).map(({ to }) => to);
+    };
+    expect(comes(anas, bens)).toEqual([anas]);
+    expect(comes(anas, bens)).toEqual([]);
+    expect(comes(bens)).toEqual([]);
+    expect(comes(anas, bens)).toEqual([anas]);
+    post.tellAgain([bens]);
+    expect(comes(anas, bens)).toEqual([bens]);
+    nowMs += 1_000;
+    post.look();
+    const here = [
+      { replica: anas, incarnation: 2 },
+      { replica: bens, incarnation: 1 },
+    ];
+    expect(post.take(() => ({ here, memberOf, me })).map(({ to }) => to)).toEqual([anas]);
+  });
+
+  it("nobody is told what everybody can read in the registers", async () => {
+    nowMs += 30_000;
+    expect(await commit(desk)).toHaveLength(1);
+    expect(tell(anas, bens)).toEqual([]);
+  });
+
+  it("more than a whisper holds goes in several, a second apart", () => {
+    const logs = Array.from({ length: receiptRowsMax + 5 }, (_, index) => {
+      const id = `b${index.toString(16).padStart(31, "0")}` as ReplicaId;
+      return [id, 2 ** 48] as const;
+    });
+    desk.markRead(read, vector(...logs));
+    const first = tell(myPhone);
+    const rows = (letters: readonly ReceiptMessage[]) =>
+      letters.flatMap(({ parts }) => parts.flatMap((part) => [...part.vector.keys()]));
+    expect(rows(first)).toHaveLength(receiptRowsMax);
+    const parts = first[0]?.parts ?? [];
+    expect(() => encodeWhisperContent({ kind: "receipts", parts })).not.toThrow();
+    nowMs += 1_000;
+    expect(new Set([...rows(first), ...rows(tell(myPhone))]).size).toBe(logs.length);
+  });
+});
+
+describe("whole clocks", () => {
+  it("go out at once in a small space, where nobody is told parts of them", async () => {
+    desk.clockMoved(vector([anas, 7], [bens, 3]));
+    expect(tell(anas, bens)).toEqual([]);
+    expect(await commit(desk)).toHaveLength(1);
+    nowMs += 1_000;
+    desk.clockMoved(vector([anas, 8]));
+    expect(await commit(desk)).toHaveLength(1);
+  });
+
+  it("go out every half minute in a large one, the newest alone, and are on the disk before", async () => {
+    desk.clockMoved(vector([self, 5], [anas, 7], [bens, 3]));
+    expect(await commit(desk)).toEqual([]);
+    nowMs += 1_000;
+    desk.clockMoved(vector([anas, 8]));
+    expect(await commit(desk)).toEqual([]);
+    expect(desk.takeHeldBack(false)).toEqual([]);
+    expect(desk.wakeAtMs()).toBe(130_000);
+    nowMs = 130_000;
+    expect(desk.takeHeldBack(false).map(({ number }) => number)).toEqual([2]);
+    expect(desk.takeHeldBack(false)).toEqual([]);
+  });
+
+  it("go out before the device leaves, and not with every glance at another page", async () => {
+    desk.clockMoved(vector([self, 5], [anas, 7], [bens, 3]));
+    await commit(desk);
+    expect(desk.takeHeldBack(true)).toHaveLength(1);
+    nowMs += 1_000;
+    desk.clockMoved(vector([anas, 8]));
+    await commit(desk);
+    expect(desk.takeHeldBack(true)).toEqual([]);
+    nowMs += 2_000;
+    expect(desk.takeHeldBack(true)).toHaveLength(1);
+  });
+
+  it("never hold back names and notices of snapshots", async () => {
+    desk.clockMoved(vector([self, 5], [anas, 7], [bens, 3]));
+    desk.setProfile("Ana");
+    expect(await commit(desk)).toHaveLength(1);
+  });
+});
