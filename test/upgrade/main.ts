@@ -6,6 +6,7 @@
  */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { type BrowserContextOptions, chromium, expect as baseExpect } from "@playwright/test";
@@ -92,7 +93,7 @@ async function withSqlite(): Promise<void> {
   await save("sqlite", readFiles(join(scratch, "data")));
   await saveBackup("sqlite", {});
   const { SqliteStore } = (await import(
-    join(checkout, "server/src/store/sqlite/store.ts")
+    resolveInCheckout("@skein/server/store/sqlite.ts")
   )) as typeof Sqlite;
   const folder = join(scratch, "data");
   await saveFacts("sqlite", folder, await SqliteStore.open({ folder, onDied: () => {} }));
@@ -140,7 +141,7 @@ async function withPostgres(): Promise<void> {
   const { url } = postgres;
   await saveBackup("postgres", { SKEIN_DATABASE_URL: url });
   const { PostgresStore } = (await import(
-    join(checkout, "server/src/store/postgres/store.ts")
+    resolveInCheckout("@skein/server/store/postgres.ts")
   )) as typeof Postgres;
   await saveFacts("postgres", url, await PostgresStore.open({ url, clock: Date }));
 }
@@ -331,6 +332,11 @@ async function arrive(name?: string, options?: BrowserContextOptions): Promise<D
   const tab = await openTab(context, origin);
   if (name !== undefined) await tab.introduce(name);
   return tab;
+}
+
+/** Follows the checkout's alias table, so a released path works in every version. */
+function resolveInCheckout(specifier: string): string {
+  return createRequire(join(checkout, "test/package.json")).resolve(specifier);
 }
 
 function start(script: string, args: string[], environment = {}): UserCommand {
