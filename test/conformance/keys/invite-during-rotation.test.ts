@@ -4,7 +4,7 @@ import { arrive, joined, together, untilMembers } from "../../support/app-people
 import { AppWorld } from "../../support/app-world.ts";
 import { untilIdle } from "../../support/idle.ts";
 
-it("creates an invite whose request is on its way when the keys change", async () => {
+it("creates an invite when the keys rotate during the request", async () => {
   const world = new AppWorld();
   onTestFinished(() => world.end());
   world.relay();

@@ -92,7 +92,7 @@ it("shows the whole history to a newcomer and a recovered device after 200 remov
   await readsAll(await vi.waitFor(() => spaceOf(recovered, tag), eventually));
 }, 420_000);
 
-it("takes no invented keys, and still finds the real ones among them", async () => {
+it("ignores forged keys in the key archive, and still finds the real ones", async () => {
   const invented = Array.from({ length: 250 }, (_, at) => new Uint8Array(32).fill(at));
   const inventedIn = ({ core }: LiveSpace): number =>
     core.record.get().contentKeys.filter((key) => new Set(key).size === 1).length;

@@ -1,4 +1,4 @@
-/** Ways around a change of keys, and ways to keep owners from making one. */
+/** Attempts to bypass a key rotation, or to prevent owners from rotating. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { newReplica, SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -31,7 +31,9 @@ afterEach(() => world.end());
 
 const network = ({ space }: Person) => space.sync.get().network.kind;
 
-/** The relay has let them in with so many certificates, and has all that they have written. */
+/**
+ * Waits until the relay has admitted them with this many certificates and stored all their entries.
+ */
 const untilKeys = (who: Person, count: number) =>
   vi.waitFor(() => {
     const { record, sent, head } = who.space.core;
@@ -40,21 +42,21 @@ const untilKeys = (who: Person, count: number) =>
     expect(sent.get().storedTo).toBe(head.get());
   }, eventually);
 
-it("the link by which somebody came is not given the keys that are to keep them out", async () => {
+it("does not add the new keys to the invite link that a removed member joined with", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const [link, other] = [await inviteFrom(ben.space), await inviteFrom(ben.space)];
   const cleo = await arrive(world, "Cleo");
   const cleos = await joined(cleo.tab, link);
   await untilMembers(ana.space, 3);
   ben.tab.close();
-  // Ana's tab is closed before the relay hears that the link is revoked.
+  // Ana's tab closes before the relay learns that the link is revoked.
   const withdrawing = vi.spyOn(relay.store, "revokeInvite").mockResolvedValue(true);
   await ana.space.removeMember(cleos.core.me);
   await untilKeys(ana, 2);
   ana.tab.close();
   withdrawing.mockRestore();
 
-  // Ben's device has the keys with the refusal, a while before it reads why they were made.
+  // Ben's device gets the keys with the refusal, some time before it reads the reason for them.
   const read = relay.store.read.bind(relay.store);
   vi.spyOn(relay.store, "read").mockImplementation(async (...asked) => {
     await new Promise((done) => setTimeout(done, 200));
@@ -69,7 +71,7 @@ it("the link by which somebody came is not given the keys that are to keep them 
   expect(await tab.app.readInvite(link)).toMatchObject({ reason: "unknown or revoked" });
 });
 
-it("nobody writes under a key that an editor has made up, at the relay or away from it", async () => {
+it("no device encrypts with a key forged by an editor, with or without a relay", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { core } = ben.space;
   const { suite, env } = core.device;
@@ -82,7 +84,7 @@ it("nobody writes under a key that an editor has made up, at the relay or away f
   );
   const parsed = parseAccessCertificate(keys.certificates[0] ?? new Uint8Array());
   if (isMalformed(parsed)) throw parsed;
-  // No signature can be found wrong where nobody knows the certificate before.
+  // The signature cannot be checked, because nobody has the previous certificate.
   const rootless = encodeAccessCertificate({ ...parsed, previous: env.random.bytes(32) });
   const grants = await sealGrants(suite, core.tag, keys, staying(core.membership.get()));
   const { keyring, record } = ana.space.core;
@@ -94,14 +96,14 @@ it("nobody writes under a key that an editor has made up, at the relay or away f
 
   relay.stop();
   await vi.waitFor(() => expect(network(ana)).not.toBe("connected"), eventually);
-  // Keys are looked at again when anything is said of members.
+  // Any membership operation makes the device re-evaluate its keys.
   await ana.space.core.appendMembership({ kind: "name", spaceName: "Orchard" });
   await new Promise((done) => setTimeout(done, 100));
   used.add(keyring.current);
   expect(used.size).toBe(1);
 });
 
-it("who has the first admin key cannot found the space once more, as somebody else", async () => {
+it("a holder of the first admin key cannot become the founder under another identity", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.space.setRole(ben.space.core.me, "owner");
   const { record, tag } = ben.space.core;
@@ -124,7 +126,7 @@ it("who has the first admin key cannot found the space once more, as somebody el
   expect(members.get().map(({ name }) => name)).toEqual(["Ana", "Ben"]);
 });
 
-it("an entry that builds on one that nobody has written keeps no owner from giving keys and closing links", async () => {
+it("an entry with a nonexistent dependency does not stop owners from granting keys and revoking links", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const link = await inviteFrom(ana.space);
   const cleo = await arrive(world, "Cleo");
@@ -140,7 +142,7 @@ it("an entry that builds on one that nobody has written keeps no owner from givi
   await ben.channel.post("Wait for it");
   await vi.waitFor(() => expect(ana.space.sync.get().missing).toBe(1), eventually);
 
-  // Dora has fetched the keys of before, and nobody has heard of her.
+  // Dora has fetched the old keys, and no member knows of her yet.
   const { browser, tab } = await arrive(world, "Dora");
   const dora = { browser, tab, space: await joined(tab, await inviteFrom(ana.space)) };
   browser.online.set(false);

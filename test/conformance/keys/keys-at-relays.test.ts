@@ -1,4 +1,4 @@
-/** What a relay does when the keys of a space change: for who is there, at any relay of a fleet, and who comes. */
+/** How the relays of a cluster treat connected and arriving clients when a space's keys rotate. */
 import { beforeAll, expect, it, vi } from "vitest";
 import { quickSuite } from "@skein/shared/crypto/quick-suite.contract.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
@@ -52,7 +52,7 @@ async function change(space: TestSpace, twice = false) {
   return { keys, order };
 }
 
-it("only the new keys open a space, at all relays, and who has the old ones gets what came since", async () => {
+it("all relays accept only the new keys, and send the missed rotations to a client with old ones", async () => {
   const space = await TestSpace.found();
   const [owner, member, far] = [await client(relay), await client(relay), await client(beside)];
   for (const each of [owner, member, far]) {
@@ -67,7 +67,7 @@ it("only the new keys open a space, at all relays, and who has the old ones gets
   const renewed = await under(space, keys);
   expect(await owner.enter(renewed)).toMatchObject({ type: "welcome", certificate: 1 });
 
-  // Who understands it is given the change; nobody else hears more than that there is one.
+  // A client that supports rotations receives this one. Others learn only that it happened.
   const replica = await space.newReplica();
   const old = await client(beside, rotations);
   old.send(await old.hello(space, [replica]));
@@ -82,12 +82,12 @@ it("only the new keys open a space, at all relays, and who has the old ones gets
   stranger.send({ ...hello, proof: new Uint8Array(64) });
   expect(await stranger.nextOf("rotation", "leave")).toMatchObject({ type: "leave" });
 
-  // One thing may be said from outside, and it is passed on.
+  // A locked-out device may send one ephemeral message, which is forwarded.
   const whisper = await replica.whisper(undefined);
   const { publicKey } = replica.pair;
   old.send({ type: "whisper", space: 0, publicKey, whisper });
   expect((await owner.next("whisper"))?.whisper).toEqual(new Uint8Array(whisper));
-  // The next one goes unheard, and does not cost this device its other spaces.
+  // The next one is dropped, without closing the device's other spaces.
   old.send({ type: "whisper", space: 0, publicKey, whisper });
   for (const each of [old, owner]) {
     each.send({ type: "ping", token: 7 });
@@ -96,11 +96,11 @@ it("only the new keys open a space, at all relays, and who has the old ones gets
   for (const each of [owner, member, far, old, plain, stranger]) await each.close();
 });
 
-it("keys that were the newest when a hello came open nothing if they have changed before it is answered", async () => {
+it("rejects keys that are rotated during the handshake", async () => {
   const space = await TestSpace.found();
   const [owner, late] = [await client(relay), await client(beside)];
   await owner.enter(space);
-  // Nobody is in the space at that relay, so it hears of no change.
+  // That relay has no session in the space, so it is not notified of the rotation.
   const [asked, changed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const certificate = store.certificate.bind(store);
   vi.spyOn(store, "certificate").mockImplementationOnce(async (tag) => {
@@ -118,7 +118,7 @@ it("keys that were the newest when a hello came open nothing if they have change
   for (const each of [owner, late]) await each.close();
 });
 
-it("nor do they if newer ones are shown at the same relay while it opens the room", async () => {
+it("rejects keys if another client presents newer ones while the relay loads the space", async () => {
   const space = await TestSpace.found();
   const [founder, owner, late] = [await client(beside), await client(relay), await client(relay)];
   await founder.enter(space);
@@ -139,7 +139,7 @@ it("nor do they if newer ones are shown at the same relay while it opens the roo
   for (const each of [founder, owner, late]) await each.close();
 });
 
-it("whoever was an owner once leads a relay nowhere with the old keys", async () => {
+it("a former owner cannot take over a space at the relay with old keys", async () => {
   const space = await TestSpace.found();
   const [owner, former] = [await client(relay), await client(relay)];
   await owner.enter(space);
@@ -148,7 +148,7 @@ it("whoever was an owner once leads a relay nowhere with the old keys", async ()
   expect(await owner.next("done")).toMatchObject({ code: 0 });
   expect(await owner.next("leave")).toMatchObject({ code: codes.unproven });
 
-  // A row of their own, longer than the one that the relay knows.
+  // A forged certificate chain, longer than the one that the relay knows.
   let [own, at] = [await change(space), space];
   const certificates = [space.founded.certificate];
   for (let n = 1; n <= 4; n++) {
@@ -161,7 +161,7 @@ it("whoever was an owner once leads a relay nowhere with the old keys", async ()
   expect(await former.next("leave")).toMatchObject({ code: codes.unproven });
   expect(await owner.enter(await under(space, keys))).toMatchObject({ certificate: 2 });
 
-  // Nor can they put anything in place of what is there for others.
+  // They also cannot replace the rotation that is stored for others.
   const renewed = await under(space, keys);
   const reader = await client(relay);
   await reader.enter(renewed, [], { mode: "read" });

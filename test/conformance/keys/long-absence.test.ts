@@ -70,7 +70,7 @@ async function succeed(ana: Talker): Promise<Person> {
   return { ...cleo, space };
 }
 
-it("says that it waits for keys, and syncs both ways once an owner is online", async () => {
+it("reports that it is waiting for keys, and syncs both ways once an owner is online", async () => {
   const { ana, ben } = await benGoesAway();
   await rotate(ana.space, 8);
   await ana.channel.post("Meanwhile");
@@ -99,7 +99,7 @@ it("readmits a member whose rotations an earlier relay deleted without a trace",
   await expectReturn(ben, await succeed(ana));
 });
 
-it("gives the keys to a device that is recovered from words", async () => {
+it("gives the keys to a device restored from the recovery words", async () => {
   const { ana, ben } = await benGoesAway();
   await rotate(ana.space, 16);
   await ana.channel.post("Meanwhile");
@@ -127,7 +127,7 @@ it("lets a later owner refill an empty relay and readmit a member after 520 rota
   await expectReturn(ben, cleo);
 });
 
-it("advances a relay that was restored from a backup of many rotations ago", async () => {
+it("updates the keys of a relay restored from a backup that is many rotations old", async () => {
   const { ana, ben } = await benGoesAway();
   const backup = new MemoryRelayStore();
   const old = await relay.store.certificate(ana.space.tag);
@@ -138,7 +138,7 @@ it("advances a relay that was restored from a backup of many rotations ago", asy
   await expectReturn(ben, ana);
 });
 
-it("completes a chain although the log has a certificate with a wrong signature", async () => {
+it("completes a certificate chain although the log has a certificate with an invalid signature", async () => {
   const { ana, ben } = await benGoesAway();
   await rotate(ana.space, 16);
   const { core } = ana.space;
@@ -148,7 +148,7 @@ it("completes a chain although the log has a certificate with a wrong signature"
   await expectReturn(ben, await succeed(ana));
 });
 
-it("completes a chain with a rotation that only the relay was given", async () => {
+it("completes a certificate chain with a key rotation that only the relay received", async () => {
   const { ana, ben } = await benGoesAway();
   await handBack(ana.space.core, async (request) => {
     const context = { store: relay.store, suite: relaySuite() };
@@ -163,7 +163,7 @@ it("completes a chain with a rotation that only the relay was given", async () =
   await expectReturn(ben, await succeed(await another(ana)));
 });
 
-it("readmits an owner whose own rotation lost, and pushed certificate 0 out of the hello", async () => {
+it("readmits an owner whose losing key rotation displaced the first certificate from the handshake", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.space.setRole(ben.space.core.me, "owner");
   await rotate(ana.space, 13);

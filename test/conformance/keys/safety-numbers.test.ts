@@ -1,4 +1,7 @@
-/** Safety numbers: the golden vectors, also by Node's own hash, and what people see of each other's keys. */
+/**
+ * Safety numbers: the golden vectors, checked with Node's hash too, and how members verify each
+ * other's keys.
+ */
 import { createHash } from "node:crypto";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
@@ -20,7 +23,7 @@ import {
 import { AppWorld } from "../../support/app-world.ts";
 import { loadVectors } from "../../support/vectors.ts";
 
-describe("the golden vectors", () => {
+describe("safety numbers", () => {
   const [pair, list] = loadVectors<{
     readonly name: string;
     readonly digits: string;
@@ -40,7 +43,7 @@ describe("the golden vectors", () => {
       .join("");
   };
 
-  it("are the digits of a pair of members, whoever asks", () => {
+  it("match the golden vector for a pair of members, from either side", () => {
     const [ana, ben] = (pair?.keys ?? []).map(([signing, agreement]) => ({
       signing: fromHex(signing),
       agreement: fromHex(agreement),
@@ -52,7 +55,7 @@ describe("the golden vectors", () => {
     expect(halves.toSorted().join("")).toBe(pair?.digits);
   });
 
-  it("are the digits of a list of members, in whatever order they are known", () => {
+  it("match the golden vector for a list of members, in any order", () => {
     const { space, members = [] } = list ?? {};
     if (space === undefined) throw new Error("a list of members");
     const known = members.map(([id, role]) => ({ id, role }));
@@ -81,7 +84,7 @@ describe("people who share a space", () => {
   const seenBy = ({ space }: Person, member: MemberId) =>
     space.members.get().find(({ id }) => id === member);
 
-  it("see the same number, compare it by a scan, and have it marked after a reload", async () => {
+  it("see the same safety number, verify it by scanning, and stay verified after a reload", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const number = await ana.space.safetyNumber(idOf(ben));
     expect(number).toMatch(/^\d{60}$/u);
@@ -105,7 +108,7 @@ describe("people who share a space", () => {
     await vi.waitFor(() => expect(seenBy(back, idOf(ana))?.isVerified).toBe(true), eventually);
   });
 
-  it("are told when somebody comes under a name that another one has or had", async () => {
+  it("are warned when someone joins under another member's current or former name", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const { browser, tab } = await arrive(world, "Another Ben");
     await tab.app.rename("Ben");

@@ -1,4 +1,4 @@
-/** A link by which one asks to come in: docs/protocol.md section 10.4. */
+/** Invite links that require approval: docs/protocol.md section 10.4. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { memberEventParts } from "@skein/client/features/presence/member-event-text.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
@@ -30,14 +30,14 @@ async function askingLink(space: Space): Promise<string> {
 const states = ({ app }: Tab) => app.asked.get().map(({ state }) => state);
 const names = (space: Space) => space.askers.get().map(({ name }) => name);
 
-it("somebody asks while nobody is there, and is let in while they are away", async () => {
+it("a join request is approved although requester and owner are never online together", async () => {
   const [ana] = await together(world, "Ana");
   const link = await askingLink(ana.space);
   ana.tab.close();
 
   const { browser, tab: ben } = await arrive(world, "Ben");
   expect(await ben.app.readInvite(link)).toMatchObject({ asks: true, space: "Garden" });
-  // The link itself opens nothing.
+  // The link alone grants no access.
   expect(await ben.app.join(link)).toMatchObject({ kind: "refusal" });
   expect(await ben.app.ask(link)).toBe("asked");
   await vi.waitFor(() => expect(states(ben)).toEqual(["waiting"]), eventually);
@@ -68,14 +68,14 @@ it("somebody asks while nobody is there, and is let in while they are away", asy
   expect(last && memberEventParts(last).join("")).toBe("Ana added Ben as an editor");
 });
 
-it("a request is declined, taken back, or over with its link, and every owner sees the same", async () => {
+it("all owners see when a join request is declined, cancelled or ended with its link", async () => {
   const [ana, cleo] = await together(world, "Ana", "Cleo");
   const link = await askingLink(ana.space);
   const { tab: ben } = await arrive(world, "Ben");
   const { tab: dan } = await arrive(world, "Dan");
   for (const { app } of [ben, dan]) await app.ask(link);
   await vi.waitFor(() => expect(names(ana.space)).toHaveLength(2), eventually);
-  // An editor is not asked; who becomes an owner is.
+  // An editor sees no requests until promoted to owner.
   expect(names(cleo.space)).toEqual([]);
   await ana.space.setRole(cleo.space.core.me, "owner");
   await vi.waitFor(() => expect(names(cleo.space).toSorted()).toEqual(["Ben", "Dan"]), eventually);
@@ -89,9 +89,10 @@ it("a request is declined, taken back, or over with its link, and every owner se
   await dan.app.forgetAsked(dan.app.asked.get()[0]?.id ?? "");
   await vi.waitFor(() => expect(names(ana.space)).toEqual([]), eventually);
 
-  // Whoever was declined may ask again, also after keys have changed: by the same link, elsewhere.
+  // A declined user may ask again with the same link, even after a key rotation has moved the
+  // lobby.
   await ana.space.removeMember(cleo.space.core.me);
-  // That by which Cleo came is revoked with her.
+  // Removing Cleo revokes the link that she joined with.
   const renewed = () => ana.space.core.record.get().links.find(({ url }) => url === link);
   await vi.waitFor(() => expect(renewed()?.underKeys).toBeGreaterThan(1), eventually);
   await ben.app.ask(link);
@@ -110,7 +111,7 @@ it("a request is declined, taken back, or over with its link, and every owner se
 it.each([
   ["the link was revoked since", 2],
   ["a month has passed", 31 * 24],
-])("who was let in while they were away comes in, though %s", async (_, hours) => {
+])("a user who was approved while offline joins although %s", async (_, hours) => {
   const [ana] = await together(world, "Ana");
   const link = await askingLink(ana.space);
   const { browser, tab: ben } = await arrive(world, "Ben");
@@ -125,7 +126,7 @@ it.each([
   await vi.waitFor(() => expect(app.spaces.get()).toHaveLength(1), eventually);
 });
 
-it("who was let in while their open page had no network is not given up on a month later", async () => {
+it("an approved request still works after the requester's open page was offline for a month", async () => {
   const [ana] = await together(world, "Ana");
   const link = await askingLink(ana.space);
   const { browser, tab: ben } = await arrive(world, "Ben");
@@ -135,7 +136,7 @@ it("who was let in while their open page had no network is not given up on a mon
   const asker = await vi.waitUntil(() => ana.space.askers.get()[0], eventually);
   expect(await ana.space.answerAsker(asker.id, true)).toBe(true);
   world.aheadMs += 31 * 24 * 3_600_000;
-  // Whatever is set makes the device look at its requests.
+  // Changing any setting makes the device check its requests.
   await ben.app.setSetting("theme", "dark");
   await new Promise((done) => setTimeout(done, 500));
   expect(states(ben)).toEqual(["waiting"]);

@@ -60,7 +60,7 @@ async function deleteForAll(owner: Talker, ...others: Talker[]) {
   await settle();
 }
 
-it("keeps private notes as a space when an owner deletes theirs, until their author leaves it", async () => {
+it("keeps private notes as a separate space after their workspace is deleted, until their author leaves it", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const [phone, otherTab] = [await alsoOn(world, ben), await another(ben)];
   const notes = await writePrivately(ben, "Plums");
@@ -142,7 +142,7 @@ async function withPhone() {
 }
 
 it.each(["channel", "conversation", "private note"])(
-  "keeps a space that was left elsewhere for an unsent change in a %s",
+  "keeps a space that was left on another device if a %s has an unsent change",
   async (where) => {
     const { ben, phone, jam, leaveAndReconnect } = await withPhone();
     if (where === "private note") await writePrivately(phone, "Quinces");
@@ -189,7 +189,7 @@ it("keeps a conversation that was left elsewhere", async () => {
   ]);
 }, 120_000);
 
-it("leaves without asking once everything is sent", async () => {
+it("leaves a space without confirmation once all changes are sent", async () => {
   const { ana, phone, leaveAndReconnect } = await withPhone();
   // No owner changes the keys.
   ana.browser.online.set(false);

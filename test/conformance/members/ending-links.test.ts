@@ -47,7 +47,7 @@ async function served(...links: string[]): Promise<boolean[]> {
   return previews.map((each) => each.kind === "invite" || each.reason !== "unknown or revoked");
 }
 
-it("ends the links of an offline creator, and keeps approval links, members and later links", async () => {
+it("revokes an offline member's invite links, but keeps approval links, members and later links", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   const links = [await inviteFrom(ana.space), await inviteFrom(ben.space, "reader")] as const;
   const { url } = (await ana.space.createInvite(approval)) as InviteLink;
@@ -75,7 +75,7 @@ it("waits for the relay across the reconnection that new keys cause", async () =
   }
 });
 
-it("leaves other links open without the option", async () => {
+it("leaves other invite links open after a removal without endInvites", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const link = await inviteFrom(ana.space);
   await ana.space.removeMember(ben.space.core.me);
@@ -116,7 +116,7 @@ it("deletes the links that an offline remover missed before the relay gets new k
   ).toEqual(["Ana", "Ben", "Dan"]);
 });
 
-it("ends a link that follows only one of two concurrent removals", async () => {
+it("revokes a link that was created after only one of two concurrent removals", async () => {
   const [ana, ben, cleo, dan] = await together(world, "Ana", "Ben", "Cleo", "Dan");
   await ana.space.setRole(ben.space.core.me, "owner");
   await expect.poll(() => ben.space.myRole.get(), eventually).toBe("owner");

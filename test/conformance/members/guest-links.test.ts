@@ -407,7 +407,7 @@ it.each(["returns", "is lost"])(
 );
 
 it.each(["a revocation", "the host's removal"])(
-  "edits that %s overtakes become a private note of the host",
+  "edits not yet merged before %s become a private note of the host",
   async (cause) => {
     const { ana, ben, gus, plan, link } = await hosting();
     const hal = await visit(link, "Hal");
@@ -498,7 +498,7 @@ it("a host who leaves merges the last edits, and has no link after rejoining", a
   await expect.poll(() => [links.get(), closingLinks.get()], eventually).toEqual([[], []]);
 });
 
-it("text that two of the host's devices merged apart ends up in the note once", async () => {
+it("text that two of the host's devices merged independently appears in the note once", async () => {
   const { ana, ben, gus, plan } = await hosting();
   const phone = await alsoOn(world, ben);
   await untilHas(phone.tab, gus.space);

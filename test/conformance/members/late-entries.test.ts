@@ -93,7 +93,7 @@ describe.each([
   ["has every entry", false],
   ["joined from a snapshot", true],
 ])("a reader who %s", (_name, isFromSnapshot) => {
-  it("undoes late changes in every tab, and applies them again after a readmission", async () => {
+  it("undoes a removed member's late changes in every tab, and reapplies them after readmission", async () => {
     const { ana, ben, cleo, note, message } = await garden(isFromSnapshot);
     const tabs = [cleo, await another(cleo)];
     const views = await Promise.all(tabs.map(({ space }) => space.openNote(note)));
@@ -150,7 +150,7 @@ describe.each([
   }, 600_000);
 });
 
-it("undoes nothing that a writer has applied too", async () => {
+it("keeps a removed member's late changes if a member with write access has applied them", async () => {
   const { ana, ben, cleo } = await garden();
   const dev = await join(ana, "Dev", "editor");
   await untilIdle(ana.browser, dev.browser);

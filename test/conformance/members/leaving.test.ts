@@ -1,6 +1,5 @@
 /**
- * Parting with a space: on all devices of a person, or on one.
- *
+ * Leaving a space on all of a user's devices, or removing it from one device.
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
@@ -33,12 +32,12 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-/** Longer than a device looks whether anything more is written before it lets go. */
+/** Longer than a device waits for further writes before it deletes a space. */
 const pause = () => new Promise((done) => setTimeout(done, 1_500));
 
 const spaces = ({ app }: Tab) => app.spaces.get().map(({ name }) => name);
 
-it("who has left is not told that they were removed, also on a device that was away", async () => {
+it("a member who left sees no removal notice, even on a device that was offline", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const second = await alsoOn(world, ben);
   second.browser.online.set(false);
@@ -52,7 +51,7 @@ it("who has left is not told that they were removed, also on a device that was a
   }
 });
 
-it("who leaves a space has left it on all devices, and may join again", async () => {
+it("leaving a space applies to all of the member's devices, and allows rejoining", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const second = await linked(ben.tab, world.browser("Ben’s second"));
   await vi.waitFor(() => expect(spaces(second)).toEqual(["Garden"]), eventually);
@@ -67,7 +66,7 @@ it("who leaves a space has left it on all devices, and may join again", async ()
     await vi.waitFor(() => expect(app.space(ana.space.tag)).toBeUndefined(), eventually);
   }
 
-  // Keys change when somebody has left, and sessions with them.
+  // A departure rotates the keys, which restarts the sessions.
   const keys = () => {
     const { certificates, undelivered, ahead } = ana.space.core.record.get();
     return { count: certificates.length, undelivered, ahead };
@@ -82,7 +81,7 @@ it("who leaves a space has left it on all devices, and may join again", async ()
   await vi.waitFor(() => expect(spaces(second)).toEqual(["Garden"]), eventually);
 });
 
-it("a space is put away on one device, and comes back with everything", async () => {
+it("a space removed from one device can be restored with all its content", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const second = await linked(ben.tab, world.browser("Ben’s second"));
   await vi.waitFor(() => expect(spaces(second)).toEqual(["Garden"]), eventually);
@@ -114,14 +113,14 @@ it("a space is put away on one device, and comes back with everything", async ()
   await vi.waitFor(() => expect(devices()).toHaveLength(2), eventually);
 });
 
-it("a space that two tabs are putting away is put away, and not left", async () => {
+it("removing a space from the device in two tabs at once does not end the membership", async () => {
   const [ana] = await talking(world, "Ana");
   const { tag } = ana.space;
   ana.browser.online.set(false);
   await ana.channel.post("Written on the train");
   await ana.tab.app.putAway(tag);
   const other = await ana.browser.tab();
-  // Each has heard that all is sent before it hears of the other one.
+  // Each tab learns that everything is sent before it learns of the other tab's removal.
   ana.browser.slowMs = 30;
   ana.browser.online.set(true);
   const held = () => [ana.tab, other].map(({ app }) => app.space(tag));
@@ -131,7 +130,7 @@ it("a space that two tabs are putting away is put away, and not left", async () 
   expect((await ana.browser.tab()).app.away.get()).toEqual([{ tag, name: "Garden" }]);
 });
 
-it("a space that is still being put away can be left, with its conversations", async () => {
+it("a space and its conversations can be left while it is being removed from the device", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { app } = ben.tab;
   const others = [ana.space.core.me];
@@ -151,7 +150,7 @@ it("a space that is still being put away can be left, with its conversations", a
   await vi.waitFor(() => expect(inPlums()).toEqual([]), eventually);
 });
 
-it("where a space is put away no conversation of it comes, and once it is left it can be joined anew", async () => {
+it("a space removed from a device gets no conversations there, and can be rejoined after leaving", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { tag } = ana.space;
   const second = await linked(ben.tab, world.browser("Ben’s second"));
@@ -176,7 +175,7 @@ it("where a space is put away no conversation of it comes, and once it is left i
   expect(second.app.away.get()).toEqual([]);
 });
 
-it("a space that is put away as soon as it is founded keeps its keys", async () => {
+it("a space removed from the device right after its creation keeps its keys", async () => {
   const [ana] = await talking(world, "Ana");
   const { app } = ana.tab;
   // The list of this person's spaces is not written meanwhile.
@@ -198,7 +197,7 @@ it("a space that is put away as soon as it is founded keeps its keys", async () 
   expect(app.spaces.get().map((each) => each.tag)).toEqual([ana.space.tag, first, tag]);
 });
 
-it("a space that is left on one device goes where it is put away, or is about to be", async () => {
+it("leaving a space also applies to devices that have removed or are removing their copy", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { tag } = ana.space;
   const [second, third] = [await alsoOn(world, ben), await alsoOn(world, ben, "third")];
@@ -218,7 +217,7 @@ it("a space that is left on one device goes where it is put away, or is about to
 });
 
 it.each(["leave", "putAway"] as const)(
-  "what was written offline goes out before %s ends, also where keys have changed meanwhile",
+  "sends offline changes before %s ends, even after a key rotation",
   async (part) => {
     const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
     const { tag } = ana.space;
@@ -237,7 +236,7 @@ it.each(["leave", "putAway"] as const)(
   },
 );
 
-it("a space comes back after its keys have changed, or says that the person was removed", async () => {
+it("restoring a space to a device works after a key rotation, or reports the member's removal", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   const { tag } = ana.space;
   for (const { tab } of [ben, cleo]) await tab.app.putAway(tag);
@@ -257,7 +256,7 @@ it("a space comes back after its keys have changed, or says that the person was 
   await vi.waitFor(() => expect(hers.core.record.get().removed).toBeDefined(), eventually);
 });
 
-it("a space that was left is joined on a device that never had it, and left again on all", async () => {
+it("a space that was left can be rejoined on a new device, and left again on all devices", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { tag } = ana.space;
   await ben.tab.app.leave(tag);
@@ -276,7 +275,7 @@ it("a space that was left is joined on a device that never had it, and left agai
   await both(["Orchard"]);
 });
 
-it("a conversation that begins while its space is being left is not entered", async () => {
+it("does not join a conversation that starts while its space is being left", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   ben.browser.online.set(false);
   await ben.tab.app.leave(ben.space.tag);
@@ -288,7 +287,7 @@ it("a conversation that begins while its space is being left is not entered", as
   expect(ben.tab.app.space(tag)).toBeUndefined();
 });
 
-it("where the only owner leaves, whoever was there for longest can do all that an owner does", async () => {
+it("the longest-standing member gets all owner rights when the only owner leaves", async () => {
   const [ana, ben, cleo] = await talking(withoutRanks(world), "Ana", "Ben", "Cleo");
   await ana.tab.app.leave(ana.space.tag);
   await vi.waitFor(() => expect(ana.tab.app.space(ana.space.tag)).toBeUndefined(), eventually);
@@ -309,7 +308,7 @@ it("where the only owner leaves, whoever was there for longest can do all that a
   await vi.waitFor(() => expect(cleo.space.sync.get().network.kind).toBe("refused"), eventually);
 });
 
-it("who may only read leaves as well", async () => {
+it("a read-only member can leave", async () => {
   const [ana] = await talking(world, "Ana");
   const { tab } = await arrive(world, "Cleo");
   const space = await joined(tab, await inviteFrom(ana.space, "reader"));
@@ -321,11 +320,11 @@ it("who may only read leaves as well", async () => {
   await vi.waitFor(() => expect(tab.app.space(space.tag)).toBeUndefined(), eventually);
 });
 
-it("an owner deletes a space for everybody, who are told before, and the relay lets go of it", async () => {
+it("an owner's deletion of a space warns the members first, and then deletes it from the relay", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ben.channel.post("The plums are mine");
   const ending = ({ space }: typeof ana) => space.ending.get();
-  // Nobody but an owner can say so.
+  // Only an owner can schedule the deletion.
   await ben.space.setEnding(true);
   await ana.space.setEnding(true);
   await vi.waitFor(() => expect(ending(ben)?.by).toBe("Ana"), eventually);
@@ -349,7 +348,7 @@ it("an owner deletes a space for everybody, who are told before, and the relay l
   expect(orders.some(({ space }) => space === ana.space.tag)).toBe(true);
 });
 
-it("a deletion that was stopped while a device was away does not happen there", async () => {
+it("a device keeps a space whose deletion was cancelled while the device was offline", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.space.setEnding(true);
   await vi.waitFor(() => expect(ben.space.ending.get()).toBeDefined(), eventually);
@@ -360,7 +359,7 @@ it("a deletion that was stopped while a device was away does not happen there", 
   await ana.space.core.untilSent(ana.space.core.head.get());
   ana.tab.close();
   world.aheadMs += 8 * dayMs;
-  // For a moment it is connected, and has not heard what it lacks.
+  // For a moment the device is connected but does not know which entries it lacks.
   const deliver = Reflect.get(ObjectSocket.prototype, "deliver");
   const far = vi.spyOn(ObjectSocket.prototype, "deliver").mockImplementation(function (
     this: ObjectSocket,
@@ -375,7 +374,7 @@ it("a deletion that was stopped while a device was away does not happen there", 
   expect(spaces(back.tab)).toEqual(["Garden"]);
 });
 
-it("the order to let go of a deleted space takes the place of one for a snapshot that waits", async () => {
+it("the command to delete a space replaces a pending prune command", async () => {
   const [ana] = await talking(world, "Ana");
   const { tag } = ana.space;
   await ana.space.setEnding(true);

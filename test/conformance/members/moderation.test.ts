@@ -139,7 +139,7 @@ it("erases a member's message and edits everywhere, snapshots included", async (
   expect(fromSnapshot.space.core.rules.recordedFields(ana.channel.id).name).toBe("general");
 }, 60_000);
 
-it("counts a deletion only from its author's time as an owner", async () => {
+it("accepts a moderator's deletion only if it was made while they were an owner", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   for (const text of ["before", "during", "after"]) await ana.channel.post(text);
   await forgeDeletion(ben, "before");
@@ -178,7 +178,7 @@ it("converges when a message was erased before an offline demotion became known"
 });
 
 it.each(["has gone", "has had 30 days"])(
-  "hides at once, and erases when an older device %s",
+  "hides a moderated message immediately, and erases it when an older device %s",
   async (how) => {
     const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
     await ben.channel.post("free cruise");
@@ -413,7 +413,7 @@ it("keeps an announcement channel that an editor deletes from the catalog", asyn
   await expect.poll(() => ben.space.catalog.storedChannel(id), eventually).toMatchObject(untouched);
 });
 
-it("keeps a change to a channel that came in time, and tells the author of one that did not", async () => {
+it("keeps a channel change made before its restriction, and notifies the author of a later one", async () => {
   const [ana, ben] = await withNews();
   const { id } = ana.channel;
   await goOffline(ana);

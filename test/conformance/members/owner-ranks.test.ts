@@ -69,7 +69,7 @@ it("only the primary owner manages owners, and their owner link works while they
   }
 });
 
-it("a hand-over from a second tab closes the owner links", async () => {
+it("transferring ownership from a second tab revokes the owner invite links", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await promote(ana, ben);
   const { space } = await another(ana);
@@ -83,7 +83,7 @@ it("a hand-over from a second tab closes the owner links", async () => {
   expect(ben.space.ownership.get().reversible).toContain(idOf(ana));
 });
 
-it("a hand-over is stored, so a later tab rejects a backdated rival", async () => {
+it("an ownership transfer is stored, so a later tab rejects a backdated competing one", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   await promote(ana, ben);
   const { core } = ana.space;
@@ -110,7 +110,7 @@ it("a hand-over is stored, so a later tab rejects a backdated rival", async () =
   }
 });
 
-it("a primary owner who leaves hands over to the longest-standing member", async () => {
+it("a primary owner who leaves transfers ownership to the longest-standing member", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await ana.tab.app.leave(ana.space.tag);
   await untilPrimary(ben);
@@ -153,7 +153,7 @@ it("the primary owner restates a role that an older app changed", async () => {
   await vi.waitFor(() => expect(textsIn(ana.channel)).toEqual(["Still here"]), eventually);
 });
 
-it("a restriction made offline shuts out whom an editor admits meanwhile", async () => {
+it("an invite restriction made offline locks out users whom an editor admits meanwhile", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await expect(ben.space.restrictInvites(true)).rejects.toThrow("Only an owner");
   ana.browser.online.set(false);
@@ -169,7 +169,7 @@ it("a restriction made offline shuts out whom an editor admits meanwhile", async
   });
 });
 
-it("a tab knows the primary owner from an operation that an older version parked", async () => {
+it("a tab finds the primary owner in an operation that an older version deferred", async () => {
   const [ana] = await together(world, "Ana");
   const { device, tag, documents } = ana.space.core;
   await device.kv.write(["operations", "parked"], "strict", async (tx) => {

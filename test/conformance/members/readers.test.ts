@@ -1,6 +1,5 @@
 /**
- * Members who may only read: how they come in, what they see, and what comes of what they forge.
- *
+ * Read-only members: how they join, what they see, and what happens to entries that they forge.
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
@@ -36,7 +35,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-it("who is invited to read is seen by everybody, reads along, and tells what they have read", async () => {
+it("a read-only member is listed for everyone, receives messages and sends read receipts", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const { browser, tab } = await arrive(world, "Cleo");
   const link = await inviteFrom(ana.space, "reader");
@@ -72,7 +71,7 @@ it("who is invited to read is seen by everybody, reads along, and tells what the
   expect(textsIn(back.channel)).toEqual(["Hello"]);
 });
 
-it("what a reader writes all the same does nothing anywhere, also past a relay that lets it pass", async () => {
+it("every device ignores a read-only member's writes, even if a relay accepts them", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const { browser, tab } = await arrive(world, "Mallory");
   const space = await joined(tab, await inviteFrom(ana.space, "reader"));
@@ -113,7 +112,7 @@ it("what a reader writes all the same does nothing anywhere, also past a relay t
   browser.closeAll();
 });
 
-it("who is made an editor writes from then on, and who is made a reader keeps what they wrote", async () => {
+it("a member promoted to editor can write, and a demoted member's earlier writes remain", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const { browser, tab } = await arrive(world, "Cleo");
   const cleo = { browser, tab, space: await joined(tab, await inviteFrom(ana.space, "reader")) };
@@ -150,7 +149,7 @@ async function withReader() {
   return { ana, tab, space, link };
 }
 
-it("who leaves after their link was revoked has left, and keys change", async () => {
+it("a member can leave after their invite link was revoked, and the keys rotate", async () => {
   const { ana, tab, space } = await withReader();
   await ana.space.revokeInvite(ana.space.invites.get()[0]?.id ?? "");
   await untilKept(space, ana.space);
@@ -161,7 +160,7 @@ it("who leaves after their link was revoked has left, and keys change", async ()
   await vi.waitFor(() => expect(record.get().certificates).toHaveLength(2), eventually);
 });
 
-it("who leaves and comes back before anybody has written is a member", async () => {
+it("a user who leaves and rejoins before anyone writes is a member", async () => {
   const { ana, tab, space, link } = await withReader();
   await untilKept(space, ana.space);
   ana.tab.close();
@@ -200,7 +199,7 @@ it("a reader who rejoins is a member even if their earlier departure arrives lat
   await untilBack((await another(ana)).space.core);
 });
 
-it("who left offline, and was made a reader meanwhile, has left for everybody", async () => {
+it("an offline departure takes effect although the member was made read-only meanwhile", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   ben.browser.online.set(false);
   await ben.tab.app.leave(ben.space.tag);
@@ -213,7 +212,7 @@ it("who left offline, and was made a reader meanwhile, has left for everybody", 
   await untilMembers(ana.space, 1);
 });
 
-it("a founder who was made a reader is told why their last words stay here, and can leave", async () => {
+it("a founder who was made read-only is told why their last messages are unsent, and can leave", async () => {
   const [ana, ben] = await together(withoutRanks(world), "Ana", "Ben");
   await ana.space.setRole(ben.space.core.me, "owner");
   await vi.waitFor(() => expect(ben.space.myRole.get()).toBe("owner"), eventually);
@@ -235,9 +234,9 @@ it("a founder who was made a reader is told why their last words stay here, and 
   await vi.waitFor(() => expect(ana.tab.app.space(ana.space.tag)).toBeUndefined(), eventually);
 });
 
-it("who was made a reader by an owner who was away is told which of their words others do not see, until they count", async () => {
+it("a member demoted by an offline owner is told which messages others cannot see, until they are accepted", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
-  // That another reader has them does not make them count.
+  // Delivery to another read-only member does not make them valid.
   const { tab } = await arrive(world, "Cleo");
   const cleo = await joined(tab, await inviteFrom(ana.space, "reader"));
   for (const each of [ana.space, ben.space, cleo]) await untilMembers(each, 3);
@@ -266,7 +265,7 @@ it("who was made a reader by an owner who was away is told which of their words 
   await note.close();
 });
 
-it("tells a new reader that others ignore the channel they created, until it counts", async () => {
+it("tells a demoted member that others ignore the channel they created, until it is accepted", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const isWarned = () => ben.space.sync.get().hasIgnoredChanges === true;
   ana.browser.online.set(false);
@@ -286,7 +285,7 @@ it("tells a new reader that others ignore the channel they created, until it cou
   expect(isWarned()).toBe(false);
 });
 
-it("a reader puts the space away without what cannot be sent, but only by saying so", async () => {
+it("a read-only member must confirm discarding unsendable changes to remove a space from the device", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const { tag } = ben.space;
   ben.browser.online.set(false);
@@ -304,7 +303,7 @@ it("a reader puts the space away without what cannot be sent, but only by saying
   await untilMembers(spaceOf(ben.tab, tag), 2);
 });
 
-it("of what a reader has waiting only that is lost which is not in a conversation", async () => {
+it("a demoted member loses only the unsent changes outside conversations", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const { app } = ben.tab;
   const tag = await app.converse(ben.space.tag, { kind: "direct", others: [ana.space.core.me] });

@@ -21,17 +21,20 @@ async function reload(person: Person) {
   return another(person);
 }
 
-it.each([0, 100, 500])("resumes with one reload when a write takes %i ms", async (slowMs) => {
-  const [ana, ben] = await talking(world, "Ana", "Ben");
-  ben.browser.slowMs = slowMs;
-  await ana.space.removeMember(ben.space.core.me);
-  await outlastRequests();
-  expect(ben.space.isRemoved.get()).toBe(true);
-  await ana.space.setRole(ben.space.core.me, "editor");
-  await ana.channel.post("Welcome back");
-  const { channel } = await reload(ben);
-  await expect.poll(() => textsIn(channel), eventually).toEqual(["Welcome back"]);
-});
+it.each([0, 100, 500])(
+  "a readmitted device resumes with one reload when a write takes %i ms",
+  async (slowMs) => {
+    const [ana, ben] = await talking(world, "Ana", "Ben");
+    ben.browser.slowMs = slowMs;
+    await ana.space.removeMember(ben.space.core.me);
+    await outlastRequests();
+    expect(ben.space.isRemoved.get()).toBe(true);
+    await ana.space.setRole(ben.space.core.me, "editor");
+    await ana.channel.post("Welcome back");
+    const { channel } = await reload(ben);
+    await expect.poll(() => textsIn(channel), eventually).toEqual(["Welcome back"]);
+  },
+);
 
 it("shows a removed member's revocation as pending, and finishes it on their return", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");

@@ -1,6 +1,5 @@
 /**
- * What becomes of a space's keys when somebody is removed: for who is there, who is away, and who had to go.
- *
+ * Key rotation after a removal, for online members, offline members and the removed member.
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
@@ -54,12 +53,13 @@ const idOf = ({ tab }: Person) => {
 const network = ({ space }: Person) => space.sync.get().network.kind;
 const keysOf = ({ space }: Person) => space.core.record.get().certificates.length;
 
-it("who is removed reads nothing more, and the others go on", async () => {
+it("a removed member can read nothing new, while the others keep syncing", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await ana.channel.post("Hello all");
   await vi.waitFor(() => expect(textsIn(cleo.channel)).toEqual(["Hello all"]), eventually);
 
-  // Ben sees what Cleo says behind that, and his disk has it not yet: it will never count.
+  // Ben displays a message that Cleo sent after her removal. It is not stored yet, and will never
+  // be valid.
   const { log, head } = cleo.space.core;
   const post = draftPost("Too late", Date.now());
   if (post.kind === "refused") throw new Error(post.reason);
@@ -85,7 +85,7 @@ it("who is removed reads nothing more, and the others go on", async () => {
   expect(cleo.space.core.record.get().removed).toBeDefined();
   expect(textsIn(cleo.channel)).toEqual(["Hello all"]);
 
-  // Whoever has all that the relay holds, and Cleo's keys, opens nothing of it.
+  // All of the relay's data together with Cleo's keys decrypts none of it.
   const { keyring } = cleo.space.core;
   for (const { space } of [ana, ben]) {
     const { log, head } = space.core;
@@ -109,7 +109,7 @@ const untilStored = ({ space: { core } }: Person) =>
     expect(core.sent.get().storedTo).toBe(core.head.get());
   }, eventually);
 
-it("who was away while keys changed twice comes back to all of it", async () => {
+it("a member who was offline for two key rotations catches up completely", async () => {
   const [ana, ben, cleo, dora] = await talking(world, "Ana", "Ben", "Cleo", "Dora");
   ben.tab.close();
   await ana.space.removeMember(idOf(cleo));
@@ -129,12 +129,12 @@ it("who was away while keys changed twice comes back to all of it", async () => 
   );
 });
 
-it("who was away for twenty changes of keys comes back to all of it", async () => {
+it("a member who was offline for twenty key rotations catches up completely", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   ben.tab.close();
   const { membership } = ana.space.core;
   for (let round = 0; round < 10; round++) {
-    // Whoever had an owner's keys costs two changes.
+    // Excluding a holder of owner keys takes two rotations.
     for (const role of ["owner", "reader"] as const) {
       await ana.space.setRole(idOf(cleo), role);
       const known = () => membership.get().members.get(idOf(cleo))?.role;
@@ -154,11 +154,11 @@ it("who was away for twenty changes of keys comes back to all of it", async () =
   await vi.waitFor(() => expect(textsIn(back.channel)).toEqual(written), eventually);
 });
 
-it("a device that dies while it changes keys goes on with them when it is opened again", async () => {
+it("a device that crashes during a key rotation uses the new keys after a restart", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   const { core } = ana.space;
   const entries = core.head.get();
-  // The log has the new keys, and the device has not noted them yet.
+  // The log has the new keys, but the device has not saved them yet.
   vi.spyOn(core, "changeRecord").mockReturnValue(new Promise(() => {}));
   void ana.space.removeMember(idOf(cleo));
   await vi.waitFor(() => expect(core.head.get()).toBeGreaterThan(entries), eventually);
@@ -172,7 +172,7 @@ it("a device that dies while it changes keys goes on with them when it is opened
   expect(textsIn(cleo.channel)).toEqual([]);
 });
 
-it("who was removed while away is told so when they come back, and keeps what they have", async () => {
+it("a member removed while offline is notified on reconnecting, and keeps their local data", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post("Hello");
   await vi.waitFor(() => expect(textsIn(ben.channel)).toEqual(["Hello"]), eventually);
@@ -186,7 +186,7 @@ it("who was removed while away is told so when they come back, and keeps what th
   expect(textsIn(back.channel)).toEqual(["Hello"]);
 });
 
-it("what an owner did offline counts when they are back", async () => {
+it("an owner's offline membership changes take effect on reconnecting", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   ana.browser.online.set(false);
   relay.stop();
@@ -204,7 +204,7 @@ it("what an owner did offline counts when they are back", async () => {
   expect(textsIn(cleo.channel)).toEqual(["With Cleo"]);
 });
 
-it("two owners who remove others apart from each other end up with the same keys", async () => {
+it("two owners who concurrently remove different members converge on the same keys", async () => {
   const [ana, ben, cleo, dora] = await talking(world, "Ana", "Ben", "Cleo", "Dora");
   await ana.space.setRole(idOf(ben), "owner");
   await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
@@ -263,7 +263,7 @@ it("the target of an invalid removal sees who left under its keys", async () => 
   await vi.waitFor(() => expect(names(eve)).toEqual(["Ana", "Eve"]), eventually);
 }, 90_000);
 
-/** Ana founded the space, and Ben is an owner, too; they remove each other where neither hears of it. */
+/** Ana is the founder and Ben is another owner. They remove each other concurrently. */
 async function removeEachOther(ana: Talker, ben: Talker): Promise<void> {
   await ana.space.setRole(idOf(ben), "owner");
   await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
@@ -286,10 +286,10 @@ function tellings({ tab }: Person): () => readonly unknown[] {
   return () => told;
 }
 
-it("of two owners who remove each other the more senior stays, though the other was first at the relay", async () => {
+it("when two owners remove each other, the senior one stays even if the other reached the relay first", async () => {
   const [ana, ben, cleo] = await talking(withoutRanks(world), "Ana", "Ben", "Cleo");
   const told = tellings(ana);
-  // Who came before they had read of each other stand in either order.
+  // Members who joined concurrently can be listed in either order.
   const namesAt = ({ space }: Person) => space.members.get().map(({ name }) => name);
   const untilInside = (person: Person, names: readonly string[]) =>
     vi.waitFor(() => expect(namesAt(person).toSorted()).toEqual(names), eventually);
@@ -299,7 +299,7 @@ it("of two owners who remove each other the more senior stays, though the other 
   await untilKeys(cleo, 3);
   await untilInside(cleo, ["Ben", "Cleo"]);
 
-  // Were Ben shut out before he has read why, he would learn that he was removed, and not by whom.
+  // If Ben were locked out before reading the removal, he would not learn who removed him.
   const put = relay.store.putRotation.bind(relay.store);
   vi.spyOn(relay.store, "putRotation").mockImplementation(async (...change) => {
     const isAnas = network(ana) === "connected" && ana.space.core.record.get().undelivered;
@@ -320,12 +320,12 @@ it("of two owners who remove each other the more senior stays, though the other 
   expect(told()).toEqual([]);
 });
 
-it("an owner who is removed reads nothing of it while their keys still open the relay", async () => {
+it("a removed owner cannot read the removal while the relay still accepts their keys", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.space.setRole(idOf(ben), "owner");
   await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
   await untilStored(ana);
-  // Time enough to bring keys of his own.
+  // Long enough for Ben to submit his own rotation.
   const put = relay.store.putRotation.bind(relay.store);
   vi.spyOn(relay.store, "putRotation").mockImplementation(async (...change) => {
     await new Promise((done) => setTimeout(done, 500));
@@ -337,7 +337,7 @@ it("an owner who is removed reads nothing of it while their keys still open the 
   await untilStored(ana);
 });
 
-it("nor where the relay goes away for a while just when it is to take the new keys", async () => {
+it("a removed owner cannot read the removal early if the relay goes down during the key rotation", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.space.setRole(idOf(ben), "owner");
   await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
@@ -361,14 +361,14 @@ it("nor where the relay goes away for a while just when it is to take the new ke
   await untilStored(ana);
 }, 30_000);
 
-it("who was removed by a more senior owner does not come back by having removed them", async () => {
+it("an owner removed by a senior owner cannot regain access by removing that owner", async () => {
   const [ana, ben, cleo] = await talking(withoutRanks(world), "Ana", "Ben", "Cleo");
   await removeEachOther(ana, ben);
   ana.browser.online.set(true);
   await untilKeys(ana, 3);
   await untilKeys(cleo, 3);
   ben.browser.online.set(true);
-  // Ana's device hears what he says of her, and answers.
+  // Ana's device receives his removal of her, and responds.
   await vi.waitFor(() => expect(ben.space.core.record.get().removed).toBeDefined(), eventually);
   expect(network(ben)).not.toBe("connected");
   expect(keysOf(ana)).toBe(3);
@@ -376,14 +376,14 @@ it("who was removed by a more senior owner does not come back by having removed 
   expect(textsIn(ben.channel)).toEqual([]);
 });
 
-it("who was removed does not come back by words that they put among those that the others have seen", async () => {
+it("a removed member cannot regain access with a backdated removal", async () => {
   const [ana, ben, cleo] = await talking(withoutRanks(world), "Ana", "Ben", "Cleo");
   await ana.space.setRole(idOf(ben), "owner");
   await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
   for (const text of ["One", "Two"]) await ben.channel.post(text);
   await vi.waitFor(() => expect(textsIn(ana.channel)).toContain("Two"), eventually);
   const { core } = ben.space;
-  // A modified app says that he had removed her, where she has seen a message of his.
+  // A modified app claims that he removed her, at a log position where she saw a message of his.
   const remove = encodeMembershipOperation({ kind: "remove", member: idOf(ana), cut: [] });
   const id = { replica: core.log, seq: core.head.get() - 1, index: 0 };
   const lamport = core.membership.get().spokenAt + 1;
@@ -402,7 +402,7 @@ it("who was removed does not come back by words that they put among those that t
   }
 });
 
-it("who is given other keys than everybody else takes none of them, and has the real ones from another owner", async () => {
+it("a member rejects keys that differ from everyone else's, and gets the real ones from another owner", async () => {
   const [ana, ben, cleo, dora] = await talking(world, "Ana", "Ben", "Cleo", "Dora");
   await ana.space.setRole(idOf(cleo), "owner");
   await vi.waitFor(() => expect(cleo.space.core.record.get().seeds.role).toBe("owner"), eventually);
@@ -441,7 +441,7 @@ it("who is given other keys than everybody else takes none of them, and has the 
   await vi.waitFor(() => expect(network(cleo)).not.toBe("connected"), eventually);
   ownersGone.resolve();
 
-  // Nobody is there who could help.
+  // No other owner is online.
   await vi.waitFor(() => expect(network(ben)).not.toBe("connected"), eventually);
   world.aheadMs += 60_000;
   ben.tab.app.connectNow();
@@ -457,7 +457,7 @@ it("who is given other keys than everybody else takes none of them, and has the 
   expect(ben.space.core.record.get().contentKeys).not.toContainEqual(contentKey);
 });
 
-it("who is removed from the space is out of its private channels, and can talk with single people on", async () => {
+it("a removed member loses access to private channels, but keeps direct conversations", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   const begin = (kind: "private" | "direct", who: Person, ...others: Person[]) =>
     who.tab.app.converse(who.space.tag, { kind, name: "Plans", others: others.map(idOf) });
@@ -478,17 +478,17 @@ it("who is removed from the space is out of its private channels, and can talk w
   const networkOf = (tag: SpaceTag) => spaceOf(cleo.tab, tag).sync.get().network.kind;
   await vi.waitFor(() => expect(networkOf(plans)).toBe("refused"), eventually);
   expect(networkOf(talk)).toBe("connected");
-  // What they have of it they keep.
+  // Their local copy remains.
   expect(cleo.space.conversations.get().map(({ space }) => space)).toContain(plans);
   await untilMembers(spaceOf(ben.tab, talk), 2);
 });
 
-it("a link leads into the space also after keys have changed, but not one of who was removed", async () => {
+it("invite links survive a key rotation, except those of the removed member", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   const [anas, bens, cleos] = await Promise.all(
     [ana, ben, cleo].map(({ space }) => inviteFrom(space)),
   );
-  // She can withdraw only a link that she has heard of.
+  // She can revoke only a link that she knows of.
   await untilKept(ana.space, cleo.space);
   await ana.space.removeMember(idOf(cleo));
   const underKeys = ({ space }: Person) => space.core.record.get().links.at(-1)?.underKeys;
@@ -508,7 +508,7 @@ it("a link leads into the space also after keys have changed, but not one of who
   expect(await tab.app.readInvite(cleos ?? "")).toMatchObject({ reason: "unknown or revoked" });
 });
 
-it("nobody comes back by the link by which they came, after they were removed", async () => {
+it("a removed member cannot rejoin through their original invite link", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const link = await inviteFrom(ana.space);
   const { tab } = await arrive(world, "Cleo");
@@ -516,7 +516,7 @@ it("nobody comes back by the link by which they came, after they were removed", 
   await untilMembers(ana.space, 3);
   await ana.space.removeMember(cleos.core.me);
   for (const each of [ana, ben]) await untilKeys(each, 2);
-  // Nor with a modified app, as somebody who says that they had come long before: the link is closed for good.
+  // The link is permanently closed, even to a modified app that claims to have joined long ago.
   const last = () => ben.space.core.membership.get().invites.at(-1);
   await vi.waitFor(() => expect(last()?.closed).toBe(true), eventually);
   const again = await arrive(world, "Cleo again");
@@ -586,12 +586,12 @@ it.each(["editor", "reader"] as const)(
   },
 );
 
-it("a newcomer of whom nobody had heard when keys changed is given the new ones", async () => {
+it("a new member who was still unknown during a key rotation gets the new keys", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await ana.channel.post("Hello");
   const { browser, tab } = await arrive(world, "Dora");
   const link = await inviteFrom(ana.space);
-  // The keys are fetched, and then there is no way to the relay for a while.
+  // The keys are fetched, and then the relay is unreachable for a while.
   const dora = { browser, tab, space: await joined(tab, link) };
   browser.online.set(false);
   expect(dora.space.core.isIntroduced).toBe(false);
@@ -606,14 +606,14 @@ it("a newcomer of whom nobody had heard when keys changed is given the new ones"
   await vi.waitFor(() => expect(textsIn(ben.channel)).toContain("Here I am"), eventually);
 });
 
-it("who may do more has the keys for it, and who may do less has them no longer", async () => {
+it("a promotion grants the role's keys, and a demotion invalidates them", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const role = () => ben.space.core.record.get().seeds.role;
   await ana.space.setRole(idOf(ben), "owner");
   await vi.waitFor(() => expect(role()).toBe("owner"), eventually);
   expect(keysOf(ana)).toBe(1);
   await ana.space.setRole(idOf(ben), "reader");
-  // An owner's keys could sign a rival of the next ones.
+  // An owner's keys could sign a competing rotation.
   await untilKeys(ben, 3);
   expect(role()).toBe("reader");
   expect(ben.space.myRole.get()).toBe("reader");
@@ -621,7 +621,7 @@ it("who may do more has the keys for it, and who may do less has them no longer"
   await vi.waitFor(() => expect(textsIn(ben.channel)).toEqual(["Read this"]), eventually);
 });
 
-it("who came by somebody's link stays when that one is made a reader, and leaves", async () => {
+it("a member stays when their inviter is made read-only and leaves", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const cleo = await arrive(world, "Cleo");
   await joined(cleo.tab, await inviteFrom(ben.space));
@@ -631,7 +631,7 @@ it("who came by somebody's link stays when that one is made a reader, and leaves
   const before = times();
   await ana.space.setRole(idOf(ben), "reader");
   await untilKeys(ben, 2);
-  // He says so in a register, as readers do: that stands at no place in his log.
+  // As a read-only member he records his departure in a register, which has no log position.
   await ben.tab.app.leave(ben.space.tag);
   const names = () => ana.space.members.get().map(({ name }) => name);
   await vi.waitFor(() => expect(names()).not.toContain("Ben"), eventually);
@@ -640,7 +640,7 @@ it("who came by somebody's link stays when that one is made a reader, and leaves
   expect(told).toEqual(["founded", "joined", "joined", "given role", "left"]);
 });
 
-it("who was removed by mistake is let in again, with all that was written meanwhile", async () => {
+it("a member removed by mistake is readmitted, and gets everything written meanwhile", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.space.removeMember(idOf(ben));
   await ana.channel.post("Where is Ben?");

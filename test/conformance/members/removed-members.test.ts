@@ -1,4 +1,7 @@
-/** What somebody writes who was removed, on the devices of those who stay: docs/protocol.md section 4.2. */
+/**
+ * How the remaining members' devices treat a removed member's entries: docs/protocol.md section
+ * 4.2.
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { memberEventParts } from "@skein/client/features/presence/member-event-text.ts";
 import type { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
@@ -24,7 +27,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-/** All of this device's own log from there on, as it would go to a relay. */
+/** The device's own log from that position, as it would be sent to a relay. */
 async function written(
   { device, tag, log, sealer }: SpaceCore,
   first: number,
@@ -36,7 +39,7 @@ async function written(
   return { ...run, publicKey: sealer.publicKey, previous, hashes };
 }
 
-it("counts as far as anybody who stays had it, on all devices, and no further", async () => {
+it("all devices accept only those entries of a removed member that a remaining member had received", async () => {
   const [ana] = await talking(world, "Ana");
   const link = await inviteFrom(ana.space);
   // One after the other, because concurrent joins can appear in either order in the history.
@@ -64,7 +67,7 @@ it("counts as far as anybody who stays had it, on all devices, and no further", 
   const shown = ["before", "meanwhile"];
   await vi.waitFor(() => expect(textsIn(ana.channel)).toEqual(shown), eventually);
 
-  // A modified app goes on, and a relay takes it.
+  // A modified app keeps writing, and a relay accepts the entries.
   await vi.waitFor(() => expect(ben.space.sync.get().network.kind).toBe("refused"), eventually);
   Object.defineProperty(core, "mayWrite", { get: () => true });
   await ben.channel.post("after");
@@ -106,7 +109,7 @@ it("counts as far as anybody who stays had it, on all devices, and no further", 
     ["Ben", false, 3],
   ]);
 
-  // Of what came too late not even the place is told.
+  // The trace does not even list the documents of late entries.
   const { general, catalog } = cleo.space.core.documents;
   expect(await cleo.space.deviceTrace(core.replica)).toMatchObject({
     places: [

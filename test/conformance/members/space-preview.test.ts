@@ -107,7 +107,7 @@ it("loads the members first in an announcement channel", async () => {
   expect(space.channels.get()).toMatchObject([{ isAnnouncementOnly: true }]);
 });
 
-it("loads the members first if the outline lacks an author", async () => {
+it("loads the members first if the cached member summary lacks an author", async () => {
   await say(ana, "Hello");
   const key = outlineKey(ben.space.tag);
   await ben.space.core.device.kv.write([stores.receipts], "strict", async (tx) => {
@@ -117,7 +117,7 @@ it("loads the members first if the outline lacks an author", async () => {
   expect((await reload()).channel.messages.get()).toMatchObject([{ authorName: "Ana" }]);
 });
 
-it("updates the outline when a member is renamed", async () => {
+it("updates the cached member summary when a member is renamed", async () => {
   const { core } = ben.space;
   const service = maintainOutline(core, 2);
   await ana.tab.app.rename("Anna");
@@ -131,7 +131,7 @@ it("updates the outline when a member is renamed", async () => {
   service.close();
 });
 
-it("counts a held deletion as unsaved", async () => {
+it("counts a deletion as unsaved while it waits for the members to load", async () => {
   await say(ben, "Wrong channel");
   const page = await reload();
   page.channel.remove(firstKey(page));
@@ -155,7 +155,7 @@ it("never counts read messages as unread while it loads", async () => {
   expect([...counts]).toEqual([0]);
 });
 
-it("leads, and opens others' receipts, only after the members are loaded", async () => {
+it("becomes the leader tab and decrypts others' receipts only after the members are loaded", async () => {
   await say(ben, "Done");
   const page = await reload();
   const { core } = page.space;
@@ -170,7 +170,7 @@ it("leads, and opens others' receipts, only after the members are loaded", async
     .toEqual([true, true]);
 });
 
-it("refuses an early invite where only owners may invite", async () => {
+it("enforces owner-only inviting before the members are loaded", async () => {
   await ana.space.restrictInvites(true);
   const page = await reload();
   const inviting = page.space.createInvite({ role: "editor", expiresMs: undefined, uses: 1 });
@@ -178,7 +178,7 @@ it("refuses an early invite where only owners may invite", async () => {
   expect(await inviting).toHaveProperty("detail", expect.stringMatching(/owners/));
 });
 
-it("hands the space over if its primary owner leaves early", async () => {
+it("transfers ownership if the primary owner leaves before the members are loaded", async () => {
   await ana.space.namePrimary(ana.space.core.me);
   maintainOutline(ana.space.core, 2).close();
   const { space, paint } = await reload(ana);
@@ -210,7 +210,7 @@ it("reads the membership's rows only if they changed, and redraws once", async (
   expect(page.space.core.membership.get().spaceName).toBe("Orchard");
 });
 
-it("lets timers run while it opens many receipts", async () => {
+it("lets timers run while it decrypts many receipts", async () => {
   await say(ben, "Done");
   const { space, paint } = await reload();
   const { device, keyring, board } = space.core;
@@ -243,7 +243,7 @@ it("reads the history of joins only after the loaded space is painted", async ()
   expect(order).toEqual(["painted", "history"]);
 });
 
-it("looks up a member's receipts once for all ticks", async () => {
+it("looks up a member's receipts once for all messages", async () => {
   for (const text of ["Beans", "Peas", "Leeks"]) await say(ben, text);
   const { channel, space } = ben;
   const readTo = vi.spyOn(space.core.ledger, "readTo");

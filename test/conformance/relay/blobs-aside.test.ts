@@ -1,7 +1,4 @@
-/**
- * How the app moves snapshots beside its WebSocket: by HTTP where the relay answers, and as before where
- * anything is in the way.
- */
+/** The app transfers snapshots over HTTP, and falls back to its WebSocket when HTTP fails. */
 import { afterEach, describe, expect, test, vi } from "vitest";
 import type { RelayOrigin } from "@skein/client/transport/address.ts";
 import { blobsOverHttp, type Fetch } from "@skein/client/transport/blobs-over-http.ts";
@@ -19,7 +16,7 @@ afterEach(async () => {
   for (const cleanup of cleanups.splice(0).toReversed()) await cleanup();
 });
 
-/** A device's way to the blobs of a space, at a relay that knows the space. */
+/** A device's blob client for a space that the relay knows. */
 async function way({ mode = "write" as Mode, ...stage }: RelayStage & { mode?: Mode } = {}) {
   const relay = await startRelay(stage);
   const { port } = relay;
@@ -42,7 +39,7 @@ async function way({ mode = "write" as Mode, ...stage }: RelayStage & { mode?: M
   return { ask, clock, fetched, close };
 }
 
-test("pieces are asked for, brought and fetched beside the session, with one pass for many", async () => {
+test("checks, uploads and downloads chunks over HTTP with one access token", async () => {
   const { ask, clock, fetched } = await way();
   const blobs = [testBlob(1_000), testBlob(0), testBlob(blobBytesMax)];
   const ids = blobs.map(({ id }) => id);
@@ -60,7 +57,7 @@ test("pieces are asked for, brought and fetched beside the session, with one pas
 });
 
 test.each([-3, 400])(
-  "a clock that is %i days ahead of the relay's is no obstacle",
+  "transfers blobs when the device's clock is %i days ahead of the relay's",
   async (days) => {
     const relays = new MovableClock();
     relays.advance(-days * 1_440 * minute);
@@ -68,21 +65,21 @@ test.each([-3, 400])(
     const { id } = testBlob(1);
     expect(await ask({ type: "keep", blobs: [id] })).toEqual({ type: "lacking", blobs: [id] });
     expect(await ask({ type: "keep", blobs: [id] })).toEqual({ type: "lacking", blobs: [id] });
-    // Refused once, and then by the relay's time.
+    // After one rejection, the client uses the relay's time.
     expect(fetched).toHaveBeenCalledTimes(3);
   },
 );
 
-describe("a request goes as a frame, and so do all for a minute,", () => {
+describe("the blob client", () => {
   const { id, bytes } = testBlob(10);
 
-  test("when the relay does not say yes, or is gone", async () => {
+  test("falls back to the WebSocket for a minute when the relay refuses or is down", async () => {
     const { ask, clock, fetched, close } = await way({ mode: "read" });
     expect(await ask({ type: "blob", bytes })).toBeUndefined();
     expect(await ask({ type: "keep", blobs: [id] })).toBeUndefined();
     expect(fetched).toHaveBeenCalledTimes(1);
     clock.advance(minute);
-    // Of a file that is still on its way: no reason to doubt the relay.
+    // A file may still be uploading, so a missing chunk is no reason to fall back.
     expect(await ask({ type: "get", blob: id })).toBeUndefined();
     expect(await ask({ type: "keep", blobs: [id] })).toEqual({ type: "lacking", blobs: [id] });
     await close();
@@ -90,7 +87,7 @@ describe("a request goes as a frame, and so do all for a minute,", () => {
     expect(fetched).toHaveBeenCalledTimes(4);
   });
 
-  test("when what answers is no relay, or one that sends without end", async () => {
+  test("falls back to the WebSocket when a response is not from a relay or never ends", async () => {
     const endless = () =>
       new ReadableStream<Uint8Array>({ pull: (to) => to.enqueue(new Uint8Array(65_536)) });
     for (const answer of [

@@ -1,6 +1,6 @@
 /**
- * Blobs over HTTP at a real relay: that files go up and down whole, in whatever pieces and order, and
- * that nobody without the right key, hash or room changes anything.
+ * Blobs over HTTP at a real relay. Files transfer intact in any chunk order, and a request without
+ * the right key, hash or quota changes nothing.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { request } from "node:http";
@@ -30,7 +30,7 @@ afterEach(async () => {
   for (const cleanup of cleanups.splice(0).toReversed()) await cleanup();
 });
 
-/** A device in the space: with it the relay has seen the access certificate. */
+/** A connected device, which has shown the relay the space's access certificate. */
 async function enter(port: number, space: TestSpace): Promise<RelayClient> {
   const device = await RelayClient.connect(port);
   cleanups.push(() => device.close());
@@ -51,7 +51,7 @@ async function open(stage: RelayStage = {}) {
 const words = async (response: Response) => [response.status, (await response.text()).trim()];
 
 describe("a blob", () => {
-  test("comes back as it was brought, and never as a page", async () => {
+  test("downloads unchanged, and is never served as a web page", async () => {
     const { client } = await open();
     for (const blob of [testBlob(0), testBlob(1_000), testBlob(blobBytesMax)]) {
       expect((await client.request(blob.id)).status).toBe(404);
@@ -70,7 +70,7 @@ describe("a blob", () => {
     }
   });
 
-  test("is the same over the WebSocket, if a frame holds it", async () => {
+  test("is also available over the WebSocket if it fits in a frame", async () => {
     const { client, device, space } = await open();
     const [framed, http, large] = [testBlob(500), testBlob(framedBlobBytesMax), testBlob(200_000)];
     const number = device.numberOf(space);
@@ -147,7 +147,7 @@ describe("a blob", () => {
   });
 });
 
-test("a file is brought over a relay that is killed on the way, and nothing twice that it had", async () => {
+test("an upload resumes after the relay is killed, without resending stored chunks", async () => {
   const folder = mkdtempSync(join(tmpdir(), "skein-blobs-"));
   cleanups.push(() => rmSync(folder, { recursive: true, force: true }));
   const space = await TestSpace.found();
@@ -167,7 +167,7 @@ test("a file is brought over a relay that is killed on the way, and nothing twic
 
   const { client } = await start();
   const lacking = await client.keep(file.map(({ id }) => id));
-  // What was answered is there; what was not may be.
+  // Acknowledged chunks are stored. Unacknowledged ones may be.
   expect(lacking.length).toBeLessThanOrEqual(file.length - sent);
   expect(lacking).not.toContain(file[9]?.id);
   expect(await client.bring(file)).toBe(lacking.length);
@@ -176,8 +176,8 @@ test("a file is brought over a relay that is killed on the way, and nothing twic
   }
 }, 60_000);
 
-describe("who shows", () => {
-  test("no pass, or one for something else, is told so with the relay's time", async () => {
+describe("blob authorisation", () => {
+  test("rejects a missing or mismatched access token, and returns the relay's time", async () => {
     const clock = new MovableClock();
     clock.advance(9 * day);
     const { client, space } = await open({ env: clock.env });
@@ -212,7 +212,7 @@ describe("who shows", () => {
     expect((await client.request(id)).status).toBe(404);
   });
 
-  test("a reader's pass reads, and brings nothing", async () => {
+  test("allows downloads but no uploads with a read-only token", async () => {
     const { client } = await open();
     const [kept, brought] = [testBlob(10), testBlob(10)];
     await client.put(kept);
@@ -225,7 +225,7 @@ describe("who shows", () => {
     expect(await client.keep([kept.id, brought.id])).toEqual([brought.id]);
   });
 
-  test("a pass for a space learns nothing of whether the relay knows it", async () => {
+  test("does not reveal whether the relay knows a space", async () => {
     const { port, space } = await open();
     const answers = [];
     for (const place of [space, await TestSpace.found()]) {
@@ -237,7 +237,7 @@ describe("who shows", () => {
   });
 });
 
-test("one pass opens every relay behind one address, and no other address", async () => {
+test("accepts a token at every relay behind one address, and at no other address", async () => {
   const store = new MemoryRelayStore();
   const relays = [];
   for (let count = 0; count < 2; count++) {
@@ -268,8 +268,8 @@ test("one pass opens every relay behind one address, and no other address", asyn
   expect(await ask(relays[1], "GET", "elsewhere.test")).toBe(403);
 });
 
-describe("nothing is kept", () => {
-  test("of bytes with another hash, or of more than a blob may have", async () => {
+describe("a blob upload", () => {
+  test("stores nothing if the hash is wrong or the blob is too large", async () => {
     const { client } = await open();
     const [asked, other, large] = [testBlob(50), testBlob(50), testBlob(blobBytesMax + 1)];
     const wrong = await client.put({ id: asked.id, bytes: other.bytes });
@@ -282,7 +282,7 @@ describe("nothing is kept", () => {
     expect(await client.keep(ids)).toEqual(ids);
   });
 
-  test("of a body that was cut, came too slowly, or said no length", async () => {
+  test("stores nothing if the body is truncated, too slow or has no length", async () => {
     const { port, client, space } = await open({
       limits: { blobWithinMs: 300, blobRequestsPerAddressMax: 1 },
     });
@@ -303,7 +303,7 @@ describe("nothing is kept", () => {
       });
     const half = bytes.subarray(0, 500);
     expect(await talk(begin("Content-Length: 1000"), half, "cut")).toBe("");
-    // The place it had is free again.
+    // Its request slot is free again.
     await expect.poll(() => client.keep([id]).catch(() => [])).toEqual([id]);
     expect(await talk(begin("Content-Length: 1000"), half, "wait")).toBe("");
     const chunked = begin("Transfer-Encoding: chunked\r\nConnection: close");
@@ -311,7 +311,7 @@ describe("nothing is kept", () => {
     await expect.poll(() => client.keep([id]).catch(() => [])).toEqual([id]);
   });
 
-  test("beyond the room of a space, and told why", async () => {
+  test("is rejected with a reason when it exceeds the space's quota", async () => {
     const store = new MemoryRelayStore({ ...noBounds, blobBytesMax: 1_300 });
     const { client } = await open({ store });
     const [first, second] = [testBlob(1_000), testBlob(1_000)];
@@ -325,8 +325,8 @@ describe("nothing is kept", () => {
   });
 });
 
-describe("an owner's order to let go of blobs", () => {
-  test("holds at once and for everybody, also for who still has them", async () => {
+describe("an owner's command to delete blobs", () => {
+  test("takes effect immediately, and prevents uploading them again", async () => {
     const { client, device, space } = await open();
     const [gone, stays] = [testBlob(100), testBlob(100)];
     for (const blob of [gone, stays]) await client.put(blob);
@@ -343,7 +343,7 @@ describe("an owner's order to let go of blobs", () => {
     expect(await device.next("kept")).toMatchObject({ code: codes.forbidden });
   });
 
-  test("counts only with an owner's signature for this space", async () => {
+  test("requires an owner's signature for this space", async () => {
     const { port, client, space } = await open();
     const blob = testBlob(100);
     await client.put(blob);
@@ -357,8 +357,8 @@ describe("an owner's order to let go of blobs", () => {
   });
 });
 
-describe("too much", () => {
-  test("at a time or in a minute is turned away with when to come back", async () => {
+describe("blob request limiting", () => {
+  test("rejects requests over the concurrency or rate limit with a retry delay", async () => {
     const { client } = await open({ limits: { blobRequestsPerMinute: 5 } });
     const { id } = testBlob(1);
     const statuses = [];
@@ -374,25 +374,30 @@ describe("too much", () => {
   });
 
   test.each([
-    ["of one address", { blobRequestsPerAddressMax: 2, blobWaitMs: 10 }, 429],
-    ["of all together", { blobRequestsMax: 2 }, 503],
-  ])("%s at a time waits outside, and the others go on", async (_, limits, status) => {
-    const store = new MemoryRelayStore();
-    const { client } = await open({ limits, store });
-    const { id } = testBlob(1);
-    const held: (() => void)[] = [];
-    store.blob = () => new Promise((resolve) => held.push(() => resolve(undefined)));
-    const under = [client.request(id), client.request(id)];
-    await expect.poll(() => held.length).toBe(2);
-    const refused = await client.request(id);
-    expect([refused.status, refused.headers.get("retry-after")]).toEqual([status, "1"]);
-    for (const answer of held) answer();
-    expect((await Promise.all(under)).map((each) => each.status)).toEqual([404, 404]);
-    await expect.poll(async () => (await client.request(id, { method: "HEAD" })).status).toBe(404);
-  });
+    ["from one address", { blobRequestsPerAddressMax: 2, blobWaitMs: 10 }, 429],
+    ["from all addresses", { blobRequestsMax: 2 }, 503],
+  ])(
+    "with too many concurrent requests %s, queues the excess and serves the rest",
+    async (_, limits, status) => {
+      const store = new MemoryRelayStore();
+      const { client } = await open({ limits, store });
+      const { id } = testBlob(1);
+      const held: (() => void)[] = [];
+      store.blob = () => new Promise((resolve) => held.push(() => resolve(undefined)));
+      const under = [client.request(id), client.request(id)];
+      await expect.poll(() => held.length).toBe(2);
+      const refused = await client.request(id);
+      expect([refused.status, refused.headers.get("retry-after")]).toEqual([status, "1"]);
+      for (const answer of held) answer();
+      expect((await Promise.all(under)).map((each) => each.status)).toEqual([404, 404]);
+      await expect
+        .poll(async () => (await client.request(id, { method: "HEAD" })).status)
+        .toBe(404);
+    },
+  );
 });
 
-test("however slow its requests are, no address takes the last places", async () => {
+test("does not let one address take the last slots with slow requests", async () => {
   const store = new MemoryRelayStore();
   const { port, client, space } = await open({
     limits: { blobRequestsMax: 32, blobWaitMs: 10 },
@@ -425,7 +430,7 @@ test("however slow its requests are, no address takes the last places", async ()
   await expect.poll(() => statuses.filter((status) => status === 404).length).toBe(held.length);
 });
 
-test("who hangs up before their turn leaves no place taken", async () => {
+test("leaks no slot when a queued client disconnects", async () => {
   const waiting: (() => void)[] = [];
   let isSlow = false;
   const newRate: NewRate = (name) => ({
@@ -445,15 +450,15 @@ test("who hangs up before their turn leaves no place taken", async () => {
   const gone = new Promise((resolve) => socket.once("close", resolve));
   socket.destroy();
   await gone;
-  // The relay hears of it in its own time.
+  // The relay notices the disconnection asynchronously.
   await new Promise((resolve) => setTimeout(resolve, 50));
   for (const answer of waiting) answer();
   isSlow = false;
   await expect.poll(async () => (await client.request(id)).status).toBe(404);
 });
 
-describe("hostile requests", () => {
-  test("for what is no blob are answered in words", async () => {
+describe("the blob endpoint", () => {
+  test("answers an invalid request with a readable error", async () => {
     const { client } = await open();
     const { id } = testBlob(1);
     const paths = ["", "x", id.toUpperCase(), `${id}0`, id.slice(1), `${id}/`, `${id}?x=1`, "%2e"];
@@ -476,7 +481,7 @@ describe("hostile requests", () => {
     }
   });
 
-  test("from pages of others are refused, those of the app may ask first", async () => {
+  test("rejects other origins, and answers the app's CORS preflight", async () => {
     const { port, client } = await open();
     const app = `http://localhost:${port}`;
     const { id } = testBlob(1);

@@ -1,4 +1,4 @@
-/** A relay keeps a file for as long as somebody of its space comes by. */
+/** A relay stores a file as long as members of its space keep connecting. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { LeaderFiles } from "@skein/client/runtime/files/leader-files.ts";
@@ -14,7 +14,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-/** For half a minute at most, until the relay is asked to keep something. */
+/** Waits up to 30 seconds for the relay to receive a lease renewal. */
 async function visit({ space }: Talker): Promise<void> {
   const asked = vi.spyOn(relay.store, "keepBlobs");
   await vi.waitFor(() => expect(space.sync.get().network.kind).toBe("connected"), eventually);
@@ -27,7 +27,7 @@ async function visit({ space }: Talker): Promise<void> {
   asked.mockRestore();
 }
 
-/** Only the relay has it then. */
+/** Afterwards only the relay has the file. */
 async function sendFile(ana: Talker): Promise<void> {
   const files = await ana.space.files();
   const object = await files.keep(new Blob(["Dear Ben"]), () => {}, new AbortController().signal);
@@ -37,7 +37,7 @@ async function sendFile(ana: Talker): Promise<void> {
   await vi.waitFor(async () => expect(await files.free([object])).toHaveLength(1), eventually);
 }
 
-it("each day's first visit counts, also a short one", async () => {
+it("renews file leases on each day's first connection, even a short one", async () => {
   const [ana] = await talking(world, "Ana");
   await sendFile(ana);
   await visit(ana);
@@ -49,7 +49,7 @@ it("each day's first visit counts, also a short one", async () => {
   expect(await relay.store.sweepBlobs(nowMs + 31 * dayMs, 100)).toBe(1);
 });
 
-it("a visit counts also for files that it hears of late", async () => {
+it("renews the leases of files that sync late in a connection", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   ben.tab.close();
   await sendFile(ana);
@@ -74,7 +74,7 @@ it("a visit counts also for files that it hears of late", async () => {
   expect(await relay.store.sweepBlobs(world.env.clock.now() + 29 * dayMs, 100)).toBe(0);
 });
 
-it("a device that stays connected looks again by itself", async () => {
+it("renews file leases periodically while a device stays connected", async () => {
   const [ana] = await talking(world, "Ana");
   const files = new LeaderFiles({
     core: ana.space.core,

@@ -1,6 +1,7 @@
 /**
- * Where each limit that a stranger may meet is hit: a limit without a row does not compile, and a row whose
- * test is gone fails. What only paces a relay's own work is no limit of anybody's.
+ * Maps each client-facing limit to the test that reaches it. A limit without a row does not
+ * compile, and a row whose test is missing fails. Settings that only pace the relay's own work are
+ * excluded.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -30,41 +31,53 @@ const push = "test/conformance/relay/relay-push.test.ts";
 const blobs = "test/conformance/relay/blobs-http.test.ts";
 
 const hitIn: Record<Exclude<keyof RelayLimits, OwnPace>, readonly [file: string, test: string]> = {
-  upgradesPerMinute: [sockets, "too often from one address is refused with 429"],
+  upgradesPerMinute: [sockets, "is refused with 429 and a retry delay over the per-address rate"],
   connectionsPerAddressMax: [
     sockets,
-    "of one address with too many connections is refused with 429",
+    "is refused with 429 at the per-address connection limit, until one closes",
   ],
-  fullRetryMs: [sockets, "beyond the sessions there may be is refused with 503"],
+  fullRetryMs: [sockets, "is refused with 503 at the session limit, until a session ends"],
 
-  messagesPerSecond: [sockets, "a little beyond its rate is slowed down and served in full"],
-  messagesBurst: [sockets, "with pings of the WebSocket itself far beyond its rate is ended too"],
-  messagesDebtMs: [
+  messagesPerSecond: [sockets, "is throttled but fully served slightly above the rate limit"],
+  messagesBurst: [sockets, "is closed when WebSocket pings far exceed the rate limit"],
+  messagesDebtMs: [sockets, "is closed with 4429 and a retry delay far above the frame rate limit"],
+  helloSignaturesPerSecond: [sockets, "opens spaces no faster than the signature rate limit"],
+  helloSignaturesBurst: [sockets, "opens spaces no faster than the signature rate limit"],
+  bytesPerSecond: [sockets, "is paused above the byte rate limit, and then served"],
+  bytesBurst: [sockets, "is paused above the byte rate limit, and then served"],
+  addressMessagesPerMinute: [
     sockets,
-    "with frames far beyond its rate is ended with 4429 and the time to wait",
+    "gets a retry delay when its connections together send too many frames",
   ],
-  helloSignaturesPerSecond: [sockets, "is let in no faster than signatures are checked"],
-  helloSignaturesBurst: [sockets, "is let in no faster than signatures are checked"],
-  bytesPerSecond: [sockets, "with bytes beyond its rate is not read for a while, and then served"],
-  bytesBurst: [sockets, "with bytes beyond its rate is not read for a while, and then served"],
-  addressMessagesPerMinute: [sockets, "with too many frames on all its connections"],
-  addressBytesPerMinute: [sockets, "with too many bytes on all its connections"],
-  spaceBytesPerMinute: [sockets, "that is written into too fast is left with 4429"],
-  whispersPerSecond: [sockets, "beyond what it may are lost, and nobody is sent away"],
-  whispersBurst: [sockets, "beyond what it may are lost, and nobody is sent away"],
-  spaceRegisterBytesMax: [sockets, "whose registers take up their room keeps the old ones"],
+  addressBytesPerMinute: [
+    sockets,
+    "gets a retry delay when its connections together send too many bytes",
+  ],
+  spaceBytesPerMinute: [
+    sockets,
+    "is closed with 4429 and a retry delay above its write rate limit",
+  ],
+  whispersPerSecond: [sockets, "are dropped above the rate limit without disconnecting anyone"],
+  whispersBurst: [sockets, "are dropped above the rate limit without disconnecting anyone"],
+  spaceRegisterBytesMax: [
+    sockets,
+    "keeps its existing registers when the register quota is reached",
+  ],
 
-  outWhisperBytes: [sockets, "misses whispers first"],
-  outStallBytes: [sockets, "and takes nothing for a while is sent away with 4430"],
-  outStallMs: [sockets, "and takes nothing for a while is sent away with 4430"],
-  outBytesMax: [sockets, "is sent away with 4430 when too much waits for it"],
-  outTotalBytesMax: [sockets, "is the first to go when too much waits for all together"],
+  outWhisperBytes: [sockets, "loses ephemeral messages first"],
+  outStallBytes: [sockets, "is closed with 4430 after the stall timeout"],
+  outStallMs: [sockets, "is closed with 4430 after the stall timeout"],
+  outBytesMax: [
+    sockets,
+    "is closed with 4430 when its send buffer is full, without affecting others",
+  ],
+  outTotalBytesMax: [sockets, "is closed first when all send buffers together exceed the limit"],
   closeMs: [
     "test/conformance/relay/relay-process.test.ts",
-    "though a client never answers the closing",
+    "exits in time with 0 even if a client ignores the close frame",
   ],
 
-  fragmentsMax: [sockets, "with a message in too many pieces is ended"],
+  fragmentsMax: [sockets, "is closed when a message has too many fragments"],
   headerBytesMax: [http, "with too many headers are turned away"],
   urlLengthMax: [http, "with an address that is too long are turned away"],
   headersWithinMs: [http, "that never finish their headers are cut off"],
@@ -79,22 +92,37 @@ const hitIn: Record<Exclude<keyof RelayLimits, OwnPace>, readonly [file: string,
   invitesPerMinute: [http, "asked for too often answer 429 and when to come back"],
   newSpacesPerMinute: [
     "test/conformance/relay/relay-new-spaces.test.ts",
-    "tries are counted by address",
+    "limits attempts per address, and returns a retry delay",
   ],
   readyWithinMs: [http, "say so when the store does not answer, or not in time"],
   storeSilentMs: ["server/src/http/readiness.test.ts", "a store that restarts takes no relay out"],
 
-  blobRequestsPerMinute: [blobs, "at a time or in a minute is turned away with when to come back"],
-  blobRequestsPerAddressMax: [blobs, "at a time waits outside, and the others go on"],
-  blobWaitMs: [blobs, "at a time waits outside, and the others go on"],
-  blobRequestsMax: [blobs, "at a time waits outside, and the others go on"],
-  blobWithinMs: [blobs, "of a body that was cut, came too slowly, or said no length"],
+  blobRequestsPerMinute: [
+    blobs,
+    "rejects requests over the concurrency or rate limit with a retry delay",
+  ],
+  blobRequestsPerAddressMax: [
+    blobs,
+    "with too many concurrent requests %s, queues the excess and serves the rest",
+  ],
+  blobWaitMs: [
+    blobs,
+    "with too many concurrent requests %s, queues the excess and serves the rest",
+  ],
+  blobRequestsMax: [
+    blobs,
+    "with too many concurrent requests %s, queues the excess and serves the rest",
+  ],
+  blobWithinMs: [blobs, "stores nothing if the body is truncated, too slow or has no length"],
 
   yjsMessageBytesMax: [yjs, "a message that is too long"],
   yjsRunsMax: [yjs, "an update of too many clients"],
   yjsDeletedRangesMax: [yjs, "an update that deletes in too many places"],
   yjsDocumentBytesMax: [yjs, "a document that grows too long"],
-  yjsOutBytesMax: ["test/conformance/relay/relay-stalled.test.ts", "so does one in a Yjs room"],
+  yjsOutBytesMax: [
+    "test/conformance/relay/relay-stalled.test.ts",
+    "disconnects a stalled Yjs client, while the other clients receive everything",
+  ],
   yjsSaveWithinMs: [yjs, "something while the store stays out of reach"],
   yjsUnsavedBytesMax: [yjs, "more than may wait for the store"],
   yjsHeldBytesMax: [yjs, "a room for which there is no memory is refused with 503"],
@@ -111,7 +139,7 @@ const hitIn: Record<Exclude<keyof RelayLimits, OwnPace>, readonly [file: string,
   ],
 };
 
-test("every limit that a stranger may meet is hit by a test", () => {
+test("every client-facing limit has a test that reaches it", () => {
   const root = join(import.meta.dirname, "../../..");
   const missing = Object.entries(hitIn).filter(
     ([, [file, title]]) => !readFileSync(join(root, file), "utf8").includes(title),

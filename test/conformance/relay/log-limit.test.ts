@@ -17,7 +17,7 @@ import {
 import { AppWorld } from "../../support/app-world.ts";
 import { untilIdle } from "../../support/idle.ts";
 
-it("warns at four fifths, tells a device that does not fit, and has room for it in a copy", async () => {
+it("warns near the log limit, notifies a device over it, and admits that device to a copy of the space", async () => {
   const { logsMax } = limits;
   Object.assign(limits, { logsMax: 5 });
   onTestFinished(() => void Object.assign(limits, { logsMax }));

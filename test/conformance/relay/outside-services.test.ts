@@ -42,7 +42,7 @@ function queueFor(...services: string[]) {
   return { queue, push, logged, subscriptions };
 }
 
-test("a silent push service delays no other, and waiting pushes respect an unsubscription", async () => {
+test("an unresponsive push service delays no other, and unsubscribing cancels queued pushes", async () => {
   const held: ServerResponse[] = [];
   let delivered = 0;
   const silent = await mock((_, response) => held.push(response));

@@ -50,7 +50,7 @@ async function invited(name: string, role: "editor" | "reader" = "editor"): Prom
   return { ...person, space };
 }
 
-/** Asks the relay to take a new space on the strength of this one. */
+/** Asks the relay to accept a new space, with membership of this one as proof. */
 async function sponsor({ core }: Person["space"]) {
   const { device, tag, record } = core;
   const space = await newSpace(device.suite, device.env.random);
@@ -94,7 +94,7 @@ it("a member still needs the token for a shared space of their own", async () =>
     .toMatchObject([{ kind: "token needed", space }]);
 });
 
-it("a removed member is refused, also by way of a conversation with the token's holder", async () => {
+it("a removed member is refused, even through a conversation with the token's holder", async () => {
   const ben = await invited("Ben");
   const direct = await untilHas(ben.tab, await directMessage(ana, ben, "Hello"));
   await untilSays(direct, ["Hello"]);
@@ -105,7 +105,7 @@ it("a removed member is refused, also by way of a conversation with the token's 
   expect(await sponsor(direct)).toBe(codes.forbidden);
 });
 
-it("a conversation over the quota says so, and is sent when the quota is raised", async () => {
+it("a conversation over the quota reports the error, and is sent when the quota is raised", async () => {
   relay.memberSpacesMax = 0;
   const direct = await directMessage(await invited("Ben"), ana, "Hello");
   await expect

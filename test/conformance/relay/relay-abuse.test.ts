@@ -1,6 +1,6 @@
 /**
- * What a client with keys may do to a relay by going against the grain of the protocol: the relay
- * must neither keep what nobody needs any more nor work more than it is asked to.
+ * A client with valid keys misuses the protocol. The relay must neither leak state nor do more work
+ * than was requested.
  */
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { describe, expect, it } from "vitest";
@@ -63,7 +63,7 @@ const settle = async (): Promise<void> => {
 
 type Of<Type extends Frame["type"]> = Extract<Frame, { type: Type }>;
 
-/** A party that says whatever it is told to. */
+/** A client that sends arbitrary frames. */
 class Stranger {
   readonly heard: Frame[] = [];
   readonly #connection: Connection;
@@ -162,7 +162,7 @@ async function newRun(space: NewSpace, pair: SigningPair, count = 1, bytes = 40)
 }
 
 describe("a relay", () => {
-  it("forgets every session when a connection ends that opened one space twice", async () => {
+  it("releases every session of a closed connection that opened one space twice", async () => {
     const relay = newRelay();
     const space = await newSpace(suite, env.random);
     const stranger = new Stranger(relay);
@@ -177,7 +177,7 @@ describe("a relay", () => {
     expect(relay.roomCount).toBe(0);
   });
 
-  it("forgets a room whose last session brought a wrong signature", async () => {
+  it("unloads a space whose last session sent an invalid signature", async () => {
     const relay = newRelay();
     const space = await newSpace(suite, env.random);
     const pair = await suite.newSigningPair();
@@ -193,7 +193,7 @@ describe("a relay", () => {
     expect(relay.roomCount).toBe(0);
   });
 
-  it("forgets a room whose last session left before its entries were committed", async () => {
+  it("unloads a space whose last session left before its entries were committed", async () => {
     const relay = newRelay();
     const space = await newSpace(suite, env.random);
     const pair = await suite.newSigningPair();
@@ -209,7 +209,7 @@ describe("a relay", () => {
     expect(relay.roomCount).toBe(0);
   });
 
-  it("opens no more spaces than a connection may have, however fast they are asked for", async () => {
+  it("enforces the limit on spaces per connection under rapid requests", async () => {
     const relay = newRelay();
     const stranger = new Stranger(relay);
     const first = await newSpace(suite, env.random);
@@ -224,7 +224,7 @@ describe("a relay", () => {
     expect(relay.roomCount).toBe(limits.spacesMax);
   });
 
-  it("keeps asking questions of the store in turn, however many a session puts", async () => {
+  it("limits concurrent store queries when a session sends many requests", async () => {
     let open = 0;
     let most = 0;
     class Counting extends MemoryRelayStore {
@@ -249,7 +249,7 @@ describe("a relay", () => {
     expect(most).toBeLessThanOrEqual(64);
   });
 
-  it("gives a log few numbers, whatever epochs its author invents", async () => {
+  it("assigns few aliases to a log whose author invents many key epochs", async () => {
     const relay = newRelay();
     const space = await newSpace(suite, env.random);
     const pair = await suite.newSigningPair();
@@ -289,7 +289,7 @@ describe("a relay", () => {
     expect(heard).toEqual(epochs);
   });
 
-  it("says what it has not checked yet only to who checks it themselves", async () => {
+  it("forwards unverified entries only to clients that verify signatures themselves", async () => {
     let check = (): void => {};
     const turn = new Promise<void>((resolve) => (check = resolve));
     const relay = newRelay(new MemoryRelayStore(), () => turn);
@@ -316,7 +316,7 @@ describe("a relay", () => {
     expect(heard()).toEqual([1, 1]);
   });
 
-  it("cuts off who has more under way than the window allows, bodies or not", async () => {
+  it("disconnects a client that exceeds the flow-control window, even with bodiless entries", async () => {
     class Stalling extends MemoryRelayStore {
       override append(): Promise<never> {
         return new Promise(() => {});

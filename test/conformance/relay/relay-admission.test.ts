@@ -37,7 +37,7 @@ async function proof(origin: string, sponsor: TestSpace, space: TestSpace, signe
   return formatMemberProof({ sponsor: sponsor.tag, signature });
 }
 
-it("a member's proof holds for one space at one relay, within the quota", async () => {
+it("a membership proof is valid for one space at one relay, within the quota", async () => {
   const { origin, post } = await relay({ config: { spaceToken, memberSpacesMax: 1 } });
   const [garden, first, second] = await Promise.all([
     TestSpace.found(),
@@ -60,7 +60,7 @@ it("a member's proof holds for one space at one relay, within the quota", async 
   expect(await bring(second, proof(origin, first, second))).toBe(204);
 });
 
-it("a chain of certificates is taken only whole, and only for an unknown space", async () => {
+it("accepts a certificate chain only if it is complete and the space is unknown", async () => {
   const { post, store } = await relay();
   const { certificate, seeds, tag } = (await TestSpace.found()).founded;
   const { certificates } = await newKeys(
@@ -75,7 +75,7 @@ it("a chain of certificates is taken only whole, and only for an unknown space",
   expect(await store.certificate(tag)).toMatchObject({ n: 1 });
 });
 
-it("advances a known space only by a long, signed chain, and confirms only its own", async () => {
+it("updates a known space only from a long, signed certificate chain, and confirms only the stored chain", async () => {
   const { origin, post, store } = await relay();
   const { certificate, seeds, tag } = (await TestSpace.found()).founded;
   const newChain = async () => {
@@ -121,7 +121,7 @@ it("names the reason why a WebSocket would be refused", async () => {
   expect(await misnamed.problem()).toMatchObject({ problem: "host" });
 });
 
-it("limits reports on invites apart from joining, and refuses bad lists", async () => {
+it("rate-limits invite status queries separately from joins, and rejects invalid lists", async () => {
   const { origin } = await relay({ limits: { invitesPerMinute: 1 } });
   const code = "ab".repeat(16);
   const ask = (codes: string) => fetch(`${origin}/invites?codes=${codes}`);

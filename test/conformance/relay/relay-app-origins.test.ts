@@ -24,7 +24,7 @@ async function relay(config: RelayStage["config"] = { appOrigins: [app] }) {
   return { port: running.port, address, ask, logged };
 }
 
-it("lets a listed app sync, but not stand in for the relay's own address", async () => {
+it("lets a listed origin sync, but does not accept it as the relay's own address", async () => {
   const { port } = await relay({ appOrigins: [app], spaceToken: undefined });
   const space = await TestSpace.found();
   const client = await RelayClient.connect(port, { origin: app });
@@ -64,7 +64,7 @@ it("admits packaged apps by their exact scheme and host", async () => {
     await expect(RelayClient.connect(port, { origin })).rejects.toMatchObject({ status: 403 });
 });
 
-it("shows a listed app nothing meant for operators", async () => {
+it("hides operator endpoints from a listed origin", async () => {
   const { ask } = await relay();
   for (const path of ["/healthz", "/readyz", "/metrics", "/"])
     expect((await ask(app, "GET", path)).headers.get(allowOrigin)).toBeNull();

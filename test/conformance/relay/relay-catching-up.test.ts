@@ -1,6 +1,6 @@
 /**
- * Relays on one store whose bus loses what they tell each other: whoever is at another relay than the
- * one who writes has everything all the same, as soon as the bus says so, and in time if it does not.
+ * Relays share a store, and their message bus loses messages. Clients of the other relays still get
+ * everything: immediately if the bus reports the loss, and eventually if it does not.
  */
 import { describe, expect, it, vi } from "vitest";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
@@ -12,11 +12,11 @@ import { MovableClock, startRelay } from "../../support/relay.ts";
 import { RelayClient, TestSpace } from "../../support/relay-client.ts";
 import { copyOf, DeviceWorld, retentionMs, type TestDevice } from "../../support/device-world.ts";
 
-/** A bus that can be told what to lose, and to say that it did. */
+/** A bus that drops chosen messages and can report the loss. */
 class LosingHub {
   loses: () => boolean = () => false;
   state: BusHealth["state"] = "up";
-  /** Until when who subscribes hears nothing. */
+  /** New subscribers receive nothing until then. */
   ready = Promise.resolve();
   readonly #hub = new MemoryBusHub();
   readonly #lost = new Set<() => void>();
@@ -38,7 +38,7 @@ class LosingHub {
         const receive = (message: Uint8Array): void => {
           if (isReady) hear(message);
         };
-        // A wrapper of its own, so that one function subscribed twice is two.
+        // A separate wrapper, so that subscribing one function twice makes two subscriptions.
         const tell = (): void => lost();
         this.#lost.add(tell);
         const subscription = bus.subscribe(space, receive, lost);
@@ -74,8 +74,8 @@ async function fleet() {
 
 const shows = async (device: TestDevice, text: string) => (await device.texts()).includes(text);
 
-describe("a relay whose bus has lost something", () => {
-  it("hears of it from the store when the bus says so, and reads it once for all", async () => {
+describe("a relay whose cluster bus lost messages", () => {
+  it("reads the missed entries from the store once for all clients when the loss is reported", async () => {
     const { world, hub, store, right, at, ana, ben } = await fleet();
     const others = [ben, await at(right), await at(right)];
     hub.loses = () => true;
@@ -87,7 +87,7 @@ describe("a relay whose bus has lost something", () => {
     await world.settle();
     for (const other of others) expect(await shows(other, "lost")).toBe(true);
     expect(reads).toHaveBeenCalledTimes(1);
-    // The next one comes by the bus again.
+    // The next entry arrives over the bus again.
     hub.loses = () => false;
     await ana.post("after");
     await world.settle();
@@ -96,7 +96,7 @@ describe("a relay whose bus has lost something", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("sees it by the next entry of the same log, without being told", async () => {
+  it("detects an unreported gap from the next entry of the same log", async () => {
     const { world, hub, ana, ben } = await fleet();
     hub.loses = () => true;
     await ana.post("lost");
@@ -109,21 +109,21 @@ describe("a relay whose bus has lost something", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("hears what a relay that died had told nobody, where the space is opened next", async () => {
+  it("gets a crashed relay's unpublished entries when another relay opens the space", async () => {
     const { world, hub, store, ana, ben } = await fleet();
     hub.loses = () => true;
     await ana.post("its last word");
     await world.settle();
     ana.cut();
     hub.loses = () => false;
-    // That relay reads the space from the store, and has nothing to ask of anybody.
+    // That relay reads the space from the store, and needs nothing from any client.
     await ana.connect(world.relay(store, hub));
     await world.settle();
     expect(await shows(ben, "its last word")).toBe(true);
     expect(world.bugs).toEqual([]);
   });
 
-  it("hears of devices that it has never heard of", async () => {
+  it("discovers the logs of new devices", async () => {
     const { world, hub, left, at, ben } = await fleet();
     hub.loses = () => true;
     const carl = await at(left);
@@ -136,7 +136,7 @@ describe("a relay whose bus has lost something", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("hears of registers", async () => {
+  it("catches up on register updates", async () => {
     const { world, hub, right, at, ana } = await fleet();
     hub.loses = () => true;
     const carl = await at(right);
@@ -153,7 +153,7 @@ describe("a relay whose bus has lost something", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("hears that a log begins elsewhere", async () => {
+  it("learns that a log was pruned", async () => {
     const { world, hub, left, right, at, ana } = await fleet();
     hub.loses = () => true;
     await ana.post("two", "three");
@@ -171,7 +171,7 @@ describe("a relay whose bus has lost something", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("hears that a log was taken apart", async () => {
+  it("learns that a forked log was split", async () => {
     const { world, hub, left, right, at, ana } = await fleet();
     await world.settle(1_000);
     const copy = await world.device({ disk: await copyOf(ana.disk), pair: ana.pair });
@@ -193,12 +193,12 @@ describe("a relay whose bus has lost something", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("takes in what is lost while it reads the space from its store", async () => {
+  it("recovers messages lost while it loads the space from the store", async () => {
     const { world, hub, store, left, at, ana, ben } = await fleet();
     ben.cut();
     await world.settle();
     const third = world.relay(store, hub);
-    // It has read the heads, and not got them yet.
+    // The heads have been read, but not yet returned to the relay.
     const heads = store.heads.bind(store);
     let goOn = (): void => {};
     vi.spyOn(store, "heads").mockImplementationOnce(async (space) => {
@@ -218,14 +218,14 @@ describe("a relay whose bus has lost something", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("reads a space from its store only when it hears the bus", async () => {
+  it("loads a space from the store only after subscribing to the bus", async () => {
     const { world, hub, store, ana } = await fleet();
     let hears = (): void => {};
     hub.ready = new Promise((resolve) => (hears = resolve));
     const carl = await world.device();
     const connecting = carl.connect(world.relay(store, hub));
     await world.settle();
-    // Nobody will hear of it there.
+    // The bus will not deliver this to that relay.
     await ana.post("meanwhile");
     await world.settle();
     hub.ready = Promise.resolve();
@@ -236,13 +236,13 @@ describe("a relay whose bus has lost something", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("looks on its own when it has not for long", async () => {
+  it("polls the store periodically", async () => {
     const { world, hub, right, ana, ben } = await fleet();
     hub.loses = () => true;
     await ana.post("lost");
     await world.settle();
     expect(right.lookAround(10)).toBe(0);
-    // No longer than anybody waits for a sign of life.
+    // Each step is shorter than the heartbeat timeout.
     const stepMs = 5_000;
     for (let ms = 0; ms < relayLimits.lookEveryMs; ms += stepMs) await world.settle(stepMs);
     expect(await shows(ben, "lost")).toBe(false);
@@ -254,7 +254,7 @@ describe("a relay whose bus has lost something", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("looks every few seconds while the bus is down", async () => {
+  it("polls the store every few seconds while the bus is down", async () => {
     const { world, hub, left, right, ana, ben } = await fleet();
     hub.loses = () => true;
     hub.state = "down";
@@ -271,7 +271,7 @@ describe("a relay whose bus has lost something", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("lets all rooms have their turn, though the first are due again before the last", async () => {
+  it("polls every space, even if the first is due again before the last was polled", async () => {
     const clock = new MovableClock();
     const [store, hub] = [new MemoryRelayStore(), new LosingHub()];
     hub.state = "down";
@@ -292,7 +292,7 @@ describe("a relay whose bus has lost something", () => {
     );
   });
 
-  it("looks again soon after a look that failed", async () => {
+  it("retries soon after a failed poll", async () => {
     const { world, hub, store, left, right, ana, ben } = await fleet();
     hub.loses = () => true;
     await ana.post("lost");
@@ -311,7 +311,7 @@ describe("a relay whose bus has lost something", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("brings everybody everything, whatever is lost, when the bus says so in the end", async () => {
+  it("delivers every entry to every client once the bus reports its losses", async () => {
     const { world, hub, left, right, at, ana, ben } = await fleet();
     const devices = [ana, ben, await at(left), await at(right)];
     let dice = 7;

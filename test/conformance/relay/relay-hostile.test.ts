@@ -1,7 +1,7 @@
 /**
- * What strangers, and members who mean ill, may send to a relay, where it takes more than one answer to tell
- * (hostile-exchanges.test.ts has all that ends at once). Nothing of it is stored, no other session notices, and
- * the relay finds no bug in itself.
+ * Attacks by strangers and malicious members that take several exchanges (hostile-exchanges.test.ts
+ * has those that end immediately). Nothing is stored, no other session is affected, and the relay
+ * reports no internal error.
  */
 import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
@@ -33,7 +33,7 @@ beforeEach(async () => {
 });
 
 afterEach(async () => {
-  // Whatever was tried: the bystander's session goes on, and its next entry is stored.
+  // After any attack, the bystander's session continues and its next entry is stored.
   await writeAndSeeStored(1);
   for (const each of clients.splice(0)) await each.close();
   await relay.close();
@@ -68,7 +68,7 @@ async function enter(
   return { client, replica };
 }
 
-/** What the store holds of the space, to be the same afterwards. */
+/** The space's stored state, which must not change. */
 async function held() {
   return {
     heads: await store.heads(space.tag),
@@ -83,8 +83,8 @@ const greeting = (nonce: Uint8Array = testRandom.bytes(16)): Frame => ({
   ...{ nonce, capabilities: 0 },
 });
 
-describe("bytes that are no frame", () => {
-  test("noise, mutated frames and cut-off sockets end what sent them and nothing else", async () => {
+describe("invalid input", () => {
+  test("random bytes, mutated frames and dropped sockets end only the sender's connection", async () => {
     const { client, replica } = await enter(space);
     const samples = [
       encodeFrame(greeting()),
@@ -128,7 +128,7 @@ describe("bytes that are no frame", () => {
   });
 });
 
-test("the core is given plain bytes, whose slices are copies as it expects", async () => {
+test("the sync core receives plain byte arrays, whose slices are copies", async () => {
   const received = vi.spyOn(Connection.prototype, "receive");
   const client = await greeted();
   client.send({ type: "ping", token: 1 });
@@ -138,26 +138,26 @@ test("the core is given plain bytes, whose slices are copies as it expects", asy
   received.mockRestore();
 });
 
-test("a greeting with the relay's own nonce ends the connection", async () => {
+test("a handshake that echoes the relay's nonce ends the connection", async () => {
   const client = await connect();
   const theirs = await client.next("greet");
   client.send(greeting(theirs?.nonce));
   expect(await client.closed).toBe(codes.malformed);
 });
 
-test("a proof for another relay opens nothing here", async () => {
+test("an access proof signed for another relay is rejected", async () => {
   const client = await RelayClient.connect(relay.port, {
     headers: { host: `localhost:${relay.port}` },
   });
   clients.push(client);
   await client.greet();
-  // Signed for 127.0.0.1, shown under the name localhost.
+  // Signed for 127.0.0.1, but presented to localhost.
   client.send(await client.hello(space));
   expect(await client.next("leave")).toMatchObject({ code: codes.unproven });
 });
 
-describe("a member who means ill", () => {
-  test("who continues a log nobody knows them to hold is asked, not believed", async () => {
+describe("a malicious member", () => {
+  test("is asked for the preceding hash when appending to another device's log", async () => {
     const { client, replica } = await enter(space);
     const before = await held();
     const run = await replica.write(1);
@@ -166,7 +166,7 @@ describe("a member who means ill", () => {
     expect(await held()).toEqual(before);
   });
 
-  test("who sends more than the window allows before anything is stored is ended with 4429", async () => {
+  test("is disconnected with 4429 for exceeding the flow-control window", async () => {
     const gated = new MemoryRelayStore();
     gated.append = () => new Promise(() => {});
     const slow = await startRelay({ store: gated });
@@ -184,8 +184,8 @@ describe("a member who means ill", () => {
   });
 });
 
-describe("a reader", () => {
-  test("who appends loses the space with 4403, the connection stays, nothing is stored", async () => {
+describe("a read-only member", () => {
+  test("gets 4403 for an append, which stores nothing and leaves the connection open", async () => {
     const { client, replica } = await enter(space, { mode: "read" });
     const before = await held();
     client.push(space, replica, await replica.write(1));
@@ -195,7 +195,7 @@ describe("a reader", () => {
     expect(await held()).toEqual(before);
   });
 
-  test("puts registers of their own replicas, and of no others", async () => {
+  test("can write only their own devices' registers", async () => {
     const { client, replica } = await enter(space, { mode: "read" });
     const other = await space.newReplica();
     for (const one of [other, replica]) {
@@ -208,7 +208,7 @@ describe("a reader", () => {
     expect(await of(other.id)).toEqual([]);
   });
 
-  test("reads everything and whispers", async () => {
+  test("can read everything and send ephemeral messages", async () => {
     const { client, replica } = await enter(space, { mode: "read" });
     expect(await client.next("entries")).toMatchObject({ first: 1 });
     const whisper = await replica.whisper(undefined);
@@ -230,7 +230,7 @@ describe("an invite", () => {
     keys: testRandom.bytes(200),
   });
 
-  test("for ever lasts no longer than a relay keeps one", async () => {
+  test("without an expiry is capped at the relay's maximum lifetime", async () => {
     const { client } = victim;
     const codeHash = testRandom.bytes(16);
     client.send(invite(client, codeHash, Number.MAX_SAFE_INTEGER));
@@ -241,7 +241,7 @@ describe("an invite", () => {
     expect(await store.peekInvite(codeHash, late)).toEqual({ kind: "spent" });
   });
 
-  test("of another space is neither replaced nor revoked", async () => {
+  test("cannot be replaced or revoked from another space", async () => {
     const { client } = victim;
     const codeHash = testRandom.bytes(16);
     client.send(invite(client, codeHash, Date.now() + 60_000));
@@ -259,7 +259,7 @@ describe("an invite", () => {
   });
 });
 
-test("an honest fork ends nobody's session, and nothing is overwritten", async () => {
+test("an accidental log fork ends no session and overwrites nothing", async () => {
   const before = await held();
   const clone = new TestReplica(space, victim.replica.pair);
   await clone.write(3);
@@ -271,7 +271,7 @@ test("an honest fork ends nobody's session, and nothing is overwritten", async (
   expect((await held()).heads).toEqual(before.heads);
 });
 
-test("entries at seqs that are held with others are not said to be stored", async () => {
+test("entries that conflict with stored ones are not acknowledged", async () => {
   const before = await held();
   const clone = new TestReplica(space, victim.replica.pair);
   const { client } = await enter(space);

@@ -1,6 +1,4 @@
-/**
- * Every limit of a relay is hit, and what it answers is read: the code, and when to come back.
- */
+/** Reaches every relay limit, and checks the response's code and retry delay. */
 import { once } from "node:events";
 import { BlockList, connect as connectTcp } from "node:net";
 import { afterEach, describe, expect, test } from "vitest";
@@ -40,7 +38,7 @@ async function relay(stage: RelayStage = {}) {
   return { running, connect, refused };
 }
 
-/** A greeted client in a space of its own, with a replica that writes. */
+/** A client that has completed the handshake, with its own space and a writing replica. */
 async function inside(connect: () => Promise<RelayClient>, space?: TestSpace) {
   const home = space ?? (await TestSpace.found());
   const replica = await home.newReplica();
@@ -55,8 +53,8 @@ const boundedTo = (bounds: Partial<SpaceBounds>): MemoryRelayStore =>
 
 const retryAfter = ({ headers }: UpgradeRefused): number => Number(headers["retry-after"]);
 
-describe("an upgrade", () => {
-  test("from a page of another origin is refused with 403, from none or its own it is not", async () => {
+describe("a WebSocket upgrade", () => {
+  test("is refused with 403 from another origin, and accepted with the same or no origin", async () => {
     const { running, connect, refused } = await relay();
     for (const origin of ["https://evil.example", "null", `https://127.0.0.1:${running.port}`]) {
       expect(await refused({ origin })).toMatchObject({ status: 403 });
@@ -66,7 +64,7 @@ describe("an upgrade", () => {
     await connect();
   });
 
-  test("under a name that is not the relay's is refused with 403", async () => {
+  test("is refused with 403 for an unknown host name", async () => {
     const { refused } = await relay();
     expect(await refused({ headers: { host: "evil.example" } })).toMatchObject({ status: 403 });
   });
@@ -79,7 +77,7 @@ describe("an upgrade", () => {
     await connect({ path: "/sync?x" });
   });
 
-  test("beyond the sessions there may be is refused with 503 until one has left", async () => {
+  test("is refused with 503 at the session limit, until a session ends", async () => {
     const { connect, refused, running } = await relay({ config: { sessionsMax: 2 } });
     const first = await connect();
     await connect();
@@ -92,14 +90,14 @@ describe("an upgrade", () => {
     await connect();
   });
 
-  test("of many at once passes no more than there may be", async () => {
+  test("respects the session limit when many arrive at once", async () => {
     const { connect, running } = await relay({ config: { sessionsMax: 5 } });
     const settled = await Promise.allSettled(Array.from({ length: 20 }, () => connect()));
     expect(settled.filter(({ status }) => status === "fulfilled")).toHaveLength(5);
     expect(running.sockets.size).toBe(5);
   });
 
-  test("too often from one address is refused with 429 and the time to wait", async () => {
+  test("is refused with 429 and a retry delay over the per-address rate", async () => {
     const { connect, refused } = await relay({ limits: { upgradesPerMinute: 3 } });
     for (let count = 0; count < 3; count++) await connect();
     const tooOften = await refused();
@@ -108,7 +106,7 @@ describe("an upgrade", () => {
     expect(retryAfter(tooOften)).toBeLessThanOrEqual(60);
   });
 
-  test("of somebody who has gone by the time it is read does not count", async () => {
+  test("is not counted if the client has already disconnected", async () => {
     const { connect, running } = await relay({ limits: { upgradesPerMinute: 1 } });
     const asked = [
       ...["GET /sync HTTP/1.1", `Host: 127.0.0.1:${running.port}`, "Connection: Upgrade"],
@@ -123,7 +121,7 @@ describe("an upgrade", () => {
     expect(running.sockets.size).toBe(1);
   });
 
-  test("of one address with too many connections is refused with 429 until one has left", async () => {
+  test("is refused with 429 at the per-address connection limit, until one closes", async () => {
     const { connect, refused, running } = await relay({ limits: { connectionsPerAddressMax: 2 } });
     const first = await connect();
     await connect();
@@ -135,7 +133,7 @@ describe("an upgrade", () => {
     await connect();
   });
 
-  test("through a trusted proxy counts for who sent it, and for the proxy where it is not trusted", async () => {
+  test("counts against the forwarded address only if the proxy is trusted", async () => {
     const proxies = new BlockList();
     proxies.addAddress("127.0.0.1");
     const limits = { connectionsPerAddressMax: 1 };
@@ -149,7 +147,7 @@ describe("an upgrade", () => {
     expect(await open.refused(from("192.0.2.2"))).toMatchObject({ status: 429 });
   });
 
-  test("while the relay leaves is refused with 503, and readiness says so", async () => {
+  test("is refused with 503 during shutdown, when the readiness check fails too", async () => {
     const { running, connect, refused } = await relay({ limits: { closeMs: 1_000 } });
     const deaf = await connect();
     deaf.socket.pause();
@@ -163,8 +161,8 @@ describe("an upgrade", () => {
   });
 });
 
-describe("before a proof of access", () => {
-  test("who says nothing is told after five seconds that the time is up", async () => {
+describe("an unauthenticated client", () => {
+  test("times out after five seconds of silence", async () => {
     const clock = new MovableClock();
     const { connect } = await relay({ env: clock.env });
     const silent = await connect();
@@ -173,7 +171,7 @@ describe("before a proof of access", () => {
     expect(silent.bye).toMatchObject({ code: codes.deadline });
   });
 
-  test("who only greets has no more time than that, pings or not", async () => {
+  test("cannot extend the timeout with a greeting or pings", async () => {
     const clock = new MovableClock();
     const { connect } = await relay({ env: clock.env });
     const client = await connect();
@@ -185,7 +183,7 @@ describe("before a proof of access", () => {
     expect(await client.closed).toBe(codes.deadline);
   });
 
-  test("who sends more than 4,096 bytes is ended with 4401", async () => {
+  test("is disconnected with 4401 after more than 4,096 bytes", async () => {
     const { connect } = await relay();
     const client = await connect();
     await client.greet();
@@ -195,7 +193,7 @@ describe("before a proof of access", () => {
     expect(await client.closed).toBe(codes.unproven);
   });
 
-  test("who fails to prove it four times is ended with 4401", async () => {
+  test("is disconnected with 4401 after four failed access proofs", async () => {
     const { connect } = await relay();
     const space = await TestSpace.found();
     const client = await connect();
@@ -211,7 +209,7 @@ describe("before a proof of access", () => {
 });
 
 describe("a connection", () => {
-  test("that falls silent is pinged, and ended with 4408 when it stays so", async () => {
+  test("is pinged when silent, and closed with 4408 if it does not respond", async () => {
     const clock = new MovableClock();
     const { connect } = await relay({ env: clock.env });
     const subject = await inside(connect);
@@ -223,7 +221,7 @@ describe("a connection", () => {
     expect(await client.closed).toBe(codes.deadline);
   });
 
-  test("that asks for one space after the other is let in no faster than signatures are checked", async () => {
+  test("opens spaces no faster than the signature rate limit", async () => {
     const clock = new MovableClock();
     const { connect } = await relay({
       env: clock.env,
@@ -249,7 +247,7 @@ describe("a connection", () => {
     expect(await ask(4)).toMatchObject({ type: "welcome" });
   });
 
-  test("with frames far beyond its rate is ended with 4429 and the time to wait", async () => {
+  test("is closed with 4429 and a retry delay far above the frame rate limit", async () => {
     const { connect } = await relay({
       limits: { messagesPerSecond: 10, messagesBurst: 50, messagesDebtMs: 1_000 },
     });
@@ -260,19 +258,19 @@ describe("a connection", () => {
     expect(client.bye?.retryAfterMs).toBeGreaterThan(1_000);
   });
 
-  test("with pings of the WebSocket itself far beyond its rate is ended too", async () => {
+  test("is closed when WebSocket pings far exceed the rate limit", async () => {
     const { connect } = await relay({
       limits: { messagesPerSecond: 10, messagesBurst: 50, messagesDebtMs: 1_000 },
     });
     const [pinging, answering] = [await inside(connect), await inside(connect)];
     for (let count = 0; count < 80; count++) pinging.client.socket.ping();
     expect(await pinging.client.closed).toBe(codes.tooFast);
-    // Nobody asked for those.
+    // These are unsolicited.
     for (let count = 0; count < 80; count++) answering.client.socket.pong();
     expect(await answering.client.closed).toBe(codes.tooFast);
   });
 
-  test("a little beyond its rate is slowed down and served in full", async () => {
+  test("is throttled but fully served slightly above the rate limit", async () => {
     const { connect } = await relay({
       limits: { messagesPerSecond: 200, messagesBurst: 20, messagesDebtMs: 5_000 },
     });
@@ -283,7 +281,7 @@ describe("a connection", () => {
     }
   });
 
-  test("with bytes beyond its rate is not read for a while, and then served", async () => {
+  test("is paused above the byte rate limit, and then served", async () => {
     const { connect, running } = await relay({
       limits: { bytesPerSecond: 200_000, bytesBurst: 50_000 },
     });
@@ -292,18 +290,18 @@ describe("a connection", () => {
     client.push(space, replica, runs[0]);
     await expect.poll(() => running.sockets.pausedCount, { interval: 1 }).toBe(1);
     expect(await client.store(space, replica, runs[1])).toBe(2);
-    // That frame was read when the debt was just paid, and may owe a millisecond itself.
+    // That frame was read just as the pause ended, and may add a millisecond's pause itself.
     await expect.poll(() => running.sockets.pausedCount, { interval: 1 }).toBe(0);
   });
 
-  test("with a frame beyond 256 KiB is ended by the WebSocket's own code", async () => {
+  test("is closed with the standard WebSocket code for a frame over 256 KiB", async () => {
     const { connect } = await relay();
     const { client } = await inside(connect);
     client.sendBytes(new Uint8Array(limits.frameBytesMax + 1));
     expect(await client.closed).toBe(1009);
   });
 
-  test("with a message in too many pieces is ended", async () => {
+  test("is closed when a message has too many fragments", async () => {
     const { connect } = await relay();
     const { client } = await inside(connect);
     for (let count = 0; count < 40; count++) client.socket.send("x", { fin: false, binary: true });
@@ -311,7 +309,7 @@ describe("a connection", () => {
   });
 });
 
-test("with SKEIN_LIMITS=off nobody is too fast, and readiness says so", async () => {
+test("SKEIN_LIMITS=off disables rate limits, and the readiness check reports it", async () => {
   const { connect, running } = await relay({
     config: { isUnlimited: true },
     limits: {
@@ -332,8 +330,8 @@ test("with SKEIN_LIMITS=off nobody is too fast, and readiness says so", async ()
   expect([ready.status, await ready.text()]).toEqual([200, "ready\nrate limits are off\n"]);
 });
 
-describe("an address", () => {
-  test("with too many frames on all its connections is told when to come back", async () => {
+describe("an IP address", () => {
+  test("gets a retry delay when its connections together send too many frames", async () => {
     const { connect } = await relay({ limits: { addressMessagesPerMinute: 150 } });
     const both = [await inside(connect), await inside(connect)] as const;
     for (const { client } of both) {
@@ -345,7 +343,7 @@ describe("an address", () => {
     expect(both[1].client.bye?.retryAfterMs).toBeLessThanOrEqual(60_000);
   });
 
-  test("with too many bytes on all its connections is told when to come back", async () => {
+  test("gets a retry delay when its connections together send too many bytes", async () => {
     const { connect } = await relay({ limits: { addressBytesPerMinute: 100_000 } });
     const first = await inside(connect);
     const second = await inside(connect);
@@ -358,7 +356,7 @@ describe("an address", () => {
 });
 
 describe("a space", () => {
-  test("that has used up its room is left with 4507, and what was stored stays", async () => {
+  test("is closed with 4507 over its quota, and keeps its stored data", async () => {
     const { connect } = await relay({ store: boundedTo({ bytesMax: 200_000 }) });
     const { client, space, replica } = await inside(connect);
     const fits = await replica.write(2, { bodyBytes: 60_000 });
@@ -371,7 +369,7 @@ describe("a space", () => {
     expect(await other.client.next("entries")).toMatchObject({ first: 1 });
   });
 
-  test("that is full takes again what it holds already", async () => {
+  test("accepts already stored data again when it is full", async () => {
     const { connect } = await relay({ store: boundedTo({ bytesMax: 200_000 }) });
     const { client, space, replica } = await inside(connect);
     expect(await client.store(space, replica, await replica.write(3, { bodyBytes: 60_000 }))).toBe(
@@ -383,7 +381,7 @@ describe("a space", () => {
     expect(await another.store(space, replica, await replica.run(1, 3))).toBe(3);
   });
 
-  test("that is written into too fast is left with 4429 and the time to wait", async () => {
+  test("is closed with 4429 and a retry delay above its write rate limit", async () => {
     const { connect } = await relay({ limits: { spaceBytesPerMinute: 100_000 } });
     const { client, space, replica } = await inside(connect);
     expect(await client.store(space, replica, await replica.write(1, { bodyBytes: 60_000 }))).toBe(
@@ -396,7 +394,7 @@ describe("a space", () => {
     expect(leave?.retryAfterMs).toBeLessThanOrEqual(60_000);
   });
 
-  test("whose registers take up their room keeps the old ones", async () => {
+  test("keeps its existing registers when the register quota is reached", async () => {
     const store = boundedTo({ registerBytesMax: 50_000 });
     const { connect } = await relay({ store });
     const { client, space, replica } = await inside(connect);
@@ -413,14 +411,14 @@ describe("a space", () => {
   });
 });
 
-describe("a space's whispers", () => {
-  test("beyond what it may are lost, and nobody is sent away", async () => {
+describe("ephemeral messages", () => {
+  test("are dropped above the rate limit without disconnecting anyone", async () => {
     const { connect } = await relay({ limits: { whispersPerSecond: 1, whispersBurst: 8 } });
     const writer = await inside(connect);
     const listener = await inside(connect, writer.space);
     const sent = [];
     for (let count = 0; count < 20; count++) sent.push(await writeWhisper(writer));
-    // A register takes the same way after them.
+    // A register follows them on the same path.
     await writeRegister(writer, 1, 10);
     const heard = [];
     for (;;) {
@@ -432,8 +430,8 @@ describe("a space's whispers", () => {
   });
 });
 
-describe("a reader that does not read", () => {
-  test("is sent away with 4430 when too much waits for it, and others go on", async () => {
+describe("a client that stops reading", () => {
+  test("is closed with 4430 when its send buffer is full, without affecting others", async () => {
     const { connect, running } = await relay({ limits: { outBytesMax: 300_000, closeMs: 8_000 } });
     const writer = await inside(connect);
     const slow = await inside(connect, writer.space);
@@ -445,7 +443,7 @@ describe("a reader that does not read", () => {
     await isServed(writer);
   });
 
-  test("misses whispers first", async () => {
+  test("loses ephemeral messages first", async () => {
     const { connect, running } = await relay({ limits: { outWhisperBytes: 100_000 } });
     const writer = await inside(connect);
     const slow = await inside(connect, writer.space);
@@ -460,7 +458,7 @@ describe("a reader that does not read", () => {
     expect(toHex(frame?.whisper ?? new Uint8Array())).toBe(heard);
   });
 
-  test("and takes nothing for a while is sent away with 4430", async () => {
+  test("is closed with 4430 after the stall timeout", async () => {
     const clock = new MovableClock();
     const { connect, running } = await relay({
       env: clock.env,
@@ -470,7 +468,7 @@ describe("a reader that does not read", () => {
     const slow = await inside(connect, writer.space);
     slow.client.socket.pause();
     await fill(writer, slow, () => running.sockets.waitingBytes > 100_000);
-    // What else is sent to it meanwhile changes nothing.
+    // Sending it more data does not reset the timeout.
     await expect
       .poll(() => {
         slow.client.send({ type: "ping", token: 1 });
@@ -482,7 +480,7 @@ describe("a reader that does not read", () => {
     expect(await slow.client.closed).toBe(codes.slowReader);
   });
 
-  test("is the first to go when too much waits for all together", async () => {
+  test("is closed first when all send buffers together exceed the limit", async () => {
     const { connect, running } = await relay({
       limits: { outTotalBytesMax: 150_000, outBytesMax: 1e9, closeMs: 8_000 },
     });
@@ -509,7 +507,7 @@ async function writeRegister(
   client.send({ type: "register", space: client.numberOf(space), publicKey, register: bytes });
 }
 
-/** Gives it in hexadecimal. */
+/** Returns the ephemeral message in hexadecimal. */
 async function writeWhisper({ client, space, replica }: Inside): Promise<string> {
   const whisper = await replica.whisper(undefined);
   const { publicKey } = replica.pair;
@@ -517,7 +515,10 @@ async function writeWhisper({ client, space, replica }: Inside): Promise<string>
   return toHex(whisper);
 }
 
-/** Has a reader ask, and not read the answers, until it is so; the kernel's buffers take megabytes. */
+/**
+ * Sends requests without reading the responses until the condition holds. The kernel's buffers
+ * absorb megabytes.
+ */
 async function fill(writer: Inside, slow: Inside, isEnough: () => boolean): Promise<void> {
   const { client, space, replica } = writer;
   const run = await replica.write(hashesOfOne, { bodyBytes: 24 });

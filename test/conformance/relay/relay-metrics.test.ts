@@ -1,6 +1,5 @@
 /**
- * What a relay tells its operator in numbers: on a port of its own, everything that happened and
- * everything that was refused, and nothing of anybody.
+ * The relay's metrics have their own port, count all activity and refusals, and identify nobody.
  */
 import { connect as connectTcp } from "node:net";
 import { text } from "node:stream/consumers";
@@ -45,7 +44,7 @@ async function relay(stage: RelayStage = {}) {
     expect(answer.headers.get("content-type")).toMatch(/^text\/plain; version=0\.0\.4/);
     return answer.text();
   };
-  /** The number of one line, 0 if there is none. */
+  /** The value of one metric, or 0 if it is absent. */
   const metric = async (line: string): Promise<number> => {
     const found = (await told()).split("\n").find((each) => each.startsWith(`${line} `));
     return Number(found?.split(" ").at(-1) ?? 0);
@@ -55,7 +54,7 @@ async function relay(stage: RelayStage = {}) {
 
 type World = Awaited<ReturnType<typeof relay>>;
 
-test("frames, bytes, copies, rooms and the store's answers are counted", async () => {
+test("counts frames, bytes, forwarded copies, open spaces and store responses", async () => {
   const { inside, metric } = await relay();
   const space = await TestSpace.found();
   const writer = await inside(space);
@@ -74,7 +73,7 @@ test("frames, bytes, copies, rooms and the store's answers are counted", async (
   expect(await metric("process_resident_memory_bytes")).toBeGreaterThan(1e6);
 });
 
-test("what is sent to many is counted as copies", async () => {
+test("counts the copies of a broadcast", async () => {
   const { inside, metric } = await relay();
   const space = await TestSpace.found();
   const writer = await inside(space);
@@ -87,7 +86,7 @@ test("what is sent to many is counted as copies", async () => {
   expect(await metric("skein_copies_out_total")).toBe(2);
 });
 
-/** How each reason comes about; a relay of two, where nothing has happened yet. */
+/** How to cause each refusal on a fresh relay. */
 const refusals: Record<
   UpgradeRefusal,
   { stage?: RelayStage; options?: ConnectOptions; before?: (world: World) => Promise<unknown> }
@@ -103,7 +102,7 @@ const refusals: Record<
   full: { stage: { config: { sessionsMax: 1 } }, before: ({ connect }) => connect() },
   draining: {
     stage: { limits: { closeMs: 30_000 } },
-    // Who does not read keeps the relay from ending.
+    // A client that does not read delays the shutdown.
     before: async ({ connect, running }) => {
       const deaf = await connect();
       deaf.socket.pause();
@@ -127,7 +126,7 @@ const refusals: Record<
 };
 
 test.each(Object.entries(refusals))(
-  "an upgrade that is refused for %s has its line",
+  "counts a WebSocket upgrade refused for %s",
   async (reason, { stage, options, before }) => {
     const world = await relay(stage);
     await before?.(world);
@@ -139,7 +138,7 @@ test.each(Object.entries(refusals))(
   },
 );
 
-test("what is refused or ended later has its line, by the code", async () => {
+test("counts refusals and disconnections after the upgrade by code", async () => {
   const { connect, inside, metric } = await relay();
   const space = await TestSpace.found();
   const stranger = await connect();
@@ -167,7 +166,7 @@ test("what is refused or ended later has its line, by the code", async () => {
   expect(await metric(tooMany)).toBe(1);
 });
 
-test("who is slowed down, and whispers that are lost, have their lines", async () => {
+test("counts throttled clients and dropped ephemeral messages", async () => {
   const { inside, metric } = await relay({
     limits: { bytesPerSecond: 100_000, bytesBurst: 1_000, whispersPerSecond: 1, whispersBurst: 2 },
   });
@@ -182,7 +181,7 @@ test("who is slowed down, and whispers that are lost, have their lines", async (
   expect(await metric("skein_pauses_total")).toBeGreaterThan(0);
 });
 
-test("every answer over HTTP has its line, also to what is no request, and who is cut off", async () => {
+test("counts every HTTP response, malformed request and dropped connection", async () => {
   const { running, metric } = await relay({
     config: { sessionsMax: 1 },
     limits: { invitesPerMinute: 1, httpConnectionsMax: 1 },
@@ -206,7 +205,7 @@ test("every answer over HTTP has its line, also to what is no request, and who i
   for (const socket of sockets) socket.destroy();
 });
 
-test("nothing in them names a space, a replica or an address", async () => {
+test("metrics identify no space, replica or address", async () => {
   const { inside, told, running } = await relay();
   const space = await TestSpace.found();
   const { client, replica } = await inside(space);
@@ -218,7 +217,7 @@ test("nothing in them names a space, a replica or an address", async () => {
   }
 });
 
-test("they are on no port unless one was named, and never on the relay's own", async () => {
+test("serves metrics only on a configured port, never on the main one", async () => {
   const without = await startRelay();
   cleanups.push(() => without.close());
   expect(without.adminPort).toBeUndefined();
@@ -226,7 +225,7 @@ test("they are on no port unless one was named, and never on the relay's own", a
   expect(answer.status).toBe(404);
 });
 
-test("a store that fails is seen in them", async () => {
+test("counts store failures", async () => {
   const store = new MemoryRelayStore();
   const { connect, metric } = await relay({ store });
   const client = await connect();

@@ -56,7 +56,7 @@ async function newcomer(link: string) {
   return vi.waitFor(() => joined(tab, link), eventually);
 }
 
-it("an owner's move takes along absent members, conversations, personal spaces and invites", async () => {
+it("an owner's move to another relay includes offline members, conversations, personal spaces and invites", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post("Before");
   const direct = await directMessage(ben, ana, "Hello");
@@ -77,7 +77,7 @@ it("an owner's move takes along absent members, conversations, personal spaces a
   await untilSays(await untilHas(await recoverAt(world, back.tab, next), direct), ["Hello"]);
 });
 
-it("devices stay and say so while the announced relay is unreachable, and the move can be cancelled", async () => {
+it("devices stay on the old relay and report it while the new one is unreachable, and the move can be cancelled", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const relay = await ana.space.relay();
   expect(await relay.announce("typo.test")).toMatchObject({ kind: "unreachable" });
@@ -189,7 +189,7 @@ it("backups fill an empty private relay, with unsent changes and the old invite 
 });
 
 it.each([undefined, token])(
-  "an empty relay takes a space with more key changes than a hello holds (token: %s)",
+  "an empty relay accepts a space with more key rotations than fit in a handshake (token: %s)",
   async (wanted) => {
     const [ana] = await talking(world, "Ana");
     await untilAt(ana.space, old);
@@ -249,6 +249,6 @@ it.each([
   ["ftp://skein.example", undefined],
   ["two words", undefined],
   ["", undefined],
-])("reads the address %j", (typed, origin) => {
+])("parses the relay address %j", (typed, origin) => {
   expect(parseRelayAddress(typed)).toBe(origin);
 });

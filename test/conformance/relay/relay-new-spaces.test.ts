@@ -1,6 +1,6 @@
 /**
- * A relay whose operator keeps new spaces to those who have a token: who brings one, who is turned
- * away with which words, and that nobody else notices.
+ * A relay that requires a token for new spaces: registration, error messages, and that existing
+ * members are unaffected.
  */
 import { afterEach, expect, test } from "vitest";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
@@ -38,7 +38,7 @@ async function relay(stage: RelayStage = {}) {
 
 const founding = ({ founded }: TestSpace): Uint8Array => founded.certificate;
 
-test("a new space is refused with 4404 until its certificate came with the token", async () => {
+test("refuses a new space with 4404 until its certificate is registered with the token", async () => {
   const { greeted, bring } = await relay();
   const space = await TestSpace.found();
   const client = await greeted();
@@ -55,7 +55,7 @@ test("a new space is refused with 4404 until its certificate came with the token
   expect(await (await greeted()).enter(space)).toMatchObject({ type: "welcome" });
 });
 
-test("who holds no key of a space does not learn whether it is known", async () => {
+test("does not reveal whether a space exists to a client without its keys", async () => {
   const { greeted, bring } = await relay();
   const [known, unknown] = [await TestSpace.found(), await TestSpace.found()];
   await bring(founding(known));
@@ -66,7 +66,7 @@ test("who holds no key of a space does not learn whether it is known", async () 
   }
 });
 
-test("another token, or none, is answered with 401 and changes nothing", async () => {
+test("rejects a wrong or missing token with 401, and changes nothing", async () => {
   const { greeted, bring } = await relay();
   const space = await TestSpace.found();
   for (const shown of ["", `${token}x`, token.slice(1), token.toUpperCase()]) {
@@ -76,7 +76,7 @@ test("another token, or none, is answered with 401 and changes nothing", async (
   expect(await (await greeted()).enter(space)).toMatchObject({ code: codes.unknownSpace });
 });
 
-test("what is no certificate 0 is answered with 400 or 413", async () => {
+test("rejects anything but a space's first certificate with 400 or 413", async () => {
   const { bring } = await relay();
   const certificate = founding(await TestSpace.found());
   expect((await bring(certificate.with(213, (certificate[213] ?? 0) ^ 1))).status).toBe(400);
@@ -86,7 +86,7 @@ test("what is no certificate 0 is answered with 400 or 413", async () => {
   expect((await bring(undefined)).status).toBe(413);
 });
 
-test("tries are counted by address, and told when to come back", async () => {
+test("limits attempts per address, and returns a retry delay", async () => {
   const { bring } = await relay({ limits: { newSpacesPerMinute: 3 } });
   const space = await TestSpace.found();
   for (let count = 0; count < 3; count++) {
@@ -97,7 +97,7 @@ test("tries are counted by address, and told when to come back", async () => {
   expect(Number(refused.headers.get("retry-after"))).toBeGreaterThan(0);
 });
 
-test("pages of the relay's own origins may bring spaces, those of others may not", async () => {
+test("accepts new spaces only from pages of the relay's own origins", async () => {
   const { running, bring } = await relay();
   const certificate = founding(await TestSpace.found());
   const origin = `http://localhost:${running.port}`;
@@ -109,14 +109,14 @@ test("pages of the relay's own origins may bring spaces, those of others may not
   expect([foreign.status, foreign.headers.get("access-control-allow-origin")]).toEqual([403, null]);
 });
 
-test("a relay that takes everybody's spaces says that no token is needed", async () => {
+test("an open relay reports that no token is needed", async () => {
   const { bring, greeted } = await relay({ config: {} });
   const space = await TestSpace.found();
   expect((await bring(founding(space))).status).toBe(404);
   expect(await (await greeted()).enter(space)).toMatchObject({ type: "welcome" });
 });
 
-test("a store that does not answer is said with 503 and when to come back", async () => {
+test("returns 503 and a retry delay when the store does not respond", async () => {
   const store = new MemoryRelayStore();
   const { bring } = await relay({ store });
   await store.close();
@@ -124,10 +124,10 @@ test("a store that does not answer is said with 503 and when to come back", asyn
   expect([answer.status, answer.headers.get("retry-after")]).toEqual([503, "5"]);
 });
 
-test("a device of many new spaces is told of each, and sent away for none", async () => {
+test("refuses each of a device's many unregistered spaces without disconnecting it", async () => {
   const { greeted, bring } = await relay();
   const client = await greeted();
-  // Their hellos together are far more than a stranger may send.
+  // Together, these hellos far exceed the byte limit for unauthenticated clients.
   for (let count = 0; count < 20; count++) {
     const answer = await client.enter(await TestSpace.found());
     expect(answer).toMatchObject({ type: "leave", code: codes.unknownSpace });
@@ -137,7 +137,7 @@ test("a device of many new spaces is told of each, and sent away for none", asyn
   expect(await client.enter(space)).toMatchObject({ type: "welcome" });
 });
 
-test("nor is it while the store is out of reach", async () => {
+test("refuses each space without disconnecting the device while the store is unavailable", async () => {
   const store = new MemoryRelayStore();
   const { greeted } = await relay({ store });
   const client = await greeted();

@@ -27,7 +27,7 @@ async function start(environment: Record<string, string> = {}) {
   return { ...started, folder };
 }
 
-/** A program that is expected to end by itself, and what it said. */
+/** Runs a process that should exit by itself, and collects its output. */
 async function fails(environment: Record<string, string>): Promise<[number | string, string]> {
   const relay = new RelayProcess({ SKEIN_DATA: newFolder(), ...environment });
   cleanups.push(() => relay.kill("SIGKILL"));
@@ -45,7 +45,7 @@ async function enter(port: number, space: TestSpace) {
   return { client, replica };
 }
 
-describe("starting", () => {
+describe("relay startup", () => {
   test("prints one line with the address and nothing else", async () => {
     const { relay, port } = await start();
     expect(relay.stdout).toBe(`Skein is at http://localhost:${port}\n`);
@@ -59,7 +59,7 @@ describe("starting", () => {
     expect([relay.stdout, port]).toEqual(["Skein is at https://skein.example:8443\n", 8443]);
   });
 
-  test("with bad settings says all that is wrong and ends with 2", async () => {
+  test("lists all invalid settings and exits with 2", async () => {
     const [code, words] = await fails({ SKEIN_PORT: "x", SKEIN_LOG: "loud" });
     expect(code).toBe(2);
     expect(words.trim().split("\n")).toEqual([
@@ -68,12 +68,12 @@ describe("starting", () => {
     ]);
   });
 
-  test("with an unknown setting warns and runs", async () => {
+  test("warns about an unknown setting and continues", async () => {
     const { relay } = await start({ SKEIN_DATE: "x" });
     expect(relay.stderr).toBe("SKEIN_DATE is not a known setting (did you mean SKEIN_DATA?)\n");
   });
 
-  test("on a port in use says so and what to do", async () => {
+  test("reports a port in use, and suggests a fix", async () => {
     const { port } = await start();
     for (const [name, others] of [
       ["SKEIN_PORT", {}],
@@ -85,7 +85,7 @@ describe("starting", () => {
     }
   });
 
-  test("on a folder in use says so and what to do", async () => {
+  test("reports a data folder in use, and suggests a fix", async () => {
     const { folder } = await start();
     const [code, words] = await fails({ SKEIN_DATA: folder, SKEIN_PORT: "0" });
     expect([code, words]).toEqual([
@@ -94,26 +94,26 @@ describe("starting", () => {
     ]);
   });
 
-  test("on a folder that is a file says so and what to do", async () => {
+  test("reports a data folder that is a file, and suggests a fix", async () => {
     const path = join(newFolder(), "file");
     writeFileSync(path, "");
     const [code, words] = await fails({ SKEIN_DATA: path, SKEIN_PORT: "0" });
     expect([code, words]).toEqual([1, expect.stringMatching(/is not a folder .*SKEIN_DATA/)]);
   });
 
-  test("on an address that is not the machine's says so and what to do", async () => {
+  test("reports a non-local listen address, and suggests a fix", async () => {
     const [code, words] = await fails({ SKEIN_HOST: "192.0.2.1", SKEIN_PORT: "0" });
     expect([code, words]).toEqual([1, expect.stringMatching(/is not an address of this machine/)]);
   });
 });
 
 describe("kill -9 of the relay", () => {
-  test("loses nothing that it said was stored", async () => {
+  test("loses no acknowledged entry", async () => {
     const space = await TestSpace.found();
     const { relay, port, folder } = await start();
     const writers = await Promise.all(Array.from({ length: 3 }, () => enter(port, space)));
     const acknowledged = new Map(writers.map(({ replica }) => [replica.id, 0]));
-    // Everybody writes as fast as they are answered, until the relay is gone.
+    // Every client writes as fast as it is acknowledged, until the relay dies.
     const writing = writers.map(async ({ client, replica }) => {
       for (;;) {
         const seq = await client.store(
@@ -145,7 +145,7 @@ describe("kill -9 of the relay", () => {
 });
 
 describe("SIGTERM", () => {
-  test("tells everybody when to come back, stores what is under way and ends with 0", async () => {
+  test("sends clients a retry delay, stores pending writes and exits with 0", async () => {
     const space = await TestSpace.found();
     const { relay, port, folder } = await start();
     const { client, replica } = await enter(port, space);
@@ -159,11 +159,11 @@ describe("SIGTERM", () => {
       expect(each.bye?.retryAfterMs).toBeLessThanOrEqual(4_500);
     }
     expect(relay.stderr).toBe("");
-    // Written back into the one file: nothing is left beside it.
+    // Everything is checkpointed into the database file, and no other file remains.
     expect(readdirSync(folder).sort()).toEqual(["blobs", "skein.db", "skein.lock"]);
   });
 
-  test("in a fleet sends everybody to the other relays at once, and ends with 0", async () => {
+  test("in a cluster sends clients to the other relays immediately, and exits with 0", async () => {
     const { relay, port } = await start({ SKEIN_DRAIN_SECONDS: "1" });
     const { client } = await enter(port, await TestSpace.found());
     expect(await relay.kill("SIGTERM")).toBe(0);
@@ -171,8 +171,8 @@ describe("SIGTERM", () => {
     expect(client.bye).toMatchObject({ code: codes.restart, retryAfterMs: 0 });
   });
 
-  // Were it not in time, it would end with 1.
-  test("ends in time and with 0 though a client never answers the closing", async () => {
+  // A shutdown that timed out would exit with 1.
+  test("exits in time with 0 even if a client ignores the close frame", async () => {
     const { relay, port } = await start();
     const client = await RelayClient.connect(port);
     client.socket.pause();
@@ -180,7 +180,7 @@ describe("SIGTERM", () => {
     expect(await relay.kill("SIGTERM")).toBe(0);
   });
 
-  test("a second time ends it at once", async () => {
+  test("exits immediately when sent a second time", async () => {
     const { relay, port } = await start();
     const client = await RelayClient.connect(port);
     client.socket.pause();
@@ -190,14 +190,14 @@ describe("SIGTERM", () => {
     expect(await relay.kill("SIGTERM")).toBe(1);
   });
 
-  test("twice in a moment, as Ctrl+C under npm does, is one", async () => {
+  test("counts once when sent twice in quick succession, as by Ctrl+C under npm", async () => {
     const { relay } = await start();
     relay.child.kill("SIGINT");
     expect(await relay.kill("SIGINT")).toBe(0);
   });
 });
 
-test("neither the log nor the files hold an address, a tag, an id or a key", async () => {
+test("neither the log nor the files contain an address, a space tag, an id or a key", async () => {
   const space = await TestSpace.found();
   const { relay, port, folder } = await start({ SKEIN_LOG: "trace" });
   const { client, replica } = await enter(port, space);

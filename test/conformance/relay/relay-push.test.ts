@@ -125,7 +125,7 @@ it("pushes once, for members only, and only after the entry is stored", async ()
   expect(received()).toEqual(["/phone#1"]);
 });
 
-it("waits for the entry, also after the sender has hung up", async () => {
+it("delays a push until its entry is stored, even after the sender disconnects", async () => {
   const { relay, requestFor, postTo, received, receives } = await setUp();
   const looks = vi.spyOn(store, "hashes").mockResolvedValue([]);
   const sender = new AbortController();
@@ -174,7 +174,7 @@ it("refuses invalid bodies", async () => {
   expect(await call("POST", "x".repeat(70_000))).toBe(413);
 });
 
-it("reaches no unlisted service, by subscription or by redirect", async () => {
+it("contacts no unlisted push service, by subscription or by redirect", async () => {
   using unlisted = await PushService.start();
   const { relay, call, push, receives } = await setUp();
   const subscription = unlisted.subscription("phone");
@@ -187,22 +187,25 @@ it("reaches no unlisted service, by subscription or by redirect", async () => {
   expect(unlisted.requests).toEqual([]);
 });
 
-it.each([404, 410])("stops after %i until the device has a new endpoint", async (status) => {
-  const { space, call, push, subscribe, receives } = await setUp();
-  service.replies.push([status]);
-  await push(1);
-  await vi.waitFor(
-    async () => expect(await store.push.get(space.tag, to)).not.toContain("keys"),
-    eventually,
-  );
-  await push(2);
-  expect(await subscribe("PUT", "phone")).toBe(410);
-  expect(await subscribe("PATCH", "renewed", "")).toBe(200);
-  await push(3);
-  await receives("/phone#1", "/renewed#3");
-  expect(await call("DELETE", { secret }, "")).toBe(200);
-  expect(await subscribe("PATCH", "renewed", "")).toBe(404);
-});
+it.each([404, 410])(
+  "stops pushing after status %i until the device has a new endpoint",
+  async (status) => {
+    const { space, call, push, subscribe, receives } = await setUp();
+    service.replies.push([status]);
+    await push(1);
+    await vi.waitFor(
+      async () => expect(await store.push.get(space.tag, to)).not.toContain("keys"),
+      eventually,
+    );
+    await push(2);
+    expect(await subscribe("PUT", "phone")).toBe(410);
+    expect(await subscribe("PATCH", "renewed", "")).toBe(200);
+    await push(3);
+    await receives("/phone#1", "/renewed#3");
+    expect(await call("DELETE", { secret }, "")).toBe(200);
+    expect(await subscribe("PATCH", "renewed", "")).toBe(404);
+  },
+);
 
 it("waits for Retry-After, and drops the preview after 413", async () => {
   const { push, receives } = await setUp();

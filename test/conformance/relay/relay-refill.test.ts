@@ -83,7 +83,7 @@ it("another member uploads a file whose author is away, also after today's renew
   await expect.poll(lacking, promptly).toEqual([]);
 });
 
-it("invites return with the uses that were left, and show as missing until then", async () => {
+it("lost invites are restored with their remaining uses, and show as missing until then", async () => {
   const [ana] = await talking(world, "Ana");
   const [twice, asks] = [await invite(ana, { uses: 2 }), await invite(ana, { asks: true })];
   const bens = await joined((await arrive(world, "Ben")).tab, twice.url);

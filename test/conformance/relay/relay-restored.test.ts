@@ -1,13 +1,13 @@
 /**
- * A relay that goes on while its database is put back to an older backup: devices have what is lost there,
- * and bring it again as soon as one of them writes on, or somebody asks for it.
+ * A running relay's database is restored from an older backup. Devices upload the lost entries
+ * again as soon as one of them writes or requests those entries.
  */
 import { expect, it } from "vitest";
 import { MemoryRelayStore } from "../../../server/src/store/memory.ts";
 import type { RelayStore } from "../../../server/src/store/store.ts";
 import { DeviceWorld } from "../../support/device-world.ts";
 
-/** A store and its backup, which gets all that is written until it is made. */
+/** A store and its backup, which receives every write until the backup is taken. */
 function withBackup() {
   const backup = new MemoryRelayStore();
   let now: MemoryRelayStore = new MemoryRelayStore();
@@ -24,7 +24,7 @@ function withBackup() {
   return { store, make: () => (isMade = true), restore: () => (now = backup) };
 }
 
-it("has again what its store had lost, as soon as somebody writes on", async () => {
+it("a restored relay recovers lost entries when a device next writes", async () => {
   const world = await DeviceWorld.begin();
   const { store, make, restore } = withBackup();
   const relay = world.relay(store);
@@ -46,7 +46,7 @@ it("has again what its store had lost, as soon as somebody writes on", async () 
   expect(world.bugs).toEqual([]);
 });
 
-it("has again what its store had lost when somebody asks for it, though nobody writes", async () => {
+it("a restored relay recovers lost entries when a device requests them, without any write", async () => {
   const world = await DeviceWorld.begin();
   const { store, make, restore } = withBackup();
   const relay = world.relay(store);

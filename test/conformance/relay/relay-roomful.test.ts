@@ -41,7 +41,7 @@ async function classroom(stage: RelayStage = {}) {
   return { relay, store, space, ask, guess, invite: `/invites/${toHex(codeHash)}` };
 }
 
-it("refuses nothing while all load the app, join and open one photo", async () => {
+it("refuses nothing while 100 users at one address load the app, join and open a photo", async () => {
   const folder = await mkdtemp(join(tmpdir(), "skein-roomful-"));
   onTestFinished(() => rm(folder, { recursive: true }));
   await writeFile(join(folder, "index.html"), "<!doctype html>");
@@ -74,7 +74,8 @@ it("refuses nothing while all load the app, join and open one photo", async () =
     expect(await client.enter(space)).toMatchObject({ type: "welcome" });
   }
 
-  // A device fetches four pieces at a time. The store answers only once all of those requests overlap.
+  // A device fetches four chunks at a time. The store responds only once all of those requests
+  // overlap.
   const photo = Array.from({ length: 4 }, () => testBlob(100));
   const blobs = await BlobClient.open(relay.port, space);
   await blobs.bring(photo);
@@ -98,7 +99,7 @@ it("refuses nothing while all load the app, join and open one photo", async () =
   expect(relay.sockets.size).toBe(people);
 }, 60_000);
 
-it("registers a space for each of them on a private relay, and stops parallel guesses of its token", async () => {
+it("registers a space for each user on a private relay, and stops parallel guesses of its token", async () => {
   const { space, ask } = await classroom({ config: { spaceToken: token } });
   const bring = (shown: string) =>
     ask("/spaces", {
@@ -162,7 +163,7 @@ it("gives a pipelined request no download slot before its turn", async () => {
   expect(reads).toHaveBeenCalledTimes(2);
 });
 
-it("adds up guesses across a cluster", async () => {
+it("counts guesses across all relays of a cluster", async () => {
   const rates = new Map<string, Rate>();
   const newRate: NewRate = (name, perMinute) => {
     const rate = rates.get(name) ?? memoryRate(name, perMinute);
@@ -180,7 +181,7 @@ it("stops a flood of valid requests", async () => {
   expect(statuses.filter((status) => status === 429)).toHaveLength(5);
 });
 
-it("has a program that was asked to wait join by itself", async () => {
+it("a rate-limited program retries its join automatically", async () => {
   // The preview is refused once, and then the keys.
   const waitsMs = [1, 0, 0, 1];
   const newRate: NewRate = (name) => ({

@@ -14,7 +14,7 @@ afterEach(async () => {
 
 const mebibyte = 1_048_576;
 
-it("a reader that stops reading for good keeps two mebibytes at most, and is closed", async () => {
+it("buffers at most 2 MiB for a client that stops reading, and then disconnects it", async () => {
   const clock = new MovableClock();
   relay = await startRelay({ env: clock.env, limits: { closeMs: 50 } });
   const { sockets, port } = relay;
@@ -30,7 +30,7 @@ it("a reader that stops reading for good keeps two mebibytes at most, and is clo
   reader.socket.pause();
 
   let most = 0;
-  // More than all buffers on the way hold together.
+  // More than all intermediate buffers hold together.
   for (let passed = 0; passed < 24; passed++) {
     for (let piece = 0; piece < 8; piece++) {
       const run = await ana.write(2, { bodyBytes: 65_536 });
@@ -50,7 +50,7 @@ it("a reader that stops reading for good keeps two mebibytes at most, and is clo
   await Promise.all([author.close(), reader.close()]);
 }, 90_000);
 
-it("so does one in a Yjs room, where those who read get everything", async () => {
+it("disconnects a stalled Yjs client, while the other clients receive everything", async () => {
   relay = await startRelay({ yjs: yjsRooms(), limits: { closeMs: 50 } });
   const { sockets, port } = relay;
   const enter = () => new YjsEditor({ port, room: "r" }).synced();
@@ -62,7 +62,7 @@ it("so does one in a Yjs room, where those who read get everything", async () =>
   const lineOfReader = reader.provider.ws;
 
   let most = 0;
-  // More than all buffers on the way hold together, and less than a room may.
+  // More than all intermediate buffers hold together, but below the room's size limit.
   for (let piece = 0; piece < 15 * 8 && sockets.size === 3; piece++) {
     author.doc.getArray("pieces").push([new Uint8Array(mebibyte / 8)]);
     await until(() => reader.doc.getArray("pieces").length > piece);
@@ -75,7 +75,7 @@ it("so does one in a Yjs room, where those who read get everything", async () =>
   stalled.terminate();
 }, 90_000);
 
-it("who is slow to read some pictures in a Yjs room stays", async () => {
+it("keeps a Yjs client connected that is slow to download a few images", async () => {
   relay = await startRelay({ yjs: yjsRooms(), limits: { closeMs: 50 } });
   const { sockets, port } = relay;
   const enter = () => new YjsEditor({ port, room: "r" }).synced();

@@ -8,7 +8,7 @@ import { MovableClock, startRelay } from "../../support/relay.ts";
 const space = spaceTag(new Uint8Array(16).fill(0xa0));
 const limits = { sweepFirstMs: 1, sweepEveryMs: 1, sweepPauseMs: 1, sweepBlobsMax: 2 };
 
-test("a store without reclaimBlobs is swept when leases end, slice by slice", async () => {
+test("sweeps expired blobs in batches from a store without reclaimBlobs", async () => {
   const clock = new MovableClock();
   const store = new MemoryRelayStore();
   Object.assign(store, { reclaimBlobs: undefined });
@@ -31,7 +31,7 @@ test("a store without reclaimBlobs is swept when leases end, slice by slice", as
   await relay.close();
 });
 
-test("a relay whose store fails a sweep says so and sweeps again", async () => {
+test("reports a failed blob sweep and retries it", async () => {
   const store = new MemoryRelayStore();
   const asked = vi.spyOn(store, "reclaimBlobs").mockRejectedValueOnce(new Error("no disk"));
   const relay = await startRelay({ store, limits });

@@ -21,7 +21,7 @@ function write(name: string, { certificate, key } = selfSigned()) {
   return files;
 }
 
-test("a relay with a certificate serves HTTPS, and its WebSocket, on the one port", async () => {
+test("a relay with a certificate serves HTTPS and WebSocket on one port", async () => {
   const { certificate, key } = selfSigned();
   const relay = await startRelay({ config: { tls: { certificate, key } } });
   try {
@@ -54,7 +54,7 @@ describe("TLS settings", () => {
   const read = (certificate: string, key: string) =>
     readConfig({ SKEIN_TLS_CERT: certificate, SKEIN_TLS_KEY: key });
 
-  test("take a certificate with its key", () => {
+  test("accept a certificate with its key", () => {
     expect(read(first.certificate, first.key)).toMatchObject({
       kind: "valid",
       warnings: [],
@@ -67,14 +67,14 @@ describe("TLS settings", () => {
     });
   });
 
-  test("explain a key that is another's", () => {
+  test("report a key that does not match the certificate", () => {
     expect(read(first.certificate, second.key)).toEqual({
       kind: "refused",
       problems: [expect.stringMatching(/SKEIN_TLS_KEY is not the key of SKEIN_TLS_CERT/)],
     });
   });
 
-  test("explain files that were swapped", () => {
+  test("report swapped certificate and key files", () => {
     expect(read(first.key, first.certificate)).toEqual({
       kind: "refused",
       problems: [

@@ -1,4 +1,7 @@
-/** What gossip needs of a relay: others to begin with, and whispers that reach whom they are for. */
+/**
+ * Gossip needs two things from a relay: initial peers, and delivery of addressed ephemeral
+ * messages.
+ */
 import { afterEach, expect, it } from "vitest";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
@@ -33,7 +36,7 @@ async function room(): Promise<{ readonly space: TestSpace; enter: () => Promise
   return { space, enter };
 }
 
-it("a newcomer is told of some who are present, not always the same, and of no more than 20", async () => {
+it("gives a new client a varying sample of at most 20 online peers", async () => {
   const { enter } = await room();
   const ana = await enter();
   expect(ana.present).toEqual([]);
@@ -47,7 +50,7 @@ it("a newcomer is told of some who are present, not always the same, and of no m
   expect(other.present).not.toEqual(one.present);
 });
 
-it("a whisper for one replica goes to it alone, and nobody whispers in another's name", async () => {
+it("delivers an addressed ephemeral message only to its recipient, and rejects a forged sender", async () => {
   const { space, enter } = await room();
   const [ana, ben, cleo] = [await enter(), await enter(), await enter()];
   const say = async (from: Inside, as: TestReplica, to: ReplicaId | undefined): Promise<string> => {
@@ -63,7 +66,7 @@ it("a whisper for one replica goes to it alone, and nobody whispers in another's
     await say(ana, ana.replica, undefined),
   ];
   expect([await hear(ben), await hear(ben)]).toEqual([forBen, forAll]);
-  // What it hears first came last.
+  // The first message that Cleo receives is the last one sent.
   expect(await hear(cleo)).toBe(forAll);
   await say(cleo, ben.replica, ana.replica.id);
   expect(await cleo.client.closed).toBeGreaterThan(0);

@@ -8,7 +8,7 @@ import { spaceOf } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 
 const eventually = { timeout: 20_000, interval: 10 };
-/** A few more than what a tail should hold. */
+/** Slightly more updates than the compaction threshold. */
 const many = 510;
 
 let world: AppWorld;
@@ -29,7 +29,7 @@ async function compact({ core, catalog }: LiveSpace) {
   return compactLongTails(options, () => false);
 }
 
-it("puts snapshots in the place of long tails, and nothing looks different after it", async () => {
+it("compacts long update lists into snapshots without changing the content", async () => {
   const browser = world.browser("Ana");
   const tab = await browser.tab();
   await tab.app.introduce("Ana");
@@ -51,7 +51,7 @@ it("puts snapshots in the place of long tails, and nothing looks different after
   }
   await Promise.all(Array.from({ length: many }, (_, at) => space.createNote(`note ${at}`)));
   const { catalog } = space.core.documents;
-  // The tab that leads does the same by itself, when nobody has typed for a while.
+  // The leader tab does this automatically when nobody has typed for a while.
   world.aheadMs += 10_000;
   await vi.waitFor(async () => {
     await compact(space);
@@ -63,7 +63,7 @@ it("puts snapshots in the place of long tails, and nothing looks different after
     }
   }, eventually);
 
-  // The tab that has both open goes on, and so does a new one.
+  // Editing continues in the tab that has both open, and in a new tab.
   text.insert(0, "after ");
   await space.renameNote(id, "Longer");
   const second = spaceOf(await browser.tab(), tag);

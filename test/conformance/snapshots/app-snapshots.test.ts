@@ -1,7 +1,6 @@
 /**
- * Whole apps and snapshots: a space with notes, channels and settings, made into a snapshot by one browser,
- * confirmed by another, and what somebody sees who comes later.
- *
+ * Snapshots between whole apps. One browser creates a snapshot of notes, channels and settings,
+ * another confirms it, and a new member loads it.
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
@@ -93,7 +92,7 @@ async function manifestOf({ core, tag }: LiveSpace) {
   return manifest;
 }
 
-it("brings somebody new all notes, messages and members, and goes on from there", async () => {
+it("a snapshot gives a new member all notes, messages and members, and syncing continues from it", async () => {
   const ana = await world.browser("Ana").tab();
   await ana.app.introduce("Ana");
   const space = spaceOf(ana, await ana.app.createSpace("Garden"));
@@ -119,7 +118,7 @@ it("brings somebody new all notes, messages and members, and goes on from there"
   await general.pin(pinned.key, true);
   const talk = await space.createChannel("talk");
   await (await ben.space.openChannel(talk)).post("here, too");
-  // Both may find one due at the same moment. What the one has made the other confirms.
+  // Both may decide at once that a snapshot is due. Each confirms the other's.
   await vi.waitFor(() => expect(published(ben.space).length).toBeGreaterThan(0), eventually);
   const verdicts = () =>
     [...space.core.board.notices.values()].flatMap((notice) => notice.verdicts);
@@ -143,7 +142,7 @@ it("brings somebody new all notes, messages and members, and goes on from there"
       ).toEqual(["Beans", "Roses"]),
     eventually,
   );
-  // Cleo's own entry comes after what the snapshot brought.
+  // Cleo's own entry follows the snapshot's contents.
   await vi.waitFor(
     () =>
       expect(
@@ -154,7 +153,7 @@ it("brings somebody new all notes, messages and members, and goes on from there"
       ).toEqual(["Ana", "Ben", "Cleo"]),
     eventually,
   );
-  // The snapshot may be from before that one.
+  // The snapshot may predate that entry.
   await vi.waitFor(
     () => expect(cleo.space.channels.get().map(({ name }) => name)).toContain("talk"),
     eventually,
@@ -169,7 +168,7 @@ it("brings somebody new all notes, messages and members, and goes on from there"
   expect(textOf(opened)).toBe(textOf(original));
   expect(textOf(opened)).toContain("red white climbing");
 
-  // How far the others are.
+  // The other members' progress.
   await vi.waitFor(() => {
     const devices = cleo.space.members.get().flatMap((member) => member.devices);
     expect(devices.map(({ behind }) => behind)).toEqual(
@@ -178,7 +177,7 @@ it("brings somebody new all notes, messages and members, and goes on from there"
     expect(devices).toHaveLength(3);
   }, eventually);
 
-  // What came by the snapshot is what the others have made of the entries themselves.
+  // The snapshot's state equals the state that the others derived from the entries.
   await vi.waitFor(() => {
     const all = cleo.space.members.get().flatMap((member) => member.devices);
     expect(all.map(({ presence }) => presence)).not.toContain("offline");
@@ -186,7 +185,7 @@ it("brings somebody new all notes, messages and members, and goes on from there"
   const { devices } = await compared(cleo.space);
   expect(devices.map(({ verdict }) => verdict)).toEqual(["same", "same"]);
 
-  // What it said before others have told, and whose word that is.
+  // The note's history comes from other members, and names its source.
   const history = await cleo.space.openHistory(roses);
   await vi.waitFor(() => expect(history.versions.get()).toHaveLength(2), eventually);
   const [now, before] = history.versions.get();
@@ -201,7 +200,7 @@ it("brings somebody new all notes, messages and members, and goes on from there"
   expect(said && plainText(said.content)).toBe("red white climbing ");
   history.close();
 
-  // They write in it at once, and both see it.
+  // They edit it immediately, and both see the changes.
   const [paragraph] = opened.doc.getXmlFragment(opened.fragment).toArray();
   if (!(paragraph instanceof Y.XmlText)) throw new Error("no text");
   paragraph.insert(0, "Cleo's ");
@@ -217,7 +216,7 @@ it("brings somebody new all notes, messages and members, and goes on from there"
   for (const each of [ana, ben.tab, cleo.tab]) expect(each.app.troubles.get()).toEqual([]);
 }, 270_000);
 
-it("is told what a note said earlier also after a reload while that was on its way", async () => {
+it("loads a note's history after a reload interrupted its download", async () => {
   const ana = await world.browser("Ana").tab();
   await ana.app.introduce("Ana");
   const space = spaceOf(ana, await ana.app.createSpace("Garden"));
@@ -255,7 +254,7 @@ it("is told what a note said earlier also after a reload while that was on its w
   history.close();
 }, 270_000);
 
-it("opens a note that is still to come as soon as it is here, and says so until then", async () => {
+it("shows a note as pending until it is downloaded, and then opens it", async () => {
   const ana = await world.browser("Ana").tab();
   await ana.app.introduce("Ana");
   const space = spaceOf(ana, await ana.app.createSpace("Garden"));
@@ -268,7 +267,7 @@ it("opens a note that is still to come as soon as it is here, and says so until 
   await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
   await vi.waitFor(() => expect(space.sync.get().equal).toBe(true), eventually);
 
-  // From now on the relay gives out what is needed at once, and no more.
+  // From now on the relay serves only the parts needed at startup.
   const { store } = world.relayAt("http://relay.test") ?? {};
   if (store === undefined) throw new Error("no relay");
   const blob = store.blob.bind(store);
@@ -295,7 +294,7 @@ it("opens a note that is still to come as soon as it is here, and says so until 
   await expect.poll(search, eventually).toMatchObject({ partial: [], texts: { length: 10 } });
 }, 270_000);
 
-it("searches what it has of a channel, and keeps nothing that would hide what is still to come", async () => {
+it("searches a partly downloaded channel without caching an index that would hide the rest", async () => {
   const ana = await world.browser("Ana").tab();
   await ana.app.introduce("Ana");
   const space = spaceOf(ana, await ana.app.createSpace("Garden"));
@@ -326,7 +325,7 @@ it("searches what it has of a channel, and keeps nothing that would hide what is
     () => expect(ben.space.sync.get()).toMatchObject({ equal: true, coming: 1 }),
     eventually,
   );
-  // So that all that is here would be one stretch, and long enough to be kept.
+  // Makes the downloaded messages one index batch, large enough to be cached.
   const search = new SpaceSearch(ben.space.core, 3_001 - (first?.count ?? 0));
   await expect.poll(() => search.find(newest), eventually).toMatchObject(partly);
   await expect.poll(() => search.find(oldest), eventually).toMatchObject({ ...partly, texts: [] });
@@ -339,7 +338,7 @@ it("searches what it has of a channel, and keeps nothing that would hide what is
   await expect.poll(() => anew.search(oldest), eventually).toMatchObject(whole);
 }, 270_000);
 
-it("finds messages as they were edited, also where that comes after somebody began to search", async () => {
+it("search finds the edited text of messages that download after the search began", async () => {
   const ana = await world.browser("Ana").tab();
   await ana.app.introduce("Ana");
   const space = spaceOf(ana, await ana.app.createSpace("Garden"));
@@ -365,10 +364,10 @@ it("finds messages as they were edited, also where that comes after somebody beg
     () => expect(ben.space.sync.get()).toMatchObject({ equal: true, coming: 2 }),
     eventually,
   );
-  // What was said otherwise since, or deleted, is never seen; nor is it news to who came later.
+  // Replaced and deleted text is never shown, and nothing here is unread for a later member.
   const his = await ben.space.openChannel(general.id);
   expect([await found("plums"), his.messages.get(), his.olderComing.get()]).toEqual([[], [], true]);
-  // What is said since needs nothing of that.
+  // New messages do not depend on those parts.
   await general.post("quinces");
   await untilKept(ben.space, space);
   const anew = await ben.space.openChannel(general.id);
@@ -385,7 +384,7 @@ it("finds messages as they were edited, also where that comes after somebody beg
   expect(his.messages.get().at(-2)?.text).toBe("message 59");
 }, 270_000);
 
-it("leaves no gap in a channel that is open when its space begins anew", async () => {
+it("leaves no gap in an open channel when its space reloads from a snapshot", async () => {
   const ana = await world.browser("Ana").tab();
   await ana.app.introduce("Ana");
   const space = spaceOf(ana, await ana.app.createSpace("Garden"));
@@ -411,7 +410,7 @@ it("leaves no gap in a channel that is open when its space begins anew", async (
   await relay?.store.begin(space.tag, (await manifestOf(space)).logs);
   relay?.start();
   ben.browser.online.set(true);
-  // He stays where he was, and is not taken to have read the rest.
+  // He keeps his position, and the later messages are not marked as read.
   await expect.poll(() => his.hasNewer.get(), eventually).toBe(true);
   expect(texts()).toEqual(["first"]);
   // The snapshot may be from before her last entries, which come after it.
@@ -422,7 +421,7 @@ it("leaves no gap in a channel that is open when its space begins anew", async (
   expect(his.hasOlder.get()).toBe(true);
 }, 270_000);
 
-it("keeps no file of a message that was to disappear, which a snapshot does not have", async () => {
+it("keeps no file of a disappearing message that the snapshot omits", async () => {
   const ana = await world.browser("Ana").tab();
   await ana.app.introduce("Ana");
   const space = spaceOf(ana, await ana.app.createSpace("Garden"));
@@ -452,7 +451,7 @@ it("keeps no file of a message that was to disappear, which a snapshot does not 
   await expect.poll(() => shelf.all(), { ...eventually, timeout: 12_000 }).toEqual([]);
 }, 270_000);
 
-it("does not tell to have what is still to come, also when it begins anew", async () => {
+it("sends no delivery receipt for content that is still downloading, even after a restart", async () => {
   const ana = await world.browser("Ana").tab();
   await ana.app.introduce("Ana");
   const space = spaceOf(ana, await ana.app.createSpace("Garden"));
@@ -476,20 +475,20 @@ it("does not tell to have what is still to come, also when it begins anew", asyn
   const anew = spaceOf(again, tag);
   await vi.waitFor(() => expect(anew.sync.get().equal).toBe(true), eventually);
   expect(anew.sync.get().coming).toBeGreaterThan(0);
-  // What it says itself comes through: so would the clock.
+  // The device's own message arrives, so a delivery clock would have arrived too.
   await (await anew.openChannel(anew.core.documents.general)).post("here");
-  // Whether it stands last depends on what had been applied by then.
+  // Whether it sorts last depends on which entries had been applied by then.
   const texts = () => general.messages.get().map(({ text }) => text);
   await vi.waitFor(() => expect(texts()).toContain("here"), eventually);
   await new Promise((done) => setTimeout(done, 1_500));
   const told = () => [...space.core.board.clock(anew.core.replica).keys()];
   expect(told()).not.toContain(space.core.replica);
   left = Number.POSITIVE_INFINITY;
-  // It asks again after half a second, and then has it all.
+  // The device retries after half a second, and then has everything.
   await vi.waitFor(() => expect(told()).toContain(space.core.replica), eventually);
 }, 270_000);
 
-it("brings a note that is open up to date when its space begins anew by a snapshot", async () => {
+it("updates an open note when its space reloads from a snapshot", async () => {
   const ana = await world.browser("Ana").tab();
   await ana.app.introduce("Ana");
   const space = spaceOf(ana, await ana.app.createSpace("Garden"));
@@ -515,7 +514,7 @@ it("brings a note that is open up to date when its space begins anew by a snapsh
   await vi.waitFor(() => expect(space.sync.get().equal).toBe(true), eventually);
   const manifest = await manifestOf(space);
 
-  // The relay has let go of what the snapshot covers, and cannot give out the note for now.
+  // The relay has pruned the entries that the snapshot covers, and cannot serve the note yet.
   const relay = world.relayAt("http://relay.test");
   if (relay === undefined) throw new Error("no relay");
   const isNotes = (id: BlobId) =>
@@ -535,7 +534,7 @@ it("brings a note that is open up to date when its space begins anew by a snapsh
   isHiding = false;
   await vi.waitFor(() => expect(textOf(open)).toContain("red and white"), eventually);
 
-  // What it said before is not lost with the updates that told it.
+  // The note's history survives the pruning of its updates.
   const history = await ben.space.openHistory(roses);
   const said = history.versions.get().map(async ({ key }) => (await history.read(key))?.content);
   const texts = (await Promise.all(said)).map((content) => content && plainText(content));
@@ -543,7 +542,7 @@ it("brings a note that is open up to date when its space begins anew by a snapsh
   history.close();
 }, 270_000);
 
-/** Ana and Ben in a space; Ben can come back by a snapshot of what happened while he was away. */
+/** Ana and Ben share a space. Ben can catch up from a snapshot after being offline. */
 async function withBen() {
   const ana = await world.browser("Ana").tab();
   await ana.app.introduce("Ana");
@@ -577,7 +576,7 @@ async function withBen() {
   return { ana, space, ben, general, sayMany, publish, comeBack };
 }
 
-/** Once it is committed. */
+/** Resolves once it is committed. */
 function nameOf(channel: OpenChannel, words: string): Promise<string> {
   const key = () => channel.messages.get().find(({ text }) => text === words)?.key ?? "";
   return vi.waitUntil(() => channel.nameOf(key()), eventually);
@@ -592,7 +591,7 @@ async function remove(
   await vi.waitUntil(() => space.removals.hidden.get().size === 0, eventually);
 }
 
-it("tells an open channel what became of pinned and quoted messages of long ago", async () => {
+it("updates old pinned and quoted messages in an open channel from a snapshot", async () => {
   const { space, ben, general, sayMany, publish, comeBack } = await withBen();
   for (const words of ["The code is 1234", "At five"]) await general.post(words);
   const [code, time] = [
@@ -617,7 +616,7 @@ it("tells an open channel what became of pinned and quoted messages of long ago"
   await expect.poll(shown, eventually).toEqual(["At seven", ""]);
 }, 270_000);
 
-it("takes from an open channel and its thread what was to disappear and was deleted meanwhile", async () => {
+it("removes disappearing messages that were deleted meanwhile from an open channel and thread", async () => {
   const { space, ben, general, publish, comeBack } = await withBen();
   await general.post("The code?");
   const question = await nameOf(general, "The code?");
@@ -645,7 +644,7 @@ it("takes from an open channel and its thread what was to disappear and was dele
   await expect.poll(shown, eventually).toEqual(["The code?", "The code?"]);
 }, 270_000);
 
-it("keeps an edit that was begun while its message is still to come", async () => {
+it("keeps a draft edit while its message is still downloading", async () => {
   const { space, ben, general, sayMany, publish, comeBack } = await withBen();
   const his = await ben.space.openChannel(general.id);
   await his.post("Plums");
@@ -675,9 +674,9 @@ it("keeps an edit that was begun while its message is still to come", async () =
   expect(again.draft.get().edit).toEqual(edit);
 }, 270_000);
 
-it("is kept at the relay by a member who has only confirmed it, while its author is away", async () => {
+it("a member who confirmed a snapshot keeps it stored at the relay while its author is offline", async () => {
   const { ana, space, ben, general } = await withBen();
-  // So that he does not make one of his own.
+  // Prevents him from creating his own snapshot.
   ben.tab.close();
   world.snapshots = { ...eager, publishEntries: 1_000_000, worthEntries: 1_000_000 };
   for (let number = 0; number < 70; number++) await general.post(`plum ${number}`);

@@ -254,7 +254,7 @@ it("resumes after a restart, and limits pruning by what it fetched", async () =>
     .toMatchObject({ number: seq - 1, rows: [{ seq: seq - 1, hash: new Uint8Array(hash) }] });
 });
 
-it("rejects a log whose chain does not end in the snapshot, and still shows the others", async () => {
+it("rejects a log whose hash chain does not match the snapshot, and still shows the other logs", async () => {
   const { world, ana, ben, publish, recover, hurry } = await setUp();
   const message = await post(ana, "brief from Ana");
   await world.settle(ana.space, ben.space);
@@ -409,7 +409,7 @@ it.each([
   );
 });
 
-it("discards a prune order if the connection changed while it was being signed", async () => {
+it("discards a prune command if the connection changed while it was being signed", async () => {
   const { world, ana, tag, hurry } = await setUp();
   await setLifetime(ana, 0);
   ana.tab.close();

@@ -134,7 +134,7 @@ it("erases a disappearing message before it expires", async () => {
   expect(await shownBy(ben)).toEqual([]);
 });
 
-it("leaves other people's messages, and messages that share the entry", async () => {
+it("does not erase other members' messages, or other messages in the same log entry", async () => {
   const [ben, ana] = await talking(world, "Ben", "Ana");
   await ben.channel.post("by Ben");
   const message = stampOfName(ana.channel.nameOf(await keyOf(ana, "by Ben")) ?? "");
@@ -151,7 +151,7 @@ it("leaves other people's messages, and messages that share the entry", async ()
   expect(textsIn(cleo.channel)).toEqual(["by Ben", "", "second import"]);
 });
 
-it("names the dependencies of an erased entry again", async () => {
+it("repeats the dependencies of an erased entry in a later entry", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ben.channel.post("earlier");
   await untilKept(ana.space, ben.space);
@@ -167,7 +167,7 @@ it("names the dependencies of an erased entry again", async () => {
   expect(await lastDeps()).toEqual(deps);
 });
 
-it("replaces snapshots that held it; devices that never saw the text confirm the new ones", async () => {
+it("replaces snapshots that contain a deleted message, and devices that never saw it confirm the new ones", async () => {
   const eager = {
     ...snapshotPolicy,
     idleAfterMs: 100,

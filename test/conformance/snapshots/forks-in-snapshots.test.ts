@@ -1,4 +1,4 @@
-/** Snapshots of a space in which a log has forked: made, confirmed, taken in, and let go of entries by. */
+/** Creating, confirming, loading and pruning by snapshots of a space with a forked log. */
 import { describe, expect, it } from "vitest";
 import type { Relay } from "../../../server/src/sync/relay.ts";
 import { MemoryRelayStore } from "../../../server/src/store/memory.ts";
@@ -7,14 +7,17 @@ import { beginWithSnapshots, never, numbered, passive } from "../../support/snap
 
 type Snapshots = Awaited<ReturnType<typeof beginWithSnapshots>>;
 
-/** A device and a copy of it that have both written since, and an owner and a witness who show it all. */
+/**
+ * A device and its copy, which have both written since, and an owner and a witness that have all
+ * their messages.
+ */
 async function forked({ world, relay, device }: Snapshots) {
   const quiet = { publishEntries: never, witnesses: 0 };
   const one = await device(quiet);
   await one.post("a", "b");
   await world.settle(1_000);
   const two = await device(quiet, false, { disk: await copyOf(one.disk), pair: one.pair });
-  // The first goes on in the writer session that it opened before.
+  // The original continues its earlier writer session.
   await one.post(...numbered(1, 3));
   await two.post(...numbered(4, 8));
   const owner = await device({ witnesses: 0 }, true);
@@ -32,7 +35,7 @@ const show = async (devices: readonly TestDevice[], texts: readonly string[]) =>
   return true;
 };
 
-/** By somebody who comes later and replays it from the first entry. */
+/** Created by a later device that replays the logs from the first entry. */
 async function expectConfirmed({ world, relay, device }: Snapshots): Promise<void> {
   const late = await device({ publishEntries: never, worthEntries: never });
   await late.connect(relay);
@@ -44,7 +47,7 @@ async function expectConfirmed({ world, relay, device }: Snapshots): Promise<voi
 const published = (device: TestDevice) => device.tab.desk?.notice.published;
 
 describe("a snapshot of a log that has forked", () => {
-  it("is confirmed by others, brings a newcomer in, and all go on", async () => {
+  it("is confirmed by others and loaded by a new member, and syncing continues", async () => {
     for (let round = 0; round < 3; round++) {
       const snapshots = await beginWithSnapshots();
       const { world, relay, device } = snapshots;
@@ -61,7 +64,7 @@ describe("a snapshot of a log that has forked", () => {
       await world.until(() => show([newcomer], texts));
       expect(newcomer.tab.arrivals).toEqual([{ author: owner.tab.replicaId, witnesses: 1 }]);
 
-      // Both copies write on, one of them in a session that was opened before the fork.
+      // Both copies keep writing, one of them in a session that was opened before the fork.
       await one.post("one more");
       await two.post("two more");
       await newcomer.post("hello");
@@ -71,7 +74,7 @@ describe("a snapshot of a log that has forked", () => {
         [...replica.applied.vector].map(([log, seq]) => `${log}:${seq}`).sort(),
       );
       for (const vector of vectors) expect(vector).toEqual(vectors[0]);
-      // After a start, too.
+      // Also after a restart.
       newcomer.tab.close();
       const again = await device(passive, false, { disk: newcomer.disk, pair: newcomer.pair });
       await again.connect(relay);
@@ -83,7 +86,7 @@ describe("a snapshot of a log that has forked", () => {
     }
   });
 
-  it("grows by both branches, and is the same for whoever replays it from the first entry", async () => {
+  it("includes new entries of both branches, and matches a full replay", async () => {
     const snapshots = await beginWithSnapshots();
     const { world } = snapshots;
     const { one, two, owner } = await forked(snapshots);
@@ -96,7 +99,7 @@ describe("a snapshot of a log that has forked", () => {
     await expectConfirmed(snapshots);
   });
 
-  it("that came after one from before the fork goes on from that, with the same digest", async () => {
+  it("has the same digest when built on a snapshot from before the fork", async () => {
     const snapshots = await beginWithSnapshots();
     const { world, relay, device } = snapshots;
     const owner = await device({ witnesses: 0 });
@@ -120,7 +123,7 @@ describe("a snapshot of a log that has forked", () => {
     await expectConfirmed(snapshots);
   });
 
-  it("lets relays go of all branches, and tells one that lost its store where they begin", async () => {
+  it("lets relays prune all branches, and tells a wiped relay where they start", async () => {
     const snapshots = await beginWithSnapshots();
     const { world, relay, store, device } = snapshots;
     const { one, two, owner } = await forked(snapshots);
@@ -134,7 +137,7 @@ describe("a snapshot of a log that has forked", () => {
     expect(branch?.from).toBe((branch?.to ?? 0) + 1);
 
     const newcomer = await device(passive);
-    // A month is long for a connection.
+    // A connection does not survive the month-long clock jump.
     for (const each of [newcomer, one, two, owner]) await each.connect(relay);
     const texts = ["a", "b", ...numbered(1, 40)];
     await world.until(() => show([newcomer], texts));
@@ -157,8 +160,11 @@ describe("a snapshot of a log that has forked", () => {
   });
 });
 
-describe("a device that came in by a snapshot", () => {
-  /** Who wrote before, an owner who has published it, and a copy of the first that is still to write. */
+describe("a device that joined from a snapshot", () => {
+  /**
+   * An author, an owner that has published a snapshot, and a copy of the author that has yet to
+   * write.
+   */
   async function beginPublished() {
     const snapshots = await beginWithSnapshots();
     const { world, relay, device } = snapshots;
@@ -168,13 +174,13 @@ describe("a device that came in by a snapshot", () => {
     await one.post(...numbered(1, 5));
     await world.until(() => show([owner], numbered(1, 5)));
     const copy = await copyOf(one.disk);
-    // It knows that the relay had its log up to there, and what it writes since is its own.
+    // The copy knows that the relay had its log up to here, so later entries are its own.
     const two = () => device(passive, false, { disk: copy, pair: one.pair, ownStoredTo: 5 });
     return { ...snapshots, owner, one, two };
   }
 
-  it("begins with it anew where a log is taken apart that went on since", async () => {
-    // Which branch leaves goes by their hashes.
+  it("reloads the snapshot when a fork splits off later entries of a log", async () => {
+    // The hashes decide which branch gets a new log id.
     for (let taken = 0, round = 0; taken === 0; round++) {
       if (round === 20) throw new Error("nobody takes anything apart");
       const { world, relay, device, owner, one, two: copy } = await beginPublished();
@@ -201,9 +207,9 @@ describe("a device that came in by a snapshot", () => {
     }
   });
 
-  // Who hears of the fork first is left to chance.
+  // Which device learns of the fork first is random.
   it.each([1, 2, 3])(
-    "that has the branch under the log's id is put right by the next one, %i",
+    "recovers with the next snapshot if the first has a fork's branch under the original log id, run %i",
     async () => {
       const { world, relay, device, owner, one, two: copy } = await beginPublished();
       await one.post("one 1", "one 2");

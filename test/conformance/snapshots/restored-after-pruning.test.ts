@@ -288,7 +288,7 @@ it("catches up without a warning if the restored device wrote nothing", async ()
 }, 120_000);
 
 it.each([1, 3, 8])(
-  "sends %i unsent messages by itself",
+  "a restored device sends its %i unsent messages automatically",
   async (count) => {
     const { world, ana, ben } = await start();
     const before = await restoreAfterPruning(world, ana, ben);
@@ -355,7 +355,7 @@ it.each([0, 1])(
   120_000,
 );
 
-it("does not turn the deletion of an unsent message against the other copy's", async () => {
+it("deleting an unsent message does not delete the other device copy's message", async () => {
   const { world, ana, ben } = await start();
   const before = await restoreAfterPruning(world, ana, ben);
   const restored = await another(ben);
@@ -390,7 +390,7 @@ it("sends a message once if a directly connected member still has the pruned ent
   expect((await world.store.heads(hers.space.tag)).filter(({ branch }) => branch)).toEqual([]);
 }, 120_000);
 
-it("sends settings in the personal space, but none over a later value", async () => {
+it("sends a restored device's settings without overwriting newer values", async () => {
   const world = ArchiveWorld.inMemory();
   world.snapshots = eagerSnapshots;
   const [ana] = await talking(world, "Ana");

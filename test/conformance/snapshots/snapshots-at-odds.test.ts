@@ -1,6 +1,6 @@
 /**
- * Snapshots where somebody lies, where pieces are lost, and where something does not work: honest devices
- * lose nothing by it, get no further than they can, and go on.
+ * Forged snapshots, lost chunks and other failures. Honest devices lose no data, advance only as
+ * far as they safely can, and keep working.
  */
 import { describe, expect, it } from "vitest";
 import { sealObject } from "@skein/shared/crypto/sealed-object.ts";
@@ -30,7 +30,7 @@ async function seconds(world: DeviceWorld, count: number): Promise<void> {
   for (let second = 0; second < count; second++) await world.settle(1_000);
 }
 
-/** A snapshot of what the device holds, published as it is. */
+/** Publishes an unmodified snapshot of the device's state. */
 async function publish(world: DeviceWorld, device: TestDevice): Promise<Published> {
   const ports = await device.tab.keeper?.checkpointPorts();
   if (ports === undefined) throw new Error("no keeper");
@@ -48,8 +48,8 @@ async function publish(world: DeviceWorld, device: TestDevice): Promise<Publishe
   return published;
 }
 
-describe("a snapshot that somebody refuses", () => {
-  it("is not published again and again", async () => {
+describe("a snapshot that a member rejects", () => {
+  it("is not republished repeatedly", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const [author, other] = [await device({ witnesses: 0 }), await device(passive)];
     for (const each of [author, other]) await each.connect(relay);
@@ -62,7 +62,7 @@ describe("a snapshot that somebody refuses", () => {
     expect(author.tab.desk?.notice.published?.root).toEqual(root);
   });
 
-  it("is looked at by more devices than it would be otherwise", async () => {
+  it("is verified by more devices than usual", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const author = await device({ witnesses: 0 });
     const others = [await device(passive), await device(passive)];
@@ -80,7 +80,7 @@ describe("a snapshot that somebody refuses", () => {
     expect(third.tab.desk?.notice.verdicts).toEqual([{ digest, agrees: true }]);
   });
 
-  it("never takes the place of entries, whatever a relay says it has let go of", async () => {
+  it("never replaces entries, even if a relay claims to have pruned them", async () => {
     const { world, relay, store, device } = await beginWithSnapshots();
     const liar = await device(passive);
     const honest = await device({ publishEntries: never });
@@ -97,7 +97,7 @@ describe("a snapshot that somebody refuses", () => {
     refuses(honest, digest);
     await seconds(world, 5);
     honest.cut();
-    // No order was given: the relay hides what is below.
+    // No prune command was sent. The relay only hides the earlier entries.
     await store.begin(world.space.tag, [await liar.base()]);
     const hiding = world.relay(store);
     await away.connect(hiding);
@@ -109,14 +109,14 @@ describe("a snapshot that somebody refuses", () => {
   });
 });
 
-describe("a notice of what is not there", () => {
+describe("a false snapshot announcement", () => {
   const nowhere = (entries: number): Published => ({
     digest: new Uint8Array(32).fill(1),
     root: { key: new Uint8Array(32), size: 10, chunks: [] },
     entries,
   });
 
-  it("keeps nobody from publishing and confirming", async () => {
+  it("does not block publishing and confirming when its snapshot does not exist", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const liar = await device(passive);
     const [one, two] = [await device(), await device({ publishEntries: never })];
@@ -132,7 +132,7 @@ describe("a notice of what is not there", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("nor does one that says more than its snapshot has", async () => {
+  it("does not block publishing and confirming when it overstates its snapshot", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const [liar, honest] = [await device(passive), await device()];
     for (const each of [liar, honest]) await each.connect(relay);
@@ -146,7 +146,7 @@ describe("a notice of what is not there", () => {
     expect(publishedBy(liar, honest)?.entries).toBe(60);
   });
 
-  it("does not take others' pieces with it", async () => {
+  it("does not invalidate an honest snapshot whose chunks it references", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const [author, liar] = [await device({ witnesses: 0 }), await device(passive)];
     for (const each of [author, liar]) await each.connect(relay);
@@ -164,8 +164,8 @@ describe("a notice of what is not there", () => {
   });
 });
 
-describe("who comes in by a snapshot for which nobody but its author stands", () => {
-  it("confirms nothing that goes on from it until somebody else does", async () => {
+describe("a device that joined from an unconfirmed snapshot", () => {
+  it("confirms no snapshot built on it until another device does", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const author = await device({ witnesses: 0 });
     await author.connect(relay);
@@ -194,12 +194,12 @@ describe("a device that asks for a snapshot", () => {
   const heard = (by: TestDevice, of: TestDevice) => () =>
     by.tab.board.notices.get(of.tab.replicaId) !== undefined;
 
-  it("gets one now and then, however often it asks", async () => {
+  it("gets new snapshots at a limited rate, however often it asks", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const [author, other] = [await device(), await device(passive)];
     for (const each of [author, other]) await each.connect(relay);
     await author.post(...numbered(1, 5));
-    // Whoever settles says whether it still wants one.
+    // A device that finishes loading announces whether it still wants a snapshot.
     await seconds(world, 5);
     wants(other);
     await world.until(heard(author, other));
@@ -211,7 +211,7 @@ describe("a device that asks for a snapshot", () => {
     expect(author.tab.desk?.notice.published?.entries).toBe(6);
   });
 
-  it("gets none if it is nobody's", async () => {
+  it("gets none if it belongs to no member", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const stranger = await device(passive);
     const strangers = stranger.tab.replicaId;
@@ -229,7 +229,7 @@ describe("a device that asks for a snapshot", () => {
 });
 
 describe("a device", () => {
-  /** The only snapshot is its own, and the relay has let go of the entries. */
+  /** The only snapshot is the device's own, and the relay has pruned the entries. */
   async function restored() {
     const { world, relay, store, device } = await beginWithSnapshots();
     const first = await device({ witnesses: 0 });
@@ -243,7 +243,7 @@ describe("a device", () => {
     return { world, again, device, relay: world.relay(store) };
   }
 
-  it("from a copy of an earlier time leaves the snapshot on offer that it has published since", async () => {
+  it("restored from an old copy keeps offering the snapshot that it published later", async () => {
     const { world, relay, again, device } = await restored();
     await again.connect(relay);
     await seconds(world, 5);
@@ -254,7 +254,7 @@ describe("a device", () => {
     expect(await again.texts()).toEqual(numbered(1, 40));
   });
 
-  it("gives no own entries away that nobody else has, and says that its log has forked", async () => {
+  it("keeps its unsent entries instead of loading a snapshot, and reports its forked log", async () => {
     const { world, relay, again } = await restored();
     await again.post("from before", "and since");
     await again.connect(relay);
@@ -265,7 +265,7 @@ describe("a device", () => {
     expect(again.tab.desk?.notice.published?.entries).toBe(40);
   });
 
-  it("that comes back by a snapshot gets what was said after it, and is said from then on, without waiting", async () => {
+  it("that catches up from a snapshot receives later and live messages without delay", async () => {
     const { world, relay, store, device } = await beginWithSnapshots();
     const [author, away] = [await device({ witnesses: 0 }), await device(passive)];
     for (const each of [author, away]) await each.connect(relay);
@@ -282,14 +282,14 @@ describe("a device", () => {
     const truncated = world.relay(store);
     for (const each of [author, away]) await each.connect(truncated);
     await world.until(() => away.tab.arrivals.length === 1);
-    // The clock stands still: neither a silence nor a new round makes anybody compare.
+    // The clock is stopped, so no timeout or periodic round triggers a comparison.
     const last = () => expect.poll(async () => (await away.texts()).at(-1), { timeout: 10_000 });
     await last().toBe("after");
     await author.post("now");
     await last().toBe("now");
   });
 
-  it("whose snapshot has lost pieces takes a newer one where entries have gone meanwhile", async () => {
+  it("loads a newer snapshot if its current one has lost chunks and the entries are pruned", async () => {
     const { world, relay, store, device } = await beginWithSnapshots();
     const author = await device({ witnesses: 0 });
     await author.connect(relay);
@@ -327,7 +327,7 @@ describe("a device", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("goes on with snapshots beside a log of somebody who was never let in", async () => {
+  it("keeps using snapshots when the space contains a non-member's log", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const stranger = await device(passive);
     const gate: Gate = {
@@ -346,7 +346,7 @@ describe("a device", () => {
     expect(author.replica.unapplied).toBe(1);
   });
 
-  it("asks again for engines that could not be had", async () => {
+  it("retries loading the document engines after a failure", async () => {
     const { world, relay, device, engines } = await beginWithSnapshots();
     let asked = 0;
     const author = await device({}, false, {

@@ -1,7 +1,4 @@
-/**
- * Snapshots from end to end: made by one device, confirmed by another, taken in by a third, kept alive at
- * relays, and what owners let go of because of them.
- */
+/** Snapshots end to end: creating, confirming, loading, renewing them at relays, and pruning. */
 import { describe, expect, it } from "vitest";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { openObject, sealObject } from "@skein/shared/crypto/sealed-object.ts";
@@ -28,7 +25,7 @@ const publishedBy = (by: TestDevice, of: TestDevice) =>
 const froms = (device: TestDevice): number[] =>
   [...device.replica.exchange.holdings.logs.values()].map(({ from }) => from);
 
-/** Publishes a snapshot of what `liar` holds in which somebody says something else. */
+/** Publishes a snapshot of `liar`'s state with a falsified message. */
 async function publishForged(world: DeviceWorld, liar: TestDevice): Promise<void> {
   const ports = await liar.tab.keeper?.checkpointPorts();
   if (ports === undefined) throw new Error("no keeper");
@@ -67,7 +64,7 @@ async function publishForged(world: DeviceWorld, liar: TestDevice): Promise<void
 }
 
 describe("a snapshot", () => {
-  it("brings a newcomer in, with all that was said, and what was said since", async () => {
+  it("gives a new member all messages, followed by those sent after it", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const author = await device({ witnesses: 0 });
     await author.connect(relay);
@@ -86,7 +83,7 @@ describe("a snapshot", () => {
     expect(await newcomer.texts()).toEqual([...numbered(1, 60), "after it"]);
     expect(newcomer.replica.applied.vector).toEqual(author.replica.applied.vector);
 
-    // It goes on like everybody.
+    // The new device then syncs like any other.
     await newcomer.post("hello");
     await author.post("welcome");
     await world.until(async () => (await newcomer.texts()).includes("welcome"));
@@ -96,7 +93,7 @@ describe("a snapshot", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("is not worth it for a few entries", async () => {
+  it("is not used for only a few entries", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const author = await device();
     await author.connect(relay);
@@ -131,12 +128,12 @@ describe("a snapshot", () => {
     await newcomer.connect(relay);
     await world.until(() => newcomer.tab.arrivals.length > 0);
     expect(newcomer.tab.arrivals).toEqual([{ author: author.tab.replicaId, witnesses: 2 }]);
-    // Who has taken it in says nothing of it.
+    // A device that loaded the snapshot does not confirm it.
     expect(verdicts(newcomer)).toEqual([]);
     expect(world.bugs).toEqual([]);
   });
 
-  it("that says what nobody wrote is refused by who holds the entries, and passed over", async () => {
+  it("with forged content is rejected by devices that have the entries, and is skipped", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const [liar, honest] = [await device(passive), await device({ publishEntries: never })];
     for (const each of [liar, honest]) await each.connect(relay);
@@ -153,7 +150,7 @@ describe("a snapshot", () => {
     const another = await device({ witnesses: 0 });
     await another.connect(relay);
     await world.until(async () => (await another.texts()).length === 40);
-    // It counts for nothing: another one is due.
+    // The rejected snapshot is ignored, so another one is due.
     await world.until(() => publishedBy(honest, another) !== undefined);
     const newcomer = await device(passive);
     await newcomer.connect(relay);
@@ -163,7 +160,7 @@ describe("a snapshot", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("grows with what is said, and who begins later gets the newer one", async () => {
+  it("is replaced as messages accumulate, and later members get the newer one", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const author = await device({ witnesses: 0 });
     await author.connect(relay);
@@ -180,7 +177,7 @@ describe("a snapshot", () => {
     expect(await newcomer.texts()).toEqual(numbered(1, 60));
   });
 
-  it("comes back to a relay that has lost everything", async () => {
+  it("is uploaded again to a wiped relay", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const author = await device({ witnesses: 0 });
     await author.connect(relay);
@@ -200,7 +197,7 @@ describe("a snapshot", () => {
     expect(await newcomer.texts()).toEqual(numbered(1, 40));
   });
 
-  it("that is nowhere to be had leaves the newcomer with the entries", async () => {
+  it("that is unavailable makes a new member fall back to the log entries", async () => {
     const { world, relay, store, device } = await beginWithSnapshots();
     const author = await device({ witnesses: 0 });
     await author.connect(relay);
@@ -218,7 +215,7 @@ describe("a snapshot", () => {
 });
 
 describe("an owner whose snapshot was confirmed", () => {
-  it("lets relays go of the entries, and everybody still comes in", async () => {
+  it("has relays prune the entries, and every device can still catch up", async () => {
     const { world, relay, store, device } = await beginWithSnapshots();
     const owner = await device({ witnesses: 0 }, true);
     const witness = await device({ publishEntries: never });
@@ -239,14 +236,15 @@ describe("an owner whose snapshot was confirmed", () => {
     expect(head?.from).toBeGreaterThan(30);
     await owner.post("later");
 
-    // A newcomer, who could have no entry below.
+    // A new member, who cannot get the pruned entries.
     const newcomer = await device(passive);
     await newcomer.connect(relay);
     await world.until(async () => (await newcomer.texts()).at(-1) === "later");
     await world.until(() => newcomer.tab.keeper?.phase === "settled");
     expect(await newcomer.texts()).toEqual(await owner.texts());
 
-    // Who was away longer than the relay keeps: its own words are still there, and come out.
+    // A device that was offline beyond the retention period still has its own messages, and sends
+    // them.
     await away.connect(relay);
     await world.until(() => away.tab.arrivals.length > 0);
     await world.until(async () => (await owner.texts()).includes("written offline"));
@@ -257,7 +255,7 @@ describe("an owner whose snapshot was confirmed", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("orders nothing that nobody has confirmed", async () => {
+  it("sends no prune command for an unconfirmed snapshot", async () => {
     const { world, relay, store, device } = await beginWithSnapshots();
     const owner = await device({ witnesses: 0 }, true);
     const other = await device(passive);
@@ -269,8 +267,8 @@ describe("an owner whose snapshot was confirmed", () => {
   });
 });
 
-describe("while parts are still to come", () => {
-  it("the delivery clock stays, what is wanted comes first, and what is missing is told", async () => {
+describe("a device that is still downloading a snapshot", () => {
+  it("holds back delivery receipts, fetches requested parts first and reports missing ones", async () => {
     const { world, relay, store, device } = await beginWithSnapshots();
     const author = await device({ witnesses: 0 });
     await author.connect(relay);
@@ -279,7 +277,7 @@ describe("while parts are still to come", () => {
     await world.settle(2_000);
     author.cut();
     const newcomer = await device(passive);
-    // All but what is needed at once is kept from it.
+    // Withholds everything but the parts needed at startup.
     let given = 0;
     const blob = store.blob.bind(store);
     let isShort = true;
@@ -295,7 +293,7 @@ describe("while parts are still to come", () => {
     expect((await newcomer.models.channel(tag, general))?.count).toBe(3_000);
     expect(newcomer.tab.desk?.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
     expect(newcomer.tab.board.clock(newcomer.tab.replicaId).size).toBe(0);
-    // Begun anew, it goes on where it was.
+    // After a restart, the download resumes.
     isShort = false;
     newcomer.cut();
     newcomer.tab.close();

@@ -1,6 +1,6 @@
 /**
- * An owner's order to let go of entries, at a relay with its store: who may give it, when it is carried
- * out, and who hears of it.
+ * An owner's prune command at a relay with a store: who may send it, when it runs, and who is
+ * notified.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -60,7 +60,7 @@ async function sqlite(): Promise<RelayStore> {
 describe.each([
   ["memory", async () => new MemoryRelayStore()],
   ["SQLite", sqlite],
-] as const)("an order to truncate, at a relay with a store in %s", (_, open) => {
+] as const)("a prune command at a relay with a store in %s", (_, open) => {
   async function begin() {
     const store = await open();
     stores.push(store);
@@ -81,7 +81,7 @@ describe.each([
   const heldOf = (device: TestDevice, author: TestDevice): number =>
     device.replica.exchange.holdings.to(author.tab.replicaId);
 
-  it("is carried out when the retention is over, and not before", async () => {
+  it("runs only after the retention period", async () => {
     const { world, relay, author, base, send, froms } = await begin();
     expect(await send(await world.order(1, [base]))).toEqual({ kind: "done" });
     world.nowMs += retentionMs - 1;
@@ -91,7 +91,7 @@ describe.each([
     expect(await relay.carryOutOrders(10)).toBe(1);
     expect(await relay.carryOutOrders(10)).toBe(0);
     expect(await froms()).toEqual([4]);
-    // The author goes on, and a newcomer is told where the log begins.
+    // The author keeps writing, and a new member is told where the log starts.
     await author.post("five");
     await expect.poll(() => author.tab.sentTo).toBe(5);
     const newcomer = await world.device();
@@ -102,7 +102,7 @@ describe.each([
     expect(world.bugs).toEqual([]);
   });
 
-  it("of what entries say is carried out at once, if who wrote them or an owner has signed it", async () => {
+  it("erases entry bodies immediately if their author or an owner signed it", async () => {
     const { world, store, seeds, author, send } = await begin();
     const { suite, space } = world;
     const { tag } = space;
@@ -134,7 +134,7 @@ describe.each([
       await order(admin),
       await order(own, { by: "owner" }),
       await order(own, { space: elsewhere }),
-      // Somebody's clock runs ahead.
+      // The sender's clock is ahead.
       await order(own, { dueMs: world.nowMs + 2 * 86_400_000 }),
       (await order(own)).subarray(0, -1),
     ]) {
@@ -147,11 +147,11 @@ describe.each([
     expect(await kinds()).toEqual(["hollow", "sealed", "sealed", "sealed"]);
     expect(await send(await order(admin, { by: "owner" }))).toEqual({ kind: "done" });
     expect(await kinds()).toEqual(["hollow", "sealed", "hollow", "hollow"]);
-    // However many somebody sends, a relay works for one of them at a time.
+    // The relay processes one command at a time from each sender.
     const again = await order(own);
     const both = await Promise.all([send(again), send(again)]);
     expect(both.map((answer) => answer?.kind)).toEqual(["done", "refused"]);
-    // Of a log that nobody has heard of there is nothing to do.
+    // A command for an unknown log does nothing.
     expect(await send(await order(own, { log: "0f".repeat(16) as ReplicaId }))).toEqual({
       kind: "done",
     });
@@ -182,7 +182,7 @@ describe.each([
     expect(await body()).toEqual(original);
   });
 
-  it("that leaves a log no place to begin is refused, and holds up nobody's", async () => {
+  it("is rejected for the maximum sequence number, and does not block later commands", async () => {
     const { world, relay, base, send, froms } = await begin();
     const last = { ...base, seq: Number.MAX_SAFE_INTEGER };
     expect(await send(await world.order(1, [last]))).toMatchObject({ kind: "refused" });
@@ -193,7 +193,7 @@ describe.each([
     expect(world.bugs).toEqual([]);
   });
 
-  it("counts only if an owner has signed it, for this space", async () => {
+  it("requires an owner's signature for this space", async () => {
     const { world, seeds, relay, author, base, send, froms } = await begin();
     const other = await newSpace(world.suite, world.env.random);
     for (const bytes of [
@@ -210,7 +210,7 @@ describe.each([
     expect(author.link?.connection.ended).toBe(false);
   });
 
-  it("drops nothing where another entry stands", async () => {
+  it("deletes nothing if the stored entry has a different hash", async () => {
     const { world, relay, base, send, froms } = await begin();
     await send(await world.order(1, [{ ...base, hash: new Uint8Array(32).fill(1) }]));
     world.nowMs += retentionMs;
@@ -218,7 +218,7 @@ describe.each([
     expect(await froms()).toEqual([1]);
   });
 
-  it("lets go of nothing at once of a branch that is held as another log still", async () => {
+  it("does not immediately prune a fork's branch that is still stored under the original log", async () => {
     const { store, world, relay, author, send, froms } = await begin();
     const { tag } = world.space;
     const branch = await firstEntryOf(store, world, author);
@@ -228,14 +228,14 @@ describe.each([
     world.nowMs += retentionMs;
     await relay.carryOutOrders(10);
     expect((await froms()).toSorted((a, b) => a - b)).toEqual([1, 10]);
-    // The fork is heard of: what lies below where the branch begins goes with it.
+    // Once the fork is known, the entries before the branch's pruned start are deleted.
     const into = branchIdOf(world.suite, branch);
     await store.split(tag, { replica: log.replica, branch, into });
     expect(await store.heads(tag)).toMatchObject([{ replica: into, from: 10, to: 9 }]);
     expect(world.bugs).toEqual([]);
   });
 
-  it("from before a fork was known begins no log with what is a branch by now", async () => {
+  it("changes nothing if its entries have since moved to a fork's branch", async () => {
     const { store, world, relay, author, base, send } = await begin();
     const { tag } = world.space;
     await send(await world.order(1, [base]));
@@ -249,7 +249,7 @@ describe.each([
     expect(world.bugs).toEqual([]);
   });
 
-  it("stays until it was carried out: who orders every day would else never be obeyed", async () => {
+  it("stays pending until it runs, so that daily commands cannot postpone pruning forever", async () => {
     const { world, relay, author, base, send, froms } = await begin();
     await send(await world.order(1, [base]));
     world.nowMs += retentionMs / 2;
@@ -258,7 +258,7 @@ describe.each([
     world.nowMs += retentionMs / 2;
     await relay.carryOutOrders(10);
     expect(await froms()).toEqual([4]);
-    // Given again, it counts from then on; the older one never again.
+    // A resent command's delay starts then. The older command never applies again.
     await send(await world.order(2, [later]));
     await send(await world.order(1, [base]));
     world.nowMs += retentionMs;
@@ -266,7 +266,7 @@ describe.each([
     expect(await froms()).toEqual([5]);
   });
 
-  it("tells a relay that has lost its store where logs begin that nobody brings from 1", async () => {
+  it("tells a wiped relay where pruned logs start", async () => {
     const { world, base } = await begin();
     const empty = await open();
     stores.push(empty);
@@ -279,11 +279,11 @@ describe.each([
     await owner.link?.request(tag, { type: "truncate", order: await world.order(1, [base, own]) });
     const heads = new Map((await empty.heads(tag)).map((head) => [head.replica, head]));
     expect(heads.get(base.replica)).toMatchObject({ from: 4, to: 3 });
-    // What is held stays for the time of its retention.
+    // Stored entries remain for the retention period.
     expect(heads.get(own.replica)).toMatchObject({ from: 1, to: 1 });
   });
 
-  it("is heard by rooms of other relays on the same store", async () => {
+  it("reaches other relays on the same store", async () => {
     const { store, world, relay, author, base, send } = await begin();
     const elsewhere = world.relay(store);
     const away = await world.device();
@@ -298,7 +298,7 @@ describe.each([
     expect(heldOf(newcomer, author)).toBe(0);
   });
 
-  /** As the branch that it may turn out to begin. */
+  /** The author's first entry, described as the start of a possible branch. */
   async function firstEntryOf(store: RelayStore, world: DeviceWorld, author: TestDevice) {
     const signer = author.tab.replicaId;
     const [hash] = await store.hashes(world.space.tag, signer, 1, 1);
@@ -306,7 +306,7 @@ describe.each([
     return { signer, seq: 1, hash };
   }
 
-  /** Logs of which nobody holds anything: as many as an order names. */
+  /** Logs with no stored entries, for a command to list. */
   const unheld = (world: DeviceWorld, count: number, seed = 0) =>
     Array.from({ length: count }, (_, index) => {
       const publicKey = new Uint8Array(32).fill(0xab);
@@ -315,7 +315,7 @@ describe.each([
       return { replica, publicKey, seq: 3, hash: new Uint8Array(32).fill(7) };
     });
 
-  it("that fails holds up no other space's, and is tried again", async () => {
+  it("is retried after a failure, and does not block other spaces", async () => {
     const { store, world, base, send, froms } = await begin();
     const explained: string[] = [];
     const relay = new Relay({
@@ -355,7 +355,7 @@ describe.each([
     expect(world.bugs).toEqual([]);
   });
 
-  it("is one publication, after which a room compares once", async () => {
+  it("causes one cluster message and one comparison of the space's logs", async () => {
     const { store, world, relay, author, base, send } = await begin();
     const second = await world.device();
     await second.connect(relay);
@@ -365,7 +365,7 @@ describe.each([
     const away = await world.device();
     await away.connect(elsewhere);
     await expect.poll(() => heldOf(away, author)).toBe(4);
-    // Registers are published, too, when their time has come.
+    // Registers are published too, after a delay.
     const heard: number[] = [];
     const listen = (message: Uint8Array): void => {
       const publication = decodePublication(world.space.tag, message);
@@ -373,7 +373,7 @@ describe.each([
       if (publication.kind === "began") heard.push(publication.heads.length);
     };
     world.hub.connect().subscribe(world.space.tag, listen, () => {});
-    // Two relays, one room each; devices compare with nobody anew.
+    // Two relays with one room each. Devices start no new comparison.
     const compared = vi.spyOn(Exchange.prototype, "compare");
     const bases = [base, await second.base()];
     await send(await world.order(1, [...bases, ...unheld(world, 3)]));
@@ -388,7 +388,7 @@ describe.each([
     compared.mockRestore();
   });
 
-  it("of a number that another had changes nothing; the same one again is as good as once", async () => {
+  it("is ignored if its number was already used, and is idempotent", async () => {
     const { store, world, relay, base, send, froms } = await begin();
     const [one, two] = [unheld(world, 1), unheld(world, 1, 1)];
     const order = await world.order(2, [base, ...one]);
@@ -410,17 +410,17 @@ describe.each([
     expect(await froms()).toEqual([4, 4]);
   });
 
-  it("begins no more logs that nobody holds than the space may have", async () => {
+  it("creates no empty logs beyond the space's log limit", async () => {
     const { store, world, relay, author, base, send, froms } = await begin();
     const { tag } = world.space;
-    // All but two of what the space may have beside the author's.
+    // Two fewer logs than the space allows besides the author's.
     await store.begin(tag, unheld(world, limits.logsMax - 3));
     const more = unheld(world, 5, limits.logsMax);
     expect(await send(await world.order(1, [...more, base]))).toEqual({ kind: "done" });
     expect(await froms()).toHaveLength(limits.logsMax);
     world.nowMs += retentionMs;
     expect(await relay.carryOutOrders(1)).toBe(1);
-    // What is held begins where it was ordered to; of the others no more than before.
+    // The stored log starts where the command says, and no further logs are created.
     const heads = await store.heads(tag);
     expect(heads).toHaveLength(limits.logsMax);
     expect(heads.find(({ replica }) => replica === base.replica)?.from).toBe(4);
