@@ -1,6 +1,6 @@
 /**
- * One project per kind of test, so that scripts/test.ts can run and count them one by one. Unit tests
- * stand beside what they test; what crosses packages is in test/.
+ * One project per kind of test, so that scripts/test.ts can run and count them separately. Unit
+ * tests are next to their source; tests that span packages are in test/.
  */
 import { playwright, type PlaywrightProviderOptions } from "@vitest/browser-playwright";
 import { defineConfig } from "vitest/config";
@@ -15,7 +15,7 @@ const propertySeed =
   seedWanted === "random" ? Math.floor(Math.random() * 2 ** 31) : Number(seedWanted);
 if (!Number.isSafeInteger(propertySeed)) throw new Error(`SKEIN_SEED=${seedWanted}: no integer`);
 
-/** What `pnpm fuzz editors` asks for; without it a few stories are told. */
+/** Set by `pnpm fuzz editors`. Without it, only a few editing scenarios run. */
 const stories = process.env["SKEIN_STORIES"];
 const editorStories =
   stories === undefined
@@ -27,7 +27,9 @@ const browserTests = [
   "test/fuzz/editors/*.browser.test.ts",
 ];
 
-/** What takes longest begins first, so that all workers end together; others follow by the size of their files. */
+/**
+ * The slowest files start first, so that all workers finish together. The rest are ordered by size.
+ */
 const long = [
   ...["fleet", "balancing"],
   ...["fuzz", "headless-peer", "app-peers", "removal", "forks-in-snapshots", "snapshots-at-odds"],
@@ -54,8 +56,8 @@ function nodeProject(name: string, include: string[], testTimeoutMs = 30_000) {
       exclude: [...browserTests, ...(process.env["SKEIN_TEST_EXCLUDE"]?.match(/[^,]+/g) ?? [])],
       setupFiles: [...setupFiles, "./test/support/process-pauses.ts"],
       environment: "node" as const,
-      // A worker goes on with the next file, and with what it has loaded: half the work of most files is to
-      // load the same modules. So tests put back whatever they change for all.
+      // Workers reuse loaded modules between files, because loading them is half the cost of most
+      // files. Tests must therefore restore any global state that they change.
       isolate: false,
       testTimeout: testTimeoutMs,
       hookTimeout: testTimeoutMs,
@@ -81,7 +83,8 @@ function browserProject(
   return {
     optimizeDeps: {
       entries: browserTests,
-      // The scan misses what our own packages import; what is found later reloads a running test.
+      // Vite's dependency scan misses the imports of workspace packages, and a dependency that it
+      // discovers later reloads the running test.
       include: [
         "fast-check",
         "@skein/shared > @noble/ciphers/aes.js",
@@ -94,7 +97,7 @@ function browserProject(
       setupFiles: [...setupFiles, ...ownSetupFiles],
       globalSetup: ["./test/support/open-rooms.ts"],
       testTimeout: 60_000,
-      // Of the windows of one Firefox only one has the focus.
+      // Only one window of a Firefox process can have the focus.
       fileParallelism: name !== "firefox",
       // Below the ephemeral range; vite takes the next one if this is in use.
       api: { port: 21_000 + Math.floor(Math.random() * 9_000) },
@@ -114,7 +117,7 @@ function browserProject(
 export default defineConfig({
   test: {
     silent: "passed-only",
-    // One more than processors: many tests wait, for a timer or a disk.
+    // One more than the number of CPU cores, because many tests wait for a timer or the disk.
     maxWorkers: 3,
     sequence: { sequencer: LongestFirst },
     tags: [
@@ -137,7 +140,7 @@ export default defineConfig({
           setupFiles: [...setupFiles, "./test/support/virtual/vitest-setup.ts"],
         },
       },
-      // With PostgreSQL, Redis and HAProxy from outside, all started by the tests themselves.
+      // These tests start their own PostgreSQL, Redis and HAProxy servers.
       nodeProject("cluster", ["test/cluster/**/*.test.ts"], 180_000),
       {
         test: {

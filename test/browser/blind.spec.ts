@@ -1,6 +1,6 @@
 /**
- * What a relay can know: everything that people write and every key of theirs is looked for in all that
- * it keeps, says and is sent; and who has no key gets nothing from it.
+ * Searches the relay's storage, logs and incoming traffic for users' plaintext and keys, and checks
+ * that a client without a key receives no data.
  */
 import { randomBytes } from "node:crypto";
 import { expect, type Page } from "@playwright/test";
@@ -24,7 +24,7 @@ const words = {
 };
 
 let relay: RelayProcess;
-/** All that left the browsers: frames, addresses and bodies of requests. */
+/** Everything that the browsers sent: frames, request URLs and request bodies. */
 const sent: Buffer[] = [];
 const hellos: { bytes: Buffer; hello: Hello }[] = [];
 let keys: { name: string; bytes: Buffer }[] = [];
@@ -35,7 +35,7 @@ test.beforeAll(async ({ browser }) => {
   test.setTimeout(360_000);
   relay = await RelayProcess.start({ SKEIN_LOG: "trace" });
   const ana = await arrive(browser, relay, words.ana);
-  // Every frame of Ana's second visit and all of Ben's are watched from the first byte.
+  // Records every frame of Ana's second visit and of all Ben's visits.
   await ana.tab.createSpace(words.space);
   watch(ana.tab.page);
   await ana.tab.page.reload();
@@ -73,15 +73,16 @@ test.beforeAll(async ({ browser }) => {
 });
 test.afterAll(() => relay.remove());
 
-test("nothing that people wrote, and no key of theirs, is at the relay or on the way to it", async () => {
-  // Content keys, seeds of access and invite; were they called otherwise, nothing would be looked for.
+test("no plaintext or secret key is sent to the relay or stored on it", async () => {
+  // Content keys, access seeds and invite seeds. If their fields were renamed, the search would be
+  // empty and pass.
   expect(keys.length).toBeGreaterThan(8);
   for (const { name, bytes } of keys) expect(bytes.length, name).toBeGreaterThanOrEqual(8);
   const kept = await relay.everything();
   const places = { "the relay": kept, "the wire": Buffer.concat(sent) };
   const known = hellos[0]?.hello.tag ?? "";
   for (const [place, haystack] of Object.entries(places)) {
-    // What a relay does know is found: the search is not blind.
+    // Positive control: the search finds values that the relay does know.
     expect(found(haystack, Buffer.from(known, "hex")), `the space's tag at ${place}`).not.toEqual(
       [],
     );
@@ -95,7 +96,7 @@ test("nothing that people wrote, and no key of theirs, is at the relay or on the
   }
 });
 
-test("who has no key gets nothing: not with a proof of their own, not with one overheard", async () => {
+test("the relay sends no data to a client with a forged or replayed access proof", async () => {
   const overheard = hellos[0];
   if (overheard === undefined) throw new Error("no hello was overheard");
   const { hello } = overheard;
@@ -110,7 +111,7 @@ test("who has no key gets nothing: not with a proof of their own, not with one o
       refusals.map(({ code }) => code),
       attack,
     ).toContain(codes.unproven);
-    // No welcome, no heads, no entry, no register, no whisper.
+    // No welcome, heads, entries, registers or ephemeral messages.
     const polite = ["greet", "leave", "bye", "ping"];
     expect(
       answers.filter(({ type }) => !polite.includes(type)),
@@ -119,7 +120,7 @@ test("who has no key gets nothing: not with a proof of their own, not with one o
   }
 });
 
-/** Everything a relay answers to a hello, until it ends the connection or says no more. */
+/** Collects the relay's replies to a hello until it closes the connection or goes quiet. */
 async function ask({ port }: RelayProcess, hello: Uint8Array): Promise<Frame[]> {
   const socket = new WebSocket(`ws://localhost:${port}/sync`);
   const answers: Frame[] = [];
@@ -146,7 +147,7 @@ async function ask({ port }: RelayProcess, hello: Uint8Array): Promise<Frame[]> 
       if (isMalformed(frame)) reject(new Error(frame.message));
       else answers.push(frame);
       if (isMalformed(frame) || frame.type !== "leave") return;
-      // Refused; what might still come would come right behind.
+      // The hello was refused. Any further frame would follow immediately.
       clearTimeout(timer);
       timer = setTimeout(resolve, 500);
     });
@@ -170,14 +171,14 @@ function watch(page: Page): void {
   });
 }
 
-/** The id of the document that is open, from the address. */
+/** The id of the open document, read from the URL. */
 function documentIn(page: Page): string {
   const id = /\/[nc]\/([0-9a-f]{16})$/.exec(page.url())?.[1];
   if (id === undefined) throw new Error(`no document is open at ${page.url()}`);
   return id;
 }
 
-/** Every secret in the device's own database that scripts can read: content keys and seeds of access. */
+/** Every secret that scripts can read from the device's database: content keys and access seeds. */
 async function secretsOf(page: Page): Promise<{ name: string; bytes: Buffer }[]> {
   const secrets = await page.evaluate(async () => {
     const done = <T>(request: IDBRequest<T>) =>
@@ -204,14 +205,14 @@ async function secretsOf(page: Page): Promise<{ name: string; bytes: Buffer }[]>
   return secrets.map(({ name, bytes }) => ({ name, bytes: Buffer.from(bytes) }));
 }
 
-/** In which forms `needle` stands in `haystack`: as it is, in hexadecimal, in both kinds of Base64. */
+/** The encodings in which `needle` occurs in `haystack`: raw, hexadecimal, Base64 or Base64url. */
 function found(haystack: Buffer, needle: Buffer): string[] {
   const forms: [name: string, form: Buffer | string][] = [
     ["raw", needle],
     ["hexadecimal", needle.toString("hex")],
     ["upper hexadecimal", needle.toString("hex").toUpperCase()],
   ];
-  // Wherever it begins within a group of three bytes; letters that neighbours have a share in are left out.
+  // Tries each offset in a three-byte group, omitting characters that depend on adjacent bytes.
   for (let before = 0; before < 3; before++) {
     const padded = Buffer.concat([Buffer.alloc(before), needle]);
     const first = Math.ceil((before * 8) / 6);

@@ -75,7 +75,9 @@ async function openProgram(name: string): Promise<node.SkeinDevice> {
   return device;
 }
 
-test("two tabs join at once by a link for one use, as one person", async ({ context }) => {
+test("two tabs that open a single-use invite concurrently join as one member", async ({
+  context,
+}) => {
   const space = await (await openProgram("Bot")).createSpace("Studio");
   const text = space.connect("plan", new Yjs.Doc()).doc.getText();
   const link = await space.invite({ uses: 1 });
@@ -104,7 +106,7 @@ test("two tabs join at once by a link for one use, as one person", async ({ cont
     await expect.poll(() => text.toJSON()).toBe("bbaa");
   });
 
-  await test.step("opening the device syncs the last page's edits to any document", async () => {
+  await test.step("opening the device syncs the previous page's edits to every document", async () => {
     await tabs[0].evaluate(async () => {
       const other = skein.space().connect("other", new Y.Doc());
       other.doc.getText().insert(0, "first");
@@ -120,7 +122,7 @@ test("two tabs join at once by a link for one use, as one person", async ({ cont
     await expect.poll(() => other.toJSON()).toBe("first last");
   });
 
-  await test.step("the used link opens the space offline", async () => {
+  await test.step("an already used invite link opens the space offline", async () => {
     await tabs[1].close();
     await tabs[0].reload();
     await context.setOffline(true);
@@ -130,7 +132,9 @@ test("two tabs join at once by a link for one use, as one person", async ({ cont
   });
 });
 
-test("it holds up neither chat nor key changes in a program's space", async ({ context }) => {
+test("a browser SDK member does not delay chat or key rotation in a Node program's space", async ({
+  context,
+}) => {
   const space = await (await openProgram("Bot")).createSpace("Studio");
   const text = space.connect("plan", new Yjs.Doc()).doc.getText();
   await space.createNote("Minutes", "Nothing yet");
@@ -171,7 +175,7 @@ test("it holds up neither chat nor key changes in a program's space", async ({ c
   expect(await textOf(ana)).toBe("new keys");
 });
 
-test("its owner changes roles and removes members", async ({ context }) => {
+test("an owner changes roles and removes members through the browser SDK", async ({ context }) => {
   const [ana, ben] = await Promise.all([newTab(context), newTab(context)]);
   await open(ana, { name: "Ana", relay: relay.origin, relayOnly: true });
   await enter(ana);
@@ -203,7 +207,7 @@ test("its owner changes roles and removes members", async ({ context }) => {
   await expect.poll(async () => (await bots.members()).map(({ name }) => name)).toContain("Anna");
 });
 
-test("a private relay takes its spaces with the token, and its guests without", async ({
+test("a private relay requires its token to create a space, but not to join one", async ({
   context,
 }) => {
   const closed = await RelayProcess.start({
@@ -221,7 +225,10 @@ test("a private relay takes its spaces with the token, and its guests without", 
   expect(await enter(page, link)).toBe(id);
 });
 
-test("it explains what is missing", async ({ context, relay: unconfigured }) => {
+test("the browser SDK throws descriptive errors for bad options and missing browser features", async ({
+  context,
+  relay: unconfigured,
+}) => {
   const page = await newTab(context);
   await expect(open(page, { data: "" })).rejects.toThrow("`data` must be a name");
   await open(page);

@@ -12,7 +12,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => relay.remove());
 
-test("a newcomer waits for a busy relay, and an owner continues a full space in a copy", async ({
+test("a new member waits for a busy relay, and an owner copies a space that has reached its device limit", async ({
   browser,
 }) => {
   const { tab: ana } = await arrive(browser, relay, "Ana");

@@ -2,7 +2,7 @@ import { expect } from "@playwright/test";
 import { arrive, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
-test("comments are read on a phone too, also one that is longer than the screen", async ({
+test("comments are readable on a phone, including one longer than the screen", async ({
   browser,
   relay,
 }) => {
@@ -23,7 +23,7 @@ test("comments are read on a phone too, also one that is longer than the screen"
   await expect(b.page).toHaveTitle(/^Welcome/);
 });
 
-test("a reader who becomes an editor with the comments open edits and resolves", async ({
+test("a reader promoted to editor while comments are open can edit and resolve them", async ({
   browser,
   relay,
 }) => {

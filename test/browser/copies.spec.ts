@@ -1,14 +1,17 @@
-/** Somebody copies a browser profile, or puts one back, and goes on in both: nothing of either is lost. */
+/** A browser profile is copied or restored, and both copies stay in use. Neither loses data. */
 import { expect } from "@playwright/test";
 import { arrive } from "./harness/people.ts";
 import { Profile } from "./harness/profile.ts";
 import { RelayProcess } from "./harness/relay-process.ts";
 import { test } from "./harness/test.ts";
 
-/** Clients wait up to half a minute between two tries, and logs are taken apart by comparing. */
+/**
+ * Clients wait up to 30 seconds between reconnection attempts, and separating forked logs takes a
+ * comparison.
+ */
 const healed = { timeout: 60_000 };
 
-test("what two copies of one device wrote apart reaches everybody, and both write on", async ({
+test("offline writes from two copies of a browser profile reach everyone, and both copies can keep writing", async ({
   browser,
 }) => {
   test.slow();
@@ -33,7 +36,7 @@ test("what two copies of one device wrote apart reaches everybody, and both writ
     await first.close();
     second = await first.copy();
 
-    // Neither hears of what the other writes.
+    // Neither copy receives the other's writes.
     await relay.down();
     const tabs = [await first.open(address), await second.open(address)] as const;
     for (const [index, tab] of tabs.entries()) {
@@ -45,7 +48,7 @@ test("what two copies of one device wrote apart reaches everybody, and both writ
       await tab.openChannel();
     }
     await relay.up();
-    // Who opens the app anew does not wait for the next try.
+    // Reloading skips the reconnection backoff.
     for (const tab of tabs) await tab.page.reload();
     await ben.tab.page.reload();
 
@@ -62,7 +65,7 @@ test("what two copies of one device wrote apart reaches everybody, and both writ
       await tab.openChannel();
     }
 
-    // What was theirs before is theirs still, and both go on.
+    // Both copies still own their earlier messages, and can send new ones.
     for (const [index, tab] of tabs.entries()) {
       await tab.say(`copy ${index} hears again`);
       await expect(tab.tick(`copy ${index} hears again`)).toHaveAccessibleName(

@@ -1,4 +1,4 @@
-/** What a power cut of the browser or of the relay leaves: everything that was shown as kept. */
+/** Everything shown as saved must survive a crash of the browser or the relay. */
 import { expect } from "@playwright/test";
 import { type DeviceTab, openTab } from "./harness/device.ts";
 import { arrive } from "./harness/people.ts";
@@ -6,7 +6,7 @@ import { Profile } from "./harness/profile.ts";
 import { RelayProcess } from "./harness/relay-process.ts";
 import { test } from "./harness/test.ts";
 
-/** What the screen shows with this tick at one moment, taken at once. */
+/** The texts of all messages with this delivery status, read in one atomic step. */
 async function textsWithTick(tab: DeviceTab, sentence: string): Promise<string[]> {
   return tab.page.evaluate(
     (words) =>
@@ -17,8 +17,8 @@ async function textsWithTick(tab: DeviceTab, sentence: string): Promise<string[]
   );
 }
 
-// These start browsers and relays twice, which a loaded machine takes its time for.
-test("kill -9 of the browser in mid-write loses nothing that was shown as waiting or better", async () => {
+// These tests start browsers and relays twice, which is slow on a busy machine.
+test("kill -9 of the browser during a write loses no message shown as saved", async () => {
   test.slow();
   const relay = await RelayProcess.start();
   const profile = await Profile.make();
@@ -32,7 +32,7 @@ test("kill -9 of the browser in mid-write loses nothing that was shown as waitin
     const address = tab.page.url();
     await tab.keptForOffline();
     await relay.down();
-    // A stream of messages; what has its clock when the end comes must be there afterwards.
+    // Sends a stream of messages. Each one that shows the clock icon must survive the kill.
     for (let count = 0; count < 10; count++) {
       await tab.composer.fill(`offline ${count} end`);
       await tab.composer.press("Enter");
@@ -95,7 +95,7 @@ test("kill -9 of the relay loses nothing that was shown as sent", async ({ brows
     await killed;
     const sent = await textsWithTick(ana.tab, "Sent");
     expect(sent.length).toBeGreaterThan(2);
-    // The author's device is lost: only the relay's disk can answer for it now.
+    // The author's device is gone, so the relay's disk has the only copy.
     await ana.context.close();
     await relay.up();
     const cleo = await arrive(browser, relay, "Cleo");
@@ -107,7 +107,9 @@ test("kill -9 of the relay loses nothing that was shown as sent", async ({ brows
   }
 });
 
-test("entries are on the disk, strictly, before they are sent", async ({ browser }) => {
+test("log entries are committed with strict durability before they are sent", async ({
+  browser,
+}) => {
   const relay = await RelayProcess.start();
   try {
     const context = await browser.newContext();
@@ -148,11 +150,11 @@ interface Write {
   readonly durability: string;
 }
 
-/** Runs in the page: notes each committed write transaction, and each entry that leaves. */
+/** Runs in the page. Records each committed write transaction and each sent entry. */
 function watchWrites(): void {
   const writes: Write[] = [];
   Object.assign(globalThis, { writes });
-  // Both are called on the object they are found at.
+  // Both methods are called with their original `this`.
   // oxlint-disable-next-line typescript/unbound-method
   const transaction = IDBDatabase.prototype.transaction;
   IDBDatabase.prototype.transaction = function (names, mode, options) {

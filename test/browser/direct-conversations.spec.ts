@@ -4,7 +4,7 @@ import { keepsApp, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 import { directList, startDirect } from "./harness/conversations.ts";
 
-test("conversations started apart become one, which a member leaves and returns to", async ({
+test("direct conversations started concurrently merge into one, which a member can leave and rejoin", async ({
   browser,
   relay,
 }) => {

@@ -1,20 +1,20 @@
-/** The same tests in Firefox, as far as Playwright can do there what they ask: `npm test -- --only firefox-app`. */
+/** Runs the browser tests that Playwright supports in Firefox: `npm test -- --only firefox-app`. */
 import { defineConfig } from "@playwright/test";
 import { firefoxLaunchOptions } from "../../scripts/firefox.ts";
 import chromium from "./playwright.config.ts";
 
 const inChromiumAlone = {
-  "they start or steer Chromium itself": [
+  "they launch or control Chromium itself": [
     /(copies|crash|first-minute|languages|media|phone|ticks|trouble)\.spec/,
     /being composed/,
   ],
   "they watch a page's sockets": [
     /blind\.spec/,
-    /one socket|frozen leader|replica=b|forges nothing/,
+    /one socket|frozen leader|replica=b|forge entries/,
   ],
   "they wait for a download": [
     /(messages|private-export)\.spec/,
-    /a backup brings|restored at another address/,
+    /a backup restores everything|restored at another address/,
   ],
   "a double click arrives as two single ones": [/every screen/],
   "they type in two windows of one browser at once": [/hour-apart\.spec/],
@@ -24,7 +24,7 @@ export default defineConfig({
   ...chromium,
   projects: [{ name: "firefox" }],
   grepInvert: Object.values(inChromiumAlone).flat(),
-  // Each person is a whole Firefox.
+  // Each simulated user needs a separate Firefox process.
   workers: 1,
   use: { ...chromium.use, browserName: "firefox", launchOptions: firefoxLaunchOptions() },
 });

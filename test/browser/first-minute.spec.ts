@@ -1,4 +1,4 @@
-/** Links that lead nowhere, addresses that are not secure, and what a whole session asks of others. */
+/** Invalid invite links, insecure origins, and requests to third parties. */
 import { createServer } from "node:http";
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
@@ -14,7 +14,7 @@ test.use({
   launchOptions: headlessShell(`--host-resolver-rules=MAP ${insecureHost} 127.0.0.1`),
 });
 
-test("links that are damaged, foreign, revoked, expired or used up explain themselves and stay", async ({
+test("a damaged, foreign, revoked, expired or used-up invite link shows an error and stays in the field", async ({
   browser,
   relay,
 }) => {
@@ -30,11 +30,11 @@ test("links that are damaged, foreign, revoked, expired or used up explain thems
     .first()
     .click();
   await page.getByRole("button", { name: "Options", exact: true }).click();
-  // The list stands oldest first; what is open can be revoked.
+  // Invites are listed oldest first, and only active ones can be revoked.
   await page.getByRole("button", { name: "Revoke this invite" }).last().click();
   await expect(page.getByRole("region", { name: "Existing invites" })).toContainText(/revoked/i);
   await page.keyboard.press("Escape");
-  // It was made for a week, eight days ago.
+  // Creates a one-week invite eight days in the past.
   await page.clock.setFixedTime(Date.now() - 8 * 86_400_000);
   const expired = await ana.tab.invite();
   await page.clock.setFixedTime(Date.now());
@@ -72,12 +72,12 @@ test("links that are damaged, foreign, revoked, expired or used up explain thems
   await field.press("Enter");
   await expect(ben.tab.page.getByText("Ana invites you as editor")).toBeVisible();
 
-  // Whoever comes second with a link for one is told, and their name is kept.
+  // The second user of a single-use link sees an error, and keeps the name that they entered.
   await ben.tab.page.getByRole("button", { name: "Back" }).click();
   await field.fill(once);
   await field.press("Enter");
   await ben.tab.page.getByRole("button", { name: "Join Garden" }).click();
-  // It was for somebody who may only read.
+  // The invite was for a read-only member.
   await ben.tab.openNote("Welcome");
   const words = await ben.tab.lines();
   await ben.tab.type("not for you");
@@ -93,7 +93,7 @@ test("links that are damaged, foreign, revoked, expired or used up explain thems
   await expect(cleo.tab.page.getByLabel("Invite link")).toHaveValue(once);
 });
 
-test("an opened link leaves the address bar before anything is asked of the network", async ({
+test("an invite link is removed from the address bar before the app makes any request", async ({
   browser,
   relay,
 }) => {
@@ -101,7 +101,7 @@ test("an opened link leaves the address bar before anything is asked of the netw
   await ana.tab.createSpace("Garden");
   const link = await ana.tab.invite();
   const context = await browser.newContext();
-  // The first request of the app's own code, and each one after it, sees a clean address.
+  // The URL must already be clean at every request from the app's code.
   const page = await context.newPage();
   const addresses: string[] = [];
   page.on("request", (request) => addresses.push(request.url()));
@@ -137,7 +137,7 @@ test("an opened link leaves the address bar before anything is asked of the netw
   expect(page.url()).not.toContain(secret);
 });
 
-test("plain HTTP on another address than localhost shows a page that says what to do", async ({
+test("plain HTTP on a host other than localhost shows a page with instructions", async ({
   page,
   relay,
 }) => {
@@ -148,12 +148,12 @@ test("plain HTTP on another address than localhost shows a page that says what t
   await expect(page.getByText("SKEIN_TLS_CERT")).toBeVisible();
   await expect(page.getByText(`ssh -L ${relay.port}:localhost:${relay.port}`)).toBeVisible();
   expect(page.url()).toBe(`http://${insecureHost}:${relay.port}/`);
-  // The browser says of one header that it does nothing here, which is what the page says, too.
+  // The browser warns that one header has no effect over plain HTTP, which is expected here.
   const others = complaints.filter((words) => !words.includes("Cross-Origin-Opener-Policy"));
   expect(others).toEqual([]);
 });
 
-test("who is faster than the app's parts waits for them, and can try again what is missing", async ({
+test("the app waits for lazily loaded code, and offers a retry if loading fails", async ({
   browser,
   relay,
 }) => {
@@ -175,7 +175,7 @@ test("who is faster than the app's parts waits for them, and can try again what 
   for (const go of held) await go();
   await expect(ana.editor).toBeFocused();
 
-  // Whoever is cut off this early lacks parts of the app: that is said, and trying again helps.
+  // Going offline this early leaves chunks missing. The app reports that, and a retry loads them.
   const dialogs = /\/dialogs-[^/]*\.(?:js|css)$/;
   await context.route(dialogs, (route) => route.abort());
   await ana.page.getByRole("button", { name: "New channel" }).first().click();
@@ -186,7 +186,7 @@ test("who is faster than the app's parts waits for them, and can try again what 
   await expect(ana.page.getByRole("dialog", { name: "New channel" })).toBeVisible();
 });
 
-test("what is typed while Find is still on its way is looked for, and sent to nobody", async ({
+test("text typed while the Find dialog loads becomes the query and is not sent as a message", async ({
   browser,
   relay,
 }) => {
@@ -204,7 +204,7 @@ test("what is typed while Find is still on its way is looked for, and sent to no
   const { keyboard } = ana.page;
   await keyboard.press("Control+k");
   await keyboard.type("se");
-  // As when the channel has opened only now.
+  // Simulates a channel that finishes opening now and takes the focus.
   await ana.composer.focus();
   await keyboard.type("tt\n");
   loaded.resolve();
@@ -217,7 +217,10 @@ test("what is typed while Find is still on its way is looked for, and sent to no
   await expect(ana.composer).toHaveValue("Dear all");
 });
 
-test("a whole session asks nobody but its own relay for anything", async ({ browser, relay }) => {
+test("the app makes requests only to its own relay during a whole session", async ({
+  browser,
+  relay,
+}) => {
   test.slow();
   const context = await browser.newContext({ serviceWorkers: "allow" });
   const asked: string[] = [];
@@ -255,7 +258,7 @@ test("a whole session asks nobody but its own relay for anything", async ({ brow
   expect(await context.cookies()).toEqual([]);
 });
 
-/** What the console complains of from now on, breaches of the content security policy among it. */
+/** Collects console problems from now on, including Content Security Policy violations. */
 function watchConsole(page: Page): string[] {
   const complaints: string[] = [];
   page.on("console", (message) => {
@@ -265,7 +268,7 @@ function watchConsole(page: Page): string[] {
   return complaints;
 }
 
-/** Somebody else's server, which would answer anybody. */
+/** A local stand-in for a third-party server, which accepts requests from any origin. */
 async function foreignHost(): Promise<{ origin: string; close: () => void }> {
   const server = createServer((_request, response) => {
     response.setHeader("Access-Control-Allow-Origin", "*");

@@ -46,7 +46,10 @@ async function photo(page: Page, hue: number) {
 const button = (page: Page, name: string | RegExp) =>
   page.getByRole("button", { name, exact: true });
 
-test("from an invite to chats, photos, a poll, a thread and a task", async ({ browser, relay }) => {
+test("a new member on a phone joins and uses chats, photos, a poll, a thread and a task", async ({
+  browser,
+  relay,
+}) => {
   const { tab: ana } = await arrive(browser, relay, "Ana");
   await ana.createSpace("Garden");
   const context = await browser.newContext({ ...phone, ...keepsApp });
@@ -56,7 +59,7 @@ test("from an invite to chats, photos, a poll, a thread and a task", async ({ br
   const chats = page.getByRole("region", { name: "Chats" }).getByRole("listitem");
   const toChats = () => button(page, "Back to chats").tap();
 
-  await test.step("one field and three taps send a message", async () => {
+  await test.step("joining and sending a message takes one field and three taps", async () => {
     await expect(page.getByText("Ana invites you")).toBeVisible();
     await expect(page.getByRole("textbox")).toBeFocused();
     await page.keyboard.type("Ben");
@@ -74,7 +77,7 @@ test("from an invite to chats, photos, a poll, a thread and a task", async ({ br
     await button(page, "No notifications").tap();
   });
 
-  await test.step("a profile photo, and a direct message from the member's card", async () => {
+  await test.step("a member sets a profile photo, and a member card opens a direct message", async () => {
     await page.goBack();
     await ben.openSettings("Profile");
     const chooser = page.waitForEvent("filechooser");
@@ -90,7 +93,7 @@ test("from an invite to chats, photos, a poll, a thread and a task", async ({ br
     await ana.say("Can you bring the ladder on Saturday?");
   });
 
-  await test.step("the chat list has the newest first", async () => {
+  await test.step("the chat list shows the most recent chat first", async () => {
     await expect(chats).toHaveText([/Ana\d+:\d\d.*ladder.*1 unread/, /general.*You: Hello, all/]);
     await ana.openChannel();
     const photos = await Promise.all([20, 80, 140, 300].map((hue) => photo(ana.page, hue)));
@@ -100,7 +103,7 @@ test("from an invite to chats, photos, a poll, a thread and a task", async ({ br
     await check(page, "chats");
   });
 
-  await test.step("an album", async () => {
+  await test.step("several photos are sent as an album", async () => {
     await ben.openChannel();
     const album = page.getByRole("list", { name: "Pictures" });
     await expect(album.locator("img")).toHaveCount(4);
@@ -113,7 +116,7 @@ test("from an invite to chats, photos, a poll, a thread and a task", async ({ br
     await button(page, "Close").tap();
   });
 
-  await test.step("a poll with several answers, and a thread, both offline", async () => {
+  await test.step("a multiple-choice poll and a thread work offline", async () => {
     await button(ana.page, "Create poll").click();
     await ana.page.getByLabel("Question").fill("Which days can you make?");
     await ana.page.getByLabel("Option 1").fill("Saturday");
@@ -152,7 +155,7 @@ test("from an invite to chats, photos, a poll, a thread and a task", async ({ br
     await button(page, "Close thread").tap();
   });
 
-  await test.step("an assigned task", async () => {
+  await test.step("a task is assigned to a member", async () => {
     await ana.page.getByRole("link", { name: "Tasks" }).click();
     await button(ana.page, "Add task").click();
     await ana.page.getByRole("textbox", { name: "Task" }).fill("Buy stakes");

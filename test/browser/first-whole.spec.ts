@@ -2,7 +2,7 @@ import { expect } from "@playwright/test";
 import { openTab } from "./harness/device.ts";
 import { test } from "./harness/test.ts";
 
-test("two people share a space and chat both ways until everything is read", async ({
+test("two members exchange messages, and all of them are marked as read", async ({
   browser,
   relay,
 }) => {

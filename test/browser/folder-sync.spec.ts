@@ -22,7 +22,9 @@ test.afterEach(async () => {
   rmSync(home, { recursive: true });
 });
 
-test("a file edit arrives while someone types in the same note", async ({ browser }) => {
+test("an edit in a synced folder merges while someone types in the same note", async ({
+  browser,
+}) => {
   test.slow();
   const ana = await openTab(await browser.newContext(), relay.origin);
   await ana.introduce("Ana");

@@ -82,7 +82,7 @@ test("voting, saving and forwarding work offline", async ({ browser, relay }) =>
   await expect(b.page.getByRole("dialog")).toContainText("does not disappear");
 });
 
-test("a link leads to an old reply, from a message and in a new tab", async ({
+test("a link to an old reply opens it, both from a message and in a new tab", async ({
   browser,
   relay,
 }) => {
@@ -115,7 +115,10 @@ test("a link leads to an old reply, from a message and in a new tab", async ({
   await expect(fresh.message("Under the pot")).toBeInViewport();
 });
 
-test("mentions follow a rename and tell namesakes apart", async ({ browser, relay }) => {
+test("mentions update after a rename and distinguish members with the same name", async ({
+  browser,
+  relay,
+}) => {
   const { ana, ben } = await pairUp(browser, relay, { permissions });
   const [a, b] = [ana.tab, ben.tab];
   const shown = { useInnerText: true };
@@ -123,7 +126,7 @@ test("mentions follow a rename and tell namesakes apart", async ({ browser, rela
   await a.newNote("Rota");
   await a.page.keyboard.type("Water");
   await a.page.keyboard.press("Shift+Home");
-  // The members reach the editor together with these tools.
+  // The editor receives the member list when the selection toolbar loads.
   await expect(a.page.locator(".selection-tools")).toBeVisible();
   await a.page.keyboard.type("Water: @Ben on Monday, not @Benno.");
   await expect(a.editor.locator(".mention")).toHaveText(["@Ben"]);

@@ -1,4 +1,4 @@
-/** A browser and a headless peer that reach each other directly, whose relay dies. */
+/** A browser and a headless peer stay directly connected when their relay dies. */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -22,7 +22,7 @@ test.afterEach(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-test("what is written without a relay reaches the others by the peer, when its author is gone", async ({
+test("a headless peer forwards changes made during a relay outage after their author disconnects", async ({
   browser,
 }) => {
   test.slow();

@@ -1,4 +1,4 @@
-/** A private relay through its whole life, as its operator and its members meet it. */
+/** The life cycle of a private relay, as its operator and members experience it. */
 import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { readFile, rm } from "node:fs/promises";
@@ -97,7 +97,7 @@ async function recover(browser: Browser, origin: string, words: string): Promise
   return tab;
 }
 
-test("a private relay is wiped, restored, migrated and moved, and everyone keeps everything", async ({
+test("no data is lost when a private relay is wiped, restored, migrated and moved", async ({
   browser,
 }) => {
   test.slow();
@@ -115,7 +115,7 @@ test("a private relay is wiped, restored, migrated and moved, and everyone keeps
   const ben = await arrive(browser, old, "Ben", keepsApp);
   await ben.tab.join(await ana.tab.invite());
 
-  await test.step("a member converses and links a device while the owner is offline", async () => {
+  await test.step("a member chats and links a device while the owner is offline", async () => {
     await expect(ana.tab.members).toContainText("Ben");
     await ana.tab.page.goto("about:blank");
     await press(ben.tab, "New conversation");
@@ -151,7 +151,7 @@ test("a private relay is wiped, restored, migrated and moved, and everyone keeps
     for (const { tab } of [ana, ben])
       await tab.page.evaluate(() => dispatchEvent(new Event("online")));
   };
-  await test.step("members refill a wiped relay", async () => {
+  await test.step("members upload their data again to a wiped relay", async () => {
     await ana.context.setOffline(true);
     await replaceData();
     await press(ben.tab, /^Invite/);
@@ -165,7 +165,7 @@ test("a private relay is wiped, restored, migrated and moved, and everyone keeps
     await ben.tab.openChannel();
     await expectFile(ben.tab, "first.txt");
   });
-  await test.step("members add what a restored backup lacks", async () => {
+  await test.step("members upload the data missing from a restored relay backup", async () => {
     await replaceData(() => admin(data, "restore", backup, "--yes"));
     await expectFile(ben.tab, "second.txt");
   });
@@ -175,7 +175,7 @@ test("a private relay is wiped, restored, migrated and moved, and everyone keeps
   const port = String(await freePort());
   const origin = `http://127.0.0.1:${port}`;
   const anasBackup =
-    await test.step("the owner announces the address, and the data moves there", async () => {
+    await test.step("the owner announces a new relay address, and the data is migrated there", async () => {
       await ana.tab.syncPill.click();
       await press(ana.tab, "Change relay");
       await ana.tab.page.getByLabel("New address").fill(origin);
@@ -197,7 +197,7 @@ test("a private relay is wiped, restored, migrated and moved, and everyone keeps
   await cem.openChannel();
   for (const name of ["first.txt", "second.txt"]) await expectFile(cem, name);
 
-  await test.step("backups carry identities and unsent changes from a host that is gone", async () => {
+  await test.step("backups transfer identities and unsent changes after the old host is gone", async () => {
     await ben.tab.page.reload();
     await ben.tab.say("Written in between");
     await press(ben.tab, "Continue there");
@@ -245,7 +245,7 @@ test("a space restored at another address sends nothing until its move is confir
   await expect(tab.page.getByRole("button", { name: "Choose address" })).toBeHidden();
 });
 
-test("the sync panel names what is wrong with a proxy", async ({ browser }) => {
+test("the sync panel diagnoses a misconfigured proxy", async ({ browser }) => {
   const port = await freePort();
   const origin = `http://localhost:${port}`;
   const relay = await startRelay({ SKEIN_ORIGIN: origin });

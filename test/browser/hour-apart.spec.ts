@@ -1,6 +1,6 @@
 /**
- * Two devices that were apart for an hour, one of them with two tabs, all three in one note. They write through
- * the editor's own commands, as many as people would give in that time.
+ * Three tabs on two disconnected devices edit one note. They run as many editor commands as people
+ * would in an hour.
  */
 import { expect } from "@playwright/test";
 import type { Editor, JSONContent } from "@tiptap/core";
@@ -15,7 +15,10 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => relay.remove());
 
-/** Words begin with the letter of who wrote them. What the note begins with is there once for each to rearrange. */
+/**
+ * Each word starts with its writer's letter. The initial note has one set of blocks for each writer
+ * to rearrange.
+ */
 const writers = [
   { letter: "p", begun: "ants" },
   { letter: "q", begun: "bees" },
@@ -23,7 +26,7 @@ const writers = [
 ] as const;
 const commandsEach = 750;
 
-test("what three wrote apart for an hour, in blocks of every kind, is there once and is undone by them alone", async ({
+test("an hour of offline edits to every block type by three writers merges without duplicates, and undo affects only the writer's own", async ({
   browser,
 }) => {
   const { ana, ben } = await pairUp(browser, relay);
@@ -55,7 +58,7 @@ test("what three wrote apart for an hour, in blocks of every kind, is there once
       const there = async () => wordsIn(await editor.evaluate(lines));
       await expect.poll(there).toEqual(words.toSorted());
     }
-    // Words go after the half of a line that somebody else has cut off.
+    // Text may still be moving to the second half of a line that another writer split.
     await expect(async () => {
       const [shown, ...others] = await Promise.all(tabs.map(({ editor }) => editor.evaluate(note)));
       for (const other of others) expect(other).toEqual(shown);
@@ -69,17 +72,17 @@ test("what three wrote apart for an hour, in blocks of every kind, is there once
   expect(await ben.tab.editor.evaluate(lines)).toEqual(begun);
 });
 
-/** And back. */
+/** Toggles offline mode. */
 async function switchOffline(tab: DeviceTab): Promise<void> {
   await tab.openOutbox();
   await tab.page.getByRole("switch", { name: "Work offline" }).press("Space");
 }
 
-/** What all three wrote, in no order. */
+/** The words that all three writers typed, regardless of position. */
 const wordsIn = (all: readonly string[]): string[] =>
   all.flatMap((line) => line.match(/[pqr]\d+/gu) ?? []).toSorted();
 
-/** One of each kind that a note can hold. */
+/** One block of each type that a note supports. */
 function blocks(words: string): JSONContent[] {
   const node = (type: string, content?: JSONContent[], attrs = {}): JSONContent => ({
     ...{ type, attrs },
@@ -116,7 +119,7 @@ interface WithEditor {
   readonly editor: Editor;
 }
 
-/** The words of all lines that have some. */
+/** The text of every non-empty line. */
 function lines(element: Element): string[] {
   const found: string[] = [];
   (element as unknown as WithEditor).editor.state.doc.descendants(
@@ -127,7 +130,7 @@ function lines(element: Element): string[] {
   return found;
 }
 
-/** Nobody undoes what the note began with. */
+/** Sets the initial content, outside the undo history. */
 function begin(element: Element, content: JSONContent[]): string[] {
   const { editor } = element as unknown as WithEditor;
   editor.commands.insertContentAt(0, content);
@@ -152,22 +155,22 @@ function undoAll(element: Element): void {
 
 interface Writing {
   readonly letter: string;
-  /** What the lines say that nobody else rearranges. */
+  /** The text that marks the lines that only this writer rearranges. */
   readonly mine: string;
   readonly own: readonly JSONContent[];
   readonly commands: number;
 }
 
 interface Written {
-  /** The words that stand there in the end. */
+  /** The words that remain at the end. */
   readonly words: readonly string[];
-  /** How often the Yjs document was changed here. */
+  /** The number of local changes to the Yjs document. */
   readonly changes: number;
 }
 
 /**
- * Words go into all lines, between those that stand there. Whole blocks are changed, moved and deleted by one person
- * each, while the others write in them.
+ * Inserts words between existing words in any line. Each block is converted, moved or deleted by
+ * only one writer, while the others type in it.
  */
 async function write(element: Element, { letter, mine, own, commands }: Writing): Promise<Written> {
   const { editor } = element as unknown as WithEditor;
@@ -189,7 +192,7 @@ async function write(element: Element, { letter, mine, own, commands }: Writing)
     if (line === undefined) throw new Error("all lines are gone");
     return { ...line, gap: line.from + (line.gaps[dice(line.gaps.length)] ?? 0) };
   };
-  /** Where a child of the note begins. */
+  /** The start position of a top-level block. */
   const someBlock = (isAllowed: (text: string) => boolean): number | undefined => {
     const found: number[] = [];
     editor.state.doc.forEach(({ textContent }, at) => {
@@ -219,7 +222,7 @@ async function write(element: Element, { letter, mine, own, commands }: Writing)
       editor.view.dom.dispatchEvent(new KeyboardEvent("keydown", pressed));
     },
     () => {
-      // What others wrote stays: whoever deletes that means to.
+      // Skips blocks with typed words, because deleting those would be an intentional loss.
       const at = someBlock((text) => isMine(text) && !/[pqr]\d/u.test(text.replaceAll(letter, "")));
       const node = at === undefined ? null : editor.state.doc.nodeAt(at);
       if (at !== undefined && node)
@@ -238,7 +241,7 @@ async function write(element: Element, { letter, mine, own, commands }: Writing)
     undoing.undoManager?.doc.on("update", count);
   }
   for (let command = 0; command < commands; command++) {
-    // Nobody writes in what is folded away.
+    // Users cannot type in a collapsed block.
     const folded = '[data-type="details"] > [aria-expanded="false"]';
     for (const toggle of element.querySelectorAll<HTMLElement>(folded)) toggle.click();
     if (command % 10 === 0) rearrange[(command / 10) % rearrange.length]?.();
@@ -246,7 +249,7 @@ async function write(element: Element, { letter, mine, own, commands }: Writing)
       const text = `${letter}${command} `;
       editor.commands.insertContentAt(someLine(() => true).gap, { type: "text", text });
     }
-    // People pause, and what they wrote goes into the log meanwhile.
+    // Pauses as a user would, which lets the edits be written to the log.
     if (command % 100 === 99) await new Promise((done) => setTimeout(done, 100));
   }
   const said: string[] = [];

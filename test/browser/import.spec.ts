@@ -41,7 +41,7 @@ async function find(page: Page, name: string, typed = name): Promise<void> {
   await page.getByRole("option", { name }).first().click();
 }
 
-test("imported notes are drawn, also offline, and their links work", async ({
+test("imported notes render online and offline, and their links work", async ({
   browser,
   browserName,
   relay,
@@ -117,7 +117,7 @@ test("imported notes are drawn, also offline, and their links work", async ({
   expect(refused).toEqual([]);
 });
 
-test("formulas, footnotes and properties are typed, and offline edits to them merge", async ({
+test("formulas, footnotes and properties can be entered, and offline edits to them merge", async ({
   browser,
   relay,
 }) => {
@@ -172,7 +172,7 @@ test("formulas, footnotes and properties are typed, and offline edits to them me
   }
 });
 
-test("a WhatsApp chat asks how its dates were typed and continues in its private channel", async ({
+test("importing a WhatsApp chat asks for its date format and creates a usable private channel", async ({
   browser,
   relay,
 }) => {

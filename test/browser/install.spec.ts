@@ -7,7 +7,10 @@ import { test } from "./harness/test.ts";
 const { userAgent, viewport } = devices["iPhone 15"];
 const iPhone = { userAgent, viewport, hasTouch: true };
 
-test("Safari users are warned, and guided into the installed app", async ({ browser, relay }) => {
+test("Safari users see a warning and instructions for installing the app", async ({
+  browser,
+  relay,
+}) => {
   const tab = await openTab(await browser.newContext(iPhone), relay.origin);
   const { page } = tab;
   await expect(page.getByText("seven days without a visit")).toContainText("Add to Home Screen");
@@ -37,7 +40,10 @@ test("Safari users are warned, and guided into the installed app", async ({ brow
   await expect(installed.getByText("Garden").first()).toBeVisible();
 });
 
-test("shared text and files go into a draft, without the relay", async ({ browser, relay }) => {
+test("text and files from the system share sheet become a draft without reaching the relay", async ({
+  browser,
+  relay,
+}) => {
   const { context, tab } = await arrive(browser, relay, "Ana", keepsApp);
   await tab.createSpace("Garden");
   await tab.openChannel();

@@ -2,7 +2,10 @@ import { expect } from "@playwright/test";
 import { shareChatAndNote } from "./harness/journey.ts";
 import { test } from "./harness/test.ts";
 
-test("create, invite, chat, edit offline, converge", async ({ browser, relay }) => {
+test("two users create and share a space, chat, edit offline and converge", async ({
+  browser,
+  relay,
+}) => {
   const { ana, ben } = await shareChatAndNote(browser, relay.origin);
   await relay.down();
   await ana.tab.type(" in April");

@@ -1,4 +1,7 @@
-/** The convergence lab: three of its stories are told to their end, and then broken by hand and mended. */
+/**
+ * The convergence lab: runs three of its scenarios, and disconnects and reconnects devices
+ * manually.
+ */
 import { expect } from "@playwright/test";
 import { openTab } from "./harness/device.ts";
 import { test } from "./harness/test.ts";
@@ -9,7 +12,7 @@ const stories = [
   { name: "Everybody tidies up", line: "Line between Ana and Ben" },
 ] as const;
 
-test("/lab opens the lab, from the relay and from the service worker", async ({
+test("/lab opens the sync demo, whether served by the relay or the service worker", async ({
   browser,
   relay,
 }) => {
@@ -22,7 +25,7 @@ test("/lab opens the lab, from the relay and from the service worker", async ({
   await expect(page).toHaveURL(`${relay.origin}/?replica=b#/lab`);
 });
 
-test("lines are cut by a click, both sides differ, and the next click makes them equal", async ({
+test("devices in the sync demo diverge when disconnected and converge when reconnected", async ({
   browser,
   relay,
 }) => {
@@ -32,14 +35,14 @@ test("lines are cut by a click, both sides differ, and the next click makes them
   for (const { name, line } of stories) {
     await page.getByRole("button", { name }).click();
     await page.getByLabel("Speed").selectOption("20");
-    // Nobody writes any more when the story is over, and all that was cut is healed.
+    // When the scenario ends, all writing has stopped and all connections are restored.
     await expect(page.locator(".lab-clock")).toHaveText(/^00:(?:[3-5]\d)|^0[1-9]/);
     await expect(verdict).toContainText("All are equal");
 
     const cut = page.getByRole("switch", { name: line });
     await cut.click();
     if (name === "Everybody tidies up") {
-      // It is a ring, and the other way round leads there, too.
+      // The devices form a ring, so there is a second route to cut.
       await page.getByRole("switch", { name: "Line between Ana and Dora" }).click();
     }
     await page.getByLabel("Write as Ana").fill("underground");
@@ -63,7 +66,10 @@ test("lines are cut by a click, both sides differ, and the next click makes them
   await expect(page.getByRole("slider", { name: "Latency" })).not.toHaveValue("1200");
 });
 
-test("real tabs write, lose the one that leads, and show the same", async ({ browser, relay }) => {
+test("real tabs in the sync demo converge after losing the leader tab", async ({
+  browser,
+  relay,
+}) => {
   const context = await browser.newContext();
   const { page } = await openTab(context, `${relay.origin}/#/lab`);
   await page.getByRole("button", { name: "Open 4 tabs" }).click();

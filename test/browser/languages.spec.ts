@@ -160,7 +160,7 @@ testInFullBrowser(
   },
 );
 
-test("changing the language keeps a draft, and changes nothing offline", async ({
+test("changing the language keeps a draft, and has no effect offline", async ({
   browser,
   relay,
 }) => {
@@ -187,7 +187,7 @@ test("changing the language keeps a draft, and changes nothing offline", async (
   await expect(tab.composer).toHaveValue("Half a thought");
 });
 
-test("a composition survives a pause and a remote edit, and chat lines have their own direction", async ({
+test("IME composition survives a pause and a remote edit, and each chat line has its own text direction", async ({
   browser,
   relay,
 }) => {

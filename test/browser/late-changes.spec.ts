@@ -4,7 +4,7 @@ import { openTab } from "./harness/device.ts";
 import { arrive, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
-test("a reader's open note loses the text that was typed after its author's removal", async ({
+test("an open note drops text that its author typed after being removed from the space", async ({
   browser,
   relay,
 }) => {

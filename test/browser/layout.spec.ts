@@ -1,4 +1,4 @@
-/** Where controls, text and panels lie, on a desktop and on a phone. */
+/** The positions of controls, text and panels, on a desktop and on a phone. */
 import { expect, type Locator } from "@playwright/test";
 import { faultsOf } from "./harness/accessibility.ts";
 import { postPoll } from "./harness/group-chat.ts";
@@ -25,7 +25,7 @@ const indentOf = async (element: Locator, around: Locator) =>
   })) - (await boxOf(around)).left;
 const colourOf = (badge: Locator) => badge.evaluate((own) => getComputedStyle(own).backgroundColor);
 
-test("controls line up, and panels do not cover or outlive their subject", async ({
+test("controls are aligned, and panels neither cover their content nor stay open after leaving it", async ({
   browser,
   relay,
 }) => {

@@ -1,4 +1,4 @@
-/** One person on two devices: the second is linked by a code, and has everything that the first one has. */
+/** One user links a second device with a code, and it receives all the data of the first. */
 import { expect, type Page } from "@playwright/test";
 import { faultsOf } from "./harness/accessibility.ts";
 import { keepToRelays, openTab } from "./harness/device.ts";
@@ -11,7 +11,7 @@ const digits = async (page: Page) => {
   return shown.innerText();
 };
 
-test("a second device is linked by a code, has the whole history, and ticks are right on both", async ({
+test("a device linked by code receives the full history, and both devices show correct delivery status", async ({
   browser,
   relay,
 }) => {
@@ -29,7 +29,7 @@ test("a second device is linked by a code, has the whole history, and ticks are 
   const context = await browser.newContext();
   await keepToRelays(context);
   const second = await openTab(context, link);
-  // Whoever only looks at a link has neither used it up nor left it lying about.
+  // Opening the link does not consume it, and does not leave it in the address bar.
   await expect(second.page.getByRole("button", { name: "Link this device" })).toBeVisible();
   expect(second.page.url()).not.toContain("link");
   await expect(ana.tab.page.getByLabel("QR code that links the other device")).toBeVisible();
@@ -62,7 +62,7 @@ test("a second device is linked by a code, has the whole history, and ticks are 
   await second.say("And I a basket");
   await expect(second.tick("And I a basket")).toHaveAccessibleName(/Read by everyone/);
   await ben.tab.say("Until then");
-  // Read on the telesecond, so no news on the other one.
+  // The message was read on the second device, so it is not unread on the first.
   await expect(ben.tab.tick("Until then")).toHaveAccessibleName(/Read by everyone/);
   await expect(ana.tab.page).toHaveTitle(/^Welcome/);
   await ana.tab.openChannel();

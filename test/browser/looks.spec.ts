@@ -1,6 +1,7 @@
 /**
- * Every screen in light and dark, wide and on a phone: no violation that axe finds, nothing wider than the
- * window, everything by keyboard. With SKEIN_SCREENSHOTS=1 it also draws the pictures in docs/screenshots.
+ * Checks every screen in light and dark themes, on a desktop and a phone, for axe violations,
+ * horizontal overflow and keyboard access. With SKEIN_SCREENSHOTS=1 it also regenerates
+ * docs/screenshots.
  */
 import { join } from "node:path";
 import { expect, type Page } from "@playwright/test";
@@ -22,7 +23,7 @@ for (const { kind, options } of [
   { kind: "desktop", options: { viewport: { width: 1_280, height: 800 } } },
   { kind: "phone", options: phone },
 ] as const) {
-  test(`every screen on a ${kind} is accessible, light and dark`, async ({ browser }) => {
+  test(`every screen on a ${kind} is accessible in light and dark themes`, async ({ browser }) => {
     test.slow();
     const context = await browser.newContext(options);
     const newcomer = await openTab(context, relay.origin);
@@ -46,7 +47,7 @@ for (const { kind, options } of [
     await ben.tab.join(link);
     await walk(newcomer, ben.tab, screen, kind === "phone");
     await lab(newcomer.page, screen);
-    // As in the browser's settings, where 16 is usual.
+    // Changes the browser's font size setting, whose default is 16.
     const browserOf = await context.newCDPSession(newcomer.page);
     await browserOf.send("Page.setFontSizes", { fontSizes: { standard: 32 } });
     await expect(newcomer.page.locator("body")).toHaveCSS("font-size", "30px");
@@ -100,7 +101,7 @@ const pastePicture = ({ editor }: DeviceTab): Promise<void> =>
     element.dispatchEvent(event);
   });
 
-/** All places and everything that lies over them. */
+/** Visits every screen and overlay. */
 async function walk(
   ana: DeviceTab,
   ben: DeviceTab,
@@ -183,7 +184,7 @@ async function walk(
   await ana.openChannel();
   await ana.say("Yes, and the pears, too.");
   await expect(ana.tick("pears")).toHaveAccessibleName(/Read by everyone/);
-  // By a tap on a phone: what can be done stands beside the message that has the focus.
+  // On a phone, a tap focuses a message and shows its actions.
   await ana
     .message("plums")
     .locator(".message-text")
@@ -298,7 +299,7 @@ async function settingsTabs(page: Page, screen: Screens): Promise<void> {
   }
 }
 
-/** What helps while somebody writes, in a note that has `everyBlock` and a picture. */
+/** Checks the editing tools, in a note that has `everyBlock` and a picture. */
 async function aids({ page, editor }: DeviceTab, screen: Screens, onPhone: boolean): Promise<void> {
   const { keyboard } = page;
   const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
@@ -339,7 +340,7 @@ async function aids({ page, editor }: DeviceTab, screen: Screens, onPhone: boole
   await expect(bar).toContainText("1 of 2");
   await bar.getByLabel("Replace with").fill("sweet peas");
   await keyboard.press("Enter");
-  // On to the next, though what it has put there is found as well.
+  // Replace advances to the next match, even though the replacement also matches.
   await expect(bar).toContainText("2 of 2");
   await expect(page.getByRole("listbox")).toBeHidden();
   await screen.check("finding and replacing");
@@ -398,7 +399,7 @@ async function wayBack(ana: DeviceTab, ben: DeviceTab, screen: Screens): Promise
   const { page } = ana;
   await ana.openNote("Welcome");
   await expect(page.getByText("While you were away, Ben changed this note.")).toBeVisible();
-  // Neither of them has it from memory: she has opened the note anew, and he never had it.
+  // Neither device has the picture in memory: Ana reopened the note, and Ben never loaded it.
   for (const { editor } of [ana, ben]) {
     const picture = editor.getByRole("button", { name: "Image: A black box" }).locator("img");
     await expect(picture).toHaveJSProperty("naturalWidth", 80);
@@ -415,13 +416,13 @@ async function wayBack(ana: DeviceTab, ben: DeviceTab, screen: Screens): Promise
   await page.getByRole("button", { name: "Close history" }).click();
 }
 
-/** What it shows is told by lab.spec.ts. */
+/** lab.spec.ts tests the lab's behaviour. */
 async function lab(page: Page, screen: Screens): Promise<void> {
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox").fill("lab");
   await page.keyboard.press("Enter");
   await expect(page.getByTestId("lab-verdict")).toBeVisible();
-  // Switches are drawn by backgrounds, which contrast themes take away.
+  // Switches are drawn with backgrounds, which forced-colour themes remove.
   await page.emulateMedia({ forcedColors: "active" });
   await expect(page.locator(".switch-track").first()).toHaveCSS("outline-style", "solid");
   await page.emulateMedia({ forcedColors: "none" });
@@ -429,10 +430,10 @@ async function lab(page: Page, screen: Screens): Promise<void> {
   await screen.check("the lab, in two parts");
 }
 
-/** They only repeat the label of what they belong to. */
+/** Tooltips only repeat the label of their control. */
 const tooltips = '[data-overlay-container]:has(> [role="tooltip"])';
 
-/** Fields for fingers with letters under 16 px. */
+/** On touch screens, lists the fields with a font under 16 px, which the browser zooms into. */
 function zoomedInto(): string[] {
   if (!matchMedia("(pointer: coarse)").matches) return [];
   const untyped = "[type=checkbox], [type=radio], [type=range], [type=file]";
@@ -481,7 +482,8 @@ async function zoomedIn(tab: DeviceTab): Promise<void> {
   await page.setViewportSize({ width: 320, height: 180 });
   const back = page.getByRole("button", { name: "Back to chats" });
   await expect(back).toBeInViewport(whole);
-  // What is open is not drawn anew in the other frame: also when a phone is turned, people stay where they are.
+  // Switching layouts does not remount the open view, so users keep their position, also when they
+  // rotate a phone.
   await expect(tab.message("second")).toBeFocused();
   await tab.message("fourth").press("ArrowUp");
   await expect(tab.message("third").getByText("third")).toBeInViewport(whole);
@@ -502,7 +504,7 @@ async function zoomedIn(tab: DeviceTab): Promise<void> {
   await expect(composer).toBeFocused();
 }
 
-test("a conversation is led, and a note written, by keyboard alone", async ({ browser }) => {
+test("a user can chat and write a note with only the keyboard", async ({ browser }) => {
   test.slow();
   const { ana, ben } = await pairUp(browser, relay);
   await ben.tab.openChannel();
@@ -525,7 +527,7 @@ test("a conversation is led, and a note written, by keyboard alone", async ({ br
   await expect(ana.tab.message("third")).toBeVisible();
   await expect(ana.tab.composer).toBeFocused();
 
-  // Back through the stops of the tab key to the newest message, then by arrows.
+  // Shift+Tab reaches the newest message, and the arrow keys move on from there.
   await expect(async () => {
     await keyboard.press("Shift+Tab");
     await expect(ana.tab.message("third")).toBeFocused({ timeout: 300 });
@@ -555,7 +557,7 @@ test("a conversation is led, and a note written, by keyboard alone", async ({ br
   await keyboard.press("Enter");
   const answer = ana.tab.message("fourth");
   await expect(answer.getByRole("button", { name: /^Reply to/ })).toContainText("first");
-  // The list is where somebody was in it last.
+  // The list restores the focus to the last focused message.
   await expect(async () => {
     await keyboard.press("Shift+Tab");
     await expect(first).toBeFocused({ timeout: 300 });
@@ -594,7 +596,7 @@ test("a conversation is led, and a note written, by keyboard alone", async ({ br
   await expect.poll(region).toBe("sidebar");
   await zoomedIn(ana.tab);
 
-  // Through two dialogs, of which the second knows only the first.
+  // The focus must return through two dialogs, although the second was opened from the first.
   await ana.tab.syncPill.focus();
   await keyboard.press("Control+k");
   await keyboard.type("settings");
@@ -621,7 +623,7 @@ test("a conversation is led, and a note written, by keyboard alone", async ({ br
   await keyboard.press("Enter");
   await keyboard.type("Water peas");
   await keyboard.press("Control+Shift+ArrowLeft");
-  // From the text to the tools for what is selected, and along them.
+  // Moves from the text to the selection toolbar, and through its buttons.
   await keyboard.press("Shift+Tab");
   const colours = page.getByRole("toolbar").getByRole("button", { name: "Colours" }).last();
   await expect(async () => {
@@ -643,7 +645,7 @@ test("a conversation is led, and a note written, by keyboard alone", async ({ br
 if (["1", "true"].includes(process.env["SKEIN_SCREENSHOTS"] ?? "")) {
   const folder = join(import.meta.dirname, "../../docs/screenshots");
 
-  test("pictures of a note and a channel that two people are in", async ({ browser }) => {
+  test("takes screenshots of a note and a channel with two members", async ({ browser }) => {
     const size = { viewport: { width: 1_280, height: 800 }, reducedMotion: "reduce" } as const;
     const { ana, ben } = await pairUp(browser, relay, { ...size, space: "Orchard" });
     await prepare({ ana, ben, link: "" });
@@ -712,7 +714,7 @@ const plantingDay = `Saturday at nine, at the gate by the old pear. We plant as 
 Pears in the open need two stakes.
 `;
 
-/** What two people who plant trees may have written. */
+/** Creates sample content about planting trees. */
 async function prepare({ ana, ben }: Pair): Promise<void> {
   await ana.tab.newChannel("seedlings");
   const { page } = ana.tab;

@@ -76,7 +76,10 @@ test("one recording plays at a time, and none while the microphone is on", async
   await expect.poll(playing).toEqual([false, false]);
 });
 
-test("locking during a recording saves it in the draft", async ({ browser, relay }) => {
+test("locking the app during a voice recording saves the recording in the draft", async ({
+  browser,
+  relay,
+}) => {
   const passphrase = "quince ladder orbit velvet";
   const { tab, context } = await arrive(browser, relay, "Ana");
   const { page } = tab;
@@ -102,7 +105,7 @@ test("locking during a recording saves it in the draft", async ({ browser, relay
     .toBeGreaterThan(1);
 });
 
-test("video plays, an unknown codec can be saved, and a photo loses only its location", async ({
+test("a video plays, one with an unknown codec can be downloaded, and a photo loses only its location metadata", async ({
   browser,
   relay,
 }) => {

@@ -1,4 +1,4 @@
-/** What belongs to members and their devices, where it takes a real browser: its disk, its files, its pages. */
+/** Member and device features that need a real browser's storage, files or pages. */
 import { randomBytes } from "node:crypto";
 import { expect, type Page } from "@playwright/test";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -13,7 +13,7 @@ import { openAdvanced } from "./harness/own-devices.ts";
 import { arrive } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
-test("who joins by a link to read along finds no place to write, forges nothing, and reads nothing after their removal, away or there", async ({
+test("a read-only member cannot write or forge entries, and reads nothing new after being removed while online or offline", async ({
   browser,
   relay,
 }) => {
@@ -29,7 +29,7 @@ test("who joins by a link to read along finds no place to write, forges nothing,
   await expect(ben.tab.page.getByText("Only owners and editors can write")).toBeVisible();
   await expect(ben.tab.composer).toHaveCount(0);
 
-  // As a modified app would, in the session that the relay let him into.
+  // Acts as a modified app would, within Ben's authorised relay session.
   await ben.context.addInitScript(keepSockets);
   const heard = heardBy(ben.tab.page);
   await ben.tab.page.reload();
@@ -48,7 +48,7 @@ test("who joins by a link to read along finds no place to write, forges nothing,
 
   await ben.tab.page.reload();
   await expect(ben.tab.message("Who is there?")).toBeVisible();
-  // It is seen before it is on his disk.
+  // Ben's device shows the message before storing it.
   await expect(ana.tab.tick("Who is there?")).toHaveAccessibleName(/Delivered|Read/);
 
   await ben.tab.page.close();
@@ -77,7 +77,7 @@ test("who joins by a link to read along finds no place to write, forges nothing,
   await back.page.getByRole("link", { name: "general" }).click();
   await expect.poll(() => back.messages()).toEqual(["Who is there?"]);
 
-  // It was there to be had, for a member.
+  // Positive control: the message is available once Ben is a member again.
   await letIn.click();
   await expect(page.getByRole("dialog")).toContainText("“Not sent”, will be delivered");
   await page.getByRole("button", { name: "Restore access", exact: true }).click();
@@ -105,7 +105,7 @@ test("who joins by a link to read along finds no place to write, forges nothing,
   await expect(info.getByRole("listitem")).toHaveText([/Ben.*no longer a member/]);
 });
 
-/** In a page, before the app: keeps the sockets that it opens. */
+/** Runs in the page before the app, and records the sockets that it opens. */
 function keepSockets(): void {
   const sockets: WebSocket[] = [];
   const { WebSocket: Socket } = globalThis;
@@ -129,7 +129,10 @@ const sendFrom = (page: Page, frame: Frame): Promise<void> =>
     [...encodeFrame(frame)],
   );
 
-/** What the relay says to a page from now on: when it lets it read a space, under which number, and how that ends. */
+/**
+ * Records the read sessions that the relay grants to a page from now on: their numbers, and how
+ * they end.
+ */
 function heardBy(page: Page) {
   const leaves: number[] = [];
   const asked = new Set<number>();
@@ -154,7 +157,7 @@ function heardBy(page: Page) {
   return { space, leaves };
 }
 
-test("a backup brings everything back with no relay, a passphrase closes the device, and new keys erase it", async ({
+test("a backup restores everything without a relay, a passphrase locks the device, and an identity reset erases it", async ({
   browser,
   relay,
 }) => {
@@ -173,7 +176,7 @@ test("a backup brings everything back with no relay, a passphrase closes the dev
   const file = await (await saving).path();
 
   const context = await browser.newContext();
-  // Whatever this device comes to show is from the file.
+  // Blocks sync, so that everything this device shows comes from the backup file.
   await context.routeWebSocket(/.*/, (socket) => socket.close());
   const restored = await openTab(context, relay.origin);
   const { page: other } = restored;

@@ -11,7 +11,9 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => relay.remove());
 
-test("values stay in their columns, and a tick follows its task", async ({ browser }) => {
+test("after concurrent edits, table values stay in their columns and a checkmark stays with its task", async ({
+  browser,
+}) => {
   const people = await pairUp(browser, relay);
   const [ana, ben] = [people.ana.tab, people.ben.tab];
   await ana.newNote("Stock");
@@ -35,7 +37,7 @@ test("values stay in their columns, and a tick follows its task", async ({ brows
   await typeAfter(ben, "Tape", "\t");
   await typeAfter(ana, "Glue", "s");
   await expect(ben.editor).toContainText("Glues");
-  // His caret is in a cell that nobody has stored yet, and stays there when she does.
+  // Ben's caret is in a cell that is not stored yet, and stays there when Ana's edit stores it.
   await typeAfter(ana, "Tape", "\tYard");
   await expect(ben.editor).toContainText("Yard");
   await type(ben, "Mill");

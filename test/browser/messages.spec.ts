@@ -3,7 +3,7 @@ import { expect } from "@playwright/test";
 import { arrive, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
-test("messages are answered, edited, reacted to, pinned and deleted, and both see the same", async ({
+test("two members see the same replies, edits, reactions, pins and deletions", async ({
   browser,
   relay,
 }) => {
@@ -17,7 +17,7 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
 
   await expect(a.page.getByRole("log").getByText("Ben joined")).toBeVisible();
 
-  // By keyboard: what was written last is edited, and an answer names somebody.
+  // With the keyboard: edit the last message, and reply with a mention.
   await a.composer.press("ArrowUp");
   const edited = a.page.getByLabel("Edited message");
   await expect(edited).toBeFocused();
@@ -49,7 +49,7 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await expect(thread.getByRole("listitem")).toHaveText([/Plums on Sunday/, /Yes @Ana/]);
   await a.page.getByRole("button", { name: "Close thread" }).click();
 
-  // By pointer: a frequent emoji, one from the picker, a pin.
+  // With the mouse: react with a frequent emoji and one from the picker, and pin a message.
   await answer.hover();
   await answer.getByRole("button", { name: "React with 👍" }).click();
   await expect(b.message("Yes @Ana").getByRole("button", { name: /👍.*Ana/ })).toBeVisible();
@@ -69,7 +69,7 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
     .click();
   await expect(b.message("Yes @Ana")).toBeFocused();
 
-  // A picture and a letter, by paper clip: one is shown to the other, and both are listed.
+  // Attaches an image and a text file. The recipient sees the image inline, and both are listed.
   const letter = { name: "letter.txt", mimeType: "text/plain", buffer: Buffer.from("Dear Ben") };
   const photo = await a.page.screenshot();
   await a.composer.fill("Both ");
@@ -85,9 +85,9 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await picker.setInputFiles([letter, { name: "plums.png", mimeType: "image/png", buffer: photo }]);
   const files = a.page.getByRole("list", { name: "Files to send" }).getByRole("listitem");
   await expect(files.and(a.page.locator("[aria-busy=false]"))).toHaveCount(2);
-  // They come back with the draft, and so does what it answers.
+  // The draft restores its attachments and its reply target.
   await a.message("Plums on Sunday?").first().focus();
-  // After a click letters are words, until a key leads on.
+  // After a click, letter keys type text. They become shortcuts after keyboard navigation.
   await a.page.keyboard.press("ArrowLeft");
   await a.page.keyboard.press("r");
   await expect(a.page.getByText("Replying to")).toBeVisible();
@@ -122,7 +122,7 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await b.page.getByRole("button", { name: "Files", exact: true }).click();
   await expect(b.page.getByRole("region", { name: "Other files" })).toContainText("letter.txt");
 
-  // Deleted, taken back, deleted: the answer keeps its place.
+  // Delete, undo, and delete again. The reply keeps its position.
   const plums = a.message("Plums on Sunday?").first();
   await plums.focus();
   await a.page.keyboard.press("Delete");
@@ -131,7 +131,7 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await expect(answer).toContainText("Plums on Sunday?");
   await plums.focus();
   await a.page.keyboard.press("Delete");
-  // Whoever leaves the channel does not take it back any more.
+  // Leaving the channel ends the undo period.
   await a.newChannel("other");
   await expect(b.message("Yes @Ana")).toContainText("Message deleted");
   await b.page.reload();
@@ -139,14 +139,14 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await expect(b.message("Yes @Ana")).toContainText("Message deleted");
   await expect(b.message("Yes @Ana").getByRole("button", { name: /🍐.*Ana/ })).toBeVisible();
 
-  // A name is taken once.
+  // Channel names must be unique.
   await a.page.getByRole("button", { name: "New channel" }).click();
   await a.page.getByRole("dialog").getByLabel("Name").fill("#General");
   await a.page.keyboard.press("Enter");
   await expect(a.page.getByText("#general already exists.")).toBeVisible();
   await a.page.keyboard.press("Escape");
 
-  // With him alone, in a conversation that stands under the name of the other one.
+  // A direct conversation is listed under the other member's name.
   await a.page.getByRole("button", { name: "New conversation" }).click();
   await a.page.getByRole("checkbox", { name: "Ben" }).check();
   await a.page.keyboard.press("Enter");
@@ -173,27 +173,27 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await b.page.getByRole("button", { name: "Save" }).click();
   await expect(a.page.getByText("Ben set messages to disappear after 7 days")).toBeVisible();
   await expect(a.page.getByRole("button", { name: "Disappears after 7 days" })).toBeVisible();
-  // As an old notification does.
+  // Simulates a click on an old notification.
   await b.page.evaluate(() => (location.hash += "/m/1@00:1:0"));
   await expect(b.page.getByText("That message has disappeared, or has not")).toBeVisible();
-  // That button goes with what it says, and the keys go on in the composer.
+  // The button disappears when its setting is turned off, and the focus moves to the composer.
   await a.composer.press("ArrowLeft");
   await a.page.getByRole("button", { name: "Disappears after 7 days" }).press("Enter");
   await a.page.getByLabel("Keep new messages").selectOption("Forever");
   await a.page.getByRole("button", { name: "Save" }).press("Enter");
   await expect(a.composer).toBeFocused();
-  // Its files stay its own while she looks at a note.
+  // The files panel keeps showing the conversation's files while Ana views a note.
   await a.page.getByRole("button", { name: "Files", exact: true }).click();
   await a.openNote("Welcome");
   await expect(a.page.getByRole("heading", { name: /^Files in/ })).toHaveText("Files in Ben");
 
-  // The address in a notification of a comment opens the comments.
+  // The URL in a comment notification opens the comments.
   await b.openNote("Welcome");
   await b.page.evaluate(() => (location.hash += "/m/1@00:1:0"));
   await expect(b.page.getByLabel("Comment on the whole note")).toBeVisible();
 });
 
-test("a long thread opens at the message that was chosen, whose tools go with the mouse", async ({
+test("a long thread opens at the selected message, whose toolbar hides when the mouse leaves", async ({
   browser,
   relay,
 }) => {
@@ -218,7 +218,7 @@ test("a long thread opens at the message that was chosen, whose tools go with th
   await composer.click();
   await expect(answer.getByRole("toolbar")).toHaveCount(0);
 
-  // Also where the focus comes back to them, and then goes nowhere.
+  // The toolbar also hides if the focus returned to it from a menu.
   const more = answer.getByRole("button", { name: "More actions" });
   await answer.hover();
   await more.click();

@@ -171,7 +171,7 @@ test.beforeAll(async () => {
     checkouts[release] = await buildRelease(checkouts.current, releaseCommits[release]);
 });
 
-// The owner gives the relay its orders, so their versions differ.
+// The owner sends commands to the relay, so each pairing gives them different versions.
 const pairings = releases.flatMap((release) => [
   { release, relayVersion: release, ownerVersion: "current" } as const,
   { release, relayVersion: "current", ownerVersion: release } as const,
@@ -180,7 +180,7 @@ const pairings = releases.flatMap((release) => [
 for (const { release, relayVersion, ownerVersion } of pairings) {
   const versions = [release, "current"] as const;
 
-  test(`receipts among ${release} and current devices on a ${relayVersion} relay`, async () => {
+  test(`receipts work between ${release} and current devices on a ${relayVersion} relay`, async () => {
     await using relay = await startRelayOf(checkouts[relayVersion]);
     const words = [
       process.execPath,
@@ -191,7 +191,7 @@ for (const { release, relayVersion, ownerVersion } of pairings) {
     expect(await new UserCommand(checkouts.current, words).output()).toContain("current: read");
   });
 
-  test(`a ${ownerVersion} owner and a ${relayVersion} member on a ${relayVersion} relay`, async ({
+  test(`a ${ownerVersion} owner and a ${relayVersion} member share a space on a ${relayVersion} relay`, async ({
     browser,
   }) => {
     await using relay = await startRelayOf(checkouts[relayVersion]);
@@ -215,7 +215,7 @@ for (const { release, relayVersion, ownerVersion } of pairings) {
       });
     }
 
-    await test.step("a removal changes the keys for both versions", async () => {
+    await test.step("removing a member rotates the keys on both versions", async () => {
       const removed = await invite(relayVersion, "Cleo");
       await exchange(owner, removed, "Before the removal");
       const { page } = owner;
@@ -231,7 +231,7 @@ for (const { release, relayVersion, ownerVersion } of pairings) {
       await page.getByRole("button", { name: /^Members \(/ }).click();
     });
 
-    await test.step("one version confirms the other's snapshot, and the relay prunes", async () => {
+    await test.step("one version confirms the other's snapshot, and the relay prunes its logs", async () => {
       await confirmSnapshot(relay.data, owner.page, member.page);
       await member.page.close();
       await prune(relay.data);
@@ -254,7 +254,7 @@ for (const { release, relayVersion, ownerVersion } of pairings) {
 }
 
 for (const [release, commit] of Object.entries(releaseCommits)) {
-  test(`a ${release} peer and relay carry a program's document and confirm its snapshot`, async () => {
+  test(`a ${release} peer and relay sync an SDK document and confirm its snapshot`, async () => {
     // The first release is built here.
     test.slow();
     const checkout = await buildRelease(checkouts.current, commit);
@@ -263,7 +263,7 @@ for (const [release, commit] of Object.entries(releaseCommits)) {
   });
 }
 
-test("a removal ends the unsynced link of a 0.4.0 program, which lists the same members", async () => {
+test("removing a member revokes an unsynced invite from a 0.4.0 SDK client, and both list the same members", async () => {
   test.slow();
   const words = [process.execPath, "test/upgrade/mixed-links.ts", checkouts["0.4.0"]];
   expect(await new UserCommand(checkouts.current, words).output()).toContain("agree");
@@ -311,7 +311,7 @@ test("a 0.2.0 device writes in both parts of a merged conversation", async ({ br
   await Promise.all([ana.page.close(), ben.page.close()]);
 });
 
-test("a newcomer gets disappearing messages from a 0.2.0 relay that has pruned", async ({
+test("a new member receives disappearing messages from a 0.2.0 relay that has pruned its logs", async ({
   browser,
 }) => {
   await using relay = await startRelayOf(checkouts["0.2.0"]);
@@ -343,7 +343,9 @@ test("a newcomer gets disappearing messages from a 0.2.0 relay that has pruned",
   await expect(newcomer.message("Temporary")).toHaveCount(2);
 });
 
-test("a person's 0.2.0 device links, follows a revocation and signs out", async ({ browser }) => {
+test("a 0.2.0 device can be linked, handles a device revocation and signs out", async ({
+  browser,
+}) => {
   await using relay = await startRelayOf(checkouts["0.2.0"]);
   const old = await openDeviceOf(checkouts["0.2.0"], browser, relay, "Ana");
   await old.createSpace("Garden");
@@ -368,7 +370,7 @@ test("a person's 0.2.0 device links, follows a revocation and signs out", async 
   });
 });
 
-test("a revocation is pending until a 0.2.0 device is excluded, which returns after its update", async ({
+test("a device revocation stays pending until a 0.2.0 device is excluded, and that device rejoins after updating", async ({
   browser,
 }) => {
   await using relay = await startRelayOf(checkouts["0.2.0"]);
@@ -415,7 +417,7 @@ test("a revocation is pending until a 0.2.0 device is excluded, which returns af
   await expect(phone.message("After")).toHaveCount(0);
 });
 
-test("a 0.2.0 member's offline edit follows a moved note, and a 0.2.0 guest edits it", async ({
+test("a 0.2.0 member's offline edit reaches a moved note, and a 0.2.0 guest can edit the note", async ({
   browser,
 }) => {
   await using relay = await startRelayOf(checkouts["0.2.0"]);
@@ -479,7 +481,7 @@ test("a 0.2.0 device keeps syncing and confirms snapshots after moderation", asy
   await expect(owner.message("Refused")).toHaveCount(0);
 });
 
-test("a 0.2.0 newcomer joins after an owner's erasure", async ({ browser }) => {
+test("a 0.2.0 device can join after an owner has erased content", async ({ browser }) => {
   await using relay = await startRelayOf(checkouts.current);
   const owner = await openDeviceOf(checkouts.current, browser, relay, "Ana");
   const member = await openDeviceOf(checkouts.current, browser, relay, "Ben");
@@ -502,7 +504,7 @@ test("a 0.2.0 newcomer joins after an owner's erasure", async ({ browser }) => {
     .toEqual(["Free cruise?", "(Removed by an owner)", "Welcome?", "Welcome!"]);
 });
 
-test("a 0.3.0 member follows pictures, a rename, a closed poll and a voice message", async ({
+test("a 0.3.0 member keeps syncing after new pictures, a rename, a closed poll and a voice message", async ({
   browser,
 }) => {
   await using relay = await startRelayOf(checkouts["0.3.0"]);

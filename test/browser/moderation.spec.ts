@@ -18,7 +18,7 @@ async function setOffline(tab: DeviceTab, isOffline: boolean): Promise<void> {
   await untilIdle(tab);
 }
 
-test("an owner keeps order and a member blocks, also offline", async ({ browser, relay }) => {
+test("owner moderation and member blocking work online and offline", async ({ browser, relay }) => {
   const pair = await pairUp(browser, relay);
   const [ana, ben] = [pair.ana.tab, pair.ben.tab];
   for (const tab of [ana, ben]) await tab.openChannel();
@@ -27,7 +27,7 @@ test("an owner keeps order and a member blocks, also offline", async ({ browser,
   await expect(ana.message("Win a free cruise")).toBeVisible();
   await expect(ben.message("Welcome, all")).toBeVisible();
 
-  await test.step("both delete offline, and reconnect within the time for Undo", async () => {
+  await test.step("two members delete messages offline and reconnect within the undo period", async () => {
     for (const tab of [ana, ben]) await setOffline(tab, true);
     await deleteMessage(ana, "Win a free cruise");
     await setOffline(ana, false);
@@ -47,7 +47,7 @@ test("an owner keeps order and a member blocks, also offline", async ({ browser,
     ).toBeVisible(afterUndo);
   });
 
-  await test.step("a member blocks offline, and writes too late for a channel", async () => {
+  await test.step("an offline member blocks someone and posts to a channel that was restricted meanwhile", async () => {
     await setOffline(ben, true);
     await ben.say("Written offline");
     await chooseInChannelMenu(ben, "Name and topic");

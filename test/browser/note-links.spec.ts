@@ -2,7 +2,7 @@ import { expect } from "@playwright/test";
 import { arrive } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
-test("links reach the chosen note among equal titles, and after a rename", async ({
+test("a note link opens the chosen note despite duplicate titles or a rename", async ({
   browser,
   relay,
 }) => {

@@ -1,4 +1,4 @@
-/** The relay goes away and comes back: nothing is lost meanwhile, and everybody is told the truth. */
+/** During a relay outage no data is lost, and the displayed status is accurate. */
 import { expect } from "@playwright/test";
 import type { DeviceTab } from "./harness/device.ts";
 import { openTab } from "./harness/device.ts";
@@ -12,10 +12,10 @@ test.beforeEach(async () => {
 });
 test.afterEach(() => relay.remove());
 
-/** Clients wait up to half a minute between two tries. */
+/** Clients wait up to 30 seconds between reconnection attempts. */
 const reconnected = { timeout: 40_000 };
 
-test("both go on writing while the relay is down, across a reload, and converge when it is back", async ({
+test("two members keep writing and reload while the relay is down, and converge when it returns", async ({
   browser,
 }) => {
   test.slow();
@@ -42,7 +42,7 @@ test("both go on writing while the relay is down, across a reload, and converge 
   await ben.tab.type(", nuts");
   await expect(ben.tab.noteLevel).toHaveText("Saved, waiting to send");
 
-  // The service worker brings the app, the device brings the rest.
+  // The app loads from the service worker, and its data from local storage.
   for (const { tab } of [ana, ben]) await tab.page.reload();
   await expect.poll(() => ana.tab.lines()).toEqual(["Plums, apples"]);
   await expect.poll(() => ben.tab.lines()).toEqual(["Plums, nuts"]);
@@ -76,9 +76,7 @@ test("both go on writing while the relay is down, across a reload, and converge 
   );
 });
 
-test("working offline by choice holds everything back until it is switched off", async ({
-  browser,
-}) => {
+test("offline mode sends nothing until it is turned off", async ({ browser }) => {
   const { ana, ben } = await pairUp(browser, relay, { ofAna: keepsApp });
   await ana.tab.openChannel();
   await ben.tab.openChannel();
@@ -100,7 +98,7 @@ test("working offline by choice holds everything back until it is switched off",
 
   const outbox = await ana.tab.openOutbox();
   await ana.tab.say("thought better of");
-  // The words of an edit that is cancelled come back with Undo.
+  // Undo restores the text of a cancelled edit.
   await expect(ana.tab.tick("thought better of")).toHaveAccessibleName(/^Waiting/);
   await ana.tab.composer.press("ArrowUp");
   await ana.tab.page.getByLabel("Edited message").fill("thought better of it");
@@ -115,7 +113,7 @@ test("working offline by choice holds everything back until it is switched off",
   await expect(outbox).toContainText("Only on this device (1)");
   await expect(outbox.getByRole("heading", { level: 3 })).toBeFocused();
 
-  // Where the outbox lies over everything else, its notice is within reach all the same.
+  // The notice stays reachable when the outbox covers the whole screen.
   await ana.tab.say("on second thoughts");
   await ana.tab.page.setViewportSize({ width: 700, height: 800 });
   const cancel = outbox.getByRole("button", { name: "Do not send “on second thoughts”" });
@@ -133,7 +131,7 @@ test("working offline by choice holds everything back until it is switched off",
   );
 });
 
-test("who joins while nobody can be reached is told so, and can write already", async ({
+test("a member who joins while nobody is reachable sees a notice and can already write", async ({
   browser,
 }) => {
   test.slow();
@@ -142,9 +140,9 @@ test("who joins while nobody can be reached is told so, and can write already", 
   const link = await ana.tab.invite();
   await ana.tab.page.close();
   const ben = await arrive(browser, relay, "Ben", keepsApp);
-  // What writes notes comes from the relay, too, the first time.
+  // The editor's code must also be downloaded from the relay first.
   await ben.tab.keptForOffline();
-  // The keys still come; then there is nobody left who could send anything.
+  // The invite's keys arrive, and then no source of data is reachable.
   await ben.tab.page.route("**/invites/**", async (route) => {
     const response = await route.fetch();
     if (route.request().method() === "POST") await relay.down();
@@ -165,7 +163,7 @@ test("who joins while nobody can be reached is told so, and can write already", 
   await expect(ben.tab.page.getByRole("link", { name: /Welcome/ })).toBeVisible();
 });
 
-/** The heading of the outbox, its list and the pill tell the same number. */
+/** Checks that the outbox heading, the outbox list and the sync indicator show the same count. */
 async function countsAgree({ outbox, syncPill }: DeviceTab): Promise<void> {
   const lines = await outbox.getByRole("listitem").allInnerTexts();
   const changesIn = (line: string) => Number(/^(\d+) note edits/.exec(line)?.[1] ?? 1);
@@ -174,7 +172,7 @@ async function countsAgree({ outbox, syncPill }: DeviceTab): Promise<void> {
   await expect(syncPill).toContainText(`${count} changes saved on this device`);
 }
 
-/** The lines, once they are as described. */
+/** Returns the note's lines once they match `words`. */
 async function settled(tab: DeviceTab, words: RegExp): Promise<string[]> {
   await expect.poll(async () => (await tab.lines()).join()).toMatch(words);
   return tab.lines();

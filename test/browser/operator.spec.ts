@@ -25,7 +25,9 @@ async function skein(...args: string[]): Promise<string> {
   return (await promisify(execFile)(process.execPath, [program, ...args], options)).stdout;
 }
 
-test("the app explains a sub-path instead of staying blank", async ({ page }) => {
+test("the app shows an explanation instead of a blank page when served from a sub-path", async ({
+  page,
+}) => {
   // A proxy that strips /skein/ and forwards nothing else.
   await page.route("**", async (route) =>
     route.fulfill(
@@ -41,7 +43,7 @@ test("the app explains a sub-path instead of staying blank", async ({ page }) =>
   await expect(page.getByText("not a sub-path")).toBeHidden();
 });
 
-test("a deleted space stays deleted while its tab is open, and returns when unblocked", async ({
+test("a space that the operator deleted stays deleted despite an open tab, and returns when unblocked", async ({
   browser,
 }) => {
   const { tab: ana } = await arrive(browser, relay, "Ana");
@@ -60,7 +62,7 @@ test("a deleted space stays deleted while its tab is open, and returns when unbl
   await expect(ana.tick("second")).toHaveAccessibleName(/Sent/);
 });
 
-test("a browser's Yjs message of 4 MB arrives", async ({ page }) => {
+test("the relay accepts a 4 MB Yjs message from a browser", async ({ page }) => {
   const reader = await new YjsEditor({ port: relay.port, room: "large" }).synced();
   const doc = new Y.Doc();
   doc.getText("text").insert(0, "x".repeat(4_000_000));

@@ -3,7 +3,7 @@ import { expect } from "@playwright/test";
 import { arrive } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
-test("the primary owner restricts inviting, appoints an owner and hands over", async ({
+test("the primary owner restricts invites, appoints an owner and transfers primary ownership", async ({
   browser,
   relay,
 }) => {

@@ -95,7 +95,7 @@ test.afterEach(async () => {
 });
 test.afterAll(() => rmSync(base, { recursive: true }));
 
-test("npm 10 and 12 install it without scripts or a `node` command, in 130 MiB", async () => {
+test("npm 10 and 12 install the package without scripts or a `node` command, within 130 MiB", async () => {
   // A git URL has to run its build.
   const flags = source.endsWith(".tgz") ? ["--ignore-scripts"] : [];
   for (const project of [folder, await install(20, 10, ...flags)]) {
@@ -119,7 +119,9 @@ test("npm 10 and 12 install it without scripts or a `node` command, in 130 MiB",
   );
 });
 
-test("it has its libraries' licence notices, and serves those of the app", async ({ browser }) => {
+test("the package includes its dependencies' licence notices, and serves those of the app", async ({
+  browser,
+}) => {
   const relay = skein(24, "serve", "--port", "0", "--data", "notices");
   const origin = await relay.address();
   const context = await browser.newContext({ serviceWorkers: "allow" });
@@ -147,7 +149,7 @@ test("it has its libraries' licence notices, and serves those of the app", async
   }
 });
 
-test("every released path resolves, and no later file does", async () => {
+test("every released import path resolves, and files added later are not importable", async () => {
   const packaged = join(folder, "node_modules/skein");
   const paths = [...released.keys()];
   const old = [
@@ -181,7 +183,7 @@ test("every released path resolves, and no later file does", async () => {
   }
 });
 
-test("each Node compacts, backs up and restores a Yjs room that the next one reads", async () => {
+test("each Node version compacts, backs up and restores a Yjs room that the next version can read", async () => {
   let expected = "";
   for (const [step, node] of ([20, 24, 20, 22] as const).entries()) {
     const [data, backup] = [`rooms-${step}`, `backup-${step}`];

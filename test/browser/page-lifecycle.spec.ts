@@ -14,7 +14,7 @@ const candidates = (page: Page) =>
     return [...held, ...pending].filter(({ name }) => name === "skein/leader").length;
   });
 
-test("a frozen tab hands over, and on its return finds a connection that was cut silently", async ({
+test("a frozen tab gives up leadership, and detects a silently dropped connection when it resumes", async ({
   browser,
   relay,
 }) => {

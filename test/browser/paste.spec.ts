@@ -1,9 +1,11 @@
-/** What people paste and drop: hostile HTML, a megabyte of text, under the content security policy. */
+/**
+ * Pasting and dropping malicious HTML and a megabyte of text, under the Content Security Policy.
+ */
 import { expect, type Locator, type Page } from "@playwright/test";
 import { pairUp, type Person } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
-// By the same people, one after the other, since it takes as long to bring them together.
+// The tests run in order and share their members, because the set-up takes as long as a test.
 test.describe.configure({ mode: "default" });
 let ana: Person;
 let ben: Person;
@@ -25,7 +27,7 @@ const hostile = `
   <p><span style="font-weight: 700; background: url(https://example.org/style.png)">Bold by style</span></p>
   <ul><li>one</li><li>two</li></ul>`;
 
-test("HTML with scripts, handlers and styles becomes text, by paste and by drop", async ({
+test("pasted or dropped HTML is stripped of scripts, event handlers and styles", async ({
   relay,
 }) => {
   test.slow();
@@ -47,7 +49,7 @@ test("HTML with scripts, handlers and styles becomes text, by paste and by drop"
   await expect.poll(async () => squeezed(await ana.tab.lines())).toEqual(kept);
   await expect(ana.tab.editor.getByRole("heading", { name: "Plan" })).toBeVisible();
   await expect(ana.tab.editor.locator("strong")).toHaveText(["this", "Bold by style"]);
-  // What would be fetched from elsewhere is a link.
+  // External resources become links instead of being fetched.
   await expect(ana.tab.editor.getByRole("link")).toHaveText(["those", "pixel.png"]);
 
   await page.keyboard.press("Control+End");
@@ -67,7 +69,7 @@ test("HTML with scripts, handlers and styles becomes text, by paste and by drop"
   expect(foreign).toEqual([]);
 });
 
-test("a megabyte goes into a note while the page stays responsive, and arrives", async () => {
+test("pasting a megabyte into a note keeps the page responsive, and the text syncs", async () => {
   test.slow();
   await ana.tab.newNote("Large");
   const line = "The quick brown fox jumps over the lazy dog, again and again. ";
@@ -81,7 +83,7 @@ test("a megabyte goes into a note while the page stays responsive, and arrives",
   expect((await ana.tab.lines()).map((words) => words.trim())).toEqual(
     paragraphs.map((words) => words.trim()),
   );
-  // It painted between the parts: a page that hangs draws its first frame when all is over.
+  // The page painted between chunks. A blocked page would draw its first frame only at the end.
   expect(await framesDrawn(ana.tab.page)).toBeGreaterThan(5);
   await ben.tab.openNote("Large");
   await expect.poll(() => ben.tab.lines(), { timeout: 60_000 }).toHaveLength(paragraphs.length);
@@ -89,7 +91,7 @@ test("a megabyte goes into a note while the page stays responsive, and arrives",
   await expect(ben.tab.editor.getByText("The end.")).toBeAttached();
 });
 
-test("a megabyte in the composer is explained and stays there", async () => {
+test("a megabyte of text in the message composer shows an explanation and is not sent", async () => {
   await ana.tab.openChannel();
   const text = "All work and no play. ".repeat(50_000);
   await ana.tab.composer.fill(text);
@@ -101,7 +103,7 @@ test("a megabyte in the composer is explained and stays there", async () => {
   await ana.tab.say("short");
 });
 
-/** A paste or drop as the browser hands it to the page. */
+/** Dispatches a paste or drop event as the browser would. */
 async function give(
   target: Locator,
   kind: "paste" | "drop",
@@ -127,7 +129,7 @@ async function give(
 const squeezed = (lines: readonly string[]): string[] =>
   lines.map((line) => line.replace(/\s+/gu, " ").trim());
 
-/** How many frames the page has drawn since this was asked the last time. */
+/** The number of frames drawn since the previous call. */
 function framesDrawn(page: Page): Promise<number> {
   return page.evaluate(() => {
     const counter = globalThis as { framesDrawn?: number };

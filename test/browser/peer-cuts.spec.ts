@@ -1,4 +1,7 @@
-/** The direct ways between three devices are cut for a while, with no relay to help: nothing is lost, nobody reloads. */
+/**
+ * Direct connections between three devices are interrupted while no relay is available. They
+ * recover without data loss or a reload.
+ */
 import { expect } from "@playwright/test";
 import { openTab } from "./harness/device.ts";
 import { RelayProcess } from "./harness/relay-process.ts";
@@ -16,7 +19,7 @@ test.afterEach(async () => {
   await relay.remove();
 });
 
-test("direct connections that are cut for 3, 8 and 20 s go on by themselves", async ({
+test("direct connections recover automatically from outages of 3, 8 and 20 s", async ({
   browser,
   browserName,
 }) => {
@@ -44,8 +47,8 @@ test("direct connections that are cut for 3, 8 and 20 s go on by themselves", as
 
   const said = ["before"];
   for (const seconds of [3, 8, 20]) {
-    // Firefox gives up after 30 s without an answer to what it asks every 4 to 6 s (RFC 7675, section 5.1): cuts
-    // that follow each other sooner are one to it.
+    // Firefox sends a consent check every 4 to 6 s and gives up after 30 s without a response (RFC
+    // 7675, section 5.1). It sees outages with no check between them as one.
     if (browserName === "firefox") await ana.page.waitForTimeout(7_000);
     proxy.isCut = true;
     await ana.say(`Ana, cut for ${seconds} s`);

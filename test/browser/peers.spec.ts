@@ -1,4 +1,4 @@
-/** People in one room whose relay dies: their browsers go on with each other. */
+/** Browsers on one network keep syncing directly when their relay dies. */
 import { type Browser, expect } from "@playwright/test";
 import { faultsOf } from "./harness/accessibility.ts";
 import { type DeviceTab, keepToRelays, openTab } from "./harness/device.ts";
@@ -14,7 +14,10 @@ test.afterEach(async () => {
   await relay.remove();
 });
 
-/** A context counts as a private window, whose word for what it has stored is worth nothing. */
+/**
+ * A Playwright context would be detected as a private window, whose storage acknowledgements are
+ * not trusted.
+ */
 async function arrive(browser: Browser, name: string): Promise<DeviceTab> {
   const context = await browser.newContext(keepsApp);
   await context.addInitScript(() => {
@@ -39,13 +42,15 @@ const connectedWith = (tab: DeviceTab, devices: number) =>
     `Directly connected with ${devices} device`,
   );
 
-/** What the picture says of this device. */
+/** Checks the connection diagram's description of this device. */
 const pictureSays = ({ page }: DeviceTab, words: string) =>
   expect(
     page.getByRole("region", { name: "Network map" }).getByRole("listitem").first(),
   ).toContainText(`You, this device: ${words}`);
 
-test("three people go on writing and chatting when the relay is killed", async ({ browser }) => {
+test("three members keep editing and chatting peer to peer when the relay is killed", async ({
+  browser,
+}) => {
   const ana = await arrive(browser, "Ana");
   await ana.createSpace("Garden");
   const link = await ana.invite();
@@ -85,7 +90,8 @@ test("three people go on writing and chatting when the relay is killed", async (
   await ben.type("peas");
   await expect(ana.editor).toContainText("Beans and peas");
 
-  // No connection outlives its page. One code lets a device back in that they know: to the other it comes by Ana.
+  // Closing a page ends its connections. One code exchange reconnects a known device to Ana, who
+  // connects it to the third.
   await eva.page.close();
   const again = await openTab(eva.page.context(), relay.origin);
   for (const { page, syncPill } of [again, ana]) {
@@ -102,7 +108,7 @@ test("three people go on writing and chatting when the relay is killed", async (
   await expect(ben.message("Back again")).toBeVisible();
 
   await relay.up();
-  // Who comes by the relay alone is told everything.
+  // A device that connects only to the relay receives everything.
   const context = await browser.newContext();
   await keepToRelays(context);
   const late = await openTab(context, relay.origin);
@@ -116,7 +122,7 @@ test("three people go on writing and chatting when the relay is killed", async (
   await expect.poll(() => late.lines()).toEqual(["Beans and peas"]);
 });
 
-test("a space that never had a relay is joined by a code, and the relay gets it later", async ({
+test("a member joins a space by code without a relay, and the space later syncs to the relay", async ({
   browser,
 }) => {
   const [ana, ben] = [await arrive(browser, "Ana"), await arrive(browser, "Ben")];
@@ -144,12 +150,12 @@ test("a space that never had a relay is joined by a code, and the relay gets it 
   await ana.openNote("Seeds");
   await expect(ana.editor).toContainText("Beans");
   await relay.up();
-  // By itself the next try may be half a minute away.
+  // The next automatic retry could take 30 seconds.
   await ana.page.getByRole("button", { name: "Sync now" }).click();
   await expect(ana.page.getByRole("region", { name: "Connection" })).toContainText("Connected");
 });
 
-test("two people connect by codes that they carry, when nothing else is left", async ({
+test("two members connect by exchanging codes manually when no other route exists", async ({
   browser,
 }) => {
   const [ana, ben] = [await arrive(browser, "Ana"), await arrive(browser, "Ben")];

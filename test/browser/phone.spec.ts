@@ -33,7 +33,7 @@ const open = (page: Page, method: "show" | "setSide", what?: object) =>
   );
 
 for (const [name, orientation] of Object.entries(orientations)) {
-  test(`fields and buttons are within reach in ${name}`, async ({ browser, relay }) => {
+  test(`fields and buttons are reachable on a phone in ${name}`, async ({ browser, relay }) => {
     const context = await browser.newContext({
       hasTouch: true,
       isMobile: true,

@@ -11,7 +11,7 @@ scheduleAsBatch();
 
 const build = join(import.meta.dirname, "../../build");
 
-/** What takes longest begins first, so that all workers end together. */
+/** The slowest files start first, so that all workers finish together. */
 const long = [
   "copies",
   "looks",
@@ -26,7 +26,7 @@ const long = [
 export default defineConfig({
   testDir: ".",
   outputDir: join(build, "browser"),
-  // One more than processors: much of a test is waiting for what people would wait for.
+  // One more than the number of CPU cores, because tests spend much of their time waiting.
   workers: 3,
   fullyParallel: true,
   projects: [
@@ -35,20 +35,21 @@ export default defineConfig({
   ],
   retries: 0,
   timeout: 360_000,
-  // Less than the suite's limit in scripts/test/suites.ts, so that what ran is still reported.
+  // Less than the suite's limit in scripts/test/suites.ts, so that finished tests are still
+  // reported.
   globalTimeout: 59 * 60_000,
-  // A bound for a machine with other things to do, not a measure: what is slow shows in a bench.
+  // Generous enough for a busy machine. Benchmarks measure speed; this timeout does not.
   expect: { timeout: 25_000 },
   forbidOnly: !["", "0", "false"].includes(process.env["CI"] ?? ""),
   reporter: [["list"], ["json", { outputFile: join(build, "browser.json") }]],
   use: {
     browserName: "chromium",
     headless: true,
-    // It keeps the whole app for starts without a network, which costs a third of most tests. Those that
-    // need it say so.
+    // The service worker caches the whole app for offline use, which is a third of the cost of most
+    // tests. Tests that need it opt in.
     serviceWorkers: "block",
     launchOptions: headlessShell(),
-    // Recording doubles what a test costs the processor; SKEIN_TRACE=on tells more of a failure.
+    // Tracing doubles a test's CPU time. Set SKEIN_TRACE=on to investigate a failure.
     trace: process.env["SKEIN_TRACE"] === "on" ? "retain-on-failure" : "off",
     screenshot: "only-on-failure",
   },

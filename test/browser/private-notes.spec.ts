@@ -129,7 +129,7 @@ test("two people chat, and share files pasted from a private note", async ({ bro
   await expect(page.locator(".trouble-words")).toHaveCount(0);
 });
 
-test("only a note's audience holds its title, its text and its keys", async ({
+test("only the devices of a note's readers store its title, text and keys", async ({
   browser,
   relay,
 }) => {
@@ -273,7 +273,7 @@ test("only a note's audience holds its title, its text and its keys", async ({
   expect(await readFile(await (await saving).path(), "utf8")).toContain("says Gus twice");
 });
 
-test("a narrowed note names its original, and stays private through export and import", async ({
+test("a note made private refers to its shared original, and stays private through export and import", async ({
   browser,
   relay,
 }, info) => {
@@ -309,7 +309,7 @@ test("a narrowed note names its original, and stays private through export and i
   await ana.tab.page.getByRole("region", { name: "Notes for Only me" }).getByText("Diary").click();
   await expect(ana.tab.editor).toHaveText("Quinces");
 
-  await test.step("deleting it names the readers of the original", async () => {
+  await test.step("deleting the private note warns who can still read the original", async () => {
     await dialog.getByRole("button", { name: "Close" }).last().click();
     await page.getByRole("button", { name: "Note options" }).click();
     await page.getByRole("menuitem", { name: "Move to trash" }).click();
@@ -349,7 +349,7 @@ test("a narrowed note names its original, and stays private through export and i
     await expect(dialog).toContainText("Visible to you and Ana.");
   });
 
-  await test.step("a phone, the trash and a deletion all name a note's guests", async () => {
+  await test.step("a note's guests are shown on a phone, in the trash and when deleting it", async () => {
     await dialog.getByRole("button", { name: "Create read link" }).click();
     await expect(dialog.getByLabel("Link to read")).toBeVisible();
     await dialog.getByRole("button", { name: "Close" }).click();

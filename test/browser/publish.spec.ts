@@ -1,4 +1,7 @@
-/** A note that is open to any Yjs editor as well: an unmodified y-websocket client edits it with its members. */
+/**
+ * A published note is open to any Yjs editor. An unmodified y-websocket client edits it together
+ * with members.
+ */
 import { expect } from "@playwright/test";
 import * as Y from "yjs";
 import { YjsEditor } from "../support/yjs-editor.ts";
@@ -15,7 +18,7 @@ test.afterAll(() => {
   return relay.remove();
 });
 
-/** What another editor shows of the room, line by line. */
+/** The room's text as an external editor sees it, line by line. */
 const linesOf = ({ doc }: YjsEditor): string[] =>
   doc
     .getXmlFragment("default")
@@ -28,7 +31,7 @@ function write({ doc }: YjsEditor, text: string): void {
   doc.getXmlFragment("default").push([block]);
 }
 
-test("a published note is edited with any Yjs editor, until it is published no longer", async ({
+test("an external Yjs editor can edit a published note until it is unpublished", async ({
   browser,
 }) => {
   const { ana, ben } = await pairUp(browser, relay);
@@ -55,7 +58,7 @@ test("a published note is edited with any Yjs editor, until it is published no l
   for (const { tab } of [ana, ben]) {
     await expect.poll(() => tab.lines()).toEqual(["Frames in the shed", "Fred counts twelve"]);
   }
-  // What Ben writes goes by Ana's device, and what came from Fred is not hers to undo.
+  // Ana's device forwards Ben's edits, and her undo does not revert Fred's.
   await ben.tab.type(" and two in the barn");
   await expect.poll(() => linesOf(fred).join(" ")).toContain("and two in the barn");
   await ana.tab.editor.click();
@@ -64,7 +67,7 @@ test("a published note is edited with any Yjs editor, until it is published no l
   await expect.poll(async () => (await ana.tab.lines()).join(" ")).not.toContain("Frames");
   expect((await ana.tab.lines()).join(" ")).toContain("Fred counts twelve");
 
-  // Ben sees who publishes, and ends it.
+  // Ben sees who published the note, and unpublishes it.
   await ben.tab.page.getByRole("button", { name: "Not encrypted" }).click();
   await expect(ben.tab.page.getByText("Published by Ana’s device.")).toBeVisible();
   await ben.tab.page.getByRole("button", { name: "Stop publishing" }).click();

@@ -32,7 +32,9 @@ async function setUp(
   return { ana: ana.tab, ben, ...(await pushWorker(ben.context, origin, service)) };
 }
 
-test("a message reaches a closed app once, and a muted channel does not", async ({ browser }) => {
+test("a closed app gets one push notification per message, and none for a muted channel", async ({
+  browser,
+}) => {
   using service = await PushService.start();
   await using started = new AsyncDisposableStack();
   const relay = started.adopt(
@@ -84,7 +86,7 @@ test("a message reaches a closed app once, and a muted channel does not", async 
     await expect.poll(shown).toMatchObject([{ body: "So are the plums", silent: false }]);
   });
 
-  await test.step("a click opens the message", async () => {
+  await test.step("clicking the notification opens the message", async () => {
     // A scripted click may not open a window, so the test opens the address that the worker asks for.
     const address =
       await inWorker(`registration.getNotifications().then(([notification]) => new Promise((open) => {
@@ -98,7 +100,7 @@ test("a message reaches a closed app once, and a muted channel does not", async 
     await opened.page.close();
   });
 
-  await test.step("a click reaches a page that is still starting, and then locked", async () => {
+  await test.step("a notification click reaches a page that is still starting and then shows the lock screen", async () => {
     await ana.say("And the pears");
     await deliver(await payload(2));
     await expect.poll(shown).toMatchObject([{ body: "And the pears" }]);
@@ -149,7 +151,7 @@ test("a message reaches a closed app once, and a muted channel does not", async 
   await expect.poll(shown).toMatchObject([{ title: "New message", body: "" }]);
 });
 
-test("the relay pushes to a device that seems in use after the sender has closed", async ({
+test("the relay pushes to a connected but unresponsive device after the sender has closed the app", async ({
   browser,
 }) => {
   using service = await PushService.start();
@@ -174,7 +176,7 @@ test("the relay pushes to a device that seems in use after the sender has closed
   await debug.send("Debugger.disable");
 });
 
-test("two relays send one push, and an open tab does not announce it again", async ({
+test("two relays send only one push, and an open tab does not repeat the notification", async ({
   browser,
 }) => {
   test.skip(!hasFleetPrograms() && !process.env["CI"], "needs postgres and redis-server");

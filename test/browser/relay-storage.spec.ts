@@ -10,7 +10,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => relay.remove());
 
-test("a warning leads to the usage, the expiry policy and the largest files", async ({
+test("a storage warning links to the usage, the expiry policy and the largest files", async ({
   browser,
 }) => {
   const { tab: ana } = await arrive(browser, relay, "Ana");

@@ -1,4 +1,4 @@
-/** A removal ends the ways back in. */
+/** Removing a member revokes the invites with which they could rejoin. */
 import { expect } from "@playwright/test";
 import { untilIdle } from "../support/idle.ts";
 import { openTab } from "./harness/device.ts";

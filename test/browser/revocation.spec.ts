@@ -210,7 +210,7 @@ test("a phone that is revoked with the passphrase is erased and recovers from th
   await expect(phone.message("After")).toBeVisible();
 });
 
-test("a guest link that a revocation closed is replaced instead of offered", async ({
+test("a guest link invalidated by a device revocation is replaced with a new one", async ({
   browser,
 }) => {
   const [laptop, phone] = [

@@ -3,10 +3,10 @@ import { keepsApp, pairUp } from "./harness/people.ts";
 import { RelayProcess } from "./harness/relay-process.ts";
 import { test } from "./harness/test.ts";
 
-/** Half as long again as it takes until something in view counts as read. */
+/** 1.5 times the delay after which a visible message counts as read. */
 const unreadForMs = 1_500;
 
-test("words are found in messages and notes without a network, and lead to where they stand", async ({
+test("search finds text in messages and notes offline, and opens each match", async ({
   browser,
 }) => {
   const relay = await RelayProcess.start();
@@ -39,7 +39,7 @@ test("words are found in messages and notes without a network, and lead to where
   }
 });
 
-test("a mention that search leads past stays unread until it has been seen", async ({
+test("a mention skipped by jumping to a search result stays unread until it is seen", async ({
   browser,
   relay,
 }) => {
@@ -71,7 +71,7 @@ test("a mention that search leads past stays unread until it has been seen", asy
   await findAndOpen("the keys");
   await expect(a.tick("Ripe plums")).toHaveAccessibleName(/Read by everyone/);
 
-  // What is told of a message goes with its channel.
+  // The message info panel closes when the user leaves its channel.
   await a.tick("Ripe plums").click();
   const info = a.page.getByRole("heading", { name: "Message info" });
   await expect(info).toBeVisible();

@@ -6,7 +6,7 @@ import type { DeviceTab } from "./harness/device.ts";
 import { pairUp, type Person } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
-// By the same people, one after the other, since it takes as long to bring them together.
+// The tests run in order and share their members, because the set-up takes as long as a test.
 test.describe.configure({ mode: "default" });
 let ana: Person;
 let ben: Person;
@@ -31,7 +31,7 @@ const recording = JSON.parse(
   readFileSync(join(import.meta.dirname, "../../client/src/lab/two-people.json"), "utf8"),
 ) as Recording;
 
-test("two browsers retype at once what two people once typed, and end with their text", async () => {
+test("two browsers concurrently replay a recorded editing session and produce its final text", async () => {
   test.slow();
   await ana.tab.newNote("Friends");
   await ben.tab.openNote("Friends");
@@ -43,22 +43,22 @@ test("two browsers retype at once what two people once typed, and end with their
   await expect(ben.tab.editor.getByText("For absolu")).toBeVisible();
 
   await Promise.all([retype(ana.tab, recording.first), retype(ben.tab, recording.second)]);
-  // The caret of each stands in the other's text, with the name.
+  // Each editor shows the other member's caret and name.
   await expect(ana.tab.editor.locator(".caret-name")).toHaveText("Ben");
   await expect(ben.tab.editor.locator(".caret-name")).toHaveText("Ana");
-  // The editor makes list items of lines that begin with "- ", and needs the dash only once.
+  // The editor turns lines that begin with "- " into list items, and needs the dash only once.
   const plain = (lines: readonly string[]) =>
     lines.map((line) => line.replace(/^- /, "")).filter((line) => line !== "");
   await expect.poll(async () => plain(await ana.tab.lines())).toEqual(plain(recording.after));
   await expect.poll(async () => plain(await ben.tab.lines())).toEqual(plain(recording.after));
 });
 
-test("two people type at the very same place, and both see the same in the end", async () => {
+test("two members who type at the same position converge", async () => {
   await ana.tab.newNote("Together");
   await ben.tab.openNote("Together");
   await ben.tab.type("middle");
   await expect.poll(() => ana.tab.lines()).toEqual(["middle"]);
-  // No letter twice, so that each can be told apart.
+  // All characters differ, so that each can be traced to its author.
   const words = { ana: "ABCFGHJKN", ben: "opqrstuvw" };
   for (const { tab } of [ana, ben]) {
     await tab.editor.click();
@@ -76,7 +76,7 @@ test("two people type at the very same place, and both see the same in the end",
   expect(await ben.tab.lines()).toEqual([text]);
   expect(text).toMatch(/^mid.*dle$/);
   for (const mine of Object.values(words)) expect(inOrderOf(mine, text)).toBe(mine);
-  // Undo takes back what I typed, pause by pause, and nothing else however often I press.
+  // Undo reverts only the user's own typing, one burst at a time, however often it is pressed.
   for (let times = 0; times < words.ana.length; times++) {
     await ana.tab.page.keyboard.press("Control+z");
   }
@@ -85,7 +85,7 @@ test("two people type at the very same place, and both see the same in the end",
   }
 });
 
-test("a word that is being composed is there once, though somebody makes a heading of its line", async () => {
+test("a word being composed is not duplicated when another member turns its line into a heading", async () => {
   await ana.tab.newNote("Composed");
   await ben.tab.openNote("Composed");
   await ana.tab.type("Say ");
@@ -106,13 +106,13 @@ test("a word that is being composed is there once, though somebody makes a headi
   }
 });
 
-test("who leaves the title sees the one that somebody gave the note meanwhile", async () => {
+test("a remote rename appears when the note's title field loses the focus", async () => {
   await ana.tab.newNote("Beans");
   await ben.tab.openNote("Beans");
   const titleOf = ({ tab }: Person) => tab.page.getByRole("textbox", { name: "Title of the note" });
   await titleOf(ana).fill("Peas");
   await expect(titleOf(ben)).toHaveValue("Peas");
-  // A look at another window in the middle of one's own title takes nothing from it.
+  // Switching windows while typing a title does not change the typed text.
   await titleOf(ana).fill("Sweet peas ");
   await expect(ana.tab.page).toHaveTitle(/Sweet peas/);
   await titleOf(ana).blur();
@@ -125,7 +125,7 @@ test("who leaves the title sees the one that somebody gave the note meanwhile", 
   await expect(titleOf(ana)).toHaveValue("Leeks");
 });
 
-/** Types as a person does, key by key; the keys come without pauses. */
+/** Types key by key, without pauses. */
 async function retype(tab: DeviceTab, { line, keys }: Part): Promise<void> {
   await tab.caretAtEndOf(line);
   const { keyboard } = tab.page;
@@ -136,7 +136,7 @@ async function retype(tab: DeviceTab, { line, keys }: Part): Promise<void> {
   }
 }
 
-/** The letters of `text` that are in `mine`, as they stand. */
+/** The characters of `text` that occur in `mine`, in their order in `text`. */
 const inOrderOf = (mine: string, text: string): string =>
   Array.from(text)
     .filter((letter) => mine.includes(letter))

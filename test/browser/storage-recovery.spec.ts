@@ -91,7 +91,7 @@ const goDown = ({ page }: DeviceTab) =>
   });
 const comeUp = ({ page }: DeviceTab) => page.evaluate(() => (faults.isDown = false));
 
-test("nothing is lost or doubled when the database closes during typing, sending and attaching", async ({
+test("nothing is lost or duplicated when the database closes during typing, sending and attaching", async ({
   browser,
   relay,
 }) => {

@@ -1,11 +1,14 @@
-/** Several tabs of one device, and a second device in the same browser: one socket, one of everything. */
+/**
+ * Several tabs of one device share one socket and one state. Also covers a second device in the
+ * same browser.
+ */
 import { type BrowserContext, expect, type Page } from "@playwright/test";
 import { type DeviceTab, openTab } from "./harness/device.ts";
 import { pairUp } from "./harness/people.ts";
 import { rendererOf, stopBetweenTransactions } from "./harness/renderer.ts";
 import { test } from "./harness/test.ts";
 
-/** Which pages hold a socket to the relay now; counted from before they are opened. */
+/** Tracks which pages have an open socket to the relay. Call it before opening them. */
 function watchSockets(context: BrowserContext): () => Page[] {
   const open = new Map<Page, number>();
   const watch = (page: Page): void => {
@@ -23,7 +26,7 @@ const once = async (tab: DeviceTab, texts: readonly string[]): Promise<void> => 
   for (const text of texts) await expect(tab.message(text), text).toHaveCount(1);
 };
 
-test("three tabs of one device keep one socket; closing the leader moves it at once", async ({
+test("three tabs share one socket, and another tab takes over immediately when the leader closes", async ({
   browser,
   relay,
 }) => {
@@ -31,7 +34,7 @@ test("three tabs of one device keep one socket; closing the leader moves it at o
   const leaders = watchSockets(ana.context);
   await ana.tab.openChannel();
   const address = ana.tab.page.url();
-  // The socket of the first tab was opened before anybody watched: open it again.
+  // The first tab opened its socket before tracking began, so reload it.
   await ana.tab.page.reload();
   await expect.poll(() => leaders().length).toBe(1);
   const second = await openTab(ana.context, address);
@@ -53,7 +56,7 @@ test("three tabs of one device keep one socket; closing the leader moves it at o
   await second.say("from the new leader");
   await once(ben.tab, [...texts, "after the leader", "from the new leader"]);
   await expect(second.tick("from the new leader")).toHaveAccessibleName(/Delivered|Read/);
-  // What was read in one tab is counted in no title any more.
+  // Reading a message in one tab clears the unread count in every tab's title.
   for (const { page } of [second, third]) await expect(page).toHaveTitle("#general – Skein");
 });
 
@@ -65,7 +68,7 @@ test("two tabs and another device write in one note", async ({ browser, relay })
   await expect(second.editor).toBeVisible();
   const words = ["alpha", "bravo", "charlie"];
   for (const [index, tab] of [ana.tab, second, ben.tab].entries()) {
-    // Each in a paragraph of their own: at one spot a word may well end up within another.
+    // Each tab uses its own paragraph, because words typed at one position can interleave.
     await tab.caretAtEndOf(index);
     await tab.page.keyboard.type(` ${words[index]}`, { delay: 10 });
   }
@@ -77,7 +80,10 @@ test("two tabs and another device write in one note", async ({ browser, relay })
   await expect.poll(() => ben.tab.lines()).toEqual(lines);
 });
 
-test("a frozen leader is replaced, and does no harm when it wakes", async ({ browser, relay }) => {
+test("a frozen leader tab is replaced, and does no harm when it resumes", async ({
+  browser,
+  relay,
+}) => {
   const { ana, ben } = await pairUp(browser, relay);
   const leaders = watchSockets(ana.context);
   await ana.tab.openChannel();
@@ -107,7 +113,10 @@ test("a frozen leader is replaced, and does no harm when it wakes", async ({ bro
   await expect.poll(() => leaders()).toEqual([second.page]);
 });
 
-test("?replica=b is a second whole device in the same browser", async ({ browser, relay }) => {
+test("?replica=b runs an independent second device in the same browser", async ({
+  browser,
+  relay,
+}) => {
   const context = await browser.newContext();
   const leaders = watchSockets(context);
   const a = await openTab(context, relay.origin);
@@ -117,7 +126,7 @@ test("?replica=b is a second whole device in the same browser", async ({ browser
   const b = await openTab(context, `${relay.origin}/?replica=b`);
   await b.introduce("Ana’s second");
   await b.join(link);
-  // What is written from then on is for that one, too.
+  // Once the second device is listed as a member, it is a recipient of new messages.
   await expect(a.members).toContainText("Ana’s second");
   await a.openChannel();
   await b.openChannel();

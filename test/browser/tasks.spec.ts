@@ -4,7 +4,7 @@ import { pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 import { chooseFor } from "./harness/group-chat.ts";
 
-test("tasks are assigned, dated, listed, ticked and made from messages", async ({
+test("tasks can be assigned, given a due date, listed, completed and created from messages", async ({
   browser,
   relay,
 }) => {

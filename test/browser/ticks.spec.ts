@@ -1,4 +1,4 @@
-/** How far each word has come, and who has read it: shown at its true moment. */
+/** Delivery and read receipts appear exactly when they become true. */
 import { expect } from "@playwright/test";
 import type { DeviceTab } from "./harness/device.ts";
 import { fullBrowser } from "./harness/launch.ts";
@@ -7,13 +7,13 @@ import { alsoOn, arrive, keepsApp, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 import { atSecondRelay, hasFleetPrograms, startTwoRelays } from "./harness/two-relays.ts";
 
-// Without a window around them no page ever lies behind another, nor may it notify.
+// The headless shell has neither background tabs nor notifications.
 test.use({ launchOptions: fullBrowser() });
 
-/** Half as long again as it takes until something in view counts as read. */
+/** 1.5 times the delay after which a visible message counts as read. */
 const unreadForMs = 1_500;
 
-test("ticks and message info tell each step when it is true, and not before", async ({
+test("a message shows as sent, delivered and read only once each is true", async ({
   browser,
   relay,
 }) => {
@@ -28,16 +28,16 @@ test("ticks and message info tell each step when it is true, and not before", as
   await ana.tab.say("one");
   await expect(ana.tab.tick("one")).toHaveAccessibleName(/^Waiting to be sent/);
   await relay.up();
-  // Ben's app is open, in another place: it has the message, he has not seen it.
+  // Ben's app is open on another view, so the message is delivered but not read.
   await expect(ana.tab.tick("one")).toHaveAccessibleName(/Delivered to everyone\./, {
     timeout: 30_000,
   });
 
-  // Open before his eyes for a second: read.
+  // The message counts as read after it has been visible for a second.
   await ben.tab.openChannel();
   await expect(ana.tab.tick("one")).toHaveAccessibleName(/Read by everyone who shares receipts/);
 
-  // In view, but something else lies before the window: not read until he comes back, by a notification.
+  // In a background tab, the message stays unread until Ben returns through a notification.
   await ben.context.grantPermissions(["notifications"]);
   await ben.tab.notify();
   const attention = await attentionOf(ben.tab);
@@ -53,7 +53,7 @@ test("ticks and message info tell each step when it is true, and not before", as
   await expect(ben.tab.message("two")).toBeFocused();
   await expect(ana.tab.tick("two")).toHaveAccessibleName(/Read by everyone/);
 
-  // In view, but a dialog lies over it: not read until it is closed.
+  // Behind a dialog, the message stays unread until the dialog closes.
   await ben.tab.page.keyboard.press("Control+k");
   await expect(ben.tab.page.getByRole("dialog")).toBeVisible();
   await ana.tab.say("three");
@@ -63,7 +63,7 @@ test("ticks and message info tell each step when it is true, and not before", as
   await ben.tab.page.keyboard.press("Escape");
   await expect(ana.tab.tick("three")).toHaveAccessibleName(/Read by everyone/);
 
-  // Who misses a message is offered notifications, and is told of the next one.
+  // A user who misses a message is offered notifications, and is notified of the next one.
   const offer = ana.tab.page.getByRole("button", { name: "Notify me" });
   // Her first message has used up the one offer.
   await ana.tab.page.evaluate(() => localStorage.removeItem("skein.notify-offered"));
@@ -88,7 +88,7 @@ test("ticks and message info tell each step when it is true, and not before", as
   await expect.poll(() => notificationsOf(ana.tab.page)).toEqual(["Ben in #general"]);
   await anas.back();
 
-  // A third member who has gone home: the one who is there has read it, she has not got it.
+  // A third member is offline. Ben has read the message, but Cleo has not received it.
   const cleo = await arrive(browser, relay, "Cleo");
   await cleo.tab.join(link);
   await cleo.tab.openChannel();
@@ -97,7 +97,7 @@ test("ticks and message info tell each step when it is true, and not before", as
   await cleo.context.close();
   await ana.tab.say("four");
   await expect(ana.tab.tick("four")).toHaveAccessibleName(/Delivered to 1 of 2, read by 1 of 2/);
-  // After a click letters are words, until a key leads on.
+  // After a click, letter keys type text. They become shortcuts after keyboard navigation.
   await ben.tab.message("one").press("ArrowLeft");
   await ben.tab.message("one").press("Shift+V");
   const bens = ben.tab.page.getByRole("complementary", { name: "Message info" });
@@ -107,7 +107,7 @@ test("ticks and message info tell each step when it is true, and not before", as
   await ana.tab.say("five");
   await expect(ana.tab.tick("five")).toHaveAccessibleName(/^Sent\. Message info/);
 
-  // Who was there when it was written counts: the first message was for Ben alone.
+  // A message's recipients are the members at the time of writing, so the first was only for Ben.
   const info = ana.tab.page.getByRole("complementary", { name: "Message info" });
   const read = info.getByRole("region", { name: "Read" });
   const waiting = info.getByRole("region", { name: "Waiting" });
@@ -128,7 +128,7 @@ test("ticks and message info tell each step when it is true, and not before", as
   await expect(read).toBeHidden();
 });
 
-test("three members, one on two devices, at two relays: ticks are true for who was away, and for who tells nothing", async ({
+test("receipts are accurate across two relays, with linked devices, offline members and read receipts turned off", async ({
   browser,
 }) => {
   test.skip(!hasFleetPrograms(), "relays of a fleet need PostgreSQL and Redis");
@@ -149,7 +149,7 @@ test("three members, one on two devices, at two relays: ticks are true for who w
   await ana.tick("zero").click();
   await expect(listed("Delivered")).toHaveText([/Ben.*1: delivered.*2: delivered/, /Cleo/]);
 
-  // Nobody is in reach. What was delivered stays so, though its edit is only here.
+  // Nobody is reachable. A delivered message stays delivered, although its edit is only local.
   const [otherIsBack, cleoIsBack] = [await leave(bensOther), await leave(cleo)];
   await Promise.all([relays.first.down(), relays.second.down()]);
   await ana.composer.press("ArrowUp");
@@ -159,7 +159,7 @@ test("three members, one on two devices, at two relays: ticks are true for who w
   await ana.say("one");
   await expect(ana.tick("one")).toHaveAccessibleName(/^Waiting to be sent/);
 
-  // Her relay is back, and Ben's is not: his app is open and has nothing.
+  // Only Ana's relay is back, so Ben's open app receives nothing.
   await relays.first.up();
   await tryAgain(ana);
   await expect(ana.tick("one")).toHaveAccessibleName(/^Sent\. Message info/);
@@ -167,7 +167,7 @@ test("three members, one on two devices, at two relays: ticks are true for who w
   await ana.tick("one").click();
   await expect(listed("Waiting")).toHaveText([/Ben/, /Cleo/]);
 
-  // The better of his devices counts.
+  // A member's status is that of their most up-to-date device.
   await relays.second.up();
   await tryAgain(ben);
   await expect(ana.tick("one")).toHaveAccessibleName(/Delivered to 1 of 2\./);
@@ -181,7 +181,7 @@ test("three members, one on two devices, at two relays: ticks are true for who w
     /^(?=.*Device \d: read by)(?=.*not delivered yet).*Ben/,
   ]);
 
-  // Cleo comes, reads and goes while the author is away, who hears of it from her own relay.
+  // Cleo connects, reads and leaves while Ana is offline. Ana gets the receipt from her own relay.
   const anaIsBack = await leave(ana);
   await ben.say("two");
   await cleoIsBack();
@@ -195,7 +195,8 @@ test("three members, one on two devices, at two relays: ticks are true for who w
   await expect(listed("Read")).toHaveText([/Benby /, /Cleoby /]);
   await expect(ben.tick("two")).toHaveAccessibleName(/Read by everyone/);
 
-  // Ben tells nothing from now on, and is told nothing: also on the device that was away when he said so.
+  // Ben turns read receipts off, so he neither sends nor sees them. This also applies to his device
+  // that was offline at the time.
   await ben.openNote("Welcome");
   await ben.openSettings("Privacy");
   await ben.page.getByRole("group", { name: "Read receipts" }).getByText("Garden").click();
@@ -208,7 +209,7 @@ test("three members, one on two devices, at two relays: ticks are true for who w
   await expect(general).toContainText("unread");
   await bensOther.openChannel();
   await expect(bensOther.tick("two")).toHaveAccessibleName(/^Delivered to everyone\./);
-  // He has read it there, as his own devices know and nobody else.
+  // Only Ben's own devices know that he has read the message.
   await expect(general).not.toContainText("unread");
   await expect(ana.tick("three")).toHaveAccessibleName(/^Delivered to everyone\./);
   await cleo.openChannel();
@@ -221,10 +222,10 @@ test("three members, one on two devices, at two relays: ticks are true for who w
   await expect(ben.tick("two")).toHaveAccessibleName(/^Delivered to everyone\./);
 });
 
-/** Not only when its pause is over. */
+/** Reconnects without waiting for the backoff. */
 const tryAgain = ({ page }: DeviceTab) => page.evaluate(() => dispatchEvent(new Event("online")));
 
-/** The app is closed on that device. Answers with the way back to where it was. */
+/** Closes the app on a device. Returns a function that reopens it at the same URL. */
 async function leave({ page }: DeviceTab): Promise<() => Promise<unknown>> {
   const address = page.url();
   await page.goto("about:blank");

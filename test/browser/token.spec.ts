@@ -1,4 +1,4 @@
-/** A relay that takes new spaces only with its operator's token, as people meet it. */
+/** The user's view of a relay that requires its operator's token for new spaces. */
 import { expect } from "@playwright/test";
 import { arrive } from "./harness/people.ts";
 import { RelayProcess } from "./harness/relay-process.ts";
@@ -13,7 +13,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => relay.remove());
 
-test("a new space stays on its device until the token is entered, once for all of them", async ({
+test("a new space stays local until the relay token is entered, and later spaces reuse the token", async ({
   browser,
 }) => {
   const { tab: ana } = await arrive(browser, relay, "Ana");
@@ -35,7 +35,7 @@ test("a new space stays on its device until the token is entered, once for all o
   await expect(ana.tick("written before")).toHaveAccessibleName(/Sent/);
   await expect(ana.page.getByText(asked)).toBeHidden();
 
-  // Who is invited needs no token, and is asked for none, though the relay knows nothing else of theirs.
+  // An invited user is not asked for a token, although they are new to the relay.
   const link = await ana.invite();
   const { tab: ben } = await arrive(browser, relay, "Ben");
   await ben.join(link);
@@ -44,7 +44,7 @@ test("a new space stays on its device until the token is entered, once for all o
   await expect(ben.syncPill).not.toContainText("Needs attention");
   await expect(ben.page.getByText(asked)).toBeHidden();
 
-  // The next space goes through by itself, also after a reload.
+  // The next space is accepted without a prompt, even after a reload.
   await ana.page.reload();
   await ana.page
     .getByRole("button", { name: /Garden/ })

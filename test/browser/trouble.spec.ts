@@ -1,6 +1,6 @@
 /**
- * What goes wrong on a device itself: no room, erased data, a newer version beside it. Each has words of
- * its own, nothing that was written is lost without being told, and nothing breaks.
+ * Local failures: a full disk, erased data, and a newer app version in another tab. Each has its
+ * own message, no data is lost silently, and the app does not crash.
  */
 import { hash } from "node:crypto";
 import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -13,7 +13,7 @@ import { arrive } from "./harness/people.ts";
 import { RelayProcess } from "./harness/relay-process.ts";
 import { test } from "./harness/test.ts";
 
-/** Errors that nobody caught, in any page of a device. */
+/** Collects uncaught errors from all pages of a device. */
 function watchErrors(context: BrowserContext): string[] {
   const errors: string[] = [];
   const watch = (page: Page): void => {
@@ -43,7 +43,7 @@ const eraseDatabase = (page: Page): Promise<void> =>
 
 const erased = "The browser erased Skein’s data on this device";
 
-test("a full disk is said, keeps what was written, and goes on by itself with room again", async ({
+test("the app reports a full disk, keeps unsaved text, and resumes when space is freed", async ({
   browser,
   relay,
 }) => {
@@ -61,7 +61,8 @@ test("a full disk is said, keeps what was written, and goes on by itself with ro
     origin: relay.origin,
     quotaSize: usage + 8_192,
   });
-  // Chromium asks for the room that is left only now and then: up to half a minute all goes well still.
+  // Chromium checks the remaining quota only periodically, so writes can succeed for 30 more
+  // seconds.
   const full = tab.page.getByText("This device is out of storage");
   let count = 0;
   await expect(async () => {
@@ -91,7 +92,7 @@ test("a full disk is said, keeps what was written, and goes on by itself with ro
   expect(errors).toEqual([]);
 });
 
-test("erased data is missed by name, and comes back by joining again", async ({
+test("the app reports erased browser data at startup, and rejoining restores it", async ({
   browser,
   relay,
 }) => {
@@ -116,7 +117,7 @@ test("erased data is missed by name, and comes back by joining again", async ({
   expect(errors).toEqual([]);
 });
 
-test("data that is erased under an open tab is said there", async ({ browser, relay }) => {
+test("an open tab reports that its data was erased", async ({ browser, relay }) => {
   const { tab, context } = await arrive(browser, relay, "Ana");
   const errors = watchErrors(context);
   await tab.createSpace("Garden");
@@ -129,7 +130,7 @@ test("data that is erased under an open tab is said there", async ({ browser, re
   expect(errors).toEqual([]);
 });
 
-test("what the disk has spoilt comes back from the relay or a second copy, or is told to be lost", async ({
+test("corrupted entries are restored from the relay or a second local copy, or reported as lost", async ({
   browser,
 }) => {
   test.slow();
@@ -147,13 +148,13 @@ test("what the disk has spoilt comes back from the relay or a second copy, or is
     await own.down();
     for (const text of ["one", "two", "three"]) await tab.say(`waiting ${text}`);
     await expect(tab.tick("waiting three")).toHaveAccessibleName(/Waiting/);
-    // What was not applied yet could not be shown when its entry is gone.
+    // An entry must be applied before it is corrupted, or its message could not be shown.
     await tab.page.reload();
     await expect(tab.message("waiting three")).toHaveCount(1);
     await spoil(tab.page, ["segments"]);
     await tab.page.reload();
     await own.up();
-    // What was never sent stood twice on the disk: nobody notices anything.
+    // Unsent entries are stored twice, so the repair is invisible to the user.
     const told = tab.page.getByText("This device’s copy of “Garden” is damaged");
     await expect(tab.tick("waiting three")).toHaveAccessibleName(/Sent/, { timeout: 30_000 });
     await expect(told).toBeHidden();
@@ -168,13 +169,13 @@ test("what the disk has spoilt comes back from the relay or a second copy, or is
     await expect(told).toBeVisible();
     await expect(tab.page.getByText(/3 changes made here can no longer be read/)).toBeVisible();
     await expect(tab.syncPill).toContainText("Needs attention: changes cannot be sent");
-    // What they said is in the channel all the same, and so is what comes in from now on.
+    // The channel still shows the messages of the lost entries, and new incoming messages.
     for (const text of ["sent in time", "waiting one", "waiting four", "waiting six"]) {
       await expect(tab.message(text)).toHaveCount(1);
     }
     await expect(tab.tick("sent in time")).toHaveAccessibleName(/Sent/);
     await expect(tab.tick("waiting six")).toHaveAccessibleName(/Not sent/);
-    // What is written behind the damage stays on this device, and on its screen.
+    // Messages written after the corrupted entries stay on this device and remain visible.
     await tab.say("behind it");
     await expect(tab.tick("behind it")).toHaveAccessibleName(/Not sent/);
     await tab.page.reload();
@@ -186,7 +187,7 @@ test("what the disk has spoilt comes back from the relay or a second copy, or is
   }
 });
 
-/** Flips a bit in every row of these stores, all of which keep bytes of logs. */
+/** Flips a bit in every row of these object stores, all of which contain log data. */
 const spoil = (page: Page, stores: readonly string[]): Promise<void> =>
   page.evaluate(
     (names) =>
@@ -218,7 +219,7 @@ const spoil = (page: Page, stores: readonly string[]): Promise<void> =>
     [...stores],
   );
 
-test("a newer version's database asks the older tab to reload, and an older app says what it met", async ({
+test("a database upgrade asks an older tab to reload, and an older app explains that the data is newer", async ({
   browser,
   relay,
 }) => {
@@ -243,7 +244,7 @@ test("a newer version's database asks the older tab to reload, and an older app 
   await expect(tab.page.getByText("A newer version of Skein is in use here")).toBeVisible();
   await expect(tab.syncPill).toContainText("Needs attention: update needed");
   await expect(tab.message("written by the older version")).toBeVisible();
-  // What is written now has nowhere to go, and says so for as long as it stands there.
+  // A new message cannot be stored, so it keeps the status "Saving".
   await tab.say("after the newer version came");
   await expect(tab.tick("after the newer version came")).toHaveAccessibleName(/^Saving\./);
   await expect(tab.syncPill).toContainText("Needs attention: update needed");
@@ -256,7 +257,7 @@ test("a newer version's database asks the older tab to reload, and an older app 
   expect(errors).toEqual([]);
 });
 
-test("an update waits, the old tabs go on, and a reload brings it with all that is there", async ({
+test("an app update waits for a reload and keeps all data, while old tabs keep working", async ({
   browser,
 }) => {
   test.slow();
@@ -295,7 +296,7 @@ test("an update waits, the old tabs go on, and a reload brings it with all that 
     for (const text of ["by the first version", "by an old tab"]) {
       await expect(tab.message(text)).toHaveCount(1);
     }
-    // The other tab was not taken away from anybody: it works, beside the new one.
+    // The other tab was not reloaded, and works alongside the updated one.
     expect(await versionOf(second)).toBe("first");
     await second.say("by the old tab that stayed");
     await expect(tab.message("by the old tab that stayed")).toHaveCount(1);
@@ -346,7 +347,7 @@ test("an update downloads the user's language, and no other, before it is offere
   }
 });
 
-test("a worker without addRoutes refuses another version's page, and installs with its own", async ({
+test("a service worker without addRoutes rejects another version's HTML, and installs with its own", async ({
   browser,
 }) => {
   const built = process.env["SKEIN_APP"] ?? join(import.meta.dirname, "../../client/dist");
@@ -392,7 +393,7 @@ test("a worker without addRoutes refuses another version's page, and installs wi
 
 const digest = (text: string): string => hash("sha256", text, "base64");
 
-/** The next version of a built app: another page, and a service worker that knows it. */
+/** Simulates a new release by changing the built page and the service worker's record of it. */
 async function publishNext(folder: string): Promise<void> {
   const page = join(folder, "index.html");
   const worker = join(folder, "service-worker.js");
@@ -416,7 +417,7 @@ async function publishNext(folder: string): Promise<void> {
 const versionOf = (tab: DeviceTab): Promise<string> =>
   tab.page
     .evaluate(() => document.querySelector('meta[name="version"]')?.getAttribute("content"))
-    // The page is on its way to another.
+    // The page is navigating.
     .then(
       (version) => version ?? "first",
       () => "none",

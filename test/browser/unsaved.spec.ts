@@ -19,7 +19,10 @@ async function stallDisk(page: Page) {
   return () => disk.evaluate((state) => (state.isBusy = false));
 }
 
-test("closing asks first while a slow disk has not stored the text", async ({ browser, relay }) => {
+test("closing a tab asks for confirmation while a slow disk has not stored the text", async ({
+  browser,
+  relay,
+}) => {
   const { tab } = await arrive(browser, relay, "Ana");
   const { page } = tab;
   await page.getByLabel("Name of the space").fill("Garden");

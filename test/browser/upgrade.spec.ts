@@ -139,12 +139,12 @@ for (const release of releases) {
 
   // Unless a test loads a store, the relay is empty and can supply nothing.
   test.describe(`data of ${release}`, () => {
-    test("a browser's data", async ({ browser }) => {
+    test("opens a browser's data", async ({ browser }) => {
       await serve();
       await expectWhole(await open(browser, "device"), await fixture("device-export"));
     });
 
-    test("a browser's data behind a passphrase", async ({ browser }) => {
+    test("opens a browser's passphrase-protected data", async ({ browser }) => {
       await serve();
       const tab = await open(browser, "locked-device");
       await tab.page.getByLabel(/passphrase/i).fill(passphrase);
@@ -152,7 +152,7 @@ for (const release of releases) {
       await expectWhole(tab, await fixture("device-export"));
     });
 
-    test("a backup", async ({ browser }) => {
+    test("restores a backup", async ({ browser }) => {
       await serve();
       const tab = await open(browser);
       const { page } = tab;
@@ -164,7 +164,9 @@ for (const release of releases) {
       await expectWhole(tab, await fixture("device-export"));
     });
 
-    test("a SQLite store, which then takes a device's unsent changes", async ({ browser }) => {
+    test("opens a SQLite relay store, which then accepts a device's unsent changes", async ({
+      browser,
+    }) => {
       await serveStore("sqlite");
       const ben = await open(browser, "sqlite-member");
       await expectWhole(ben, await fixture("sqlite-export"));
@@ -174,7 +176,9 @@ for (const release of releases) {
       await expect(ben.message("Not sent yet")).toBeVisible();
     });
 
-    test("an identity, whose words recover it and revoke its first device", async ({ browser }) => {
+    test("recovers an identity from its recovery words and revokes its first device", async ({
+      browser,
+    }) => {
       await serveStore("sqlite");
       const first = await open(browser, "device");
       const words = await readWords(first);
@@ -187,12 +191,12 @@ for (const release of releases) {
       await expect(first.page.getByText("This device was revoked")).toBeVisible();
     });
 
-    test("a PostgreSQL store", async ({ browser }) => {
+    test("opens a PostgreSQL relay store", async ({ browser }) => {
       await serveStore("postgres");
       await expectWhole(await open(browser, "postgres-member"), await fixture("postgres-export"));
     });
 
-    test("a peer folder, where the comparison notices a lost record", async () => {
+    test("opens a peer's data folder, and the comparison detects a lost record", async () => {
       writeFiles(join(folder, "peer"), await fixture("peer"));
       await serve();
       const peer = skein(["peer"]);
@@ -208,7 +212,7 @@ for (const release of releases) {
       expect(() => expectSame(damaged, expected)).toThrow("toMatchObject");
     });
 
-    test("an export", async () => {
+    test("imports an exported space", async () => {
       const exported = await fixture("device-export");
       writeFiles(join(folder, "old"), exported);
       await skein(["peer", "--import=old", "--relay-only", `--relay=${await serve()}`]).output();
@@ -225,7 +229,7 @@ for (const release of releases) {
 
     if (release === firstRelease) return;
 
-    test("a relay backup, which erases a message on a device that still shows it", async ({
+    test("restores a relay backup, which erases a deleted message on a device that still shows it", async ({
       browser,
     }) => {
       const empty = skein(["serve", `--port=${port}`, "--data=empty"]);
@@ -247,13 +251,15 @@ for (const release of releases) {
     });
 
     for (const kind of ["sqlite", "postgres"]) {
-      test(`a snapshot in ${kind}, after the relay has pruned the entries`, async ({ browser }) => {
+      test(`loads a snapshot from ${kind} after the relay has pruned the entries`, async ({
+        browser,
+      }) => {
         await prune(await serveStore(kind));
         await expectWhole(await open(browser, `${kind}-member`), await fixture(`${kind}-export`));
       });
     }
 
-    test("a push subscription, on a device that has not opened the app since", async ({
+    test("keeps a push subscription working on a device that has not opened the app since the upgrade", async ({
       playwright,
     }) => {
       using service = await PushService.start();
@@ -285,7 +291,9 @@ for (const release of releases) {
     // 0.2.0 had none of these features.
     if (release === "cf74387b") return;
 
-    test("a private note, a poll, a revoked device and a guest link", async ({ browser }) => {
+    test("preserves a private note, a poll, a device revocation and a guest link", async ({
+      browser,
+    }) => {
       writeFiles(join(folder, "data"), await fixture("audiences-sqlite"));
       await serve();
       const ana = await open(browser, "audiences-device");
@@ -313,7 +321,7 @@ for (const release of releases) {
       await expect(newcomer.editor).toContainText("Gus on Friday at six");
     });
 
-    test("a synced folder, which takes an edit from each side", async ({ browser }) => {
+    test("resumes a synced folder with an edit in each direction", async ({ browser }) => {
       writeFiles(join(folder, "data"), await fixture("audiences-sqlite"));
       const laptop = await fixture("audiences-folder");
       writeFiles(folder, laptop);
@@ -344,7 +352,9 @@ for (const release of releases) {
     // 0.3.0 had none of these features.
     if (release === "960c3210") return;
 
-    test("a profile photo, and a note's spelling in a new folder", async ({ browser }) => {
+    test("preserves a profile photo, and a note's original Markdown syntax in a new folder", async ({
+      browser,
+    }) => {
       writeFiles(join(folder, "data"), await fixture("audiences-sqlite"));
       await serve();
       const ana = await open(browser, "audiences-device");
@@ -355,7 +365,7 @@ for (const release of releases) {
       expect(readFileSync(join(folder, "notes/Shed/Tools.md"), "utf8")).toBe(typedNote);
     });
 
-    test("connected documents, with a page's unsent and unsaved edits", async ({ context }) => {
+    test("opens SDK documents with a page's unsent and unsaved edits", async ({ context }) => {
       const site = await startSdkSite({ withLazyChunks: true });
       cleanups.push(() => site.close());
       await context.addInitScript(setClock);

@@ -29,7 +29,7 @@ const asksBeforeClosing = (page: Page): Promise<boolean> =>
 
 const lines = Array.from({ length: 3_000 }, (_, at) => `Row ${at} ${"beans ".repeat(10)}end`);
 
-/** @param address where to go in the same moment. */
+/** @param address a URL to navigate to immediately after pasting. */
 const paste = (tab: DeviceTab, address = tab.page.url()): Promise<void> =>
   tab.editor.evaluate(
     (editor, [text, to]) => {
@@ -41,7 +41,7 @@ const paste = (tab: DeviceTab, address = tab.page.url()): Promise<void> =>
     [lines.join("\n"), address] as const,
   );
 
-test("pastes and files arrive in a note that was left for another space", async ({
+test("pending pastes and files are added to a note after the user switches to another space", async ({
   browser,
   relay,
 }) => {
@@ -115,7 +115,10 @@ async function beginSlowWork(tab: DeviceTab): Promise<() => Promise<void>> {
   return release;
 }
 
-test("locking finishes files, messages and imports first", async ({ browser, relay }) => {
+test("locking the app first finishes pending files, messages and imports", async ({
+  browser,
+  relay,
+}) => {
   const { tab } = await arrive(browser, relay, "Ana");
   const { page } = tab;
   const release = await beginSlowWork(tab);
@@ -133,7 +136,7 @@ test("locking finishes files, messages and imports first", async ({ browser, rel
   await expect(page.locator(".trouble-serious")).toHaveCount(0);
 });
 
-test("another tab says what a closed tab did not save", async ({ browser, relay }) => {
+test("another tab reports the work that a closed tab did not save", async ({ browser, relay }) => {
   const { tab, context } = await arrive(browser, relay, "Ana");
   await beginSlowWork(tab);
   await command(tab.page, "New channel");

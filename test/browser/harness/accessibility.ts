@@ -1,14 +1,14 @@
-/** What axe finds fault with on a page, which has no frames. */
+/** Reports axe accessibility violations on a page without frames. */
 import type { Page } from "@playwright/test";
 import axe, { type RunOptions } from "axe-core";
 
 export interface Look {
-  /** A dialog hides the page from everybody, what it is to have as a whole included. */
+  /** An open dialog hides the page, including the elements that page-level rules require. */
   readonly isUnderDialog?: boolean;
   readonly onlyColours?: boolean;
   /** The id of the one rule to check, which may be off by default. */
   readonly only?: string;
-  /** Selects what is passed over. */
+  /** A selector for elements to skip. */
   readonly except?: string;
 }
 
@@ -21,7 +21,7 @@ const ofWholePages = ["landmark-one-main", "page-has-heading-one"];
 
 export async function faultsOf(page: Page, look: Look = {}): Promise<readonly Fault[]> {
   const options: RunOptions = {
-    // What holds is not written out, which takes longer than to find it.
+    // Omits passing results, which take longer to serialise than to compute.
     resultTypes: ["violations"],
     ...(look.onlyColours === true && { runOnly: ["color-contrast"] }),
     ...(look.only !== undefined && { runOnly: [look.only] }),
@@ -29,7 +29,7 @@ export async function faultsOf(page: Page, look: Look = {}): Promise<readonly Fa
       rules: Object.fromEntries(ofWholePages.map((rule) => [rule, { enabled: false }])),
     }),
   };
-  // Over a megabyte, so it stays until the page is loaded anew.
+  // axe is over a megabyte, so it is injected only once per page load.
   if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axe.source);
   return page.evaluate(
     async ([except, own]) => {

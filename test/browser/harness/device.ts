@@ -1,6 +1,6 @@
 /**
- * A device as a person has it: a browser profile with tabs on the app. Verbs say what a person does,
- * by what stands on the screen.
+ * Page objects for a device: a browser profile with tabs that run the app. Methods are user
+ * actions, and find controls by their visible labels.
  */
 import {
   type BrowserContext,
@@ -11,11 +11,11 @@ import {
 import type { WorkReport } from "@skein/client/runtime/core/pending-work.ts";
 import { untilCached } from "./offline-cache.ts";
 
-/** As in playwright.config.ts, also for who drives devices without it. */
+/** Matches playwright.config.ts, for callers that drive devices without that configuration. */
 let timeoutMs = 25_000;
 let expect = playwrightExpect.configure({ timeout: timeoutMs });
 
-/** For who is in no hurry, on a machine that does much else. */
+/** Changes the timeout, for callers that run on a busy machine. */
 export function waitUpTo(timeout: number): void {
   timeoutMs = timeout;
   expect = playwrightExpect.configure({ timeout });
@@ -31,12 +31,12 @@ export class DeviceTab {
     this.page = page;
   }
 
-  // First minute
+  // Onboarding
 
   async introduce(name: string): Promise<void> {
     await this.page.getByLabel("Your name").fill(name);
     await this.page.getByRole("button", { name: "Continue" }).click();
-    // Who leaves before it is kept is asked again.
+    // Leaving before the name is stored would make the app ask for it again.
     await expect(this.page.getByLabel("Your name")).toBeHidden();
   }
 
@@ -76,7 +76,7 @@ export class DeviceTab {
     return link;
   }
 
-  /** Joins from the first minute, after `introduce`, by pasting. */
+  /** Joins by pasting the link on the onboarding screen. Call `introduce` first. */
   async join(link: string): Promise<void> {
     await this.page.getByRole("button", { name: "Join with a link" }).click();
     await this.page.getByLabel("Invite link").fill(link);
@@ -132,7 +132,7 @@ export class DeviceTab {
     await expect(this.page.getByRole("dialog")).toBeHidden();
   }
 
-  /** Switches notifications on, which the browser must have been told to allow. */
+  /** Enables notifications. The browser permission must already be granted. */
   async notify(): Promise<void> {
     await this.openSettings("Notifications");
     await this.page.getByText("Notify me on this device").click();
@@ -141,7 +141,7 @@ export class DeviceTab {
     await expect(this.page.getByRole("dialog")).toBeHidden();
   }
 
-  // Places
+  // Navigation
 
   async openChannel(name = "general"): Promise<void> {
     await this.page
@@ -190,7 +190,7 @@ export class DeviceTab {
     return this.page.getByRole("article").filter({ has: words });
   }
 
-  /** The sentence of the tick on an own message. */
+  /** The delivery status icon of one of the user's own messages. */
   tick(text: string): Locator {
     return this.message(text).getByRole("button", { name: /Message info$/ });
   }
@@ -221,7 +221,7 @@ export class DeviceTab {
     await expect(this.editor).toBeFocused();
   }
 
-  /** The words of all paragraphs, headings and items that have some, without others' carets. */
+  /** The text of every non-empty paragraph, heading and list item, without remote carets. */
   async lines(): Promise<string[]> {
     return this.editor.evaluate((editor) => {
       const copy = editor.cloneNode(true) as HTMLElement;
@@ -231,7 +231,7 @@ export class DeviceTab {
     });
   }
 
-  /** Puts the caret behind the last letter of a paragraph, counted from 0. */
+  /** Puts the caret at the end of the paragraph with this zero-based index. */
   async caretAtEndOf(paragraph: number): Promise<void> {
     await this.editor.click();
     await this.editor.evaluate((editor, index) => {
@@ -247,12 +247,13 @@ export class DeviceTab {
   async type(text: string): Promise<void> {
     await this.editor.click();
     await this.page.keyboard.press("Control+End");
-    // The click may have selected a picture, which a key would replace before the editor has heard of the caret.
+    // The click may have selected a picture. Typing would replace it until the editor sees the new
+    // selection.
     await expect(this.editor.locator(".ProseMirror-selectednode")).toHaveCount(0);
     await this.page.keyboard.type(text);
   }
 
-  /** How far the newest own change in the open note has come. */
+  /** The delivery status of the user's latest change to the open note. */
   get noteLevel(): Locator {
     return this.page.getByTestId("note-level");
   }
@@ -287,15 +288,15 @@ export class DeviceTab {
     return this.outbox;
   }
 
-  /** Waits until the service worker has all that a start without network needs. */
+  /** Waits until the service worker has cached everything needed to start offline. */
   keptForOffline(): Promise<void> {
     return untilCached(this.page, timeoutMs);
   }
 }
 
 /**
- * Its pages find no way to other devices but relays, so that who stops the relay parts everybody. Direct
- * connections have tests of their own (peers.spec.ts).
+ * Disables direct connections, so that stopping the relay isolates every device. peers.spec.ts
+ * tests direct connections.
  */
 export const keepToRelays = (context: BrowserContext): Promise<unknown> =>
   context.addInitScript(() => Reflect.deleteProperty(globalThis, "RTCPeerConnection"));

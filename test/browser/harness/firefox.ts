@@ -1,10 +1,10 @@
-/** What Playwright lacks where it drives a Firefox as people have it, by WebDriver BiDi. */
+/** Workarounds for Playwright's limitations when it drives a stock Firefox over WebDriver BiDi. */
 import type { Browser, BrowserContext } from "@playwright/test";
 import { inputAsPeopleDo } from "../../support/firefox-input.ts";
 
 /**
- * Of the windows of one Firefox only one has the focus, and people side by side each have theirs. So every context
- * that is asked of `browser` is a Firefox of its own, which ends with it.
+ * Only one window of a Firefox process can have the focus, but each simulated user needs it. Each
+ * new context of `browser` therefore gets its own process, which exits when the context closes.
  */
 export function giveEachItsFirefox(browser: Browser): void {
   const open = new Set<BrowserContext>();

@@ -1,8 +1,11 @@
-/** What the system shows of a browser's pages, and a click on it: no page can do that, its service worker can. */
+/**
+ * Lists and clicks system notifications. Clicks go through the service worker, because a page
+ * cannot make them.
+ */
 import { type BrowserContext, expect, type Page } from "@playwright/test";
 import type { DeviceTab } from "./device.ts";
 
-/** Their titles. */
+/** The titles of the visible notifications. */
 export const notificationsOf = (page: Page): Promise<string[]> =>
   page.evaluate(async () => {
     const shown = await (await navigator.serviceWorker.ready).getNotifications();
@@ -10,17 +13,17 @@ export const notificationsOf = (page: Page): Promise<string[]> =>
   });
 
 export async function clickNotification(context: BrowserContext): Promise<void> {
-  // One before it may not have come to the end of its install.
+  // An earlier worker may not have finished installing.
   const worker = context.serviceWorkers().at(-1);
-  // As text: these tests know no types of workers.
+  // Passed as a string, because these tests have no service worker types.
   await worker?.evaluate(`registration.getNotifications().then(([notification]) => {
     dispatchEvent(new NotificationEvent("notificationclick", { notification }));
   })`);
 }
 
 /**
- * The browser tells every page that it is the one in use, which suits all other tests. Here another tab
- * of the same window lies before it, as it does when somebody reads something else.
+ * By default every page is told that it has the focus, which suits the other tests. This lets a
+ * test put the page in the background, behind another tab of the same window.
  */
 export async function attentionOf({ page }: DeviceTab) {
   const devtools = await page.context().newCDPSession(page);

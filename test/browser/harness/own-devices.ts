@@ -19,7 +19,7 @@ export async function readWords(tab: DeviceTab): Promise<string> {
   return showWords(tab);
 }
 
-/** In the open dialog. */
+/** Reveals the recovery words. The settings dialog must be open. */
 export async function showWords(tab: DeviceTab): Promise<string> {
   await press(tab, "Show the words");
   const items = tab.page.getByRole("list", { name: "Recovery words" }).getByRole("listitem");
@@ -72,7 +72,7 @@ export async function revokeOther(tab: DeviceTab, words?: string, name?: string)
   await expect(tab.page.getByRole("region", { name: "Former devices" })).toContainText("Revoked.");
 }
 
-/** In the open device list. */
+/** The device list must be open. */
 export async function renameThisDevice({ page }: DeviceTab, name: string): Promise<void> {
   const row = page
     .getByRole("listitem")

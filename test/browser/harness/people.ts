@@ -1,4 +1,4 @@
-/** The usual company: people on devices of their own, in one space, over one relay. */
+/** The common set-up: members of one space, each on their own device, using one relay. */
 import {
   type Browser,
   type BrowserContext,
@@ -14,7 +14,7 @@ export interface Person {
   readonly tab: DeviceTab;
 }
 
-/** A new device whose person has said their name, and nothing else. */
+/** A new device whose user has only entered a name. */
 export async function arrive(
   browser: Browser,
   relay: Pick<RelayProcess, "origin">,
@@ -48,19 +48,22 @@ export async function alsoOn(
   return { context, tab };
 }
 
-/** Of a device that is to begin without a network, or to show notifications: it keeps the whole app. */
+/**
+ * Context options that enable the service worker, for a device that starts offline or shows
+ * notifications.
+ */
 export const keepsApp = { serviceWorkers: "allow" } as const;
 
 export interface Pair {
   readonly ana: Person;
   readonly ben: Person;
-  /** Of an invite that may be used further. */
+  /** An invite link that can be used again. */
   readonly link: string;
 }
 
 const widthOfPhonesMax = 640;
 
-/** Ana founded a space, and Ben joined it with her link. */
+/** Ana creates a space, and Ben joins it with her link. */
 export async function pairUp(
   browser: Browser,
   relay: Pick<RelayProcess, "origin">,
@@ -82,7 +85,8 @@ export async function pairUp(
   const link = await ana.tab.invite();
   const ben = await arrive(browser, relay, "Ben", { ...options, ...ofBen });
   await ben.tab.join(link);
-  // What she writes from then on is for him, too. On a phone nobody sees the list beside a note.
+  // Once Ana sees Ben as a member, he is a recipient of her messages. A phone does not show the
+  // member list next to a note.
   const isPhone = (options.viewport?.width ?? widthOfPhonesMax) < widthOfPhonesMax;
   if (!isPhone) await expect(ana.tab.members).toContainText("Ben");
   if (waitsForIdle) await untilIdle(ana.tab, ben.tab);

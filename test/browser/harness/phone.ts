@@ -40,7 +40,10 @@ export const setKeyboard = (page: Page, covered: number, top = 0, scale = 1): Pr
     { covered, top, scale },
   );
 
-/** Names what is out of reach: the focused field as it lies, and each control after scrolling to it. */
+/**
+ * Lists unreachable elements. Checks the focused field in place, and each control after scrolling
+ * to it.
+ */
 export const unreachableIn = (surface: Locator, { insets }: Orientation): Promise<string[]> =>
   surface.evaluate((within, { left, right }) => {
     const { offsetTop, height } = visualViewport as VisualViewport;

@@ -1,4 +1,4 @@
-/** Browsers with folders of their own, which outlive them: for what is left of a device when one dies. */
+/** Browsers with persistent profiles, for testing which data survives a crash. */
 import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -6,7 +6,7 @@ import { type BrowserContext, chromium } from "@playwright/test";
 import { DeviceTab, keepToRelays } from "./device.ts";
 import { headlessShell } from "./launch.ts";
 
-/** A browser with a folder of its own on disk, which can be killed and started again. */
+/** A browser with a profile folder on disk, which can be killed and restarted. */
 export class Profile {
   readonly folder: string;
   context: BrowserContext | undefined;
@@ -24,7 +24,7 @@ export class Profile {
       ...headlessShell(),
       headless: true,
       serviceWorkers: "allow",
-      // A browser that is killed leaves its temporary files: here they go with the profile.
+      // A killed browser leaves temporary files behind. Here they are deleted with the profile.
       env: { ...process.env, TMPDIR: this.folder },
     });
     await keepToRelays(this.context);
@@ -33,7 +33,7 @@ export class Profile {
     return new DeviceTab(page);
   }
 
-  /** SIGKILL to the browser's own process: it can say nothing to anybody. */
+  /** Sends SIGKILL to the browser's main process, so that it cannot shut down cleanly. */
   async kill(): Promise<void> {
     const browser = this.context?.browser();
     if (browser === null || browser === undefined) throw new Error("no browser is open");
@@ -52,7 +52,7 @@ export class Profile {
     this.context = undefined;
   }
 
-  /** Another browser with all that this one has kept, as when somebody copies the folder. */
+  /** Creates another browser from a copy of this profile folder. */
   async copy(): Promise<Profile> {
     if (this.context !== undefined) throw new Error("a browser that is open cannot be copied");
     const copy = await Profile.make();

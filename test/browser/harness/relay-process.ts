@@ -1,6 +1,6 @@
 /**
- * The real relay as a child process on a probed port with its own data folder, for tests: started,
- * stopped, killed and started again at the same address.
+ * Runs the real relay as a child process, with a free port and its own data folder. Tests can stop,
+ * kill and restart it at the same address.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -68,7 +68,7 @@ export class RelayProcess {
     await listening;
   }
 
-  /** SIGKILL by default: nothing is said to anybody. */
+  /** Uses SIGKILL by default, so that clients get no warning. */
   async down(signal: NodeJS.Signals = "SIGKILL"): Promise<void> {
     const child = this.#child;
     this.#child = undefined;
@@ -83,7 +83,7 @@ export class RelayProcess {
     await rm(this.data, { recursive: true, force: true });
   }
 
-  /** All bytes that it keeps, and all that it said. */
+  /** The contents of the relay's data folder, and its log output. */
   async everything(): Promise<Buffer> {
     const names = await readdir(this.data, { recursive: true, withFileTypes: true });
     const files = names.filter((entry) => entry.isFile());

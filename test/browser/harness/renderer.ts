@@ -4,14 +4,17 @@ import type { Browser, Page } from "@playwright/test";
 interface ProcessInfo {
   readonly id: number;
   readonly type: string;
-  /** In s, as all here; in steps of `stepS`. */
+  /** In seconds, like all times in this file. The resolution is `stepS`. */
   readonly cpuTime: number;
 }
 
 const stepS = 0.01;
 const triesMax = 100;
 
-/** Nothing names it, but both page and browser say what it has used. */
+/**
+ * No API gives a page's process id, so this matches the CPU times that the page and the browser
+ * report.
+ */
 export async function rendererOf(browser: Browser, page: Page): Promise<number> {
   const ofBrowser = await browser.newBrowserCDPSession();
   const ofPage = await page.context().newCDPSession(page);
@@ -30,7 +33,7 @@ export async function rendererOf(browser: Browser, page: Page): Promise<number> 
           type === "renderer" && cpuTime >= least - stepS && cpuTime <= most + stepS,
       );
       if (found !== undefined && others.length === 0) return found.id;
-      // Two have used as much: this one goes on.
+      // The match is ambiguous. Using more CPU time in this page separates it from the others.
       await page.evaluate(() => {
         const until = performance.now() + 50;
         while (performance.now() < until);
@@ -44,8 +47,9 @@ export async function rendererOf(browser: Browser, page: Page): Promise<number> 
 }
 
 /**
- * Stops the process of a tab while it has no transaction open. One that it is stopped in keeps the database from
- * all tabs until Chromium ends it, a minute later, whatever the app does.
+ * Suspends a tab's process while it has no open transaction. A suspended transaction would block
+ * the database for all tabs until Chromium aborts it a minute later, whatever the app does.
+ *
  * @param beside another tab of the same device.
  */
 export async function stopBetweenTransactions(pid: number, beside: Page): Promise<void> {
@@ -58,7 +62,7 @@ export async function stopBetweenTransactions(pid: number, beside: Page): Promis
   throw new Error("it is in a transaction all the time");
 }
 
-/** In the page. Answers before the tab there has missed its leader. */
+/** Runs in the page. Resolves before that tab notices that the leader tab is unresponsive. */
 function isDatabaseFree(): Promise<boolean> {
   return new Promise((resolve) => {
     setTimeout(() => resolve(false), 1_000);

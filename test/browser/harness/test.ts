@@ -1,4 +1,7 @@
-/** Playwright's `test`, that leaves no page open behind a test, and has a relay that need not be started for each. */
+/**
+ * Extends Playwright's `test` to close all pages after each test, and to share a relay between
+ * tests.
+ */
 import { test as base } from "@playwright/test";
 import { giveEachItsFirefox } from "./firefox.ts";
 import { waitWhileInert } from "./inert.ts";
@@ -10,7 +13,9 @@ interface OfTest {
 }
 
 interface OfWorker {
-  /** Who stops it starts it again; who wants other settings has one of their own. */
+  /**
+   * A test that stops this relay must restart it. A test that needs other settings starts its own.
+   */
   readonly relay: RelayProcess;
 }
 
@@ -25,7 +30,7 @@ export const test = base.extend<OfTest, OfWorker>({
     },
     { scope: "worker" },
   ],
-  // One test's tabs, were they left open, would go on working beside every later test of their worker.
+  // Tabs left open would keep running during every later test in the same worker.
   closing: [
     async ({ browser }, use) => {
       const before = new Set(browser.contexts());

@@ -49,7 +49,7 @@ export function clippedTexts(): string[] {
       box = box.parentElement
     ) {
       const { overflowX, overflowY } = getComputedStyle(box);
-      // Only screen readers get it.
+      // This text is only for screen readers.
       if (box.clientWidth === 1) break;
       if (overflowX === "visible" && !box.matches("button, .bar, [role=tab]")) continue;
       scrolls ||= overflowY === "auto";

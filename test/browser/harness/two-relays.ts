@@ -1,6 +1,6 @@
 /**
- * Two relays of one fleet under one address, as behind a load balancer; but the test says which device comes to
- * which, by a cookie, and nobody is led to the other one when theirs is down.
+ * Two relays of one cluster at one address, as behind a load balancer. A cookie selects each
+ * device's relay, and there is no failover.
  */
 import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
@@ -20,7 +20,7 @@ export interface TwoRelays extends AsyncDisposable {
 export const hasFleetPrograms = (): boolean =>
   ["postgres", "redis-server"].every((name) => findProgram(name) !== undefined);
 
-/** Of a device that comes to the second one. */
+/** Context options for a device that connects to the second relay. */
 export const atSecondRelay: BrowserContextOptions = {
   storageState: {
     origins: [],

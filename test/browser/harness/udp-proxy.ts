@@ -1,6 +1,6 @@
 /**
- * All that browsers of this machine send each other over WebRTC goes through here, so that a test can cut it.
- * Each page is told other ports than those the other one has: a port here stands for each of theirs.
+ * Proxies all WebRTC traffic between local browsers, so that a test can interrupt it. Each page is
+ * given proxy ports in place of its peer's real ports.
  */
 import { createSocket, type Socket } from "node:dgram";
 import { once } from "node:events";
@@ -13,7 +13,7 @@ interface Exposed {
 
 export class UdpProxy {
   readonly #fronts = new Map<number, Promise<Socket>>();
-  /** Where browsers are reached that do not say their address. */
+  /** The address to use for browsers that hide their own. */
   readonly #host: string;
   isCut = false;
 
@@ -24,7 +24,7 @@ export class UdpProxy {
     this.#host = own.address;
   }
 
-  /** Before its first page. */
+  /** Call this before the context opens its first page. */
   async stand(context: BrowserContext): Promise<void> {
     await context.exposeBinding("portFor", async (_source, port: number) => {
       const front = await this.#front(port);
@@ -82,7 +82,7 @@ export class UdpProxy {
     const socket = createSocket("udp4");
     socket.on("message", (packet, from) => {
       if (this.isCut) return;
-      // It goes on from the port that stands for its sender.
+      // Forwards the packet from the proxy port that represents its sender.
       void this.#front(from.port).then((other) => other.send(packet, port, this.#host));
     });
     socket.on("error", () => {});

@@ -38,7 +38,7 @@ export function codeMirrorCases(install: InstallExample): void {
     project = await install("codemirror");
   });
 
-  test("under `vite dev`, two browsers edit with cursors in under 60 lines", async ({
+  test("under `vite dev`, an example of under 60 lines lets two browsers edit with shared cursors", async ({
     browser,
   }) => {
     const files = ["main.js", "index.html"].map((file) =>
@@ -67,7 +67,7 @@ export function codeMirrorCases(install: InstallExample): void {
     expect(secrets.filter((text) => stored.includes(text))).toEqual([]);
     expect(site.problems).toEqual([]);
 
-    await test.step("leaving asks first only if unsaved edits exceed the backup", async () => {
+    await test.step("leaving the page asks for confirmation only if unsaved edits do not fit in the backup", async () => {
       const dialogs: string[] = [];
       ana.on("dialog", (dialog) => dialogs.push(dialog.type()));
       await ana.route("**/main.js", async (route) => {
@@ -93,7 +93,7 @@ export function codeMirrorCases(install: InstallExample): void {
     await expect(unlisted.getByRole("alert")).toContainText("SKEIN_APP_ORIGINS");
   });
 
-  test("built without Automerge, it shares a socket between tabs and works without the relay", async ({
+  test("a build without Automerge shares a socket between tabs and works without the relay", async ({
     browser,
   }) => {
     await using site = await ExampleSite.start(project);
@@ -139,7 +139,7 @@ export function codeMirrorCases(install: InstallExample): void {
       await expectStatus(ben, /changes: waiting$/);
     });
 
-    await test.step("so does a keystroke just before the reload", async () => {
+    await test.step("a keystroke just before a reload is not lost", async () => {
       await append(editorIn(ben), " five");
       await ben.evaluate(() => addEventListener("input", () => location.reload()));
       await Promise.all([ben.waitForEvent("load"), ben.keyboard.insertText("!")]);

@@ -25,7 +25,7 @@ async function expectEverything(page: Page, plan: string): Promise<void> {
 }
 
 export function reactCases(install: (name: string) => Promise<string>): void {
-  test("in under 200 lines, a user shares, recovers from cleared data and signs out", async ({
+  test("an example of under 200 lines lets a user share, recover from cleared data and sign out", async ({
     browser,
   }) => {
     const project = await install("react");
@@ -79,7 +79,7 @@ export function reactCases(install: (name: string) => Promise<string>): void {
       await ben.context().close();
     });
 
-    await test.step("the words restore everything after the site's data is cleared", async () => {
+    await test.step("the recovery words restore everything after the site's data is cleared", async () => {
       await ana.goto("about:blank");
       const session = await ana.context().newCDPSession(ana);
       await session.send("Storage.clearDataForOrigin", {
@@ -93,7 +93,7 @@ export function reactCases(install: (name: string) => Promise<string>): void {
       await expectEverything(ana, "Our new Plan");
     });
 
-    await test.step("signing out sends the last edit and leaves nothing, even with a second tab", async () => {
+    await test.step("signing out sends the last edit and deletes all local data, even with a second tab open", async () => {
       const tab = await site.openTab(ana.context());
       await expectEverything(tab, "Our new Plan");
       await ana.getByLabel("Text").fill("Our last Plan");

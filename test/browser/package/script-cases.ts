@@ -24,7 +24,7 @@ export function scriptCases(installed: Installed): void {
       }
     });
 
-  test("a valid link works on a private relay, also beside a refused space", async ({
+  test("a valid invite works on a private relay that has refused another of the device's spaces", async ({
     open,
     link,
   }) => {
@@ -39,7 +39,7 @@ export function scriptCases(installed: Installed): void {
     }
   });
 
-  test("the documented bot answers once across stops and kills, and survives an error", async ({
+  test("the documented bot replies exactly once across stops and kills, and survives an error", async ({
     space,
     link,
     folder,
@@ -76,7 +76,7 @@ export function scriptCases(installed: Installed): void {
     expect((await space.readNote("Todo")).match(/task \d+/g)).toEqual(numbered("task", 25));
   });
 
-  test("tail resumes across a snapshot, and a credential outlives it", async ({
+  test("`skein tail` resumes after a snapshot, and an earlier credential still works", async ({
     load,
     open,
     owner,
@@ -125,7 +125,7 @@ export function scriptCases(installed: Installed): void {
     expect(await logs()).toHaveLength(3);
   });
 
-  test("ticks wait for a stopped bot, but not for a one-off sender", async ({
+  test("delivery receipts wait for a stopped bot, but not for a one-off sender", async ({
     space,
     open,
     link,
@@ -145,7 +145,7 @@ export function scriptCases(installed: Installed): void {
     ).rejects.toMatchObject({ name: "TimeoutError" });
   });
 
-  test("CI jobs with one secret are one member with one log", async ({
+  test("CI jobs that share a secret act as one member with one log", async ({
     space,
     command,
     logs,
@@ -160,7 +160,7 @@ export function scriptCases(installed: Installed): void {
     expect([(await space.members()).length, (await logs()).length]).toEqual([2, 2]);
   });
 
-  test("commands wait their turn in one folder, and a key sends once", async ({
+  test("concurrent commands on one data folder run in turn, and a repeated --key sends only once", async ({
     open,
     link,
     command,
@@ -178,7 +178,7 @@ export function scriptCases(installed: Installed): void {
     await expect(open("Ana")).rejects.toMatchObject({ code: "folder-in-use" });
   });
 
-  test("a peer's folder sends with its used link, and refills a private relay", async (world) => {
+  test("a peer's data folder can send with its already used invite, and restores a private relay's data", async (world) => {
     const { space, owner, command, texts, logs } = world;
     const link = await space.invite({ uses: 1 });
     const peer = command("peer", ["peer", "--link", link, "--relay-only"]);
@@ -195,7 +195,7 @@ export function scriptCases(installed: Installed): void {
     await poll(lengths).toEqual(before);
   });
 
-  test("a refused token leaves no space behind", async ({ open }) => {
+  test("no space is created when the relay token is rejected", async ({ open }) => {
     const device = await open("Ben");
     for (const wrong of ["wrong", "", "鍵"])
       await expect(device.createSpace("Shed", { token: wrong })).rejects.toMatchObject({
@@ -206,7 +206,12 @@ export function scriptCases(installed: Installed): void {
     expect((await open("Ben")).spaces().map(({ name }) => name)).toEqual(["Shed"]);
   });
 
-  test("a wrong argument is named, and changes nothing", async ({ sdk, owner, space, logs }) => {
+  test("an invalid argument is named in the error and changes nothing", async ({
+    sdk,
+    owner,
+    space,
+    logs,
+  }) => {
     await space.createNote("Plan", "Dig deep");
     const message = await space.send("general", "Hello");
     await space.sync();

@@ -53,7 +53,7 @@ export function typeCases(installed: Installed): void {
     return `tsc failed:\n${errors}${tsc.stderr}`;
   }
 
-  test("the SDK's types suit the callers and implementers of every release", async () => {
+  test("code that calls or implements the SDK types of any release still compiles", async () => {
     const reports = globSync("{sdk,browser}-*.txt", { cwd: join(root, "test/upgrade") });
     expect(reports).toContain("browser-0.4.0.txt");
     const lines = reports.flatMap((file) => {
@@ -66,7 +66,7 @@ export function typeCases(installed: Installed): void {
     expect(await errorsIn("sdk-types.ts", lines.map(asStatement))).toBe("");
   });
 
-  test("the runtime's API and the relay's store lose no member, and gain no required one", async () => {
+  test("the runtime API and relay store interfaces lose no property and gain no required one", async () => {
     const lines: string[] = [];
     for (const [version, commit] of Object.entries(releaseCommits)) {
       const folder = join(installed.folder, version);

@@ -27,14 +27,14 @@ test("a WebKit member and a Chromium member share a space", async ({ browser, we
   let wen = await WebKitTab.open(webkit, await ana.invite());
   const sendFromAna = ana.page.getByRole("button", { name: "Send", exact: true });
 
-  await test.step("join", async () => {
+  await test.step("a member joins by invite", async () => {
     await wen.fill(/^Your name/, "Wen");
     await wen.click(/^Join/);
     await expect(ana.members).toContainText("Wen");
     await wen.openChannel();
   });
 
-  await test.step("ticks", async () => {
+  await test.step("messages show their delivery status", async () => {
     await wen.say("Hello Ana");
     await wen.seesTick(/^Delivered to everyone/);
     await ana.openChannel();
@@ -44,7 +44,7 @@ test("a WebKit member and a Chromium member share a space", async ({ browser, we
     await expect(ana.tick("Hello Wen")).toHaveAccessibleName(/^Read by everyone/);
   });
 
-  await test.step("editing together", async () => {
+  await test.step("both members edit one note", async () => {
     await ana.newNote("Seeds");
     await ana.type("Beans\nPeas");
     await wen.click(/Seeds/, "a");
@@ -56,14 +56,14 @@ test("a WebKit member and a Chromium member share a space", async ({ browser, we
   });
 
   const picture = join(webkit.folder, "bed.png");
-  await test.step("a file for a note, from a picker that stays open", async () => {
+  await test.step("a file is attached to a note from a picker that stays open", async () => {
     await ana.page.screenshot({ path: picture, clip: { x: 0, y: 0, width: 200, height: 100 } });
     await wen.click(/^Image or file/);
     await wen.choose(picture);
     await expect.soft(ana.editor.locator("img[src]").last()).toHaveJSProperty("naturalWidth", 200);
   });
 
-  await test.step("files in chat", async () => {
+  await test.step("files are shared in chat", async () => {
     await Promise.all([ana.openChannel(), wen.openChannel()]);
     const text = "Water the beans.\n".repeat(20_000);
     await writeFile(join(webkit.folder, "plan.txt"), text);
@@ -92,7 +92,7 @@ test("a WebKit member and a Chromium member share a space", async ({ browser, we
     expect.soft(await secondsPlayed(wen)).toBeGreaterThan(1);
   });
 
-  await test.step("it also plays if loading outlasts the user gesture", async () => {
+  await test.step("a voice message plays even if loading outlasts the user gesture", async () => {
     // WebKit is more lenient with a page that has already played sound.
     await wen.reload();
     await wen.evaluate(() => {
@@ -104,7 +104,7 @@ test("a WebKit member and a Chromium member share a space", async ({ browser, we
     expect.soft(await secondsPlayed(wen)).toBeGreaterThan(1);
   });
 
-  await test.step("a voice message recorded in WebKit", async () => {
+  await test.step("a voice message is recorded in WebKit", async () => {
     await wen.click(/^Record voice/);
     await wen.sees(/Recording 0:(0[2-9]|[1-5])/);
     await wen.click(/^Stop and attach/);
@@ -121,7 +121,7 @@ test("a WebKit member and a Chromium member share a space", async ({ browser, we
       .toBeGreaterThan(0);
   });
 
-  await test.step("offline reload", async () => {
+  await test.step("the app reloads offline", async () => {
     const isCached = (): Promise<boolean> =>
       wen.evaluate(async () => {
         const files = await (await caches.open("skein-rest")).keys();
@@ -138,7 +138,7 @@ test("a WebKit member and a Chromium member share a space", async ({ browser, we
   });
 
   const address = await wen.evaluate(() => location.href);
-  await test.step("restart with an unsent message", async () => {
+  await test.step("an unsent message survives a browser restart", async () => {
     await webkit.restart();
     await relay.up();
     wen = await WebKitTab.open(webkit, address);
@@ -146,7 +146,7 @@ test("a WebKit member and a Chromium member share a space", async ({ browser, we
     await expect(ana.message("Written offline")).toBeVisible({ timeout: 60_000 });
   });
 
-  await test.step("two tabs", async () => {
+  await test.step("the app works in two tabs", async () => {
     const second = await WebKitTab.open(webkit, address);
     await second.say("From the second tab");
     await expect(ana.message("From the second tab")).toBeVisible();
@@ -158,7 +158,7 @@ test("a WebKit member and a Chromium member share a space", async ({ browser, we
     await expect(ana.message("The first tab is closed")).toBeVisible();
   });
 
-  await test.step("linking", async () => {
+  await test.step("a second device is linked", async () => {
     await wen.openSettings(/Devices and recovery/);
     await wen.sees("This device");
     await wen.click(/^Link a device/);

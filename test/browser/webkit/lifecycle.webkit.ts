@@ -54,7 +54,7 @@ function holdNextWrite(tab: WebKitTab): Promise<void> {
   });
 }
 
-test("Back does not undo Lock", async ({ webkit, relay, otherSite }) => {
+test("the Back button does not reveal a locked app", async ({ webkit, relay, otherSite }) => {
   const passphrase = "quince ladder orbit velvet";
   const first = await startChat(webkit, relay.origin);
   await first.say("The key is under the pot");
@@ -72,7 +72,11 @@ test("Back does not undo Lock", async ({ webkit, relay, otherSite }) => {
   await second.seesMessage("under the pot");
 });
 
-test("a cached page does not block the next visit", async ({ webkit, relay, otherSite }) => {
+test("a page in the back/forward cache does not block the next visit", async ({
+  webkit,
+  relay,
+  otherSite,
+}) => {
   const tab = await startChat(webkit, relay.origin);
   const address = await tab.evaluate(() => location.href);
   await watchRestore(tab);
@@ -97,7 +101,7 @@ test("a cached page does not block the next visit", async ({ webkit, relay, othe
   await tab.seesTick(/^Sent/);
 });
 
-test("the next page reports writes that leaving interrupted", async ({
+test("the next page load reports writes that navigation interrupted", async ({
   webkit,
   relay,
   otherSite,
