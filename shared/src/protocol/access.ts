@@ -68,10 +68,14 @@ export const encodeAccessCertificate = (certificate: AccessCertificate): Uint8Ar
     .fixed(certificate.signature, signatureBytes)
     .finish();
 
+/** Shared by all hashes, which are synchronous. Allocating it costs more than filling it. */
+const hashInput = new Uint8Array(accessCertificateBytes - signatureBytes);
+
 export const certificateHash = (
   suite: VerifyingSuite,
   certificate: AccessStatement,
-): Uint8Array<ArrayBuffer> => suite.hash(accessLabels.certificate, accessStatement(certificate));
+): Uint8Array<ArrayBuffer> =>
+  suite.hash(accessLabels.certificate, writeStatement(new Writer(hashInput), certificate).finish());
 
 /** Derives a space's tag from its certificate 0. */
 export const spaceTagOf = (suite: VerifyingSuite, first: AccessStatement): SpaceTag =>

@@ -64,7 +64,7 @@ export interface NewKeys {
 
 /** Derives a certificate's salt from its content key. Certificate 0 has a random salt instead. */
 export const saltOf = (suite: VerifyingSuite, contentKey: Uint8Array): Uint8Array =>
-  suite.hash(contentKeyLabel, contentKey).subarray(0, accessSaltBytes);
+  suite.hash(contentKeyLabel, contentKey).slice(0, accessSaltBytes);
 
 /**
  * @param twice set when a departing member has the admin key. They could sign a rival to the first
