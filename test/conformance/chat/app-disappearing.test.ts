@@ -1,6 +1,5 @@
 /**
- * Messages that disappear, in whole apps: on every device, from every list, and out of the logs.
- *
+ * Disappearing messages in whole apps: they leave every device, list and log.
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
@@ -62,7 +61,7 @@ async function newcomer(name: string, link: string): Promise<Talker> {
 const keyOf = ({ channel }: Talker, words: string): string =>
   channel.messages.get().find(({ text }) => text === words)?.key ?? "";
 
-/** Bodies of entries that a device or a relay has, of all logs of the space. */
+/** The entry bodies that a device or relay stores, across all logs of the space. */
 async function bodiesIn(
   store: LogStore,
   { tag }: Pick<LiveSpace, "tag">,
@@ -81,13 +80,13 @@ async function bodiesIn(
 
 const bodiesOf = ({ space }: Talker) => bodiesIn(space.core.device.store, space);
 
-/** All clocks go on, and everybody notices. */
+/** Advances all clocks, and notifies every device. */
 function daysLater(days: number, ...people: readonly Talker[]): void {
   world.aheadMs += days * dayMs;
   for (const { space } of people) space.syncNow();
 }
 
-it("what is to disappear does, with all that became of it, and nothing else", async () => {
+it("an expired message disappears with its edits, reactions and pins, and other messages stay", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post("for ever");
   await shows(ben, ["for ever"]);
@@ -106,7 +105,7 @@ it("what is to disappear does, with all that became of it, and nothing else", as
   }, eventually);
   await ana.channel.edit(keyOf(ana, "for a week"), "for seven days");
   await shows(ben, ["for ever", "for seven days", "an answer"]);
-  // What is set later changes nothing of what was said.
+  // A later change of the setting does not affect existing messages.
   await setStays(ben, 0, [ana]);
   await ben.channel.post("for ever again");
   await shows(ana, ["for ever", "for seven days", "an answer", "for ever again"]);
@@ -126,7 +125,7 @@ it("what is to disappear does, with all that became of it, and nothing else", as
     await shows(person, ["for ever", "for ever again", "a week later, nearly"]);
     expect(person.channel.pinned.get()).toEqual([]);
     expect(person.channel.messages.get()[0]?.reactions).toHaveLength(1);
-    // The message, the answer, the reaction, the pin and the edit.
+    // The message, the reply, the reaction, the pin and the edit.
     const { hollow = 0 } = before[person === ana ? 0 : 1] ?? {};
     await vi.waitFor(
       async () => expect(await bodiesOf(person)).toMatchObject({ hollow: hollow + 5 }),
@@ -150,7 +149,7 @@ it("what is to disappear does, with all that became of it, and nothing else", as
 });
 
 it.each(["open", "closed"])(
-  "an edit that is not done goes, too, in a channel that is %s",
+  "a draft edit expires with its message in a channel that is %s",
   async (state) => {
     const [ana, ben] = await talking(world, "Ana", "Ben");
     await setStays(ana, 7, [ana]);
@@ -171,7 +170,7 @@ it.each(["open", "closed"])(
   },
 );
 
-it("an edit that ends in one tab leaves what another has written since", async () => {
+it("ending an edit in one tab keeps another tab's newer draft", async () => {
   const [ana] = await talking(world, "Ana");
   await ana.channel.post("Plums");
   await shows(ana, ["Plums"]);
@@ -187,7 +186,7 @@ it("an edit that ends in one tab leaves what another has written since", async (
   expect(await kept()).toBe("a long letter");
 });
 
-it("an edit comes back with its message when deleting that is undone", async () => {
+it("undoing a message's deletion restores its draft edit", async () => {
   const [ana] = await talking(world, "Ana");
   await ana.channel.post("Plums");
   await shows(ana, ["Plums"]);
@@ -201,7 +200,7 @@ it("an edit comes back with its message when deleting that is undone", async () 
   expect(ana.channel.draft.get().edit).toEqual(edit);
 });
 
-it("an edit is kept while its message is not applied yet", async () => {
+it("a draft edit is kept while its message is not applied yet", async () => {
   const [ana] = await talking(world, "Ana");
   const { device, tag } = ana.space.core;
   const edit = { message: `99@${"ab".repeat(16)}:7:0`, text: "Plums!" };
@@ -212,7 +211,7 @@ it("an edit is kept while its message is not applied yet", async () => {
   expect((await openGeneral(ana.space)).draft.get().edit).toEqual(edit);
 });
 
-it("files go with their message, unless one that stays has them as well", async () => {
+it("attachments expire with their message unless another message uses them", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await setStays(ana, 1, [ben]);
   const files = await ana.space.files();
@@ -231,14 +230,14 @@ it("files go with their message, unless one that stays has them as well", async 
   const kept = async () =>
     (await new DeviceFileStore(device.kv, tag).all()).map(({ object }) => nameOfObject(object));
   expect(await kept()).toHaveLength(2);
-  // A tab that dies as soon as the message is gone leaves no file that nothing names.
+  // A tab that crashes right after the message expires leaves no orphaned file.
   const left = new Promise((resolve) => onHollow.on(() => resolve(kept())));
   daysLater(2, ana, ben);
   await shows(ana, ["I need this one"]);
   expect(await left).toEqual([nameOfObject(plan.object)]);
 });
 
-it("a relay lets go of it, too, by the word of who wrote it or of an owner, whoever comes first", async () => {
+it("the relay erases an expired message on the first command from its author or an owner", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await setStays(ana, 1, [ben]);
   await ana.channel.post("Ana's");
@@ -253,7 +252,7 @@ it("a relay lets go of it, too, by the word of who wrote it or of an owner, whoe
       async () => expect((await bodiesIn(relay.store, ana.space)).hollow).toBe(hollow + more),
       eventually,
     );
-  // Who may only write speaks for themselves.
+  // An editor's command covers only their own entries.
   ana.tab.close();
   daysLater(2, ben);
   await shows(ben, []);
@@ -272,7 +271,7 @@ it("a relay lets go of it, too, by the word of who wrote it or of an owner, whoe
   await shows(cleo, ["they go on"]);
 });
 
-it("what is over is neither found nor exported, also before anybody has let go of it", async () => {
+it("search and export omit an expired message before it is erased", async () => {
   const [ana] = await talking(world, "Ana");
   await setStays(ana, 1, []);
   await ana.channel.post("for a day");
@@ -281,9 +280,9 @@ it("what is over is neither found nor exported, also before anybody has let go o
   const exported: unknown[] = [];
   const write = async (_: string, content: unknown) => void exported.push(content);
   await vi.waitFor(async () => expect(await found()).toBe(1), eventually);
-  // One's own words stay until somebody else has them.
+  // A device keeps its own messages until another party has them.
   await vi.waitFor(() => expect(ana.space.sync.get().waiting).toBe(0), eventually);
-  // Nobody is told that time has passed.
+  // No device is notified that time has passed.
   world.aheadMs += 2 * dayMs;
   expect(await found()).toBe(0);
   await exportSpace(ana.space, { write });
@@ -291,7 +290,7 @@ it("what is over is neither found nor exported, also before anybody has let go o
   expect(exported.join("\n")).not.toContain("for a day");
 });
 
-it("a device that was off shows nothing that is gone, and unread messages that are gone do not count", async () => {
+it("a restarted device neither shows expired messages nor counts them as unread", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await setStays(ana, 1, [ben]);
   ben.channel.close();
@@ -303,7 +302,7 @@ it("a device that was off shows nothing that is gone, and unread messages that a
   await vi.waitFor(() => expect(unread()).toBe(0), eventually);
 
   const back = await another(ana);
-  // From the very first moment: nobody has let go of it there yet.
+  // This holds from the start, before the device has erased the message.
   expect(textsIn(back.channel)).toEqual([]);
   await back.channel.post("somebody reads it");
   await vi.waitFor(() => expect(unread()).toBe(1), eventually);
@@ -313,7 +312,7 @@ it("a device that was off shows nothing that is gone, and unread messages that a
   }, eventually);
 });
 
-it("all is marked as read, also of somebody whose newest messages are gone", async () => {
+it("marking all as read works when an author's newest messages have expired", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post("for ever");
   await setStays(ana, 1, [ben]);
@@ -329,7 +328,7 @@ it("all is marked as read, also of somebody whose newest messages are gone", asy
   await vi.waitFor(() => expect(unread()).toBe(1), eventually);
 });
 
-it("what was written offline stays until others could read it, however long its author was away", async () => {
+it("a disappearing message written offline lasts until others can read it, however late it is sent", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await setStays(ana, 1, [ben]);
   await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
@@ -361,7 +360,7 @@ it("what was written offline stays until others could read it, however long its 
   await shows(back, []);
 });
 
-it("what leaves just before it is due stays for a day, and no longer", async () => {
+it("a message sent just before its expiry lasts one more day", async () => {
   const [ana] = await talking(world, "Ana");
   await setStays(ana, 1, []);
   const { core } = ana.space;
@@ -390,7 +389,7 @@ it("what leaves just before it is due stays for a day, and no longer", async () 
   expect(await isThere(0.2)).toBe(false);
 });
 
-it("nobody reads in an answer what is over", async () => {
+it("a reply does not quote the text of an expired message", async () => {
   const [ana] = await talking(world, "Ana");
   await setStays(ana, 1, []);
   await ana.channel.post("the question");
@@ -407,7 +406,7 @@ it("nobody reads in an answer what is over", async () => {
   expect(messages().map(({ answers }) => answers?.text)).toEqual([""]);
 });
 
-it("an author whose clock is years ahead leaves nothing lying about", async () => {
+it("messages expire even if their author's clock is years ahead", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const writtenMs = Date.now() + 3_000 * dayMs;
   const post = draftPost("From the future", writtenMs);
@@ -421,7 +420,7 @@ it("an author whose clock is years ahead leaves nothing lying about", async () =
   await expect.poll(async () => (await bodiesOf(ben)).hollow, eventually).toBe(1);
 });
 
-it("a conversation stays in the list when all that was said in it is gone", async () => {
+it("a conversation stays listed after all its messages have expired", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const others = [ben.space.core.me];
   const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });
@@ -439,7 +438,7 @@ it("a conversation stays in the list when all that was said in it is gone", asyn
   await vi.waitFor(() => expect(names(back)).toEqual(["Ana"]), eventually);
 });
 
-/** Ana says `early`, and three days later `late`; all of it stays for a week. */
+/** Ana posts `early`, and three days later `late`. Messages last a week. */
 async function twoTimes(early: readonly string[], late: readonly string[], isBenLooking = true) {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   ben.tab.active.set(isBenLooking);
@@ -465,7 +464,7 @@ async function twoTimes(early: readonly string[], late: readonly string[], isBen
 const numbered = (word: string, length: number) =>
   Array.from({ length }, (_, number) => `${word} ${number}`);
 
-it("the edit of a message that is far from the newest goes with it", async () => {
+it("an edit of a message far back in the history expires with that message", async () => {
   const [ana, ben] = await twoTimes(["The code is 1234"], numbered("plum", 70));
   const name = ana.channel.nameOf(keyOf(ana, "The code is 1234"))!;
   // As the outbox does when a cancelled edit is to go out after all.
@@ -482,14 +481,14 @@ it("the edit of a message that is far from the newest goes with it", async () =>
 });
 
 it.each(["was open", "is opened"])(
-  "new messages begin at the next one when the first has disappeared from a channel that %s",
+  "the unread marker moves to the next message when the first expires in a channel that %s",
   async (how) => {
     const [, ben] = await twoTimes(["first"], numbered("plum", 10), false);
     if (how === "is opened") ben.tab.close();
     world.aheadMs += 5 * dayMs;
     const back = how === "is opened" ? await another(ben) : ben;
     const isThere = () => expect(back.channel.firstUnread.get()).toBe(keyOf(back, "plum 0"));
-    // At once: the list is placed by it.
+    // Immediately, because it determines the scroll position.
     if (how === "is opened") isThere();
     back.space.syncNow();
     await vi.waitFor(isThere, eventually);
@@ -497,7 +496,7 @@ it.each(["was open", "is opened"])(
 );
 
 it.each([55, 200])(
-  "who stands among %i messages that all disappear sees those that follow",
+  "shows the following messages when all %i around the scroll position expire",
   async (count) => {
     const [, ben] = await twoTimes(numbered("old", count), numbered("new", 100));
     const oldest = ben.channel.nameOf(keyOf(ben, "old 0"))!;

@@ -1,7 +1,6 @@
 /**
- * Files in messages, between whole apps: only the browser around them is a stand-in.
- * It imports components, which only Vite can load.
- *
+ * Attachments between whole apps, with only the browser mocked. This file imports components, which
+ * only Vite can load.
  * @module-tag real-time
  */
 import { createHash } from "node:crypto";
@@ -41,7 +40,7 @@ async function pair() {
   return { ...browsers, anas: ana.tab, bens: ben.tab, tag: ana.space.tag };
 }
 
-/** No two pieces alike. */
+/** Every chunk is different. */
 function film(pieces: number): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(pieces * pieceBytes - 7);
   const words = new Uint32Array(bytes.buffer, 0, bytes.length >> 2);
@@ -55,7 +54,7 @@ async function chosen(space: Space, name: string, bytes: BlobPart): Promise<Atta
   return { name, object, preview: undefined };
 }
 
-/** As the composer sends. */
+/** Sends as the composer does. */
 async function send(space: Space, channel: OpenChannel, text: string, files: AttachedFile[]) {
   await (await space.files()).say(files);
   const posted = await channel.post(text, undefined, files);
@@ -73,7 +72,7 @@ async function fileIn(channel: OpenChannel): Promise<AttachedFile> {
 
 const hashOf = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex");
 
-/** The hash of what somebody has who looks at the file. */
+/** The hash of the bytes that a user gets by opening the file. */
 async function looked(space: Space, { object }: AttachedFile): Promise<string> {
   const files = await space.files();
   const place = files.place(object);
@@ -84,7 +83,7 @@ async function looked(space: Space, { object }: AttachedFile): Promise<string> {
   return hashOf(new Uint8Array(await opened.arrayBuffer()));
 }
 
-it("a file reaches others when they look at it, and its message is sent when the file is", async () => {
+it("an attachment downloads when opened, and its message counts as sent once it is uploaded", async () => {
   const { anas, bens, tag } = await pair();
   const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
   const [mine, theirs] = [await openGeneral(here), await openGeneral(there)];
@@ -120,7 +119,7 @@ it("a file reaches others when they look at it, and its message is sent when the
   await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
   expect(await looked(there, file)).toBe(hashOf(bytes));
 
-  // Room is made by letting go of what can be had again.
+  // Storage is freed by deleting files that can be downloaded again.
   expect(await own.here()).toMatchObject([{ authorName: "Ana", file }]);
   expect(await own.free([file.object])).toEqual([nameOfObject(file.object)]);
   expect(await own.here()).toEqual([]);
@@ -128,7 +127,7 @@ it("a file reaches others when they look at it, and its message is sent when the
   expect(await looked(here, file)).toBe(hashOf(bytes));
 });
 
-it("goes on where it was when the relay is killed twice and the tab is reloaded", async () => {
+it("an upload resumes after two relay crashes and a tab reload", async () => {
   const { ana, anas, bens, tag } = await pair();
   const pieces = 40;
   const bytes = film(pieces);
@@ -167,7 +166,7 @@ it("goes on where it was when the relay is killed twice and the tab is reloaded"
   const there = spaceOf(bens, tag);
   const theirs = await openGeneral(there);
   expect(await looked(there, await fileIn(theirs))).toBe(hashOf(bytes));
-  // What was on its way when something ended is sent again, and nothing else.
+  // Only the chunks in flight at each interruption are sent again.
   expect(kept).toBeLessThanOrEqual(pieces + 3 * 4);
   expect(given).toBeLessThanOrEqual(pieces + 4);
 });
@@ -194,7 +193,7 @@ it("lists pictures across pages of other files, without voice messages", async (
   }, eventually);
 });
 
-it("is gone from everywhere with its message", async () => {
+it("deleting a message deletes its attachment everywhere", async () => {
   const { anas, bens, tag } = await pair();
   const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
   const [mine, theirs] = [await openGeneral(here), await openGeneral(there)];
@@ -223,7 +222,7 @@ it("is gone from everywhere with its message", async () => {
   }
 });
 
-it("does not come any more once its message is deleted, also when it was on its way", async () => {
+it("deleting a message stops its attachment's download, even one in progress", async () => {
   const { anas, bens, tag } = await pair();
   const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
   const [mine, theirs] = [await openGeneral(here), await openGeneral(there)];
@@ -256,7 +255,7 @@ it("does not come any more once its message is deleted, also when it was on its 
   expect(await files.open(letter.object, "")).toBeUndefined();
 });
 
-it("leaves no room taken where the tab died as soon as its message was deleted", async () => {
+it("frees an attachment's storage if the tab crashed right after its message was deleted", async () => {
   const { ana, anas, tag } = await pair();
   const space = spaceOf(anas, tag);
   const mine = await openGeneral(space);
@@ -277,7 +276,7 @@ it("leaves no room taken where the tab died as soon as its message was deleted",
   expect(await shelf.all()).toHaveLength(1);
   world.aheadMs += 8 * 24 * 3_600_000;
   const after = spaceOf(await ana.tab(), tag);
-  // Relays are told once a week which files are to stay, a minute after somebody has connected.
+  // Leases are renewed once a week, a minute after a device connects.
   await vi.waitFor(async () => {
     world.aheadMs += 2_000;
     after.syncNow();
@@ -285,7 +284,7 @@ it("leaves no room taken where the tab died as soon as its message was deleted",
   }, eventually);
 });
 
-it("leaves no room taken by what was begun long ago, and never came or was never sent", async () => {
+it("frees the storage of old unfinished downloads and unsent attachments", async () => {
   const { ana, anas, tag } = await pair();
   const space = spaceOf(anas, tag);
   const kept = await chosen(space, "a", "a");
@@ -294,7 +293,7 @@ it("leaves no room taken by what was begun long ago, and never came or was never
   const drafted = await chosen(space, "d", "d");
   const files = await space.files();
   await files.intoDraft(space.core.documents.general, drafted, 1);
-  // The tab dies in the middle of a large one.
+  // The tab crashes partway through a large file.
   const isReading = Promise.withResolvers<void>();
   const large = new Blob([film(9)]);
   const slice = (from?: number, to?: number) => {
@@ -324,7 +323,7 @@ it("leaves no room taken by what was begun long ago, and never came or was never
   }
 });
 
-it("stays with the draft until its message is sent, whatever becomes of the tab", async () => {
+it("an attachment stays in the draft until it is sent, even if the tab closes", async () => {
   const { ana, anas, bens, tag } = await pair();
   const before = spaceOf(anas, tag);
   const { general } = before.core.documents;
@@ -355,7 +354,7 @@ it("stays with the draft until its message is sent, whatever becomes of the tab"
   );
 });
 
-it("is only sent with all of it here, and not taken back while it is", async () => {
+it("an attachment is sent only if it is fully stored, and cannot be discarded while sending", async () => {
   const { anas, tag } = await pair();
   const space = spaceOf(anas, tag);
   const files = await space.files();
@@ -369,7 +368,7 @@ it("is only sent with all of it here, and not taken back while it is", async () 
   expect(await files.open(kept.object, "")).toBeDefined();
 });
 
-it("nobody takes somebody else's file away by a message of their own that names it", async () => {
+it("a member cannot delete another's attachment by referencing it in their own message", async () => {
   const { anas, bens, tag } = await pair();
   const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
   const [mine, theirs] = [await openGeneral(here), await openGeneral(there)];
@@ -420,7 +419,7 @@ it("nobody takes somebody else's file away by a message of their own that names 
   expect(await looked(there, file)).toBe(hashOf(bytes));
 });
 
-it("stays whole when a made-up one with its pieces is found lacking, or is given up", async () => {
+it("an attachment stays intact when a forged file that shares its chunks is incomplete or abandoned", async () => {
   const { ana, anas, tag } = await pair();
   const here = spaceOf(anas, tag);
   const bytes = film(3);
@@ -443,7 +442,7 @@ it("stays whole when a made-up one with its pieces is found lacking, or is given
   expect(await looked(again, file)).toBe(hashOf(bytes));
 });
 
-it("stays whole when room is made of a made-up one with its pieces", async () => {
+it("an attachment stays intact when a forged file that shares its chunks is evicted", async () => {
   const { anas, tag } = await pair();
   const here = spaceOf(anas, tag);
   const file = await chosen(here, "film.mp4", film(3));
@@ -456,7 +455,7 @@ it("stays whole when room is made of a made-up one with its pieces", async () =>
   expect(await files.open(file.object, "")).toBeDefined();
 });
 
-it("of which the disk has spoilt a piece comes anew", async () => {
+it("downloads an attachment again if a stored chunk is corrupted", async () => {
   const { anas, tag } = await pair();
   const here = spaceOf(anas, tag);
   const bytes = film(3);
@@ -469,7 +468,7 @@ it("of which the disk has spoilt a piece comes anew", async () => {
   expect(await looked(here, file)).toBe(hashOf(bytes));
 });
 
-it("comes to whoever looks at it, also when the tab dies that fetched it", async () => {
+it("an opened attachment arrives even if the downloading tab crashes", async () => {
   const { anas, ben, bens, tag } = await pair();
   const here = spaceOf(anas, tag);
   const bytes = film(3);
@@ -492,7 +491,7 @@ it("comes to whoever looks at it, also when the tab dies that fetched it", async
   await vi.waitFor(() => expect(place.get().kind).toBe("here"), eventually);
 });
 
-it("counts as sent, also when the tab that sent it dies before it can tell", async () => {
+it("an attachment counts as sent even if the uploading tab crashes before reporting it", async () => {
   const { ana, anas, tag } = await pair();
   const letRelayKeep = Promise.withResolvers<void>();
   const put = relay.store.putBlob.bind(relay.store);
@@ -512,7 +511,7 @@ it("counts as sent, also when the tab that sent it dies before it can tell", asy
   await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
 });
 
-it("goes from device to device while the relay is down, and to the relay when it is back", async () => {
+it("an attachment transfers directly while the relay is down, and uploads when it is back", async () => {
   world.peers = new PeerHub();
   const { anas, bens, tag } = await pair();
   const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
@@ -533,12 +532,12 @@ it("goes from device to device while the relay is down, and to the relay when it
   for (const look of isThere) await vi.waitFor(look, eventually);
 });
 
-it("is brought to the relay by who had it from its author's device, once that has gone", async () => {
+it("a device that received an attachment directly uploads it once its author is offline", async () => {
   world.peers = new PeerHub();
   const { anas, bens, tag } = await pair();
   const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
   await vi.waitFor(() => expect(here.sync.get().devicesDirect).toBe(1), eventually);
-  // Ben's device has just looked whether the relay has all files.
+  // Ben's device has just checked whether the relay has all files.
   await new Records<string, number>(there.core.device.kv, "meta", {
     form: 1,
     upgrade: () => 0,
@@ -552,7 +551,7 @@ it("is brought to the relay by who had it from its author's device, once that ha
   relay.start();
   await vi.waitFor(() => expect(there.sync.get().network.kind).toBe("connected"), eventually);
   const [piece = blobId(new Uint8Array(32))] = file.object.chunks;
-  // In steps that no connection takes for silence.
+  // In steps too short for a connection to time out.
   const isThere = async () => {
     world.aheadMs += 10_000;
     there.syncNow();
@@ -561,7 +560,7 @@ it("is brought to the relay by who had it from its author's device, once that ha
   await vi.waitFor(isThere, { timeout: 10_000, interval: 100 });
 });
 
-it("is in an export, fetched for it where it has to be, and named there if nobody has it", async () => {
+it("an export includes attachments, downloads missing ones and lists unavailable ones", async () => {
   const { anas, bens, tag } = await pair();
   const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
   const mine = await openGeneral(here);
@@ -594,7 +593,7 @@ it("is in an export, fetched for it where it has to be, and named there if nobod
   expect(written.get("channels/general.md")).toContain("*letter.txt is missing*");
 });
 
-it("in a note is found by its name alone, and relays keep it for as long as anybody comes by", async () => {
+it("a note's attachment is found by name alone, and relays keep it while members keep connecting", async () => {
   const { ben, anas, bens, tag } = await pair();
   const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
   const id = await here.createNote("Bees");
@@ -612,7 +611,7 @@ it("in a note is found by its name alone, and relays keep it for as long as anyb
   expect(found).toEqual(map);
   expect(await looked(there, found)).toBe(hashOf(Buffer.from("behind the shed")));
   expect(await (await there.files()).here()).toMatchObject([{ channel: id, authorName: "Ana" }]);
-  // Its place in the text may have been copied to another note.
+  // Its reference may have been copied to another note.
   const copy = await here.openNote(another);
   expect(await copy.files.find(name)).toEqual(map);
   expect(await copy.files.find("00")).toBeUndefined();
@@ -636,7 +635,7 @@ it("in a note is found by its name alone, and relays keep it for as long as anyb
   }, eventually);
 });
 
-it("comes unasked to a device that is there to have everything, also what it had missed", async () => {
+it("a device that stores everything downloads attachments automatically, including missed ones", async () => {
   const { anas, tag } = await pair();
   const here = spaceOf(anas, tag);
   const mine = await openGeneral(here);
@@ -656,7 +655,7 @@ it("comes unasked to a device that is there to have everything, also what it had
   }, eventually);
 });
 
-it("of a conversation counts as only on this device where people look: in the space", async () => {
+it("a conversation's unsent attachment is counted in the status of its parent space", async () => {
   const { anas, tag } = await pair();
   const inner = spaceOf(
     anas,
@@ -672,7 +671,7 @@ it("of a conversation counts as only on this device where people look: in the sp
   await vi.waitFor(() => expect(sync.get().sendsFiles).toBe(false), eventually);
 });
 
-it("can lose its words by an edit, and is quoted by its name then", async () => {
+it("an edit can remove an attachment's caption, after which quotes show the file name", async () => {
   const [ana] = await together(world, "Ana");
   const channel = await openGeneral(ana.space);
   await send(ana.space, channel, "For Ben", [await chosen(ana.space, "letter.txt", "Dear Ben")]);
@@ -689,7 +688,7 @@ it("can lose its words by an edit, and is quoted by its name then", async () => 
   expect(channel.messages.get()[0]).toMatchObject({ text: "For Cleo", earlier });
 });
 
-it("that is refused says why, in the space too, and goes at once when somebody asks for another try", async () => {
+it("a refused upload shows its reason, also in the space's status, and retries immediately on request", async () => {
   const [ana] = await together(world, "Ana");
   const { app } = ana.tab;
   const inner = spaceOf(
@@ -716,7 +715,7 @@ it("that is refused says why, in the space too, and goes at once when somebody a
     expect(ana.space.sync.get().filesStand).toBe("no room there");
     expect(onNames).toHaveBeenLastCalledWith(["plums.png"]);
   }, eventually);
-  // The files of the space are not gone through again for a name that is known.
+  // A known name does not cause another scan of the space's files.
   const reads = vi.spyOn(inner.core.device.kv, "read");
   const { changes } = await inner.files();
   changes.set(changes.get() + 1);
@@ -724,7 +723,7 @@ it("that is refused says why, in the space too, and goes at once when somebody a
   reads.mockRestore();
 
   hasRoom = true;
-  // In a tab that does not lead. By itself it would be tried after a quarter of a minute.
+  // In a follower tab. The automatic retry would take 15 seconds.
   (await ana.browser.tab()).app.connectNow();
   await vi.waitFor(() => expect(receipt.get().level).toBe("sent"), {
     ...eventually,
@@ -734,7 +733,7 @@ it("that is refused says why, in the space too, and goes at once when somebody a
   await vi.waitFor(() => expect(onNames).toHaveBeenLastCalledWith([]), eventually);
 });
 
-it("that waits keeps its space from being put away, and so does what is written meanwhile", async () => {
+it("removing a space from the device waits for pending uploads and for changes made meanwhile", async () => {
   const { ana, anas, bens, tag } = await pair();
   const here = spaceOf(anas, tag);
   const [mine, theirs] = [await openGeneral(here), await openGeneral(spaceOf(bens, tag))];
@@ -755,7 +754,7 @@ it("that waits keeps its space from being put away, and so does what is written 
   await vi.waitFor(() => expect(anas.app.space(tag)).toBeUndefined(), eventually);
 });
 
-/** Resolves once Ben is gone, with what Ana has of the space. */
+/** Resolves with Ana's copy of the space once Ben has left. */
 async function leftWith(bytes: Uint8Array<ArrayBuffer>) {
   const { anas, bens, tag } = await pair();
   const [here, there] = [spaceOf(bens, tag), spaceOf(anas, tag)];
@@ -766,7 +765,7 @@ async function leftWith(bytes: Uint8Array<ArrayBuffer>) {
   return { there, file };
 }
 
-it("of who leaves goes out before they are shut out", async () => {
+it("a leaving member's attachment uploads before they lose access", async () => {
   const put = relay.store.putBlob.bind(relay.store);
   relay.store.putBlob = async (...blob) => {
     await new Promise((done) => setTimeout(done, 500));
@@ -777,7 +776,7 @@ it("of who leaves goes out before they are shut out", async () => {
   expect(await looked(there, file)).toBe(hashOf(bytes));
 });
 
-it("that no relay takes keeps nobody from leaving", async () => {
+it("an attachment that no relay accepts does not prevent leaving", async () => {
   relay.store.putBlob = () => Promise.reject(new QuotaExceeded());
   const { there } = await leftWith(film(1));
   await vi.waitFor(() => expect(there.members.get()).toHaveLength(1), eventually);

@@ -66,7 +66,7 @@ async function storedReaders({ space: { core }, channel }: Talker): Promise<numb
 const untilStoredReaders = (author: Talker, count: number) =>
   vi.waitFor(async () => expect(await storedReaders(author)).toBe(count), eventually);
 
-it("reach an absent author and devices linked later, across restarts", async () => {
+it("receipts reach an offline author and devices linked later, across restarts", async () => {
   const [ana, ben, cleo, dan] = await team();
   await ana.channel.post("Plums");
   await idle(ana, ben, cleo, dan);
@@ -94,7 +94,7 @@ it("reach an absent author and devices linked later, across restarts", async () 
   expect((await another(ben)).channel.firstUnread.get()).toBe(keyOf(bensPhone, "Pears"));
 });
 
-it("reach only the author, after a key rotation and the loss of the relay data", async () => {
+it("receipts reach only the author, after a key rotation and the loss of the relay's data", async () => {
   const [ana, ben, cleo, dan] = await team();
   await ben.channel.post("Plums");
   await idle(ana, ben, cleo, dan);
@@ -113,7 +113,7 @@ it("reach only the author, after a key rotation and the loss of the relay data",
   expect(ana.space.core.board.readMark(ana.channel.id, cleo.space.core.replica).size).toBe(0);
 });
 
-it("are withdrawn from the relay when read receipts are turned off", async () => {
+it("read receipts are withdrawn from the relay when they are turned off", async () => {
   const [ana, ben] = await team();
   await ana.channel.post("Plums");
   await idle(ana, ben);
@@ -129,7 +129,7 @@ it("are withdrawn from the relay when read receipts are turned off", async () =>
   await untilStoredReaders(ana, 1);
 });
 
-it("are broadcast for an author and by a reader who have only direct connections", async () => {
+it("receipts are broadcast when the author or reader has only direct connections", async () => {
   world.peers = new PeerHub();
   const people = await team();
   const [ana, ben, cleo, dan] = people;
@@ -147,7 +147,7 @@ it("are broadcast for an author and by a reader who have only direct connections
   await untilInfo(ben, "Pears", { Ana: "read", Cleo: "delivered", Dan: "delivered" });
 });
 
-it("follow a move, and give a recovered device its ticks and read marks", async () => {
+it("receipts follow a move to another relay, and give a recovered device its delivery and read status", async () => {
   const people = await team();
   const [ana, ben, cleo] = people;
   await ana.channel.post("Plums");

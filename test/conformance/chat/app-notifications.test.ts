@@ -29,7 +29,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-/** As the switch in the settings does it, and the person goes away. */
+/** Turns notifications on as the settings do, and makes the user inactive. */
 async function wantNotifications({ tab }: Person, notifies: DeviceNotifies = "text") {
   const { app } = tab;
   const me = app.me.get();
@@ -40,7 +40,7 @@ async function wantNotifications({ tab }: Person, notifies: DeviceNotifies = "te
   leave(tab);
 }
 
-/** So long that whatever is to be told was told: several times what it is gathered for. */
+/** Several times the batching delay, so that every due notification has been shown. */
 const pause = () => new Promise((done) => setTimeout(done, 500));
 
 function leave(...tabs: Tab[]) {
@@ -53,13 +53,13 @@ async function say(person: Person, ...texts: string[]) {
   return channel;
 }
 
-it("a message is told of once, in two tabs of which the leading one dies in between", async () => {
+it("notifies once per message with two tabs, even if the leader tab crashes", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await wantNotifications(ana);
   const { tray } = ana.browser;
   const second = await ana.browser.tab({ isUnattended: true });
   await pause();
-  // It dies when it has shown the message, and before it could remember that.
+  // The tab crashes after showing the notification and before recording it.
   tray.onShow = () => ana.tab.die();
   await say(ben, "Hello **Ana**");
   await vi.waitFor(() => expect(tray.heard).toEqual(["Ben in #general: Hello Ana"]), eventually);
@@ -69,7 +69,7 @@ it("a message is told of once, in two tabs of which the leading one dies in betw
   await pause();
   expect(tray.heard).toHaveLength(1);
 
-  // Nor does it count as new what was swept away, and told before the next tab leads.
+  // A message whose notification was dismissed before the next tab took over is not new either.
   await say(ben, "And more");
   await vi.waitFor(() => expect(tray.heard).toHaveLength(2), eventually);
   expect(tray.heard[1]).toBe("2 messages in #general: Ben: And more");
@@ -84,7 +84,7 @@ it("a message is told of once, in two tabs of which the leading one dies in betw
   expect(tray.lines).toEqual([]);
 });
 
-it("what came in a long absence is one notification for each channel, which goes when it was read", async () => {
+it("shows one notification per channel after a long absence, and clears it when the channel is read", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await wantNotifications(ana);
   const { tray } = ana.browser;
@@ -98,7 +98,7 @@ it("what came in a long absence is one notification for each channel, which goes
   await vi.waitFor(() => expect(ben.space.sync.get().waiting).toBe(0), eventually);
 
   ana.browser.online.set(true);
-  // As in a browser: catching up counts as over when nothing has come for so long.
+  // As in a browser, catching up ends when nothing has arrived for this long.
   world.notifyAfterMs = 1_000;
   const tab = await ana.browser.tab({ isUnattended: true });
   const all = ["12 messages in #general: Ben: No. 11", "Ben in #plans: Saturday?"];
@@ -106,7 +106,7 @@ it("what came in a long absence is one notification for each channel, which goes
   expect(tray.heard).toHaveLength(2);
   await vi.waitFor(() => expect(tray.count).toBe(13), eventually);
 
-  // Deleted words do not stay on the screen, nor is anybody called for that.
+  // Deleted text leaves the notification without a new alert.
   const newest = general.messages.get().at(-1);
   general.remove(newest?.key ?? "");
   ben.space.removals.finish();
@@ -124,7 +124,7 @@ it("what came in a long absence is one notification for each channel, which goes
   expect(tray.heard).toHaveLength(2);
 });
 
-it("nobody is told who is there, has muted the channel, is not meant, or wants quiet", async () => {
+it("does not notify a user who is active, muted the channel, is not addressed or paused notifications", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const { tag } = ana.space;
   const [general] = ana.space.channels.get();
@@ -147,7 +147,7 @@ it("nobody is told who is there, has muted the channel, is not meant, or wants q
   expect(tray.heard).toEqual([]);
   await say(ben, "Are you there, @Ana?");
   await vi.waitFor(() => expect(tray.heard).toEqual(["Ben mentioned you in #general"]), eventually);
-  // Neither are the others counted on the icon.
+  // The badge does not count the other messages either.
   await vi.waitFor(() => expect(tray.count).toBe(1), eventually);
 
   await app.setSetting(levelKey(tag, general.id), levelValue("none"));
@@ -167,45 +167,49 @@ it("nobody is told who is there, has muted the channel, is not meant, or wants q
   expect(tray.heard).toHaveLength(1);
 });
 
-// Each schedule opens tabs and connects anew, which takes a busy machine a second: ten are one test.
-it.each([0, 1])("no message is told of twice, or forgotten, whatever happens", async (part) => {
-  const [ana, ben] = await together(world, "Ana", "Ben");
-  await wantNotifications(ana);
-  const { browser } = ana;
-  const { tray } = browser;
-  const channel = await openGeneral(ben.space);
-  const random = new Prng(inject("propertySeed") + part);
-  const tabs = [ana.tab];
-  let said = 0;
-  const steps: readonly (() => unknown)[] = [
-    () => channel.post(`No. ${++said}`),
-    () => channel.post(`No. ${++said}`),
-    () => {
-      const held = channel.messages.get().findLast(({ pending }) => !pending);
-      return held && channel.edit(held.key, `Rather ${held.text}`);
-    },
-    async () => tabs.length < 3 && tabs.push(await browser.tab({ isUnattended: true })),
-    // The one that leads, mostly.
-    () => tabs.shift()?.die(),
-    () => tabs.pop()?.close(),
-    () => browser.online.set(!browser.online.get()),
-    () => tray.sweep(),
-    () => new Promise((done) => setTimeout(done, random.between(0, 250))),
-  ];
-  await channel.post(`No. ${++said}`);
-  for (let schedule = 0; schedule < 10; schedule++) {
-    for (let step = 0; step < 8; step++) await random.pick(steps)();
-    if (tabs.length === 0) tabs.push(await browser.tab({ isUnattended: true }));
-    browser.online.set(true);
+// Each schedule opens tabs and reconnects, which takes a busy machine a second, so each test runs
+// ten.
+it.each([0, 1])(
+  "notifies of each message exactly once in random sequences of events",
+  async (part) => {
+    const [ana, ben] = await together(world, "Ana", "Ben");
+    await wantNotifications(ana);
+    const { browser } = ana;
+    const { tray } = browser;
+    const channel = await openGeneral(ben.space);
+    const random = new Prng(inject("propertySeed") + part);
+    const tabs = [ana.tab];
+    let said = 0;
+    const steps: readonly (() => unknown)[] = [
+      () => channel.post(`No. ${++said}`),
+      () => channel.post(`No. ${++said}`),
+      () => {
+        const held = channel.messages.get().findLast(({ pending }) => !pending);
+        return held && channel.edit(held.key, `Rather ${held.text}`);
+      },
+      async () => tabs.length < 3 && tabs.push(await browser.tab({ isUnattended: true })),
+      // Usually the leader tab.
+      () => tabs.shift()?.die(),
+      () => tabs.pop()?.close(),
+      () => browser.online.set(!browser.online.get()),
+      () => tray.sweep(),
+      () => new Promise((done) => setTimeout(done, random.between(0, 250))),
+    ];
     await channel.post(`No. ${++said}`);
-    const all = `${said} messages in #general: Ben: No. ${said}`;
-    await vi.waitFor(() => expect(tray.lines).toEqual([all]), eventually);
-  }
-  await pause();
-  expect(new Set(tray.newest).size).toBe(tray.newest.length);
-});
+    for (let schedule = 0; schedule < 10; schedule++) {
+      for (let step = 0; step < 8; step++) await random.pick(steps)();
+      if (tabs.length === 0) tabs.push(await browser.tab({ isUnattended: true }));
+      browser.online.set(true);
+      await channel.post(`No. ${++said}`);
+      const all = `${said} messages in #general: Ben: No. ${said}`;
+      await vi.waitFor(() => expect(tray.lines).toEqual([all]), eventually);
+    }
+    await pause();
+    expect(new Set(tray.newest).size).toBe(tray.newest.length);
+  },
+);
 
-it("a mention that is edited in calls who wants to be called for those alone", async () => {
+it("a mention added by an edit notifies a user who chose mentions only", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const { documents, tag } = ana.space.core;
   await ana.tab.app.setSetting(levelKey(tag, documents.general), levelValue("mentions"));
@@ -221,7 +225,7 @@ it("a mention that is edited in calls who wants to be called for those alone", a
   expect(tray.heard).toHaveLength(1);
 });
 
-it("a space that was put away and brought back calls again", async () => {
+it("notifications resume after a space is removed from the device and restored", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const { app } = ana.tab;
   await wantNotifications(ana);
@@ -241,7 +245,7 @@ it("a space that was put away and brought back calls again", async () => {
   );
 });
 
-it("the first words of a conversation are told of, though they come together with it", async () => {
+it("notifies of a conversation's first message, which arrives together with the conversation", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await wantNotifications(ana);
   ana.browser.online.set(false);
@@ -256,7 +260,7 @@ it("the first words of a conversation are told of, though they come together wit
   await vi.waitFor(() => expect(ana.browser.tray.heard).toEqual(["Ben: Plums?"]), eventually);
 });
 
-it("a talk of three is told of as one, also when one of them has left it", async () => {
+it("notifications present a three-person conversation as a group, even after one has left", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   await wantNotifications(ana);
   const { tray } = ana.browser;
@@ -272,7 +276,7 @@ it("a talk of three is told of as one, also when one of them has left it", async
   await vi.waitFor(() => expect(tray.lines).toEqual([both]), eventually);
 });
 
-it("what somebody is reading on one device does not call them on another", async () => {
+it("does not notify of a message that the user is reading on another device", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const plans = await ben.space.openChannel(await ben.space.createChannel("plans"));
   const phone = await alsoOn(world, ana);
@@ -284,7 +288,7 @@ it("what somebody is reading on one device does not call them on another", async
   await say(ben, "Before her eyes");
   await plans.post("Where she does not look");
   await vi.waitFor(() => expect(open.messages.get()).toHaveLength(1), eventually);
-  // Reading takes its time.
+  // Reading takes some time.
   await pause();
   open.markRead(open.messages.get()[0]?.key ?? "");
   const { heard } = phone.browser.tray;
@@ -292,7 +296,7 @@ it("what somebody is reading on one device does not call them on another", async
   expect(heard).toEqual(["Ben in #plans: Where she does not look"]);
 });
 
-it("a mention that is edited in while the device waits for that is told of", async () => {
+it("notifies of a mention added by an edit while waiting for another device's read mark", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const plans = await ben.space.openChannel(await ben.space.createChannel("plans"));
   const phone = await alsoOn(world, ana);
@@ -320,7 +324,7 @@ it("a notification of a comment leads to the comment, and a mention in one is co
   await vi.waitFor(() => expect(ana.space.news.get()).toHaveLength(1), eventually);
   const address = `/#/s/${ana.space.tag}/n/${note}/m/${ana.space.news.get()[0]?.first}`;
   await vi.waitFor(() => expect(ana.browser.tray.addresses).toEqual([address]), eventually);
-  // Of comments only those count on the icon, and in the title, that name this person.
+  // The badge and the page title count only comments that mention the user.
   await comments.channel.post("Do you know, @Ana?");
   await expect.poll(() => ana.space.news.get()[0]?.count, eventually).toBe(2);
   await expect.poll(() => ana.browser.tray.count, eventually).toBe(1);
@@ -359,7 +363,7 @@ it("an assigned task notifies only its assignee, if they can read it and have no
   ]);
 });
 
-it("nothing of a space that was left stays on the screen", async () => {
+it("leaving a space clears its notifications", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await wantNotifications(ana);
   const { tray } = ana.browser;
@@ -369,7 +373,7 @@ it("nothing of a space that was left stays on the screen", async () => {
   await expect.poll(() => tray.shown(), eventually).toEqual([]);
 });
 
-it("nor what was on its way to the screen when the space was left", async () => {
+it("leaving a space also clears notifications that were about to be shown", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await wantNotifications(ana);
   const { tray } = ana.browser;

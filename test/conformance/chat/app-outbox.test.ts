@@ -41,7 +41,7 @@ function itemOf({ space }: Talker, words: string) {
   return item;
 }
 
-it("a change is as old as it is, though its entry says no time", async () => {
+it("the outbox shows a change's age even if its entry has no timestamp", async () => {
   const [ana] = await talking(world, "Ana");
   const { channel, space } = ana;
   await channel.post("Friday");
@@ -64,7 +64,7 @@ it("a change is as old as it is, though its entry says no time", async () => {
   expect(await age(ana)).toBe(0);
 
   world.aheadMs += 2 * 86_400_000;
-  // After a backup all that waits is read anew.
+  // After a backup, all unsent changes are read again.
   const before = space.outbox.get();
   await ana.tab.app.backUp(cheap);
   await vi.waitFor(() => expect(space.outbox.get()).not.toBe(before), eventually);
@@ -75,7 +75,7 @@ it("a change is as old as it is, though its entry says no time", async () => {
   expect(await age(await another(ana))).toBe(2);
 });
 
-it("what waits stands in the order in which it was written, and in the words that were shown", async () => {
+it("the outbox lists changes in the order written, with their displayed text", async () => {
   const [ana] = await talking(world, "Ana");
   const { channel, space } = ana;
   await channel.post("sent");
@@ -85,7 +85,7 @@ it("what waits stands in the order in which it was written, and in the words tha
   await untilAlone(ana);
   await channel.post("first");
   await waitsFor(ana, ["first"]);
-  // Too soon for the entries to say the time again.
+  // Too soon for the entries to include another timestamp.
   world.aheadMs += 1_000;
   await channel.post("Plums");
   await waitsFor(ana, ["first", "Plums"]);
@@ -104,7 +104,7 @@ it("what waits stands in the order in which it was written, and in the words tha
   expect(space.outbox.get().at(-1)).toMatchObject({ kind: "amendment", does: "pin" });
 });
 
-it("what never left is taken back for good, in every tab, and the rest goes out in order", async () => {
+it("cancelling an unsent message removes it from every tab, and the rest are sent in order", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ben.channel.post("a question");
   await shows(ana, ["a question"]);
@@ -115,7 +115,7 @@ it("what never left is taken back for good, in every tab, and the rest goes out 
   await ana.channel.post("one", question);
   for (const words of ["two", "three"]) await ana.channel.post(words);
   await waitsFor(second, ["one", "two", "three"]);
-  // What it depends on went before it, so the first one can go, too.
+  // Its dependencies were recorded before it, so the first message can be cancelled too.
   expect(second.space.outbox.get().map(({ canTakeBack }) => canTakeBack)).toEqual([
     true,
     true,
@@ -144,7 +144,10 @@ it("what never left is taken back for good, in every tab, and the rest goes out 
   await vi.waitFor(() => expect(again.space.sync.get()).toMatchObject({ equal: true }), eventually);
 });
 
-/** Ana wrote while alone. A second tab has read that for its outbox, and hears of it when `answer` is called. */
+/**
+ * Ana wrote while offline. A second tab has read that for its outbox, and gets the result when
+ * `answer` is called.
+ */
 async function whileAnotherTabReads() {
   const [ana] = await talking(world, "Ana", "Ben");
   const second = await another(ana);
@@ -170,7 +173,7 @@ async function whileAnotherTabReads() {
   return { ana, second, answer: () => answer.resolve() };
 }
 
-it("what is taken back while another tab reads it does not stand in that tab's outbox", async () => {
+it("a message cancelled while another tab loads its outbox is not listed there", async () => {
   const { ana, second, answer } = await whileAnotherTabReads();
   await ana.space.takeBack(itemOf(ana, "one").key);
   await shows(second, ["two"]);
@@ -179,7 +182,7 @@ it("what is taken back while another tab reads it does not stand in that tab's o
   expect(second.space.sync.get().waiting).toBe(1);
 });
 
-it("nor does that tab offer to take back what went into a backup meanwhile", async () => {
+it("a tab does not offer to cancel a message that was backed up while its outbox loaded", async () => {
   const { ana, second, answer } = await whileAnotherTabReads();
   const told = new Promise((done) => second.space.core.onBackedUp.on(done));
   await ana.tab.app.backUp(cheap);
@@ -189,7 +192,7 @@ it("nor does that tab offer to take back what went into a backup meanwhile", asy
   expect(second.space.outbox.get().map(({ canTakeBack }) => canTakeBack)).toEqual([false, false]);
 });
 
-it("an edit that is taken back can be made again, unless a later one stands in its place", async () => {
+it("a cancelled edit can be redone unless a later edit has replaced it", async () => {
   const [ana] = await talking(world, "Ana");
   const { channel, space } = ana;
   await channel.post("Plums");
@@ -207,7 +210,7 @@ it("an edit that is taken back can be made again, unless a later one stands in i
   await shows(ana, ["Plums"]);
   await channel.edit(taken.edits ?? "", "Quinces");
   await shows(ana, ["Quinces"]);
-  // Nor where the message was deleted meanwhile: nobody would see the words, and they would leave all the same.
+  // It also cannot be redone once the message is deleted: the text would be sent but never shown.
   channel.remove(channel.messages.get()[0]?.key ?? "");
   channel.close();
   await waitsFor(ana, ["Quinces", ""]);
@@ -215,7 +218,7 @@ it("an edit that is taken back can be made again, unless a later one stands in i
   await expect(again.edit(taken.edits ?? "", "Medlars")).rejects.toThrow("not here any more");
 });
 
-it("what became of a message is taken back, too, and files go with theirs", async () => {
+it("unsent changes to a message can be cancelled, and attachments are cancelled with their message", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ben.channel.post("a question");
   await shows(ana, ["a question"]);
@@ -241,7 +244,7 @@ it("what became of a message is taken back, too, and files go with theirs", asyn
   const taken = await ana.space.takeBack(itemOf(ana, "with a file").key);
   if (taken.kind !== "taken back") throw new Error(taken.kind);
   expect(taken).toMatchObject({ text: "with a file", files: [{ name: "plums", object }] });
-  // Said again, with what it had; and then taken back for good.
+  // Posted again with its attachments, and then cancelled permanently.
   expect(await files.say(taken.files)).toEqual([]);
   await ana.channel.post(taken.text ?? "", taken.answers, taken.files);
   await waitsFor(ana, ["with a file"]);
@@ -257,7 +260,7 @@ it("what became of a message is taken back, too, and files go with theirs", asyn
   expect(reactions(ben)).toEqual([]);
 });
 
-it("a message goes with all that its author made of it, and others may go at the same time", async () => {
+it("cancelling a message cancels its edits, even while another message is being cancelled", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   relay.stop();
   await untilAlone(ana);
@@ -283,10 +286,10 @@ it("a message goes with all that its author made of it, and others may go at the
   await waitsFor(ana, []);
 });
 
-it("what may have left cannot be taken back, whatever happened since", async () => {
+it("a message that may have been transmitted can never be cancelled", async () => {
   const [ana] = await talking(world, "Ana");
   await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
-  // The relay has it in its hands, and never says that it is stored.
+  // The relay has received it, but never acknowledges it.
   const append = relay.store.append.bind(relay.store);
   const arrived: number[] = [];
   relay.store.append = async (space, runs) => {
@@ -295,7 +298,7 @@ it("what may have left cannot be taken back, whatever happened since", async () 
   };
   await ana.channel.post("on its way");
   await waitsFor(ana, ["on its way"]);
-  // This entry, and not one that was still to go before it, or in another space.
+  // Waits for this entry, not an earlier unsent one or one in another space.
   const seq = Number(itemOf(ana, "on its way").key.split(":")[1]);
   await vi.waitFor(() => expect(Math.max(...arrived)).toBeGreaterThanOrEqual(seq), eventually);
   relay.stop();
@@ -309,7 +312,7 @@ it("what may have left cannot be taken back, whatever happened since", async () 
   expect(itemOf(again, "on its way").canTakeBack).toBe(false);
   expect(await again.space.takeBack(key)).toEqual({ kind: "too late" });
 
-  // A tab that was frozen while it led still has its connections, and may send at any moment.
+  // A frozen leader tab still has its connections, and may send at any moment.
   await untilAlone(again);
   await again.channel.post("new");
   await waitsFor(again, ["on its way", "new"]);
@@ -331,14 +334,17 @@ it("what may have left cannot be taken back, whatever happened since", async () 
   expect(textsIn(again.channel)).toEqual(["on its way"]);
 });
 
-/** Somebody went offline just as a connection began; the disk says that it did when the answer is called. */
+/**
+ * The user went offline just as a connection opened. The write that records the connection
+ * completes when `answer` is called.
+ */
 async function offlineWhileBeginning() {
   const [ana] = await talking(world, "Ana");
   const { app } = ana.tab;
   await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
   await app.setOffline(true);
   await untilAlone(ana);
-  // The connection is over, and all has been said of that, before the disk answers that it began.
+  // The disconnection is fully reported before the write that records the connection completes.
   const { kv } = ana.space.core.device;
   const unhanded = () => readUnsentMarker(kv, ana.space.tag);
   const write = kv.write.bind(kv);
@@ -358,7 +364,7 @@ async function offlineWhileBeginning() {
   return { ana, unhanded, answer: () => answer.resolve() };
 }
 
-it("who is connected again before the disk knows of the connection before has nothing to take back", async () => {
+it("nothing is cancellable if the device reconnects before its previous connection is recorded", async () => {
   const { ana, unhanded, answer } = await offlineWhileBeginning();
   await ana.tab.app.setOffline(false);
   await vi.waitFor(() => expect(ana.space.sync.get().network.kind).toBe("connected"), eventually);
@@ -368,7 +374,7 @@ it("who is connected again before the disk knows of the connection before has no
   expect(await unhanded()).toBeUndefined();
 });
 
-it("who goes offline just as a connection begins can take back what they write next", async () => {
+it("a user who goes offline just as a connection opens can cancel their next message", async () => {
   const { ana, answer } = await offlineWhileBeginning();
   answer();
   await untilAlone(ana);
@@ -379,7 +385,7 @@ it("who goes offline just as a connection begins can take back what they write n
   expect(await ana.space.takeBack(itemOf(ana, "before").key)).toEqual({ kind: "too late" });
 });
 
-it("a profile that was put back from a copy shows again what it took back too late", async () => {
+it("a restored browser profile shows a cancelled message again if it had already been sent", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   relay.stop();
   await untilAlone(ana);
@@ -396,7 +402,7 @@ it("a profile that was put back from a copy shows again what it took back too la
   putBack();
   const again = await another(ana);
   await waitsFor(again, ["one", "two"]);
-  // Nothing on this device can know better.
+  // This device cannot know that the message was sent.
   const { key } = itemOf(again, "one");
   expect(await again.space.takeBack(key)).toMatchObject({ kind: "taken back" });
   await shows(again, ["two"]);
@@ -412,7 +418,7 @@ it("a profile that was put back from a copy shows again what it took back too la
   await shows(await another(again), ["one", "two", "three"]);
 });
 
-it("what is in a backup counts as gone, and is in it also while its space is being put away", async () => {
+it("a backup makes unsent messages uncancellable, and includes those of a space being removed", async () => {
   const [ana] = await talking(world, "Ana", "Ben");
   await ana.space.core.untilSent(ana.space.core.head.get());
   relay.stop();
@@ -428,17 +434,17 @@ it("what is in a backup counts as gone, and is in it also while its space is bei
   const space = spaceOf(found, ana.space.tag);
   expect(textsIn(await space.openChannel(ana.channel.id))).toEqual(["one"]);
   expect(await ana.space.takeBack(itemOf(ana, "one").key)).toEqual({ kind: "too late" });
-  // Nor is it offered any more, in any tab.
+  // No tab offers to cancel it any more.
   for (const each of [ana, other]) {
     await vi.waitFor(() => expect(itemOf(each, "one").canTakeBack).toBe(false), eventually);
   }
 });
 
-it("what a snapshot is made of counts as gone: it has the words in it", async () => {
+it("a message that is included in a snapshot cannot be cancelled", async () => {
   const [ana] = await talking(world, "Ana");
   for (let at = 0; at < 10; at++) await ana.channel.post(`message ${at}`);
   await vi.waitFor(() => {
-    // The relay has all of them, and not only those that were on the disk by then.
+    // The relay has all of them, not only those that were committed by then.
     expect(ana.channel.messages.get().filter(({ pending }) => !pending)).toHaveLength(10);
     expect(ana.space.sync.get().equal).toBe(true);
   }, eventually);
@@ -455,7 +461,7 @@ it("what a snapshot is made of counts as gone: it has the words in it", async ()
   expect(await readUnsentMarker(core.device.kv, core.tag)).toBeUndefined();
 });
 
-it("is not looked into any more once its space is closed", async () => {
+it("stops reading the outbox once its space is closed", async () => {
   const [ana] = await talking(world, "Ana");
   relay.stop();
   await ana.channel.post("Plums");
@@ -463,14 +469,14 @@ it("is not looked into any more once its space is closed", async () => {
   await ana.space.setStays(ana.channel.id, 1);
   ana.tab.close();
   const read = vi.spyOn(ana.space.core.device.kv, "read");
-  // What was under way comes to its end; then more than the time between two looks.
+  // Lets pending work finish, and then waits longer than the refresh interval.
   await new Promise((done) => setTimeout(done, 500));
   read.mockClear();
   await new Promise((done) => setTimeout(done, 600));
   expect(read).not.toHaveBeenCalled();
 });
 
-it("a deletion that a page had no time for is written by the next one", async () => {
+it("the next page writes a deletion that a closed page left pending", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post("regretted");
   await shows(ben, ["regretted"]);
@@ -489,7 +495,7 @@ it("a deletion that a page had no time for is written by the next one", async ()
   expect(noted()).toEqual([]);
 });
 
-it("or by a tab that stays open", async () => {
+it("an open tab writes a deletion that a closed tab left pending", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await another(ana);
   await ana.channel.post("regretted");
@@ -504,7 +510,7 @@ it("or by a tab that stays open", async () => {
   );
 });
 
-it("also where the disk was full when there was no undoing it any more", async () => {
+it("a pending deletion is written later if the disk was full when its undo period ended", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post("regretted");
   await shows(ben, ["regretted"]);
@@ -526,7 +532,7 @@ it("also where the disk was full when there was no undoing it any more", async (
   );
 });
 
-it("a deletion stays: the files of its message are gone with it", async () => {
+it("a deletion cannot be cancelled from the outbox, because it also deletes attachments", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post("regretted");
   await shows(ben, ["regretted"]);
@@ -540,7 +546,7 @@ it("a deletion stays: the files of its message are gone with it", async () => {
   expect(await ana.space.takeBack(itemOf(ana, "").key)).toEqual({ kind: "too late" });
 });
 
-it("a message that never left is taken back by deleting it, also for who goes to another channel then", async () => {
+it("deleting an unsent message cancels it, even if the user then switches channels", async () => {
   const [ana] = await talking(world, "Ana");
   await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
   relay.stop();
@@ -559,7 +565,7 @@ it("a message that never left is taken back by deleting it, also for who goes to
 });
 
 it.each(["is out of sight", "is gone before the deletion is written", "is gone after that"])(
-  "and so it is where its page %s",
+  "deleting an unsent message cancels it even if its page %s",
   async (end) => {
     const [ana, ben] = await talking(world, "Ana", "Ben");
     await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
@@ -590,7 +596,7 @@ it.each(["is out of sight", "is gone before the deletion is written", "is gone a
   },
 );
 
-it("a message is still listed behind hundreds of changes that came after it", async () => {
+it("the outbox still lists a message after hundreds of later changes", async () => {
   const [ana] = await talking(world, "Ana", "Ben");
   await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
   relay.stop();

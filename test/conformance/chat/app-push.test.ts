@@ -124,7 +124,7 @@ it("pushes messages, and no notes, edits or reactions", async () => {
   expect(pushed).toEqual(["Ana in #general|Lunch?", `Ana in #general|${"語".repeat(160)}…`]);
 });
 
-it("follows what the user sets on another device while the phone is closed", async () => {
+it("pushes respect settings changed on another device while the phone's app is closed", async () => {
   await closePhone();
   ben = await another(ben, { isUnattended: true });
   const { app } = (await alsoOn(world, ben)).tab;
@@ -216,7 +216,7 @@ function holdPushes(): PushRequest[] {
   return requests;
 }
 
-it("hands over a push before the relay has acknowledged the message", async () => {
+it("submits a push before the relay has acknowledged the message", async () => {
   await closePhone();
   const requests = holdPushes();
   const { store } = relay;
@@ -275,7 +275,7 @@ it("pushes a conversation's first message at the next start, and lets it idle ot
   await vi.waitFor(() => expect(pushed).toEqual(["Ana|Bye"]), eventually);
 });
 
-it("shows the tick only once the relay has the push too", async () => {
+it("marks a message as sent only once the relay also has its push", async () => {
   await closePhone();
   const accepted = Promise.withResolvers<Response>();
   relay.fetch = () => accepted.promise;

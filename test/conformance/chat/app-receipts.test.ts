@@ -48,8 +48,8 @@ async function read({ channel }: Talker, text: string): Promise<void> {
 
 const unread = ({ space }: Talker) => space.channels.get()[0]?.unread;
 
-it("each tick comes when it is true, over two relays, also while its author is away", async () => {
-  // One after the other: members are listed as they came in.
+it("reports sent, delivered and read accurately across two relays, even while the author is offline", async () => {
+  // Sequentially, because members are listed in join order.
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const last = await arrive(world, "Cleo");
   const cleo = { ...last, space: await joined(last.tab, await inviteFrom(ana.space)) };
@@ -63,7 +63,7 @@ it("each tick comes when it is true, over two relays, also while its author is a
   const one = await say(ana, "one");
   await vi.waitFor(() => expect(one.get().level).toBe("waiting"), eventually);
 
-  // Only her relay is there: it has it, and nobody else. What her other device gets is nobody's receipt.
+  // Only her relay has the message. Delivery to her own other device is not a receipt.
   relay.start();
   const theOne = () => anasSecond.channel.messages.get().at(-1)?.key ?? "";
   const seen = () => anasSecond.channel.receipt(theOne()).get();
@@ -77,7 +77,8 @@ it("each tick comes when it is true, over two relays, also while its author is a
   await vi.waitFor(() => expect(one.get()).toMatchObject({ delivered: 1, read: 1 }), eventually);
   expect(one.get().level).toBe("sent");
 
-  // She is away while the third one comes, and hears of it all when she is back, and on her other device at once.
+  // She is offline when the third member connects. She gets the receipts on her return, and her
+  // other device gets them immediately.
   ana.tab.close();
   const third = await another(cleo);
   await read(third, "one");
@@ -91,7 +92,7 @@ it("each tick comes when it is true, over two relays, also while its author is a
     () => expect(receipt.get()).toMatchObject({ level: "read", read: 2, of: 2 }),
     eventually,
   );
-  // What her other device has is told by a register of its own, which may come last.
+  // Her other device reports its progress in its own register, which may arrive last.
   const info = again.channel.info(message?.key ?? "");
   const onSecond = [{ replica: anasSecond.space.core.replica, level: "delivered" }];
   await vi.waitFor(() => expect(info.get().myOtherDevices).toMatchObject(onSecond), eventually);
@@ -102,7 +103,7 @@ it("each tick comes when it is true, over two relays, also while its author is a
   ]);
   expect(members.every(({ byMs }) => byMs !== undefined && byMs >= (sentByMs ?? 0))).toBe(true);
 
-  // What she makes of it since is on her device alone, until somebody has it; the message stays read.
+  // Her later change is only on her device until it is sent. The message stays read.
   relay.stop();
   other.stop();
   await again.channel.edit(message?.key ?? "", "One!");
@@ -113,7 +114,7 @@ it("each tick comes when it is true, over two relays, also while its author is a
   expect(receipt.get()).toMatchObject(byAll);
 });
 
-it("what others have read is opened after the first paint, and ticks are as they were before that", async () => {
+it("decrypts read receipts after the first paint, and shows the cached status until then", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post("Plums");
   await ben.channel.post("Pears");
@@ -145,7 +146,7 @@ it("what others have read is opened after the first paint, and ticks are as they
   await vi.waitFor(() => expect(space.core.board.readers(general).size).toBe(2), eventually);
 });
 
-it("what ticks rest on is written when it has changed, or could not be, and else not", async () => {
+it("saves the receipt state only if it changed or the last save failed", async () => {
   const [ana] = await talking(world, "Ana");
   const { core, tag } = ana.space;
   const { kv } = core.device;
@@ -155,7 +156,7 @@ it("what ticks rest on is written when it has changed, or could not be, and else
   await ana.tab.app.setOffline(true);
   await untilIdle(ana.browser);
   const write = vi.spyOn(kv, "write");
-  /** A tab that is hidden writes at once what it has to. */
+  /** Hiding a tab flushes its pending writes. */
   const writes = async () => {
     write.mockClear();
     ana.tab.hide();
@@ -176,18 +177,18 @@ it("what ticks rest on is written when it has changed, or could not be, and else
   expect((await readReceiptRow(kv, tag))?.ledger.clocks.has(other)).toBe(true);
   expect(await writes()).toBe(0);
 
-  // A relay has lost something: the ledger, which only grows, knows nothing of that.
+  // A relay has lost data. The ledger only grows, so it does not reflect that.
   core.sentUpTo({ sentTo: 0, storedTo: 0 });
   expect(await writes()).toBe(1);
   expect((await readReceiptRow(kv, tag))?.storedTo).toBe(0);
 });
 
-it("who does not tell what they read is not waited for, and is told nothing either", async () => {
+it("a member with read receipts off is excluded from read status, and sees no read receipts", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   const bensSecond = await alsoOn(world, ben);
   const one = await say(ana, "one");
   await vi.waitFor(() => expect(one.get()).toMatchObject({ level: "delivered" }), eventually);
-  // Read while nobody could hear of it, and kept to himself before anybody can.
+  // He reads while offline, and turns read receipts off before reconnecting.
   relay.stop();
   await read(ben, "one");
   await vi.waitFor(() => expect(unread(ben)).toBe(0), eventually);
@@ -215,7 +216,7 @@ it("who does not tell what they read is not waited for, and is told nothing eith
   await read(cleo, "three");
   await vi.waitFor(() => expect(three.get()).toMatchObject({ level: "read", read: 1 }), eventually);
   expect(two.get()).toMatchObject({ level: "delivered", read: 0, sharing: 0 });
-  // He has said so on one device, and keeps it on both.
+  // He changed the setting on one device, and it applies to both.
   const four = await say(ana, "four");
   await read(bensSecond, "four");
   await vi.waitFor(() => expect(unread(again)).toBe(0), eventually);
@@ -228,7 +229,7 @@ it("who does not tell what they read is not waited for, and is told nothing eith
   expect(unread(again)).toBe(0);
 });
 
-it("nobody learns what was read before somebody switched that off, however slow their disk is", async () => {
+it("sends no earlier read receipt after they are turned off, even with a slow disk", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const one = await say(ana, "one");
   await vi.waitFor(() => expect(one.get()).toMatchObject({ level: "delivered" }), eventually);
@@ -246,7 +247,7 @@ it("nobody learns what was read before somebody switched that off, however slow 
   expect(one.get()).toMatchObject({ level: "delivered", read: 0 });
 });
 
-it("what is read on a device that has not heard of the switch yet is shown to nobody", async () => {
+it("hides read receipts from a device that has not yet learned that they are off", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ben);
   const one = await say(ana, "one");
@@ -258,7 +259,7 @@ it("what is read on a device that has not heard of the switch yet is shown to no
   const { replica } = phone.space.core;
   const markAt = ({ space }: Talker) => space.core.board.readMark(ana.channel.id, replica).size;
   await vi.waitFor(() => expect(markAt(phone)).toBe(1), eventually);
-  // It is faster than the news.
+  // The device reads before the setting arrives.
   ana.space.core.heardReceipts(replica, [
     { document: ana.channel.id, vector: phone.space.core.board.readMark(ana.channel.id, replica) },
   ]);
@@ -269,7 +270,7 @@ it("what is read on a device that has not heard of the switch yet is shown to no
   await vi.waitFor(() => expect(one.get().level).toBe("read"), eventually);
 });
 
-it("what is read in secret on one device is read on another that has never read there", async () => {
+it("with read receipts off, read marks still sync to an own device that never read the channel", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ben);
   await say(ana, "one");
@@ -279,7 +280,7 @@ it("what is read in secret on one device is read on another that has never read 
   await vi.waitFor(() => expect(unread(phone)).toBe(0), eventually);
 });
 
-it("who tells again tells what they read meanwhile, also if the tab closes at once", async () => {
+it("turning read receipts back on reports earlier reading, even if the tab closes immediately", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ben.space.setSharesReads(false);
   const one = await say(ana, "one");
@@ -293,7 +294,7 @@ it("who tells again tells what they read meanwhile, also if the tab closes at on
   await vi.waitFor(() => expect(one.get().level).toBe("read"), eventually);
 });
 
-it("the edit of an old message, which was for fewer people, says nothing of those since", async () => {
+it("delivery of an edit to an old message with fewer recipients does not mark newer messages as delivered", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const first = await ana.channel.post("one");
   if (first.kind !== "posted") throw new Error(first.kind);
@@ -317,7 +318,7 @@ it("the edit of an old message, which was for fewer people, says nothing of thos
   expect(two.get()).toMatchObject({ level: "sent", delivered: 1, of: 2 });
 });
 
-it("a reader who leaves stays among those who have read", async () => {
+it("a member who leaves is still listed as having read a message", async () => {
   const [ana] = await talking(world, "Ana");
   const { tab } = await arrive(world, "Cleo");
   const space = await joined(tab, await inviteFrom(ana.space, "reader"));
@@ -330,7 +331,7 @@ it("a reader who leaves stays among those who have read", async () => {
   expect(one.get()).toMatchObject({ level: "read", read: 1, of: 1 });
 });
 
-it("a note is not seen while something lies over it", async () => {
+it("a note is not marked as seen while an overlay covers it", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const id = await ana.space.createNote("Orchard");
   await vi.waitFor(() => expect(ben.space.notes.get().at(-1)?.id).toBe(id), eventually);
@@ -338,14 +339,14 @@ it("a note is not seen while something lies over it", async () => {
   const uncover = his.cover();
   hers.doc.getXmlFragment(hers.fragment).push([new Y.XmlText("Prune")]);
   await vi.waitFor(() => expect(hers.level.get().otherDevices).toBe(1), eventually);
-  // Longer than it takes to be seen, and to be told.
+  // Longer than it takes to mark a note as seen and send the receipt.
   await new Promise((done) => setTimeout(done, 1_500));
   expect(hers.level.get().seenBy).toEqual([]);
   uncover();
   await vi.waitFor(() => expect(hers.level.get().seenBy).toHaveLength(1), eventually);
 });
 
-it("a message is seen before it is on the disk, and nobody hears so nor answers it until it is", async () => {
+it("shows an incoming message before it is stored, but holds receipts and replies until then", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   ben.browser.slowMs = 200;
   const one = await say(ana, "one");
@@ -374,7 +375,7 @@ it("a message is seen before it is on the disk, and nobody hears so nor answers 
   expect(deps).toContainEqual(place);
   expect(textsIn(ben.channel)).toEqual(["one", "two"]);
 
-  // While he types in a note nothing is drawn before its turn.
+  // While he types in a note, messages are not rendered before they are stored.
   const { core } = ben.space;
   const isLevel = () => covers(core.vector.get(), core.log, core.head.get());
   await vi.waitFor(() => expect(isLevel()).toBe(true), eventually);
@@ -386,7 +387,7 @@ it("a message is seen before it is on the disk, and nobody hears so nor answers 
   expect(early).toBe(0);
 });
 
-it("what is read while no tab leads is told of by the next one that does", async () => {
+it("the next leader tab sends receipts for messages read while there was no leader", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const other = await another(ben);
   const posted = await ana.channel.post("Plums?");

@@ -32,7 +32,7 @@ async function excerpts(space: Space, typed: string): Promise<string[] | undefin
   return found?.texts.map(({ excerpt }) => excerpt);
 }
 
-it("messages are found as they are now, from every tab, until they are deleted", async () => {
+it("every tab finds messages by their current text until they are deleted", async () => {
   const { space, other } = await founded();
   const channel = await openGeneral(space);
   await channel.post("Plums on Saturday");
@@ -61,7 +61,7 @@ it("messages are found as they are now, from every tab, until they are deleted",
   await expect.poll(() => excerpts(space, "plums"), eventually).toEqual(["No plums any more"]);
 });
 
-it("says so where more may be found than is shown", async () => {
+it("search reports when there may be more results than it shows", async () => {
   const { space } = await founded();
   const channel = await openGeneral(space);
   await Promise.all(Array.from({ length: 51 }, (_, number) => channel.post(`plum ${number}`)));
@@ -70,7 +70,7 @@ it("says so where more may be found than is shown", async () => {
   expect(await space.search(wordsAlone("plum"))).toMatchObject({ isCut: true });
 });
 
-it("who searches as soon as the app is open is answered", async () => {
+it("a search started right after the app opens returns results", async () => {
   const [ana] = await talking(world, "Ana");
   await ana.channel.post("Plums on Saturday");
   await untilKept(ana.space, ana.space);
@@ -86,7 +86,7 @@ it("who searches as soon as the app is open is answered", async () => {
   await expect.poll(() => excerpts(space, "pears"), eventually).toEqual(["Pears on Sunday"]);
 });
 
-it("the index of a space goes when the device parts with it", async () => {
+it("deletes a space's search index when the space leaves the device", async () => {
   const [ana] = await talking(world, "Ana");
   expect(await excerpts(ana.space, "plums")).toEqual([]);
   const closing = vi.spyOn(SpaceSearch.prototype, "close");
@@ -95,7 +95,7 @@ it("the index of a space goes when the device parts with it", async () => {
   await vi.waitFor(() => expect(closing).toHaveBeenCalledOnce(), eventually);
 });
 
-it("notes are found by their words, also by those written since", async () => {
+it("finds notes by their text, including later edits", async () => {
   const { space } = await founded();
   const note = await space.openNote(await space.createNote("Orchard"));
   const write = (words: string) => {
@@ -131,7 +131,7 @@ async function noteOf(space: Space, ...children: readonly (Y.XmlElement | Y.XmlT
   return id;
 }
 
-it("a note is found whatever others hold: many in the trash, or one that is made up", async () => {
+it("finds a note despite many trashed notes or a forged one", async () => {
   const { space } = await founded();
   for (let count = 0; count < 10; count++) {
     await space.trashNote(await noteOf(space, new Y.XmlText("plums")), true);
@@ -139,14 +139,14 @@ it("a note is found whatever others hold: many in the trash, or one that is made
   const link = new Y.XmlElement<{ title: object }>("noteLink");
   link.setAttribute("title", { toString: 1 });
   await noteOf(space, link as unknown as Y.XmlElement);
-  // As a line stands there that was split and joined again.
+  // The structure of a line that was split and joined again.
   await noteOf(space, new Y.XmlText("We dry plu"), new Y.XmlText("ms in the sun"));
   await expect
     .poll(() => excerpts(space, "plums"), eventually)
     .toEqual(["We dry plums in the sun"]);
 });
 
-it("has:link finds all that is drawn as one, and a note is found by where it leads", async () => {
+it("has:link finds everything rendered as a link, and notes are found by link target", async () => {
   const { space } = await founded();
   const words = new Y.XmlText();
   words.insert(0, "the forecast", { link: { href: "https://weather.example/" } });
@@ -158,7 +158,7 @@ it("has:link finds all that is drawn as one, and a note is found by where it lea
   expect(await excerpts(space, "weather")).toEqual(["the forecast"]);
 });
 
-it("a conversation that could not be searched is said to be left out", async () => {
+it("search reports a conversation that it could not search", async () => {
   const { tab, space } = await founded();
   await tab.app.converse(space.tag, { kind: "private", name: "plums", others: [] });
   await expect.poll(() => space.conversations.get(), eventually).toHaveLength(1);
@@ -168,7 +168,7 @@ it("a conversation that could not be searched is said to be left out", async () 
   expect(answer?.failed).toEqual(space.conversations.get().map(({ channel }) => channel));
 });
 
-it("notes that speak of one are found, and their words become links that can be taken back", async () => {
+it("finds unlinked mentions of a note, and turns them into links with undo", async () => {
   const { space, other } = await founded();
   const bees = await space.createNote("Bees");
   const write = async (title: string, ...children: readonly (Y.XmlElement | Y.XmlText)[]) => {
@@ -196,7 +196,7 @@ it("notes that speak of one are found, and their words become links that can be 
   const linked = await mentions.linkIn(naming.id);
   if (linked.kind !== "linked") throw new Error(linked.kind);
   const both = [linking.id, naming.id].toSorted();
-  // Its other bees have no link yet.
+  // Its other mentions of bees are not linked yet.
   await expect.poll(found, eventually).toEqual([both, [naming.id]]);
   expect((await mentions.linkIn(naming.id)).kind).toBe("linked");
   await expect.poll(found, eventually).toEqual([both, []]);

@@ -83,7 +83,7 @@ it("counts one vote per person, also when two of their devices vote offline", as
   await untilTally(["Ana 3️⃣", "Ben 🌱", "Ben 👍"]);
 });
 
-it("counts several answers and offline votes, but none that follow the closing", async () => {
+it("a poll counts multiple choices and offline votes, but no votes after it closes", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post(pollText("When, @Ben?", ["Fri", "Sat", "Sun"], { allowsSeveral: true }));
   const [anas, bens] = [await stored(ana.channel, "📊"), await stored(ben.channel, "📊")];
@@ -128,7 +128,7 @@ it("hides a blocked member's reactions, and counts their vote", async () => {
   await expect.poll(shown, eventually).toEqual(["1️⃣Ben", "😂Ben", "👍Ben,Ana"]);
 });
 
-it("shows a poll's line for older versions nowhere, and forwards its results", async () => {
+it("hides a poll's fallback text for older versions, and forwards its results", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const poll = pollText("Which day, @Ben?", ["Friday", "Saturday"]);
   await ana.channel.post(poll);
@@ -237,7 +237,7 @@ it("a mention written offline follows a rename, and never reaches the name's new
     .toMatchObject([{ excerpt: text }]);
 });
 
-it("saved messages follow their person's devices, show edits, and go with their message", async () => {
+it("saved messages sync between a user's devices, show edits and are deleted with their message", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ben);
   await ana.channel.post("Code 1234");
@@ -258,7 +258,7 @@ it("saved messages follow their person's devices, show edits, and go with their 
 });
 
 it.each(["it expires", "its conversation is left"])(
-  "a saved message goes when %s",
+  "a saved message is removed when %s",
   async (event) => {
     const [ana, ben] = await talking(world, "Ana", "Ben");
     const { app } = ana.tab;

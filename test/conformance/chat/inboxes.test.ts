@@ -67,7 +67,7 @@ it("a receipt stays small however many documents were read", async () => {
   expect(receipt?.bytes.length).toBeLessThan(400);
 });
 
-it("a mark that was not sent yet stays on the device while receipts are being turned off", async () => {
+it("an unsent read mark stays on the device while receipts are being turned off", async () => {
   reader.cut();
   markRead(reader, author);
   await world.settle(1_000);
@@ -147,7 +147,7 @@ it("a receipt crosses the relays of a cluster, and is stored at once", async () 
   expect(await stored()).toMatchObject([{ number: 2 }]);
 });
 
-it("a device that joins waits for its routes instead of broadcasting its first clock", async () => {
+it("a joining device waits to learn the recipients instead of broadcasting its first delivery receipt", async () => {
   const joiner = await world.device();
   const { desk, replicaId } = joiner.tab;
   desk?.awaitRoutes(() => true);

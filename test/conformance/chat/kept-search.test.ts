@@ -1,6 +1,5 @@
 /**
- * What search keeps on the disk, in whole apps: it saves the next search its work, and is never stale.
- *
+ * The persistent search index in whole apps: it saves the next search work, and is never stale.
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
@@ -39,7 +38,7 @@ afterEach(async () => {
   await world.end();
 });
 
-/** So few make a stretch here. */
+/** The index batch size in these tests. */
 const messagesAtOnce = 4;
 
 const searchOf = ({ space }: Talker) => new SpaceSearch(space.core, messagesAtOnce);
@@ -51,7 +50,7 @@ async function excerpts(search: SpaceSearch, typed: string): Promise<string[]> {
   }
 }
 
-/** As after a restart: by a search that knows nothing but the disk. */
+/** Searches with only the stored index, as after a restart. */
 async function foundAnew(person: Talker, typed: string): Promise<string[]> {
   const search = searchOf(person);
   return excerpts(search, typed).finally(() => search.close());
@@ -83,7 +82,7 @@ async function say(person: Talker, texts: readonly string[]): Promise<void> {
 const keyOf = ({ channel }: Talker, words: string): string =>
   channel.messages.get().find(({ text }) => text === words)?.key ?? "";
 
-/** Without the time in which it can be undone. */
+/** Skips the undo period. */
 async function remove({ space, channel }: Talker, key: string): Promise<void> {
   const message = stampOfName(channel.nameOf(key) ?? "");
   if (message === undefined) throw new Error(`no message ${key}`);
@@ -91,7 +90,7 @@ async function remove({ space, channel }: Talker, key: string): Promise<void> {
   await untilKept(space, space);
 }
 
-it("the next search goes through no message and no note that has not changed", async () => {
+it("a later search does not reindex unchanged messages or notes", async () => {
   const [ana] = await talking(world, "Ana");
   const plums = numbered("plum", 30);
   await say(ana, plums);
@@ -107,7 +106,7 @@ it("the next search goes through no message and no note that has not changed", a
   const [pages, notes] = [vi.spyOn(models, "messagesBefore"), vi.spyOn(models, "document")];
   expect(await foundAnew(ana, "plum")).toEqual(plums.toReversed());
   expect(await foundAnew(ana, "quince")).toEqual(["quinces"]);
-  // Each time one, to see that nothing is newer.
+  // One read each time, to check for newer messages.
   expect(pages).toHaveBeenCalledTimes(2);
   expect(notes).not.toHaveBeenCalled();
 
@@ -117,7 +116,7 @@ it("the next search goes through no message and no note that has not changed", a
   expect(await foundAnew(ana, "pear")).toEqual(["pear"]);
   expect(pages).toHaveBeenCalledTimes(2);
 
-  // More than a stretch, and less than half of one more.
+  // Between one and one and a half batches.
   await say(ana, numbered("quince", messagesAtOnce));
   await foundAnew(ana, "plum");
   pages.mockClear();
@@ -127,7 +126,7 @@ it("the next search goes through no message and no note that has not changed", a
   await note.close();
 });
 
-it("words leave the disk with their message, also while nobody searches", async () => {
+it("deleting a message removes its text from the stored index, even with no search running", async () => {
   const [ana] = await talking(world, "Ana");
   const isKept = async (word: string) => {
     await foundAnew(ana, word);
@@ -153,7 +152,7 @@ it("words leave the disk with their message, also while nobody searches", async 
   expect(await foundAnew(ana, "plum")).toHaveLength(4);
 });
 
-it("what is taken back leaves the disk, and the words before an edit are found again", async () => {
+it("cancelled changes leave the stored index, and the text before a cancelled edit is found again", async () => {
   const [ana] = await talking(world, "Ana");
   await say(ana, numbered("plum", 12));
   relay.stop();
@@ -178,7 +177,7 @@ it("what is taken back leaves the disk, and the words before an edit are found a
   await regret();
 });
 
-it("what is deleted between being read and being kept is not kept", async () => {
+it("does not index a message deleted between being read and being stored", async () => {
   const [ana] = await talking(world, "Ana");
   await say(ana, [...numbered("plum", 6), "secret"]);
   const keeping = vi.spyOn(SearchIndexStore.prototype, "keep");
@@ -192,7 +191,7 @@ it("what is deleted between being read and being kept is not kept", async () => 
   expect(await onDisk(ana)).not.toContain("secret");
 });
 
-it("what somebody has edited and deleted stays so when it turns out that they were no member", async () => {
+it("edits and deletions still apply in search when their author turns out not to be a member", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await say(ben, ["plum edited", "plum deleted", "pear", "pear"]);
   await ben.channel.edit(keyOf(ben, "plum edited"), "plum otherwise");
@@ -207,7 +206,7 @@ it("what somebody has edited and deleted stays so when it turns out that they we
   expect(await foundAnew(ana, "plum")).toEqual(["plum otherwise"]);
 });
 
-it("a full disk is searched all the same", async () => {
+it("search works when the disk is full", async () => {
   const [ana] = await talking(world, "Ana");
   await say(ana, numbered("plum", 10));
   ana.browser.full = true;
@@ -216,7 +215,7 @@ it("a full disk is searched all the same", async () => {
 });
 
 it.each([1, 2, 3, 4])(
-  "a search that is open and one that begins anew find what the channel shows, story %i",
+  "an open search and a new search both match the channel's content, scenario %i",
   async (seed) => {
     const roll = fairRoller(2 * seed);
     const [ana, ben] = await talking(world, "Ana", "Ben");
@@ -224,7 +223,7 @@ it.each([1, 2, 3, 4])(
     let number = 0;
     const text = () => `${roll(2) === 0 ? "plum" : "pear"} n${number++}x`;
     for (let round = 0; round < 4; round++) {
-      // What Ben says meanwhile comes to stand among what Ana's search has kept.
+      // Ben's concurrent messages sort among those that Ana has already indexed.
       await ben.tab.app.setOffline(true);
       for (let turn = 0; turn < 8; turn++) {
         const who = roll(3) === 0 ? ben : ana;
@@ -237,7 +236,7 @@ it.each([1, 2, 3, 4])(
         else if (deed === 1 && key !== undefined) await remove(who, key);
         else if (deed === 2) await sayAtOnce(who, Array.from({ length: 1 + roll(6) }, text));
         else await who.channel.post(text());
-        // Not waited for: it reads while the next is written.
+        // Not awaited, so that the search reads while the next change is written.
         if (roll(2) === 0) void excerpts(open, "plum").catch(() => {});
       }
       await foundAnew(ana, "plum");
@@ -301,7 +300,7 @@ it("idle indexing resumes, skips cached batches, and leaves a search nothing to 
   expect(pages).toHaveBeenCalledTimes(1);
 });
 
-it("reports the share that an unfinished search has covered", async () => {
+it("reports the progress of an unfinished search", async () => {
   const [ana] = await talking(world, "Ana");
   await say(ana, numbered("plum", 12));
   const disk = Promise.withResolvers<boolean>();

@@ -1,4 +1,4 @@
-/** A channel that is far too long to be in memory: what is shown of it moves, and every place can be reached. */
+/** A channel too long for memory: the loaded window moves, and can reach every message. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
@@ -56,7 +56,7 @@ function expectWhole(channel: OpenChannel): void {
   expect(numbers).toEqual(numbers.map((_, at) => (numbers[0] ?? 0) + at));
 }
 
-test("whoever scrolls through it has a part in memory, whole, and comes back to what is new", async () => {
+test("scrolling keeps a gapless window of messages in memory, and can return to the newest", async () => {
   const channel = await longChannel();
   while (channel.hasOlder.get()) {
     await channel.loadOlder();
@@ -75,7 +75,7 @@ test("whoever scrolls through it has a part in memory, whole, and comes back to 
   expect(channel.hasOlder.get()).toBe(true);
 });
 
-test("a day is found though clocks are wrong, and a message wherever it stands", async () => {
+test("jumps to any message, and to a date despite wrong clocks", async () => {
   const channel = await longChannel();
   const at = (key: string | undefined) => channel.messages.get().find((each) => each.key === key);
   expect(at(await channel.reachDay(beginMs + 7 * dayMs - 1_000))?.text).toBe("7/0");
@@ -89,7 +89,7 @@ test("a day is found though clocks are wrong, and a message wherever it stands",
   expect(at(await channel.reach(pinned?.key ?? ""))?.text).toBe("6/50");
 });
 
-test("an answer keeps its question, and an edit its message, wherever the channel has gone since", async () => {
+test("a draft reply or edit keeps its target message when the channel scrolls away", async () => {
   const channel = await longChannel();
   const first = channel.nameOf((await channel.reachDay(0)) ?? "") ?? "";
   await channel.toNewest();
@@ -101,7 +101,7 @@ test("an answer keeps its question, and an edit its message, wherever the channe
   await vi.waitFor(() => expect(answered()).toBe("zero"), eventually);
 });
 
-test("what is written far back stands at the end at once, behind what came meanwhile", async () => {
+test("a message posted while scrolled back appears immediately at the end, after newer arrivals", async () => {
   const channel = await longChannel();
   await channel.reachDay(beginMs);
   expect(channel.hasNewer.get()).toBe(true);
@@ -115,7 +115,7 @@ test("what is written far back stands at the end at once, behind what came meanw
   expect(texts(channel).filter((text) => text === "here I am")).toHaveLength(1);
 });
 
-test("who comes back to thousands of messages is led to the first that is new", async () => {
+test("opens at the first unread message when thousands are unread", async () => {
   world = new AppWorld();
   world.relay();
   const [ana, ben] = await together(world, "Ana", "Ben");
@@ -130,7 +130,7 @@ test("who comes back to thousands of messages is led to the first that is new", 
   expect(channel.messages.get().find(({ key }) => key === first)?.text).toBe("0/0");
 });
 
-test("a message is deleted, wherever the channel has gone while that could be undone", async () => {
+test("deletes a message even if the channel scrolls away during the undo period", async () => {
   const channel = await longChannel();
   const first = (await channel.reachDay(0)) ?? "";
   const name = channel.nameOf(first) ?? "";
@@ -142,7 +142,7 @@ test("a message is deleted, wherever the channel has gone while that could be un
   await vi.waitFor(() => expect(channel.messages.get()[0]?.isDeleted).toBe(true), eventually);
 });
 
-test("a channel that stays scrolled back does not collect the amendments of new messages", async () => {
+test("a scrolled-back channel does not accumulate changes to new messages in memory", async () => {
   world = new AppWorld();
   world.relay();
   const [{ space }] = await together(world, "Ana", "Ben");

@@ -11,7 +11,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-it("what others wrote is new as it reads now, and tells whom it names", async () => {
+it("lists others' new messages with their current text and mentions", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const here = await openGeneral(ana.space);
   const there = await openGeneral(ben.space);

@@ -1,6 +1,6 @@
 /**
- * What people wrote while nobody could hear them: one on two devices and another one, who come back in any order,
- * some of them after a crash. All end with the same list, where no answer stands before its question.
+ * Two users, one with two devices, write offline and reconnect in any order, some after a crash.
+ * All end with the same list, in which no reply precedes its parent.
  */
 import { afterEach, beforeEach, expect, inject, it, vi } from "vitest";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
@@ -41,7 +41,7 @@ const shown = ({ channel }: Talker) =>
         `${text} ${answers?.text ?? ""} ${files.map(({ name }) => name).join()}`,
     );
 
-it("converges to the same list and order on all devices, answers after questions, and nobody is told twice", async () => {
+it("offline messages converge to one order, with replies after their parents and no duplicate notifications", async () => {
   const dice = new Prng(inject("propertySeed"));
   const [ana, ben] = await talking(world, "Ana", "Ben");
   let devices = [ana, await alsoOn(world, ana), ben] as Talker[];
@@ -74,7 +74,7 @@ it("converges to the same list and order on all devices, answers after questions
       expect(posted.kind).toBe("posted");
       own.push(text);
     }
-    // One of them crashes, and begins again while there is no network yet.
+    // One device crashes, and restarts while still offline.
     const crashed = dice.between(0, 2);
     const victim = devices[crashed];
     if (victim === undefined) throw new Error("nobody");
@@ -108,13 +108,13 @@ it("converges to the same list and order on all devices, answers after questions
     }
     for (const { channel } of devices) expect(early(channel.messages.get())).toEqual([]);
   }
-  // Each notification was about more than the one before.
+  // Each notification covered more messages than the previous one.
   await vi.waitFor(() => expect(tray.heard).not.toEqual([]), eventually);
   const counts = tray.heard.map((line) => Number(/^(\d+) messages/.exec(line)?.[1] ?? 1));
   expect(counts).toEqual([...new Set(counts)].toSorted((a, b) => a - b));
 }, 240_000);
 
-/** Answers that stand before what they answer. */
+/** Replies that precede their parent. */
 function early(list: readonly Message[]): string[] {
   const places = new Map(list.map(({ key }, at) => [key, at]));
   return list.flatMap(({ answers, text }, at) => {

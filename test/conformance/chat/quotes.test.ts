@@ -1,4 +1,4 @@
-/** What quotes cost in a long channel in which everybody answers: questions to the database, and memory. */
+/** The database queries and memory that quotes cost in a long channel full of replies. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type OpenChannel, stampOfName } from "@skein/client/runtime/api/chat.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
@@ -19,7 +19,9 @@ const [turns, perTurn] = [30, 10];
 let world: AppWorld;
 let ana: Talker;
 
-/** Message `turn/n` answers that of the turn before with half its number: each is quoted twice, or never. */
+/**
+ * Message `turn/n` replies to message n/2 of the previous turn, so each is quoted twice or never.
+ */
 beforeEach(async () => {
   world = new AppWorld();
   [ana] = await talking(world, "Ana");
@@ -55,7 +57,7 @@ function expectAllQuoted(channel: OpenChannel): void {
   expect(channel.messages.get().map(({ answers }) => answers?.text)).toEqual(meant);
 }
 
-it("only what is quoted from before a page is read by itself, and once", async () => {
+it("loads a quoted message separately only if it precedes the page, and only once", async () => {
   const reads = watchSingleReads();
   const channel = await openGeneral(ana.space);
   expect(reads.mock.calls.length).toBe(perTurn / 2);
@@ -64,7 +66,7 @@ it("only what is quoted from before a page is read by itself, and once", async (
   expectAllQuoted(channel);
 });
 
-it("an answer that comes has its quote from the first, if that is in the window", async () => {
+it("an incoming reply has its quote immediately if the parent is loaded", async () => {
   const [here, there] = [await openGeneral(ana.space), await openGeneral(ana.space)];
   const shown = new Set<string | undefined>();
   here.messages.subscribe(() => {
@@ -76,7 +78,7 @@ it("an answer that comes has its quote from the first, if that is in the window"
   expect([...shown]).toEqual(["29/9"]);
 });
 
-it("quotes are let go of with their answers, and read again with them", async () => {
+it("quotes are unloaded and reloaded with their replies", async () => {
   const channel = await openGeneral(ana.space);
   await channel.reachDay(0);
   expectAllQuoted(channel);
@@ -86,7 +88,7 @@ it("quotes are let go of with their answers, and read again with them", async ()
   expectAllQuoted(channel);
 });
 
-it("what is pinned, or being answered or edited, stays wherever somebody goes", async () => {
+it("pinned messages and the targets of a reply or edit stay loaded during scrolling", async () => {
   const channel = await openGeneral(ana.space);
   const nameOf = (words: string) => channel.nameOf(keyOf(channel, words)) ?? "";
   await channel.pin(keyOf(channel, "29/9"), true);
@@ -100,7 +102,7 @@ it("what is pinned, or being answered or edited, stays wherever somebody goes", 
   expect(channel.draftAbout.get()?.text).toBe("28/9");
 });
 
-it("a deletion that waits for its undo still disappears with its message, wherever somebody goes", async () => {
+it("a message with a pending deletion still expires after the user scrolls away", async () => {
   const channel = await openGeneral(ana.space);
   await ana.space.setStays(channel.id, 1);
   await vi.waitFor(() => expect(ana.space.channels.get()[0]?.stays?.days).toBe(1), eventually);
@@ -113,11 +115,11 @@ it("a deletion that waits for its undo still disappears with its message, wherev
   expect(append.mock.calls.map(([, , appending]) => appending)).toEqual([{ disappears: true }]);
 });
 
-it("a quote that is read again says what has become of its message", async () => {
+it("a reloaded quote shows its message's current state", async () => {
   const [here, there] = [await openGeneral(ana.space), await openGeneral(ana.space)];
   await there.loadOlder();
   await there.edit(keyOf(there, "23/0"), "otherwise");
-  // Not by `remove`, which takes back what never left.
+  // Avoids `remove`, which cancels unsent messages.
   const message = stampOfName(there.nameOf(keyOf(there, "23/1")) ?? "")!;
   await ana.space.core.append(there.id, () => [encodeAmendment({ kind: "delete", message })]);
   await untilKept(ana.space, ana.space);
@@ -127,7 +129,7 @@ it("a quote that is read again says what has become of its message", async () =>
   expect([edited, deleted]).toMatchObject([{ text: "otherwise" }, { state: "deleted", text: "" }]);
 });
 
-it("a channel is open before the messages are read that are pinned elsewhere in it", async () => {
+it("a channel opens before its pinned messages outside the page are loaded", async () => {
   const before = await openGeneral(ana.space);
   await before.pin(keyOf(before, "29/9"), true);
   await before.reachDay(0);

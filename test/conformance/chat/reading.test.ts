@@ -36,8 +36,8 @@ const untilNews = (space: Space, expected: Partial<ChannelNews>) =>
 const untilNone = (space: Space) =>
   vi.waitFor(() => expect(space.news.get()).toEqual([]), eventually);
 
-describe("what is unread", () => {
-  it("shows of a long message the place where somebody is called", async () => {
+describe("the unread state", () => {
+  it("excerpts a long message around its mention", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const there = await openGeneral(ben.space);
     await there.post(`Analysis: ${"and so on ".repeat(40)}@channel bring keys`);
@@ -45,7 +45,7 @@ describe("what is unread", () => {
     await untilNews(ana.space, { mentions: [expect.objectContaining({ excerpt })] });
   });
 
-  it("stays for mentions that somebody was led past, until they have seen them", async () => {
+  it("keeps mentions that the user jumped past until they are seen", async () => {
     const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
     const there = await openGeneral(ben.space);
     for (const text of ["@Ana, keys", "@Ana, gloves", "@Ana, seeds"]) await there.post(text);
@@ -61,7 +61,7 @@ describe("what is unread", () => {
     sees("@Ana, seeds");
     sees("And a spade");
     await untilNews(ana.space, { count: 3, mentions: news.mentions });
-    // Led back to the first, the second is still one that was passed.
+    // After a jump back to the first mention, the second still counts as skipped.
     marking.ledTo(news.mentions[0]!.message);
     sees("@Ana, keys");
     await untilNews(ana.space, { count: 2 });
@@ -70,7 +70,7 @@ describe("what is unread", () => {
     await untilNone(ana.space);
   });
 
-  it("is not held up by a mention that was passed, once all is marked as read", async () => {
+  it("drops a skipped mention when everything is marked as read", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const there = await openGeneral(ben.space);
     for (const text of ["@Ana, keys", "@Ana, seeds"]) await there.post(text);
@@ -89,7 +89,7 @@ describe("what is unread", () => {
     await untilNone(ana.space);
   });
 
-  it("is not held up by a mention that was passed and is deleted", async () => {
+  it("drops a skipped mention that is deleted", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const there = await openGeneral(ben.space);
     for (const text of ["@Ana, keys", "Seeds"]) await there.post(text);
@@ -105,7 +105,7 @@ describe("what is unread", () => {
     await untilNone(ana.space);
   });
 
-  it("goes once a mention that was passed is seen, also where the channel was elsewhere meanwhile", async () => {
+  it("clears once a skipped mention is seen, even after scrolling elsewhere", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const there = await openGeneral(ben.space);
     for (const from of [0, 150, 300]) {
@@ -131,7 +131,7 @@ describe("what is unread", () => {
     await untilNone(ana.space);
   });
 
-  it("stays for a mention that somebody was led to and has not seen", async () => {
+  it("keeps a mention that the user jumped to but has not seen", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const there = await openGeneral(ben.space);
     for (const text of ["@Ana, keys", "Seeds"]) await there.post(text);
@@ -144,7 +144,7 @@ describe("what is unread", () => {
     expect(marked).not.toHaveBeenCalled();
   });
 
-  it("goes with deletions, says whom it names now, and leads to the first of it", async () => {
+  it("follows deletions and edited mentions, and points to the first unread message", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const there = await openGeneral(ben.space);
     for (const text of ["one", "two", "three", "four"]) await there.post(text);
@@ -171,7 +171,7 @@ describe("what is unread", () => {
     await untilNone(ana.space);
   });
 
-  it("goes all at once for who wants that, whoever wrote it and whatever they had marked", async () => {
+  it("clears completely on request, for all authors and for messages marked unread", async () => {
     const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
     const [bens, cleos] = [await openGeneral(ben.space), await openGeneral(cleo.space)];
     await bens.post("one");
@@ -187,7 +187,7 @@ describe("what is unread", () => {
     await untilNews(ana.space, { count: 1 });
   });
 
-  it("is nothing in a channel that somebody has left, until they come back", async () => {
+  it("is empty for a channel that the user has left, until they rejoin", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const plans = await ben.space.createChannel("plans");
     await (await ben.space.openChannel(plans)).post("@channel Saturday?");
@@ -199,10 +199,10 @@ describe("what is unread", () => {
   });
 
   it.each([
-    ["just above the newest needs no line", 2, false],
-    ["far above the newest gets a line", 30, true],
-    ["before all that is in memory gets a line", 90, true],
-  ])("what comes late before somebody's eyes and stands %s", async (_, since, hasLine) => {
+    ["just above the newest gets no divider", 2, false],
+    ["far above the newest gets a divider", 30, true],
+    ["before all loaded messages gets a divider", 90, true],
+  ])("in a visible channel, a late message that sorts %s", async (_, since, hasLine) => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     await ben.tab.app.setOffline(true);
     await (await openGeneral(ben.space)).post("from the train");
@@ -218,7 +218,7 @@ describe("what is unread", () => {
     expect(led).toBe(hasLine ? keyOf(here, "from the train") : undefined);
   });
 
-  it("is nothing that was said before somebody came", async () => {
+  it("excludes messages from before the user joined", async () => {
     const [ana] = await together(world, "Ana", "Ben");
     const here = await openGeneral(ana.space);
     for (let number = 1; number <= 12; number++) await here.post(`old ${number}`);
@@ -240,7 +240,7 @@ describe("what is unread", () => {
     expect(textsOf(cleos)).toHaveLength(13);
     expect(cleos.firstUnread.get()).toBe(keyOf(cleos, "Welcome, @Cleo"));
 
-    // Unless they want it to be.
+    // Unless the user marks them unread.
     await cleos.markUnread(keyOf(cleos, "old 11"));
     await untilNews(spaceOf(tab, tag), { count: 3 });
     cleos.close();
@@ -248,7 +248,7 @@ describe("what is unread", () => {
     expect(again.firstUnread.get()).toBe(keyOf(again, "old 11"));
   });
 
-  it("is found by the entry that brought it, where it came late from long ago", async () => {
+  it("locates an old message that arrived late by its log entry", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const there = await openGeneral(ben.space);
     for (const text of ["early", "late"]) await there.post(text);
@@ -269,7 +269,7 @@ describe("what is unread", () => {
 });
 
 describe("a message that is marked unread", () => {
-  it("counts again for this person alone, until they have come back to it", async () => {
+  it("counts as unread only for that user, until they return to it", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const there = await openGeneral(ben.space);
     const here = await openGeneral(ana.space);
@@ -281,7 +281,7 @@ describe("a message that is marked unread", () => {
     await here.markUnread(keyOf(here, "two"));
     await untilNews(ana.space, { count: 2 });
     expect(here.firstUnread.get()).toBe(keyOf(here, "two"));
-    // It is still before their eyes.
+    // It is still on screen.
     here.markRead(keyOf(here, "three"));
     await there.post("four");
     await untilThere(here, "four");
@@ -301,7 +301,7 @@ describe("a message that is marked unread", () => {
   });
 });
 
-it("a message that is marked unread elsewhere stays so where the channel is open meanwhile", async () => {
+it("a message marked unread elsewhere stays unread where its channel is open", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const [there, here] = [await openGeneral(ben.space), await openGeneral(ana.space)];
   for (const text of ["one", "two"]) await there.post(text);
@@ -319,14 +319,14 @@ it("a message that is marked unread elsewhere stays so where the channel is open
   await untilNews(ana.space, { count: 3 });
 });
 
-it("who is called like another but for capitals is mentioned as well", async () => {
+it("a mention matches both members whose names differ only in case", async () => {
   const [ana, , alex] = await together(world, "Ana", "Alex", "alex");
   await (await openGeneral(ana.space)).post("@alex plums?");
   await untilNews(alex.space, { mentions: [expect.anything()] });
 });
 
-describe("the line before new messages", () => {
-  it("is drawn anew for what comes while nobody looks", async () => {
+describe("the new-messages divider", () => {
+  it("moves to messages that arrive while the user is not looking", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const there = await openGeneral(ben.space);
     const here = await openGeneral(ana.space);
@@ -346,14 +346,14 @@ describe("the line before new messages", () => {
   });
 });
 
-it("a conversation that somebody else began is called after them as soon as it is open", async () => {
+it("an incoming conversation is named after its creator as soon as it opens", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const others = [ben.space.core.me];
   const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });
   await (await openGeneral(spaceOf(ana.tab, tag))).post("Plums?");
   await untilNews(ben.space, { count: 1 });
   ben.tab.close();
-  // Nothing is counted before the page has shown what it was opened for.
+  // Unread counts start only after the page has painted its initial view.
   const tab = await ben.browser.tab({ first: { space: tag, shown: new Promise(() => {}) } });
   const talk = spaceOf(tab, tag);
   await talk.openChannel(talk.core.documents.general);

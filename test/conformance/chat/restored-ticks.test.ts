@@ -1,4 +1,7 @@
-/** Ticks of a browser profile that was restored, and wrote before it heard what its original had sent. */
+/**
+ * Delivery status in a restored browser profile that wrote before learning what its original had
+ * sent.
+ */
 import { expect, it, onTestFinished } from "vitest";
 import { another, eventually, type Talker, talking, textsIn } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
@@ -14,7 +17,7 @@ async function read(who: Talker, text: string): Promise<void> {
 }
 
 it.each([true, false])(
-  "follow its own message and not the original's (keeps the log id: %s)",
+  "a restored profile shows its own message's delivery status, not the original's (keeps the log id: %s)",
   async (keepsId) => {
     const world = new AppWorld();
     onTestFinished(() => world.end());

@@ -1,6 +1,5 @@
 /**
- * Answers, and answers to them, as one thread.
- *
+ * Threads: replies, and replies to those.
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
@@ -54,7 +53,7 @@ async function write({ space, channel }: Talker, operations: RawOperation[]): Pr
 const say = (who: Talker, text: string, answers?: Stamp): Promise<Stamp> =>
   write(who, [postOf(text), ...(answers ? [answer(answers)] : [])]);
 
-it("is found from any of its messages, grows, and can be answered from far away", async () => {
+it("a thread opens from any of its messages, updates, and accepts replies to messages outside the page", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const [mine, theirs] = [ana.channel, ben.channel];
   await mine.post("Plums?");
@@ -85,12 +84,12 @@ it("is found from any of its messages, grows, and can be answered from far away"
   expect(await ben.space.openThread(theirs.id, "7@00:1:0")).toBeUndefined();
 });
 
-it("ends where two messages claim to answer each other, and shows both once", async () => {
+it("a thread shows two messages that reply to each other once each", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { core } = ana.space;
   const { id, lamport } = await say(ana, "before");
   await vi.waitFor(() => expect(core.vector.get().get(id.replica)).toBe(id.seq), eventually);
-  // No app would know yet how the next message is called.
+  // A real app could not know the next message's id yet.
   const foretold = { id: { ...id, seq: id.seq + 2, index: 0 }, lamport: lamport + 2 };
   const egg = await say(ana, "egg", foretold);
   expect(await say(ana, "hen", egg)).toEqual(foretold);
@@ -107,7 +106,7 @@ it("ends where two messages claim to answer each other, and shows both once", as
   }
 });
 
-it("a heap of accents is refused with the reason, or is the same for everybody", async () => {
+it("text with very many combining accents is rejected with a reason, or is identical for everyone", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const heap = (marks: number) => `e${"\u0301".repeat(marks)}`;
   const tooLong = { kind: "refused", reason: "too long", bytes: 20_001 };
@@ -117,7 +116,7 @@ it("a heap of accents is refused with the reason, or is the same for everybody",
   expect(textsIn(ana.channel)).toEqual([heap(8_000)]);
 });
 
-it("shows nothing that was taken back", async () => {
+it("a thread omits cancelled messages", async () => {
   const [{ browser, space, channel }, ben] = await talking(world, "Ana", "Ben");
   await channel.post("Plums?");
   await untilThere(ben.channel, "Plums?");
@@ -144,7 +143,7 @@ async function threadAt({ space, channel }: Talker, text: string) {
   return { texts, shows, isCut: thread?.isCut.get() };
 }
 
-/** The tab that leads applies it, and is gone before it has told the others. */
+/** The leader tab applies it, and closes before notifying the other tabs. */
 async function untold(leader: Talker, author: Talker, writing: () => Promise<unknown>) {
   leader.browser.muted.add(leader.tab.number);
   await writing();
@@ -152,7 +151,7 @@ async function untold(leader: Talker, author: Talker, writing: () => Promise<unk
   leader.tab.die();
 }
 
-it("has what was applied without a word to its tab", async () => {
+it("a thread includes changes that were applied without notifying its tab", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ben.channel.post("Plums?");
   await untilKept(ana.space, ben.space);
@@ -166,7 +165,7 @@ it("has what was applied without a word to its tab", async () => {
   await thread.shows("Plums!", "Or pears");
 });
 
-it("shows what comes again when all is applied anew, and nothing else", async () => {
+it("a thread shows only the messages that remain after the logs are replayed", async () => {
   const [ana] = await talking(world, "Ana");
   const { channel, space } = ana;
   const { core } = space;
@@ -189,7 +188,7 @@ it("shows what comes again when all is applied anew, and nothing else", async ()
   expect(thread.texts()).toEqual(["Plums?", "Yes"]);
 });
 
-it("loses what disappears, and goes on without the message by which it was opened", async () => {
+it("a thread drops expired messages, and survives the expiry of the one it was opened from", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { space, channel } = ben;
   await channel.post("Plums?");
@@ -207,7 +206,7 @@ it("loses what disappears, and goes on without the message by which it was opene
   await thread.shows("Plums?", "Yes");
 });
 
-it("goes on without its first message, though nobody told that it has disappeared", async () => {
+it("a thread drops its expired first message without being notified of the expiry", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { space, channel } = ben;
   await space.setStays(channel.id, 1);
@@ -230,7 +229,7 @@ it("goes on without its first message, though nobody told that it has disappeare
   await expect.poll(() => thread.texts()?.slice(-2), eventually).toEqual(["Plums?", "Yes"]);
 });
 
-it("holds together when its first message has disappeared", async () => {
+it("a thread stays together after its first message expires", async () => {
   const [{ space, channel }] = await talking(world, "Ana");
   const untilApplied = async (texts: readonly string[]) => {
     await vi.waitFor(() => expect(space.core.pending).toBe(0), eventually);
@@ -254,7 +253,7 @@ it("holds together when its first message has disappeared", async () => {
   expect(thread?.messages.get().map(({ text }) => text)).toEqual(answers);
 });
 
-it("shows as deleted what can still be had back, as the channel does", async () => {
+it("a thread shows a message as deleted during the undo period, as the channel does", async () => {
   const [{ space, channel }] = await talking(world, "Ana");
   await channel.post("Plums?");
   const name = await vi.waitUntil(() => channel.nameOf(keyOf(channel, "Plums?")), eventually);
@@ -266,7 +265,7 @@ it("shows as deleted what can still be had back, as the channel does", async () 
   expect(thread?.messages.get()).toMatchObject([{ isDeleted: false, text: "Plums?" }]);
 });
 
-it("one that is too long has the message by which it was opened, and what answers that", async () => {
+it("a thread over the size limit includes the message it was opened from and its replies", async () => {
   const [ana] = await talking(world, "Ana");
   const question = await say(ana, "Who comes?");
   const hundred = Array.from({ length: 100 }, () => [postOf("I do"), answer(question)]).flat();
@@ -278,7 +277,7 @@ it("one that is too long has the message by which it was opened, and what answer
   expect([texts()?.length, isCut]).toEqual([503, true]);
 });
 
-it("a chain of answers is followed up so far only", async () => {
+it("a reply chain is followed upwards only to a maximum depth", async () => {
   const [ana] = await talking(world, "Ana");
   ana.channel.close();
   let last = await say(ana, "0");
@@ -289,7 +288,7 @@ it("a chain of answers is followed up so far only", async () => {
   expect([texts?.length, texts?.at(-1), thread?.isCut.get()]).toEqual([200, "210", true]);
 });
 
-it("answers that never were take no room in it, and what answers them is no part of it", async () => {
+it("invalid replies do not count towards a thread's limit, and replies to them are excluded", async () => {
   const [ana] = await talking(world, "Ana");
   const question = await say(ana, "Plums?");
   await say(ana, "Pears", await write(ana, [answer(question), answer(question)]));
@@ -300,7 +299,10 @@ it("answers that never were take no room in it, and what answers them is no part
   expect((await threadAt(ana, "Plums?")).texts()).toEqual(["Plums?", "Yes"]);
 });
 
-/** A question, two answers, and so much between and after them that no two stand in one page. */
+/**
+ * A parent message and two replies, with enough messages between and after them that no two share a
+ * page.
+ */
 async function farApart(ana: Talker): Promise<Stamp> {
   const question = await say(ana, "Plums?");
   for (const text of ["Yes", "No"]) {
@@ -316,7 +318,7 @@ async function answersCounted({ channel }: Talker, message: Stamp) {
   return () => channel.messages.get().find((each) => each.key === key)?.answered;
 }
 
-it("a message counts all its answers, however far away they stand", async () => {
+it("a message's reply count includes replies on other pages", async () => {
   const [ana] = await talking(world, "Ana");
   const question = await farApart(ana);
   await ana.tab.app.setOffline(true);
@@ -331,7 +333,7 @@ it("a message counts all its answers, however far away they stand", async () => 
   expect((await answersCounted(await another(ana), question))()).toBe(2);
 });
 
-it("answers that an earlier version has applied count too, as soon as a tab leads", async () => {
+it("replies applied by an earlier version are counted once a tab becomes the leader", async () => {
   const [ana] = await talking(world, "Ana");
   const question = await farApart(ana);
   const { kv } = ana.space.core.device;
@@ -347,7 +349,7 @@ it("answers that an earlier version has applied count too, as soon as a tab lead
   await thread.shows("Plums?", "Yes", "No");
 });
 
-it("one of long ago is whole, however much else was answered since", async () => {
+it("an old thread is complete despite many later replies to other messages", async () => {
   const [ana] = await talking(world, "Ana");
   ana.channel.close();
   const question = await say(ana, "Plums?");
@@ -365,7 +367,7 @@ it.each([
   ["here", 0],
   ["not here", 1],
 ])(
-  "a new answer to a message far away says nothing of it until it is known to be %s",
+  "a new reply shows its unloaded parent as pending until it is known to be %s",
   async (state, index) => {
     const [ana] = await talking(world, "Ana");
     const { id, lamport } = await farApart(ana);

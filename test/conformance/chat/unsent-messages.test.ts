@@ -68,7 +68,7 @@ async function invited() {
   return { ana, link: await inviteFrom(ana.space), ...(await arrive(world, "Ben")) };
 }
 
-it("puts what a newcomer writes at once below the history", async () => {
+it("places a new member's immediate messages after the existing history", async () => {
   const { ana, link, browser, tab } = await invited();
   const space = await joined(tab, link);
   const ben: Talker = { browser, tab, space, channel: await openGeneral(space) };

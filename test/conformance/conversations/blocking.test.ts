@@ -11,7 +11,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-it("silences a member on all of the user's devices, until they are unblocked", async () => {
+it("blocking hides a member on all of the user's devices until they are unblocked", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ben);
   const [earlier] = await conversationOf("private", ana, ben);

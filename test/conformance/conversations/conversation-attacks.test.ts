@@ -1,6 +1,5 @@
 /**
- * What a member who means harm can do with conversations to those who share a space with them.
- *
+ * Attacks through conversations by a malicious member of the same space.
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
@@ -37,14 +36,14 @@ const names = ({ space }: Person) => space.conversations.get().map(({ name }) =>
 const begin = (person: Person, name: string, ...others: readonly Person[]) =>
   person.tab.app.converse(person.space.tag, { kind: "private", name, others: others.map(idOf) });
 
-it("keys that let nobody write are not taken", async () => {
+it("ignores a conversation offered with an invalid write key", async () => {
   const [ben, mallory] = await together(world, "Ben", "Mallory");
   const trap = await begin(mallory, "trap", ben);
   await inside(mallory, trap).core.changeRecord((record) => {
     if (record.seeds.role !== "owner") throw new Error("no owner");
     return { ...record, seeds: { ...record.seeds, write: new Uint8Array(32).fill(7) } };
   });
-  // Whoever sees the second has looked through all that came with the first.
+  // Once Ben sees the second, he has processed everything that arrived with the first.
   for (const name of ["first", "second"]) {
     await begin(mallory, name, ben);
     await vi.waitFor(() => expect(names(ben)).toContain(name), eventually);
@@ -52,7 +51,7 @@ it("keys that let nobody write are not taken", async () => {
   expect(ben.tab.app.space(trap)).toBeUndefined();
 });
 
-it("nobody who still has the keys is missing in the name of a direct conversation", async () => {
+it("a direct conversation's name lists everyone who still has its keys", async () => {
   const [ben, ana, mallory] = await together(world, "Ben", "Ana", "Mallory");
   const trap = await mallory.tab.app.converse(mallory.space.tag, {
     ...{ kind: "direct", others: [idOf(ben), idOf(ana)] },
@@ -61,21 +60,21 @@ it("nobody who still has the keys is missing in the name of a direct conversatio
   const channel = await inside(mallory, trap).openChannel(core.documents.general);
   await channel.post("Hello");
   await vi.waitFor(() => expect(names(ben)).toEqual(["Mallory, Ana"]), eventually);
-  // A modified app says that she leaves, and keeps the keys.
+  // A modified app announces her departure, and keeps the keys.
   await core.appendMembership({ kind: "remove", member: core.me, cut: [] });
   await vi.waitFor(() => expect(names(ben)).toEqual(["Ana, Mallory (left)"]), eventually);
   const own = await ben.tab.app.converse(ben.space.tag, { kind: "direct", others: [idOf(ana)] });
   expect(own).not.toBe(trap);
 });
 
-it("who is handed the keys and not named is in no conversation", async () => {
+it("a user who receives a conversation's keys without being added is not a participant", async () => {
   const [ben, mallory] = await together(world, "Ben", "Mallory");
   const tag = await begin(mallory, "trap");
   const { membership } = inside(mallory, tag).core;
   const known = inside(ben, ben.space.tag).core.membership.get().members.get(idOf(ben));
   if (known === undefined) throw new Error("no member");
   await vi.waitFor(() => expect(membership.get().founding).toBeDefined(), eventually);
-  // What she alone believes.
+  // Only her device has this membership.
   const members = new Map([...membership.get().members, [known.id, { ...known, replicas: [] }]]);
   membership.set({ ...membership.get(), members });
   Object.assign(membership, { set: () => {} });
@@ -85,7 +84,7 @@ it("who is handed the keys and not named is in no conversation", async () => {
   expect(names(ben)).toEqual([]);
 });
 
-it("people are called in conversations as in the space, whatever they say there", async () => {
+it("conversations show members' names from the space, ignoring names claimed in the conversation", async () => {
   const [ben, mallory] = await together(world, "Ben", "Mallory");
   const tag = await begin(mallory, "party", ben);
   const { core } = inside(mallory, tag);
@@ -94,7 +93,7 @@ it("people are called in conversations as in the space, whatever they say there"
   await (await inside(mallory, tag).openChannel(core.documents.general)).post("Hello");
   await vi.waitFor(() => expect(names(ben)).toEqual(["party"]), eventually);
   const there = inside(ben, tag);
-  // It has come, and is not believed.
+  // The name has arrived, and is ignored.
   await vi.waitFor(
     () => expect(there.core.board.profile(core.replica)?.name).toBe("Ana"),
     eventually,
@@ -102,7 +101,7 @@ it("people are called in conversations as in the space, whatever they say there"
   expect(there.members.get().map(({ name }) => name)).toEqual(["Mallory", "Ben"]);
 });
 
-it("who takes another's name is told apart where that one is not there", async () => {
+it("flags a member who copies another's name, even in a conversation without that other member", async () => {
   const [ana, , mallory] = await together(world, "Ana", "Ben", "Mallory");
   await mallory.tab.app.rename("Ben");
   const others = [idOf(ana)];
@@ -113,7 +112,7 @@ it("who takes another's name is told apart where that one is not there", async (
   expect(inside(ana, tag).members.get()).toMatchObject([{ namesake: "here" }, { isMe: true }]);
 });
 
-it("who leaves the space alone does not go on reading its private channels", async () => {
+it("a member who leaves only the space also loses access to its private channels", async () => {
   const [ana, mallory] = await together(world, "Ana", "Mallory");
   const tag = await begin(ana, "plans", mallory);
   const here = inside(ana, tag);
@@ -134,7 +133,7 @@ it("who leaves the space alone does not go on reading its private channels", asy
   );
 });
 
-it("one member can begin so many with somebody that others still can", async () => {
+it("one member reaching the limit on conversations with a user does not block other members", async () => {
   const [ben, ana, mallory] = await together(world, "Ben", "Ana", "Mallory");
   const { core } = inside(ben, ben.space.tag);
   const records = new SpaceRecords(core.device.kv);
@@ -155,11 +154,11 @@ it("one member can begin so many with somebody that others still can", async () 
   expect(names(ben)).toEqual(["first", "second"]);
 });
 
-it("a conversation that its keys open no more can be left, and leaves nothing waiting", async () => {
+it("a conversation whose keys no longer work can be left, with no changes left pending", async () => {
   const [ben, mallory] = await together(world, "Ben", "Mallory");
   const tag = await begin(mallory, "party", ben);
   await vi.waitFor(() => expect(names(ben)).toEqual(["party"]), eventually);
-  // As if she had made new ones.
+  // As if she had rotated the keys.
   await inside(ben, tag).core.changeRecord((record) => {
     if (record.seeds.role !== "owner") throw new Error("no owner");
     return { ...record, seeds: { ...record.seeds, write: new Uint8Array(32).fill(7) } };

@@ -64,7 +64,7 @@ beforeEach(async () => {
 }, 90_000);
 afterEach(() => world.end());
 
-it("both see one, with its unread count, ticks, search and export", async () => {
+it("two concurrently started conversations appear as one, in unread counts, receipts, search and export", async () => {
   expect(listed(ben)).toMatchObject([{ name: "Ana", space: listed(ana)[0]?.space }]);
   const [here, there] = [await timelineOf(hers), await timelineOf(his)];
   await here.post("Monday then", keyOf(here, "Away on Sunday"));
@@ -90,7 +90,7 @@ it("both see one, with its unread count, ticks, search and export", async () => 
   expect(forPrograms.map(({ name }) => name)).toEqual(["general", "Ana", "Ana (2)"]);
 });
 
-it("drafts, archiving and disappearing messages cover both parts", async () => {
+it("drafts, archiving and disappearing messages apply to both merged conversations", async () => {
   const other = await openGeneral(spaceOf(ana.tab, his.space.tag));
   other.changeDraft({ text: "Half a thought" });
   const here = await timelineOf(hers);

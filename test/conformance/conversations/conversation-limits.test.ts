@@ -108,7 +108,7 @@ it("conversations that do not fit on one connection sync over further ones", asy
   await expect.poll(() => unread(reloaded), eventually).toEqual(names.map((name) => `${name} 2`));
 });
 
-it("revoking a device withdraws its requests", async () => {
+it("revoking a device withdraws its conversation requests", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const lost = await alsoOn(world, ana);
   const { senders } = ben.space.requests;

@@ -105,7 +105,7 @@ it("a direct conversation reports unsent messages, and resumes after the member 
   expect(ana.space.conversations.get()).toMatchObject([{ name: "Ben", isDeserted: false }]);
 }, 120_000);
 
-it("an offer that was used does not undo a later departure", async () => {
+it("a used conversation invitation does not undo a later departure", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const others = [ben.space.core.me];
   const tag = await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "board", others });
@@ -181,7 +181,7 @@ it.each(["before", "after"])(
   120_000,
 );
 
-it("a tab that is late in deleting the old copy spares the new one", async () => {
+it("a tab that deletes a left conversation late does not delete the rejoined one", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const tag = await startChannel(ana, ben);
   await leave(ben, tag, ana);
@@ -194,7 +194,7 @@ it("a tab that is late in deleting the old copy spares the new one", async () =>
   expect(textsIn(await open(ben, tag))).toEqual(["First", "Unsent"]);
 }, 120_000);
 
-it("a tab that slept through the departure and the return writes in the new log", async () => {
+it("a tab that was suspended while the user left and rejoined writes to the new log", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const tag = await startChannel(ana, ben);
   const asleep = await another(ben);

@@ -1,4 +1,4 @@
-/** Conversations of some members, where no relay is: their space's connections bring them together. */
+/** Without a relay, conversations connect through their parent space's direct connections. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { attemptBytes } from "@skein/shared/protocol/signal.ts";
 import { decodeHandCode } from "@skein/shared/sync/hand-code.ts";
@@ -35,7 +35,7 @@ afterEach(() => {
 const channelOf = ({ tab }: Person, tag: SpaceTag) =>
   vi.waitFor(() => openGeneral(spaceOf(tab, tag)), eventually);
 
-it("one begins while the relay is down, goes on after a reload by the space's code, and tells nobody else", async () => {
+it("a conversation starts without a relay, resumes after a reload with the space's connection code, and stays private", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   for (const { space } of [ana, ben, cleo]) {
     await vi.waitFor(() => expect(space.sync.get().devicesDirect).toBe(2), eventually);
@@ -62,7 +62,7 @@ it("one begins while the relay is down, goes on after a reload by the space's co
   expect(carriers).toEqual(new Set([ana, ben].map(({ space }) => space.core.replica)));
 });
 
-it("nobody becomes the way to another's device by bringing a signal of theirs", async () => {
+it("forwarding a device's connection signal does not make a member the route to that device", async () => {
   const [ana, ben, cleo, dan] = await together(world, "Ana", "Ben", "Cleo", "Dan");
   const others = [ben, cleo].map(({ space }) => space.core.me);
   const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });

@@ -1,6 +1,6 @@
 /**
- * Conversations that only some members of a space can read, from the founding to the last one who leaves.
- *
+ * Conversations that only some members of a space can read, from creation until the last member
+ * leaves.
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
@@ -40,7 +40,7 @@ async function open({ tab }: Person, conversation: SpaceTag) {
   return space.openChannel(space.core.documents.general);
 }
 
-/** Where the device keeps anything of that space. */
+/** The stores in which the device has data of that space. */
 const storesWith = ({ space }: Person, tag: SpaceTag): Promise<string[]> =>
   space.core.device.kv.read(deviceStores, async (tx) => {
     const held: string[] = [];
@@ -54,7 +54,7 @@ const storesWith = ({ space }: Person, tag: SpaceTag): Promise<string[]> =>
 const names = ({ space }: { readonly space: Space }) =>
   space.conversations.get().map(({ name }) => name);
 
-it("two people talk, with ticks and search, and a third one neither sees nor can open anything", async () => {
+it("two members chat with receipts and search, and a third can neither see nor decrypt it", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   if (!ana || !ben || !cleo) throw new Error("nobody");
   const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [idOf(ben)] });
@@ -62,7 +62,7 @@ it("two people talk, with ticks and search, and a third one neither sees nor can
   const here = await open(ana, tag);
   const posted = await here.post("The plums are for Cleo");
   if (posted.kind !== "posted") throw new Error(posted.kind);
-  // He is written for from the first word on, whether he has come in yet or not.
+  // He is a recipient from the first message, whether or not he has joined yet.
   await vi.waitFor(() => expect(here.receipt(posted.message).get().of).toBe(1), eventually);
 
   await vi.waitFor(() => expect(names(ben)).toEqual(["Ana"]), eventually);
@@ -80,7 +80,7 @@ it("two people talk, with ticks and search, and a third one neither sees nor can
     eventually,
   );
   await vi.waitFor(() => expect(ben.space.summary.get().unread).toBe(0), eventually);
-  // He finds the one that is there.
+  // He gets the existing conversation.
   expect(await ben.tab.app.converse(ben.space.tag, { kind: "direct", others: [idOf(ana)] })).toBe(
     tag,
   );
@@ -93,7 +93,7 @@ it("two people talk, with ticks and search, and a third one neither sees nor can
   expect((await found(cleo))?.texts).toEqual([]);
 });
 
-it("who holds every byte of the relay and all keys of the space opens nothing of it", async () => {
+it("all relay data and all keys of the space cannot decrypt a conversation", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   if (!ana || !ben || !cleo) throw new Error("nobody");
   ben.tab.close();
@@ -103,7 +103,7 @@ it("who holds every byte of the relay and all keys of the space opens nothing of
   await vi.waitFor(() => expect(board.handovers.size).toBe(1), eventually);
   await vi.waitFor(() => expect(ana.space.sync.get().waiting).toBe(0), eventually);
 
-  /** With a person's own keys: what is handed over to them. */
+  /** Tries a member's own keys on the keys that are handed over. */
   const handedTo = async ({ space }: Person) => {
     const { device, seed = new Uint8Array(16) } = space.core.identity();
     const member = await memberOfSeed(space.core.device.suite, seed);
@@ -119,7 +119,7 @@ it("who holds every byte of the relay and all keys of the space opens nothing of
     }
     return opened;
   };
-  /** With a content key, whatever epoch an entry names: what the relay's logs say. */
+  /** Tries a content key on the relay's logs, whatever each entry's epoch. */
   const readWith = async (contentKey: Uint8Array) => {
     const { suite } = cleo.space.core.device;
     const keyring = new Keyring(suite, tag, contentKey);
@@ -160,7 +160,7 @@ it("who holds every byte of the relay and all keys of the space opens nothing of
   for (const key of cleo.space.core.keyring.keys) expect(await readWith(key)).toBe("");
 });
 
-it("a private channel is renamed, takes in somebody else with its history, and is left", async () => {
+it("a private channel can be renamed, shared with its history with a new member, and left", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   if (!ana || !ben || !cleo) throw new Error("nobody");
   const tag = await ana.tab.app.converse(ana.space.tag, {
@@ -176,7 +176,7 @@ it("a private channel is renamed, takes in somebody else with its history, and i
     eventually,
   );
 
-  // Whether he tells what he reads is one decision, for the space and all that is in it.
+  // One read receipt setting covers the space and all its conversations.
   await ben.space.setSharesReads(false);
   expect(bens.sharesReads.get()).toBe(false);
 
@@ -187,7 +187,7 @@ it("a private channel is renamed, takes in somebody else with its history, and i
     () => expect(cleos.messages.get()).toMatchObject([{ text: "Cake" }]),
     eventually,
   );
-  // A draft for which the disk had no room when the page went away lies beside it.
+  // A draft that did not fit on the disk when the page closed is stored outside the database.
   cleo.browser.full = true;
   cleos.changeDraft({ text: "Shall I bring" });
   cleo.tab.hide();
@@ -210,7 +210,7 @@ it("a private channel is renamed, takes in somebody else with its history, and i
   expect(spaceOf(again, cleo.space.tag).conversations.get()).toEqual([]);
 });
 
-it("is muted, pinned, archived and marked unread as a channel is, by one of them for themselves", async () => {
+it("each participant can mute, pin, archive and mark a conversation unread for themselves", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [idOf(ben)] });
   await (await open(ana, tag)).post("Are you there?");
@@ -230,7 +230,7 @@ it("is muted, pinned, archived and marked unread as a channel is, by one of them
     eventually,
   );
   expect(there.space.summary.get().unread).toBe(0);
-  // He brings it back, to where it stood.
+  // Unarchiving restores its position.
   await spaceOf(second, tag).archiveChannel(general, false);
   const isBack = () => expect(bens.channels.get()).toMatchObject([{ ...row, archived: false }]);
   await vi.waitFor(isBack, eventually);
@@ -246,7 +246,7 @@ it("is muted, pinned, archived and marked unread as a channel is, by one of them
   await vi.waitFor(unread(1), eventually);
 });
 
-it("begins offline, waits in the outbox of its space, and reaches who was away", async () => {
+it("a conversation started offline waits in the space's outbox, and reaches an offline member", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   if (!ana || !ben) throw new Error("nobody");
   ben.tab.close();
@@ -272,7 +272,7 @@ it("begins offline, waits in the outbox of its space, and reaches who was away",
   );
 });
 
-it("what two begin apart under one name is told apart, alike for both, until one is called otherwise", async () => {
+it("channels created concurrently with one name get distinct labels, the same for both, until one is renamed", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   relay.stop();
   for (const { space } of [ana, ben]) await space.createChannel("plans");
@@ -292,7 +292,7 @@ it("what two begin apart under one name is told apart, alike for both, until one
   await vi.waitFor(() => expect(channels(ben)).toEqual(["general", "seeds", "plans"]), eventually);
 });
 
-it("a private channel keeps its name, however many others come that are called the same", async () => {
+it("a private channel keeps its name when others with the same name arrive", async () => {
   const [ana] = await together(world, "Ana");
   const tags: SpaceTag[] = [];
   for (let count = 0; count < 5; count++) {
@@ -305,7 +305,7 @@ it("a private channel keeps its name, however many others come that are called t
   expect(names(ana).slice(0, 2)).toEqual(["board", "board (2)"]);
 });
 
-it("who was named gets in also when whoever began it, or named them, has left or is away", async () => {
+it("an added member can join even if the creator or inviter has left or is offline", async () => {
   const [ana, ben, cleo, dora] = await together(world, "Ana", "Ben", "Cleo", "Dora");
   cleo.tab.close();
   const tag = await ana.tab.app.converse(ana.space.tag, {
@@ -323,7 +323,7 @@ it("who was named gets in also when whoever began it, or named them, has left or
   await vi.waitFor(() => expect(names({ space: cleos })).toEqual(["party"]), eventually);
 });
 
-it("leaving goes on where a crash has ended it", async () => {
+it("leaving a conversation resumes after a crash", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   if (!ana || !ben) throw new Error("nobody");
   const tag = await ana.tab.app.converse(ana.space.tag, {
@@ -332,7 +332,7 @@ it("leaving goes on where a crash has ended it", async () => {
   await vi.waitFor(() => expect(names(ben)).toEqual(["party"]), eventually);
   const { core } = spaceOf(ben.tab, tag);
   await core.introduce();
-  // Not by counting entries: one that only names what he has applied may come first.
+  // Counting entries would not work, because an entry with only dependencies may come first.
   await new Promise<void>((done) => {
     core.onWritten.on(() => {
       ben.tab.die();
@@ -363,7 +363,7 @@ it("leaving goes on where a crash has ended it", async () => {
   await vi.waitFor(() => expect(others()).toEqual([]), eventually);
 });
 
-it("the conversation that a page was opened for is there at once, and the others when it is shown", async () => {
+it("a page loads the requested conversation first, and the others after painting it", async () => {
   const [ana] = await together(world, "Ana");
   const begin = (name: string) =>
     ana.tab.app.converse(ana.space.tag, { kind: "private", name, others: [] });
@@ -382,12 +382,12 @@ it("the conversation that a page was opened for is there at once, and the others
   );
 });
 
-it("one that cannot be opened is told of, and keeps nobody from those that are there or come later", async () => {
+it("a conversation that fails to open is reported, and blocks no existing or later one", async () => {
   const [ana] = await together(world, "Ana");
   const begin = (name: string) =>
     ana.tab.app.converse(ana.space.tag, { kind: "private", name, others: [] });
   const plums = await begin("plums");
-  // Records are read by their tags: this one first.
+  // Records are read in tag order, so this one is first.
   const broken = spaceTag(new Uint8Array(16));
   await new SpaceRecords(ana.space.core.device.kv).add(
     broken,
@@ -418,7 +418,7 @@ it("one that cannot be opened is told of, and keeps nobody from those that are t
   }
 });
 
-it("one that cannot be opened is left with its space, as soon as it can be", async () => {
+it("leaving a space also leaves a conversation that failed to open, once it opens", async () => {
   const [ana] = await together(world, "Ana");
   const { tag } = ana.space;
   const plums = await ana.tab.app.converse(tag, { kind: "private", name: "plums", others: [] });
@@ -443,7 +443,7 @@ it("one that cannot be opened is left with its space, as soon as it can be", asy
   expect(again.app.troubles.get()).toEqual([]);
 });
 
-it("comes back with its space, where that was put away", async () => {
+it("restoring a space to a device also restores its conversations", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const { app } = ana.tab;
   const tag = await app.converse(ana.space.tag, { kind: "direct", others: [idOf(ben)] });
@@ -460,7 +460,7 @@ it("comes back with its space, where that was put away", async () => {
   await vi.waitFor(() => expect(textsIn(channel)).toEqual(["Plums?", "Pears"]), eventually);
 });
 
-it("that somebody else has opened and left empty is one for whoever asks for it", async () => {
+it("starting a conversation reuses an empty one that the other member created", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [idOf(ben)] });
   const members = () => spaceOf(ben.tab, tag).members.get();
@@ -471,7 +471,7 @@ it("that somebody else has opened and left empty is one for whoever asks for it"
   expect(names(ben)).toEqual(["Ana"]);
 });
 
-it("that somebody was removed from is not where they are led when they begin anew", async () => {
+it("starting a conversation does not reuse one that the user was removed from", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [idOf(ben)] });
   await (await open(ana, tag)).post("Plums?");
@@ -483,7 +483,7 @@ it("that somebody was removed from is not where they are led when they begin ane
   expect(await ben.tab.app.converse(ben.space.tag, { kind: "direct", others })).not.toBe(tag);
 });
 
-it("who was removed from a private channel by mistake is added again, with what was said meanwhile", async () => {
+it("a member removed from a private channel can be added again, and gets the missed messages", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const others = [idOf(ben)];
   const tag = await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "plums", others });
@@ -501,7 +501,7 @@ it("who was removed from a private channel by mistake is added again, with what 
   await vi.waitFor(() => expect(textsIn(channel)).toEqual(["Meanwhile"]), eventually);
 });
 
-it("who was removed from the space begins no conversation: nobody would get its keys", async () => {
+it("a removed member cannot start a conversation, because nobody would receive its keys", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await ana.space.removeMember(idOf(ben));
   await vi.waitFor(() => expect(ben.space.core.record.get().removed).toBeDefined(), eventually);
@@ -509,7 +509,7 @@ it("who was removed from the space begins no conversation: nobody would get its 
   await expect(beginning).rejects.toThrow("removed");
 });
 
-it("says who has not come in yet, once there is something to miss", async () => {
+it("a conversation lists the members who have not joined yet, once it has messages", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const others = [idOf(ben)];
   ben.tab.close();
@@ -522,7 +522,7 @@ it("says who has not come in yet, once there is something to miss", async () => 
   await vi.waitFor(() => expect(awaited()).toEqual([]), eventually);
 });
 
-it("who writes to somebody before all conversations are open comes to the one that they have", async () => {
+it("starting a conversation before all are loaded finds the existing one", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const direct = { kind: "direct", others: [idOf(ben)] } as const;
   const tag = await ben.tab.app.converse(ben.space.tag, { kind: "direct", others: [idOf(ana)] });
@@ -535,7 +535,7 @@ it("who writes to somebody before all conversations are open comes to the one th
   expect(await again).toBe(tag);
 });
 
-it("a setting that says nothing of conversations stirs nobody who looks at them", async () => {
+it("an unrelated setting does not notify subscribers of the conversation list", async () => {
   const [{ tab, space }] = await together(world, "Ana");
   for (const name of ["plums", "pears", "quinces"]) {
     await tab.app.converse(space.tag, { kind: "private", name, others: [] });
@@ -550,7 +550,7 @@ it("a setting that says nothing of conversations stirs nobody who looks at them"
   expect(heard).not.toHaveBeenCalled();
 });
 
-it("a tab that begins to lead reads the settings a few times, however many conversations ask for them", async () => {
+it("a new leader tab reads the settings only a few times, however many conversations need them", async () => {
   const [ana] = await together(world, "Ana");
   for (let number = 0; number < 12; number++) {
     await ana.tab.app.converse(ana.space.tag, { kind: "private", name: `${number}`, others: [] });

@@ -116,7 +116,7 @@ async function alone(staysDays = 0) {
   return { ana: await idle(ana, tag), tag };
 }
 
-it("a message arrives with its unread count, notification and receipt", async () => {
+it("an idle conversation receives a message with its unread count, notification and receipt", async () => {
   const { tag, ...before } = await pair();
   const { app } = before.ana.tab;
   await app.notifyPermission(true);
@@ -136,7 +136,7 @@ it("a message arrives with its unread count, notification and receipt", async ()
   await expect.poll(() => totals, eventually).toEqual([1, 2]);
 });
 
-it("fetches what was written while the page was closed", async () => {
+it("an idle conversation fetches messages sent while the page was closed", async () => {
   const { tag, ...before } = await pair();
   (await idle(before.ana, tag)).tab.close();
   const ben = await another(before.ben);
@@ -146,7 +146,7 @@ it("fetches what was written while the page was closed", async () => {
   await expect.poll(() => rows(ana), eventually).toMatchObject([{ unread: 2 }]);
 });
 
-it("is searched and backed up unopened, and is found again by its members", async () => {
+it("an idle conversation is searched and backed up unopened, and is found by its participants", async () => {
   const { tag, ben, ...before } = await pair();
   const ana = await idle(before.ana, tag);
   await expect
@@ -165,7 +165,7 @@ it("is searched and backed up unopened, and is found again by its members", asyn
   expect(textsIn(await openGeneral(spaceOf(tab, tag)))).toEqual(["Plums?"]);
 });
 
-it("a follower tab writes in it, and an entry left unsent by a crash goes out", async () => {
+it("a follower tab can write to an idle conversation, and an entry left unsent by a crash is sent", async () => {
   const { ana, tag } = await alone();
   const [follower, third] = [await page(ana), await page(ana)];
   expect(opened(follower)).toEqual([]);
@@ -269,7 +269,7 @@ it("in a group, every member learns that a readmitted one is back", async () => 
     .toBe(0);
 });
 
-it("follows a setting that changes outside it", async () => {
+it("an idle conversation applies a setting that changes elsewhere", async () => {
   const { tag, ...before } = await pair();
   const ana = await idle(before.ana, tag);
   for (const { channel } of rows(ana))
@@ -277,7 +277,7 @@ it("follows a setting that changes outside it", async () => {
   await expect.poll(() => rows(ana), eventually).toMatchObject([{ unread: 1, wanted: 0 }]);
 });
 
-it("changes its keys when a member is removed from the space", async () => {
+it("an idle conversation rotates its keys when a member is removed from the space", async () => {
   const { tag, ben, ...before } = await pair("private");
   const ana = await idle(before.ana, tag);
   await ana.space.removeMember(ben.space.core.me);
@@ -285,7 +285,7 @@ it("changes its keys when a member is removed from the space", async () => {
   await untilNewKeys(spaceOf(ana.tab, tag), 3);
 });
 
-it("learns of a removal that happened while the page was closed", async () => {
+it("an idle conversation learns of a removal that happened while the page was closed", async () => {
   const { tag, ...before } = await pair("private");
   (await idle(before.ana, tag)).tab.close();
   const ben = await another(before.ben);
@@ -297,7 +297,7 @@ it("learns of a removal that happened while the page was closed", async () => {
   await expect.poll(() => spaceOf(ana.tab, tag).isRemoved.get(), eventually).toBe(true);
 });
 
-it("still hands its keys to a member who has been away", async () => {
+it("an idle conversation still delivers its keys to a member who was offline", async () => {
   const [first, away] = await together(world, "Ana", "Ben");
   away.tab.close();
   const others = [away.space.core.me];
@@ -316,7 +316,7 @@ it("still hands its keys to a member who has been away", async () => {
     .toMatchObject([{ name: "pears" }, { name: "plums" }]);
 });
 
-it("the chat list sorts and previews it without opening it or storing its text", async () => {
+it("the chat list sorts and previews an idle conversation without opening it or storing its text", async () => {
   const { ana, tag } = await alone();
   const { page: listed } = await ana.tab.app.openChatList(ana.space.tag);
   const previews = () => listed.get()?.rows.map(({ last }) => last?.text);
@@ -328,7 +328,7 @@ it("the chat list sorts and previews it without opening it or storing its text",
   await expect.poll(previews, eventually).toEqual(["Picked", undefined]);
 });
 
-it("opens when a message is due to disappear", async () => {
+it("an idle conversation opens when a message is due to expire", async () => {
   const { ana, tag } = await alone(1);
   const summary = (await readSummaries(ana.space.core.device.kv)).get(tag);
   ana.tab.close();
@@ -341,7 +341,7 @@ it("opens when a message is due to disappear", async () => {
   await expect.poll(() => textsIn(channel), eventually).toEqual([]);
 });
 
-it("refills a relay that has lost it", async () => {
+it("an idle conversation is uploaded again to a relay that has lost it", async () => {
   const { tag } = await alone();
   relay.stop();
   relay.store = new MemoryRelayStore();
@@ -349,7 +349,7 @@ it("refills a relay that has lost it", async () => {
   await expect.poll(() => relay.store.heads(tag), eventually).toHaveLength(1);
 });
 
-it("all are watched, and then opened, at a relay that limits hellos", async () => {
+it("all idle conversations are watched and then opened at a relay that rate-limits handshakes", async () => {
   const [first] = await together(world, "Ana");
   const tags = [];
   for (let count = 0; count < 24; count++) {
@@ -375,7 +375,7 @@ it("all are watched, and then opened, at a relay that limits hellos", async () =
   );
 });
 
-it("opens to check its files when its space finds one missing at the relay", async () => {
+it("an idle conversation checks its files when its space finds one missing at the relay", async () => {
   const { ana, tag } = await alone();
   const files = await ana.space.files();
   const object = await files.keep(new Blob(["plan"]), () => {}, new AbortController().signal);
@@ -391,7 +391,7 @@ it("opens to check its files when its space finds one missing at the relay", asy
   await expect.poll(() => opened(ana), eventually).toEqual([tag]);
 });
 
-it("receives over a direct connection while the relay is down", async () => {
+it("an idle conversation receives over a direct connection while the relay is down", async () => {
   world.peers = new PeerHub();
   const { tag, ...before } = await pair();
   const ana = await idle(before.ana, tag);
@@ -402,13 +402,13 @@ it("receives over a direct connection while the relay is down", async () => {
   await expect.poll(() => rows(ana), eventually).toMatchObject([{ unread: 2 }]);
 });
 
-it("a program without a screen opens it at the start", async () => {
+it("a headless program opens idle conversations at startup", async () => {
   const { ana, tag } = await alone();
   ana.tab.close();
   expect(opened(await another(ana))).toEqual([tag]);
 });
 
-it("its summary is sealed by the passphrase and deleted on leaving", async () => {
+it("an idle conversation's summary is encrypted with the passphrase and deleted on leaving", async () => {
   const { ana, tag } = await alone();
   const [disk] = ana.browser.disks.values();
   const stored = async () =>

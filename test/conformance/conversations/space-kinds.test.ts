@@ -119,7 +119,7 @@ it("emptying the trash deletes the originals of notes that moved once or several
   expect([mine, ben.space, spaceOf(ben.tab, shared.tag)].map(titles)).toEqual([[], ["Kept"], []]);
 });
 
-it("says who can read an original that a deletion leaves", async () => {
+it("reports who can still read the original of a moved note after a deletion", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const shared = await board(ben, ana);
   const [, middle, last] = await moved(ben, "Pay", ben.space, shared, await onlyMe(ben));
@@ -134,18 +134,21 @@ it("says who can read an original that a deletion leaves", async () => {
   expect([await onlyMe(ben), shared, ben.space].map(titles)).toEqual([[], ["Pay"], ["Pay"]]);
 });
 
-it.each(["deleted", "left"])("finds the first original when the second is %s", async (gap) => {
-  const [ana, ben] = await together(world, "Ana", "Ben");
-  const shared = await board(ana, ben);
-  const [, middle, last] = await moved(ana, "Pay", ana.space, shared, await onlyMe(ana));
-  if (gap === "deleted") await shared.deleteNotes([middle!.note]);
-  else {
-    await ana.tab.app.leave(shared.tag);
-    await vi.waitUntil(() => ana.tab.app.space(shared.tag) === undefined, eventually);
-  }
-  const plan = await planned(ana, last!);
-  expect(plan).toMatchObject({ originals: [{ fate: "deleted" }], isComplete: gap === "deleted" });
-  await plan.run();
-  await idle(ana, ben);
-  expect(titles(ben.space)).toEqual([]);
-});
+it.each(["deleted", "left"])(
+  "finds the first original of a twice-moved note when the second is %s",
+  async (gap) => {
+    const [ana, ben] = await together(world, "Ana", "Ben");
+    const shared = await board(ana, ben);
+    const [, middle, last] = await moved(ana, "Pay", ana.space, shared, await onlyMe(ana));
+    if (gap === "deleted") await shared.deleteNotes([middle!.note]);
+    else {
+      await ana.tab.app.leave(shared.tag);
+      await vi.waitUntil(() => ana.tab.app.space(shared.tag) === undefined, eventually);
+    }
+    const plan = await planned(ana, last!);
+    expect(plan).toMatchObject({ originals: [{ fate: "deleted" }], isComplete: gap === "deleted" });
+    await plan.run();
+    await idle(ana, ben);
+    expect(titles(ben.space)).toEqual([]);
+  },
+);

@@ -1,4 +1,4 @@
-/** What the disk spoils of own entries that nobody else has comes back from their second copy. */
+/** Unsent entries that are corrupted on disk are restored from their spare copy. */
 import { describe, expect, it } from "vitest";
 import { partOf } from "@skein/shared/device/key.ts";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -23,8 +23,8 @@ const numbered = (count: number, begin = 1) =>
 const shows = async (device: TestDevice, texts: readonly string[]) =>
   (await device.texts()).join() === texts.join();
 
-describe("own entries that nobody else has", () => {
-  it("come back from their second copy, and go to the others as if nothing had been", async () => {
+describe("a device's unsent entries", () => {
+  it("are restored from their spare copy after corruption, and are sent normally", async () => {
     const world = await DeviceWorld.begin();
     const relay = world.relay(new MemoryRelayStore());
     const ana = await world.device();
@@ -43,7 +43,7 @@ describe("own entries that nobody else has", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("come back behind others that the relay has", async () => {
+  it("are restored when they follow corrupted entries that the relay has", async () => {
     const world = await DeviceWorld.begin();
     const relay = world.relay(new MemoryRelayStore());
     const [ana, ben] = [await world.device(), await world.device()];
@@ -60,7 +60,7 @@ describe("own entries that nobody else has", () => {
     expect(ana.replica.exchange.holes.size).toBe(0);
   });
 
-  it("whose second copy is spoilt as well are told to be lost; those before them arrive", async () => {
+  it("are reported as lost if the spare copy is corrupted too, while earlier ones are sent", async () => {
     const world = await DeviceWorld.begin();
     const relay = world.relay(new MemoryRelayStore());
     const [ana, ben] = [await world.device(), await world.device()];
@@ -75,7 +75,7 @@ describe("own entries that nobody else has", () => {
     expect(holes?.some(({ first }) => first === 50)).toBe(true);
   });
 
-  it("have no second copy for long once others have them", async () => {
+  it("lose their spare copy soon after they are sent", async () => {
     const world = await DeviceWorld.begin();
     const relay = world.relay(new MemoryRelayStore());
     const ana = await world.device();

@@ -151,20 +151,23 @@ it("an invite is listed as revoked as soon as it is withdrawn, while no owner is
   expect(ben.space.invites.get()).toContainEqual(expect.objectContaining({ url, revoked: true }));
 });
 
-it.each(["revoked", "signed out"])("the notice of a new device goes when it is %s", async (how) => {
-  const [ana, ben] = await together(world, "Ana", "Ben");
-  const noticed = () => ben.space.furtherDevices.get().map(({ name }) => name);
-  await expect.poll(() => ben.space.core.record.get().knownDevices, eventually).toBeDefined();
-  const phone = await withPhone(ana);
-  await expect.poll(noticed, eventually).toEqual(["Ana"]);
-  if (how === "revoked") await revoke(ana.tab, phone);
-  else await (await ana.tab.app.deviceManager()).signOut(phone.space.core.identity().deviceId);
-  await expect.poll(noticed, eventually).toEqual([]);
+it.each(["revoked", "signed out"])(
+  "the new-device notice disappears when the device is %s",
+  async (how) => {
+    const [ana, ben] = await together(world, "Ana", "Ben");
+    const noticed = () => ben.space.furtherDevices.get().map(({ name }) => name);
+    await expect.poll(() => ben.space.core.record.get().knownDevices, eventually).toBeDefined();
+    const phone = await withPhone(ana);
+    await expect.poll(noticed, eventually).toEqual(["Ana"]);
+    if (how === "revoked") await revoke(ana.tab, phone);
+    else await (await ana.tab.app.deviceManager()).signOut(phone.space.core.identity().deviceId);
+    await expect.poll(noticed, eventually).toEqual([]);
 
-  await idle(ana, ben);
-  await alsoOn(world, ana, "replacement");
-  await expect.poll(noticed, eventually).toEqual(["Ana"]);
-});
+    await idle(ana, ben);
+    await alsoOn(world, ana, "replacement");
+    await expect.poll(noticed, eventually).toEqual(["Ana"]);
+  },
+);
 
 it("the notice stays for a new device that revokes the old one", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");

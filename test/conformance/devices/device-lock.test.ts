@@ -1,4 +1,7 @@
-/** A device with a passphrase: nothing of its person can be read without, and tabs lock and open together. */
+/**
+ * A device with a passphrase: no user data is readable without it, and tabs lock and unlock
+ * together.
+ */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { SealedRow } from "@skein/shared/device/sealed-kv.ts";
@@ -55,7 +58,7 @@ it("nothing can be read without the passphrase, and everything with it", async (
   const other = await browser.tab({ onLocked: anew });
   await tab.app.lock.setPassphrase("four words of mine", cost);
   expect(await found(browser, secrets)).toEqual([]);
-  // The other tab has read things, and has no key yet: it begins anew, and is given it.
+  // The other tab has loaded data but has no key yet, so it restarts and receives the key.
   await vi.waitFor(() => expect(anew).toHaveBeenCalled(), eventually);
   other.close();
   const third = await browser.tab({ onLocked: anew });
@@ -87,7 +90,7 @@ it("nothing can be read without the passphrase, and everything with it", async (
   expect(back.app.lock.state.get()).toEqual({ hasPassphrase: true, idleMinutes: undefined });
 });
 
-it("a passphrase is changed, and taken away without touching what is stored", async () => {
+it("changing or removing the passphrase does not rewrite the stored data", async () => {
   const { browser, tab } = await arrive(world, "Ana");
   const { lock } = tab.app;
   await lock.setPassphrase("the first one", cost);
@@ -99,7 +102,7 @@ it("a passphrase is changed, and taken away without touching what is stored", as
   const open = await browser.tab();
   expect(open.app.me.get()?.name).toBe("Ana");
   expect(open.app.lock.state.get().hasPassphrase).toBe(false);
-  // The key that lay open until now does not open what is written from now on.
+  // The previously unprotected key does not decrypt new writes.
   await open.app.lock.setPassphrase("the third one", cost);
   await open.app.rename("Anastasia");
   open.close();
@@ -109,7 +112,7 @@ it("a passphrase is changed, and taken away without touching what is stored", as
   expect(again.app.me.get()?.name).toBe("Anastasia");
 });
 
-it("a device that nobody touches locks by itself, in all tabs", async () => {
+it("an idle device locks automatically in all tabs", async () => {
   const { browser, tab } = await arrive(world, "Ana");
   await tab.app.lock.setPassphrase("four words of mine", cost);
   await tab.app.lock.setIdleMinutes(15);
@@ -125,7 +128,7 @@ it("a device that nobody touches locks by itself, in all tabs", async () => {
   await vi.waitFor(() => expect(anew).toHaveBeenCalled(), eventually);
 }, 450_000);
 
-it("a draft that lies beside the database is sealed as well, and is there again", async () => {
+it("a draft stored outside the database is also encrypted, and is restored", async () => {
   const { browser, tab } = await arrive(world, "Ana");
   const tag = await tab.app.createSpace("Orchard");
   const text = "The key is under the pot";
@@ -144,7 +147,7 @@ it("a draft that lies beside the database is sealed as well, and is there again"
   expect((await openGeneral(spaceOf(next, tag))).draft.get().text).toBe(text);
 });
 
-it("logs that the disk has spoilt are mended as without a passphrase, and people write on", async () => {
+it("corrupted logs are repaired on a device with a passphrase, and writing continues", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.tab.app.lock.setPassphrase("four words of mine", cost);
   await ana.tab.app.setOffline(true);

@@ -107,8 +107,8 @@ async function recovered(): Promise<Person> {
   return { browser, tab, space: await untilHas(tab, ana.space) };
 }
 
-describe("the seed", () => {
-  it("stays off a linked device, which links and backs up only with the words", async () => {
+describe("the recovery seed", () => {
+  it("is not stored on a linked device, which needs the recovery words to link or back up", async () => {
     const { app } = phone.tab;
     await untilPersonal(phone, { seeds: { role: "editor" } });
     expect(await app.link()).toEqual({ kind: "refusal", reason: "not from here" });
@@ -127,7 +127,7 @@ describe("the seed", () => {
     expect([await storesSeed(ana), await storesSeed(phone)]).toEqual([true, false]);
   });
 
-  it("goes to a device that a program links with the released call", async () => {
+  it("is sent to a device that a program links with the previously released API", async () => {
     const second = await linked(ana.tab, world.browser("second"), {});
     await untilHas(second, ana.space);
     expect(await second.app.recoveryWords()).toBe(words);
@@ -138,7 +138,7 @@ describe("the seed", () => {
     await expect.poll(() => former.get(), eventually).toMatchObject([{ device: idOf(phone) }]);
   });
 
-  it("leaves other devices only once the words are typed, and can stay under a passphrase", async () => {
+  it("is deleted from other devices only after the recovery words are typed, and can be kept under a passphrase", async () => {
     const old = await recovered();
     await phone.tab.app.setSetting(forgetKey(idOf(old)), "1");
     const manager = await managerOf(ana);
@@ -170,7 +170,7 @@ describe("the seed", () => {
 });
 
 describe("the personal space", () => {
-  it("keeps new keys from a revoked device, also those of a device that learns of it late", async () => {
+  it("withholds new keys from a revoked device, including keys from a device that learns of the revocation late", async () => {
     const tablet = await alsoOn(world, ana, "tablet");
     await untilIdle(ana.browser, tablet.browser);
     await tablet.tab.app.setOffline(true);
@@ -191,7 +191,7 @@ describe("the personal space", () => {
     expect(new Set(control.match(/Secret (orchard|motto)/g)).size).toBe(2);
   });
 
-  it("opens with the words after two rotations", async () => {
+  it("opens with the recovery words after two key rotations", async () => {
     const tablet = await alsoOn(world, ana, "tablet");
     await revoke(tablet, phone, words);
     await untilPersonal(ana, { entered: 2 });
@@ -205,7 +205,7 @@ describe("the personal space", () => {
     expect((await managerOf(found)).former.get()).toHaveLength(2);
   });
 
-  it("opens with the words after more rotations than a hello has certificates", async () => {
+  it("opens with the recovery words after more key rotations than fit in a handshake", async () => {
     phone.tab.close();
     const rotations = limits.certificatesMax + 1;
     await ana.tab.app.setSetting("motto", "Still me");
@@ -277,7 +277,7 @@ describe("the personal space", () => {
     expect((await untilHas((await recovered()).tab, orchard)).tag).toBe(orchard.tag);
   });
 
-  it("opens with the words at a relay that has lost the rotation", async () => {
+  it("opens with the recovery words at a relay that has lost the key rotation", async () => {
     phone.tab.close();
     await revoke(ana, phone);
     wipe(relay);
@@ -290,7 +290,7 @@ describe("the personal space", () => {
     await untilSetting(await recovered(), "motto", "Still me");
   });
 
-  it("is left alone by a revocation that is offline, or of a wrong device", async () => {
+  it("is unchanged by a revocation attempted offline or for an invalid device", async () => {
     const manager = await managerOf(ana);
     await expect(manager.revoke(idOf(ana))).rejects.toThrow("itself");
     await expect(manager.revoke(idOf(ben))).rejects.toThrow("not one of your devices");
@@ -346,7 +346,7 @@ describe("a stolen device", () => {
     await untilSays(ben.space, ["Before", "Unsent", "Back"]);
   });
 
-  it("is revoked in a space that answers a request which it knew of", async () => {
+  it("is also revoked in a space that approves an earlier join request", async () => {
     const orchard = spaceOf(ben.tab, await ben.tab.app.createSpace("Orchard"));
     await untilAt(orchard, relay);
     const link = await orchard.createInvite({

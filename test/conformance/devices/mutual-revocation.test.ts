@@ -34,7 +34,7 @@ const revoke = async ({ tab }: Person, target: Person) =>
 const signOut = async ({ tab }: Person, target: Person) =>
   (await tab.app.deviceManager()).signOut(idOf(target));
 
-it("leaves the words on devices that revoke each other, and on the one that then repeats it", async () => {
+it("devices that revoke each other keep the recovery words, as does the one that then revokes again", async () => {
   // Neither appends its rotation until both have made one.
   const both = Promise.withResolvers<void>();
   const append = vi.spyOn(SpaceCore.prototype, "appendMembership");

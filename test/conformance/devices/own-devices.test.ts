@@ -1,6 +1,5 @@
 /**
- * One person on several devices: how a new one is linked, and that all of them have and show the same.
- *
+ * One user on several devices: linking a new one, and keeping all of them consistent.
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
@@ -40,7 +39,7 @@ afterEach(() => world.end());
 const last = (channel: OpenChannel) => channel.messages.get().at(-1)?.key ?? "";
 const receiptOfLast = (channel: OpenChannel) => channel.receipt(last(channel)).get();
 
-it("a linked device has every space with its whole history, and ticks and read marks are right on both", async () => {
+it("a linked device gets every space's full history, with correct receipts and read marks on both devices", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   for (const text of ["The plums", "are ripe"]) await ben.channel.post(text);
   await vi.waitFor(() => expect(textsIn(ana.channel)).toHaveLength(2), eventually);
@@ -82,7 +81,7 @@ it("a linked device has every space with its whole history, and ticks and read m
   expect(ana.space.summary.get().unread).toBe(0);
 });
 
-it("a linked device that is closed in the middle of it says what is to come, and goes on when it is opened", async () => {
+it("a newly linked device that closes while syncing shows what is pending, and resumes when reopened", async () => {
   const [ana] = await talking(world, "Ana");
   for (const text of ["The plums", "are ripe"]) await ana.channel.post(text);
   const browser = world.browser("Ana’s telephone");
@@ -98,7 +97,7 @@ it("a linked device that is closed in the middle of it says what is to come, and
   await vi.waitFor(() => expect(textsIn(there)).toEqual(["The plums", "are ripe"]), eventually);
 });
 
-it("what begins, changes or ends on one device does on the other, conversations too", async () => {
+it("creating, changing and leaving spaces and conversations syncs between a user's devices", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { member = "" } = ben.tab.app.me.get() ?? {};
   const others = [member as MemberId];
@@ -109,7 +108,7 @@ it("what begins, changes or ends on one device does on the other, conversations 
   const names = ({ conversations }: Space) => conversations.get().map(({ name }) => name);
   await vi.waitFor(() => expect(names(space)).toEqual(["Ben"]), eventually);
 
-  // Either device founds, and nobody else needs to be there.
+  // Either device can create a space while nobody else is online.
   ben.tab.close();
   const orchard = await second.app.createSpace("Orchard");
   const talk = { kind: "private", name: "Jam", others } as const;
@@ -130,7 +129,7 @@ it("what begins, changes or ends on one device does on the other, conversations 
   expect(devices.get().map(({ isThis }) => isThis)).toEqual([true, false]);
 });
 
-it("who has lost all devices comes back by their words", async () => {
+it("a user who lost all devices recovers with the recovery words", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ben.channel.post("The plums");
   await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
@@ -157,7 +156,7 @@ it("who has lost all devices comes back by their words", async () => {
   expect(ben.space.members.get()).toHaveLength(2);
 });
 
-it("a device that is linked takes none for a further one that was there before it", async () => {
+it("a newly linked device does not report existing devices as new", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const devicesIn = (space: Space) => space.members.get().flatMap(({ devices }) => devices);
   await linked(ben.tab, world.browser("Ben’s telephone"));
@@ -169,7 +168,7 @@ it("a device that is linked takes none for a further one that was there before i
   expect(space.furtherDevices.get()).toEqual([]);
 });
 
-it("who has taken somebody's words is seen to come, and is shut out when that person begins with new keys", async () => {
+it("a device added with stolen recovery words is reported, and locked out when the user starts over with new keys", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const further = ({ space }: { readonly space: Space }) =>
     space.furtherDevices.get().map(({ name, isMe }) => (isMe ? "me" : name));
@@ -184,7 +183,7 @@ it("who has taken somebody's words is seen to come, and is shut out when that pe
 
   const own = await ben.tab.app.ownDevices();
   await vi.waitFor(() => expect(own.get()).toHaveLength(2), eventually);
-  // Devices that a person has follow them into a new space, which is no news to them.
+  // A user's existing devices follow them into a new space, and are not reported to them as new.
   const orchard = spaceOf(ben.tab, await ben.tab.app.createSpace("Orchard"));
   await vi.waitFor(() => expect(orchard.members.get()[0]?.devices).toHaveLength(2), eventually);
   expect(further({ space: orchard })).toEqual([]);
@@ -207,7 +206,7 @@ it("who has taken somebody's words is seen to come, and is shut out when that pe
   expect(thiefs.core.keyring.has(bens.core.keyring.current)).toBe(false);
 });
 
-it("where new spaces need the operator's token, the device that has it brings the place to meet", async () => {
+it("a device with the operator's token can link another device on a private relay", async () => {
   relay.stop();
   relay.token = "three-cups-of-tea";
   relay.start();
@@ -221,7 +220,7 @@ it("where new spaces need the operator's token, the device that has it brings th
   await vi.waitFor(() => spaceOf(second, tag), eventually);
 });
 
-it("a backup brings everything back on a new device, with no relay and while the old one lives on", async () => {
+it("a backup restores everything on a new device, without a relay and while the old device still exists", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   for (const text of ["The plums", "are ripe"]) await ana.channel.post(text);
   await vi.waitFor(() => expect(textsIn(ben.channel)).toHaveLength(2), eventually);
@@ -236,7 +235,7 @@ it("a backup brings everything back on a new device, with no relay and while the
   const found = await world.browser("a new one").tab();
   const taken = "This device is already in use.";
   await expect(ben.tab.app.restore(file, cheap)).rejects.toThrow(taken);
-  // Nothing of his has made room for her.
+  // None of his data was replaced by hers.
   const bens = await openGeneral(spaceOf(await ben.browser.tab(), ben.space.tag));
   expect(textsIn(bens)).toEqual(["The plums", "are ripe"]);
   const wrong = { ...cheap, passphrase: "four cups of coffee" };
@@ -251,7 +250,7 @@ it("a backup brings everything back on a new device, with no relay and while the
   const all = ["The plums", "are ripe", "Nobody else has this"];
   expect(textsIn(channel)).toEqual(all);
 
-  // Both go on; and what only the lost one had reaches the others from here.
+  // Both continue, and entries that only the lost device had reach the others from this one.
   ana.tab.die();
   relay.start();
   await vi.waitFor(() => expect(textsIn(ben.channel)).toEqual(all), eventually);
@@ -266,7 +265,7 @@ it("a backup brings everything back on a new device, with no relay and while the
   expect(ben.tab.app.troubles.get()).toEqual([]);
 });
 
-it("keys that have changed are on all devices of a person, also on one that is linked later", async () => {
+it("rotated keys reach all of a user's devices, including one linked later", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await ben.channel.post("With her");
   const second = await linked(ben.tab, world.browser("Ben’s telephone"));
@@ -280,7 +279,7 @@ it("keys that have changed are on all devices of a person, also on one that is l
   const newest = () => ben.space.core.record.get().certificates.length;
   await vi.waitFor(() => expect(newest()).toBeGreaterThan(1), eventually);
 
-  // No owner is there to ask.
+  // No owner is online to answer a key request.
   ana.tab.close();
   await ben.channel.post("Between us");
   const later = await linked(ben.tab, world.browser("Ben’s tablet"));
@@ -293,13 +292,13 @@ it("keys that have changed are on all devices of a person, also on one that is l
   await vi.waitFor(() => expect(textsIn(ben.channel)).toContain("On three devices"), eventually);
 });
 
-it("who came before there were seeds goes on, and links devices from the first one alone", async () => {
+it("an identity created before recovery seeds still works, and links devices only from its first device", async () => {
   const browser = world.browser("Ana");
   const before = await browser.tab();
   await before.app.introduce("Somebody");
   const { suite } = spaceOf(before, await before.app.createSpace("Nothing")).core.device;
   before.die();
-  // As the first form of the record had them: member keys of their own, of which the browser shows nothing.
+  // As in the first version of the record: separate member keys, which the browser does not export.
   const [member, own] = [await newIdentity(suite), await newIdentity(suite)];
   const deviceCertificate = await makeDeviceCertificate(suite, member, publicKeysOf(own));
   const keys = { member: storeKeys(suite, member), device: storeKeys(suite, own) };

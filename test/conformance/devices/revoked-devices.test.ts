@@ -125,7 +125,7 @@ async function supplies({ space: { core } }: Person, asking: Person): Promise<bo
   return whisper.mock.calls.length > 0;
 }
 
-it("the device reads nothing new, writes nothing, and gets keys by no other route", async () => {
+it("a revoked device cannot read new data, write, or get keys by any other route", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ben);
   await say(phone.space, ana.space, "Before");
@@ -171,7 +171,7 @@ it("the device reads nothing new, writes nothing, and gets keys by no other rout
   expect(certificatesOf(ana.space)).toBe(3);
 });
 
-it("the device loses direct connections, presence and pushes before any owner has rotated", async () => {
+it("a revoked device loses direct connections, presence and pushes before the keys rotate", async () => {
   world.peers = new PeerHub();
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   ana.tab.close();
@@ -282,7 +282,7 @@ it("a device that cannot catch up publishes the revocation after ten connected m
   await untilProgress(ana.tab, phone, { Garden: "done" });
 });
 
-it("idle conversations rotate, while later conversations and spaces need not", async () => {
+it("a revocation rotates the keys of idle conversations, but not of later conversations and spaces", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ana);
   const tag = await converse(ana, ben);
@@ -325,7 +325,7 @@ it("idle conversations rotate, while later conversations and spaces need not", a
   expect([later, orchard].map(certificatesOf)).toEqual([1, 1]);
 });
 
-it("a conversation that rotates before its space hands the device no keys", async () => {
+it("a conversation that rotates its keys before its space gives the revoked device none", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ben);
   const tag = await converse(ana, ben);
@@ -339,7 +339,7 @@ it("a conversation that rotates before its space hands the device no keys", asyn
   expect(await handedOver(ana, phone)).toBe(0);
 });
 
-it("the words alone revoke the only device, and recover every key afterwards", async () => {
+it("the recovery words alone can revoke the only device, and recover every key afterwards", async () => {
   const [lost, ben] = await talking(world, "Ana", "Ben");
   const words = await lost.tab.app.recoveryWords();
   await say(lost.space, ben.space, "Before");
@@ -399,7 +399,7 @@ it("another participant rotates a conversation that only the revoked device has 
   await expect.poll(() => textsIn(channel), eventually).toEqual(["Before", "Secret"]);
 });
 
-it("the review lists its invites and grants, and undoes the chosen ones", async () => {
+it("the review of a revoked device lists its invites and grants, and undoes the chosen ones", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ana);
   await phone.space.setRole(ben.space.core.me, "reader");
@@ -455,7 +455,7 @@ async function pendingOnBen() {
   return { ana, ben, phone };
 }
 
-it("a revocation stays pending while a device is older, and the keys rotate again after its update", async () => {
+it("a revocation stays pending while a device runs an older version, and the keys rotate again after it updates", async () => {
   const { ana, ben, phone } = await pendingOnBen();
   const { core } = ana.space;
   const membership = core.membership.get();

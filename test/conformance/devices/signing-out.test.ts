@@ -1,4 +1,7 @@
-/** A person signs out one of their devices from another one: it forgets everything, and they lose nothing. */
+/**
+ * A user signs out one device from another. The device erases everything, and the user loses
+ * nothing.
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { DeviceId } from "@skein/shared/id/id.ts";
@@ -31,7 +34,7 @@ const deviceOf = ({ app }: Tab): DeviceId => {
 const signOut = ({ app }: Tab, device: DeviceId) =>
   app.setSetting(outKey(device), String(world.env.clock.now()));
 
-/** Stores of which anything is left. */
+/** The stores that are not empty. */
 async function left({ disks }: Browser): Promise<readonly string[]> {
   const kv = [...disks.values()][0]?.open();
   if (kv === undefined) throw new Error("no disk");
@@ -42,7 +45,7 @@ async function left({ disks }: Browser): Promise<readonly string[]> {
   return deviceStores.filter((_, at) => rows[at]?.length !== 0);
 }
 
-it("a device that was away sends what was written on it, then forgets everything in all its tabs", async () => {
+it("a device signed out while offline sends its changes, then erases its data in all tabs", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const second = await alsoOn(world, ana);
   const { browser } = second;
@@ -71,7 +74,7 @@ it("a device that was away sends what was written on it, then forgets everything
     expect(tab.app.me.get()).toBeUndefined();
     expect(tab.app.troubles.get()).toMatchObject([{ kind: "signed out" }]);
   }
-  // It is a new device then, which nobody has signed out.
+  // It is then a new device, which is not signed out.
   const again = await linked(ana.tab, browser);
   const space = await vi.waitFor(() => spaceOf(again, ana.space.tag), eventually);
   await vi.waitFor(() => expect(space.channels.get()).toHaveLength(1), eventually);
@@ -81,7 +84,7 @@ it("a device that was away sends what was written on it, then forgets everything
   await vi.waitFor(() => expect(devices.get()).toMatchObject([{}, { isTold: false }]), eventually);
 });
 
-it("a device with a passphrase forgets everything once it is opened, and asks for none any more", async () => {
+it("a signed-out device with a passphrase erases itself once unlocked, and stops asking for the passphrase", async () => {
   const { tab } = await arrive(world, "Ana");
   const browser = world.browser("Ana’s second");
   const second = await linked(tab, browser);
@@ -104,7 +107,7 @@ it("a device with a passphrase forgets everything once it is opened, and asks fo
 });
 
 it.each([0, 1])(
-  "of two managing devices that sign out each other one stays, beside %i others",
+  "one of two devices that sign each other out stays signed in, with %i other devices",
   async (others) => {
     const { browser, tab } = await arrive(world, "Ana");
     if (others > 0) await linked(tab, world.browser("Ana’s phone"));
@@ -128,7 +131,7 @@ it.each([0, 1])(
   },
 );
 
-it("a page that is erased leaves nothing beside the database as it goes away", async () => {
+it("an erased page writes nothing outside the database when it closes", async () => {
   const [{ browser, tab, channel }] = await talking(world, "Ana");
   await channel.post("regretted");
   const key = () => channel.messages.get()[0]?.key ?? "";

@@ -1,4 +1,7 @@
-/** A device that somebody adds to another person's: what becomes of what it writes, and what the others see. */
+/**
+ * A device that falsely claims to be another member's: what happens to its writes, and what others
+ * see.
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { introductionPayload } from "@skein/shared/crypto/identity.ts";
 import { encodeMembershipOperation } from "@skein/shared/space/membership-operation.ts";
@@ -20,12 +23,12 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-it("is nobody's: nothing of it is shown but that there is one whom nobody knows", async () => {
+it("a device that impersonates a member is listed as unknown, and its content is hidden", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { tab } = await arrive(world, "Mallory");
   const mallorys = await joined(tab, await inviteFrom(ana.space));
   const { core } = mallorys;
-  // With a certificate that Ana's device shows to everybody.
+  // Uses a certificate that Ana's device publishes.
   const { deviceCertificate } = ana.space.core.identity();
   const payload = introductionPayload(deviceCertificate, core.record.get().replica.certificate);
   const introduce = encodeMembershipOperation({ kind: "introduce", payload });
@@ -33,7 +36,7 @@ it("is nobody's: nothing of it is shown but that there is one whom nobody knows"
   await (await openGeneral(mallorys)).post("It is me, Ana");
 
   for (const { space, channel } of [ana, ben]) {
-    // How the sync panel says it: client/src/features/sync/devices.test.tsx.
+    // client/src/features/sync/devices.test.tsx tests the sync panel's text.
     await vi.waitFor(() => expect(space.sync.get().unknownDevices).toBe(1), eventually);
     expect(textsIn(channel)).toEqual([]);
     const devices = space.members.get().map(({ name, devices: { length } }) => [name, length]);

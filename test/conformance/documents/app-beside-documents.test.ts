@@ -37,7 +37,7 @@ async function benWrites(): Promise<void> {
   await idle(ana, ben);
 }
 
-it("leaves them out of notes, search, tasks and unread counts, but compares them", async () => {
+it("omits SDK documents from notes, search, tasks and unread counts, but includes them in state comparison", async () => {
   const before = await compared(ana.space);
   await benWrites();
   expect([ana.space.notes.get(), ana.space.news.get()]).toEqual([[], []]);
@@ -56,7 +56,7 @@ it("leaves them out of notes, search, tasks and unread counts, but compares them
   expect(ana.tab.app.troubles.get()).toEqual([]);
 });
 
-it("cancels a message between their unsent edits, but never an edit", async () => {
+it("can cancel a message between unsent edits of an SDK document, but not the edits", async () => {
   await ben.tab.app.setOffline(true);
   await untilAlone(ben);
   await planText(ben.space, "One");
@@ -72,7 +72,7 @@ it("cancels a message between their unsent edits, but never an edit", async () =
   await expect.poll(() => planText(ana.space), eventually).toBe("One two");
 });
 
-it("includes them in a backup", async () => {
+it("includes SDK documents in a backup", async () => {
   await benWrites();
   const cheap = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1, lanes: 1 } };
   const browser = world.browser("restored");
@@ -82,7 +82,7 @@ it("includes them in a backup", async () => {
   expect(await planText(spaceOf(tab, ana.space.tag))).toBe(text);
 });
 
-it("says that an export or a copy omits them, but not for a deleted note", async () => {
+it("warns that an export or copy omits SDK documents, but does not warn for a deleted note", async () => {
   const { tab, space } = ana;
   const note = await space.createNote("Beans");
   const open = await space.openNote(note);

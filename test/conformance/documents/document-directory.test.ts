@@ -29,7 +29,7 @@ async function store({ host: { core, peers } }: DocumentPage, name: string, upda
   return stored;
 }
 
-describe("the list", () => {
+describe("the document list", () => {
   it("has the documents with content, also for readers, and reports its changes", async () => {
     const { ana, ben } = await pages.pair("reader");
     const lists: unknown[] = [];
@@ -70,7 +70,7 @@ describe("the list", () => {
   });
 });
 
-describe("a deletion", () => {
+describe("deleting a document", () => {
   it("ends open and paused providers, whose documents keep their content", async () => {
     const { ana, ben } = await pages.pair();
     const [a, b, onDeleted] = [ana.edit(), ben.edit(), vi.fn<() => void>()];
@@ -128,7 +128,7 @@ describe("a deletion", () => {
   });
 
   it.each(["open", "closed"])(
-    "spares edits that precede the download, provider %s",
+    "keeps edits made before the download, with the provider %s",
     async (state) => {
       const ana = await pages.open("Ana");
       ana.edit().text.insert(0, "Hall");

@@ -120,7 +120,7 @@ async function expectSmallJoin(runtime: Runtime, invite: string, author: Visit):
   return newcomer;
 }
 
-/** The relay keeps pruned entries for 30 days, and takes no further order meanwhile. */
+/** The relay keeps pruned entries for 30 days, and accepts no further prune command meanwhile. */
 async function twoMonthsWithVisits(owner: Visit): Promise<void> {
   for (let month = 0; month < 2; month++) {
     world.aheadMs += 31 * 86_400_000;
@@ -218,7 +218,7 @@ describe.each<Runtime>(["app", "skein/browser"])("%s", (runtime) => {
   );
 });
 
-it("adds up visits of a second each", async () => {
+it("sessions of one second each add up towards snapshot maintenance", async () => {
   let ana = await visit("skein/browser", world.browser("Ana"));
   const invite = await ana.facade.invite();
   for (let count = 0; count < 20; count++) {

@@ -108,7 +108,7 @@ test("each document needs the token, in the provider or in the address", async (
   expect([ben.text.toJSON(), wrong.text.toJSON()]).toEqual(["a secret", "unwanted"]);
 });
 
-test("a socket that shows no token gets nothing and is closed", async () => {
+test("a socket that sends no token gets no data and is closed", async () => {
   const { port } = await start({ yjs: withToken(), limits: { yjsTokenWithinMs: 200 } });
   const { socket, received, closed } = await rawSocket(port);
   socket.send(withKey("a", encodeStep1(new Map())));

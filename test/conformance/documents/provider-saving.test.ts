@@ -142,7 +142,7 @@ describe("a Y.Doc", () => {
   });
 });
 
-describe("waits", () => {
+describe("a provider's wait promises", () => {
   it.each([true, false])("reject after an early destroy, with connect: %s", async (connect) => {
     const provider = (await pages.open("Ana")).space.connect("plan", new Y.Doc(), { connect });
     const saved = Promise.allSettled([provider.waitFor("saved")]);
@@ -195,7 +195,7 @@ describe("a DocHandle", () => {
     expect(new Set(Object.keys(reopened.doc.doc()))).toEqual(new Set(moments));
   });
 
-  it("reports once that broadcasts are not carried", async () => {
+  it("reports once that broadcasts are not supported", async () => {
     const provider = (await pages.open("Ana")).space.connect("tasks", new Repo().create());
     const errors: string[] = [];
     provider.on("error", ({ code }) => errors.push(code));

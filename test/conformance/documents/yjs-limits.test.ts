@@ -1,6 +1,5 @@
 /**
- * Every limit of Yjs rooms is hit over a real socket, and what the relay answers is read: the code, when to
- * come back, and the line in its metrics.
+ * Reaches every limit of Yjs rooms over a real socket, and checks the code, retry delay and metric.
  */
 import { afterEach, describe, expect, test } from "vitest";
 import type { YjsRefusal } from "@skein/server/base/meter.ts";
@@ -35,13 +34,13 @@ async function relay({ limits, yjs = yjsRooms() }: RelayStage) {
 
 const write = (length: number) => (editor: YjsEditor) => editor.write("x".repeat(length));
 
-/** An update as none of the editors here would send it. */
+/** An update that none of the test's editors would send. */
 const send = (fill: (update: Writer) => Writer) => (editor: YjsEditor) => {
   const update = fill(new Writer()).finish();
   editor.provider.ws?.send(new Writer().varint(0).varint(2).bytes(update).finish());
 };
 
-/** A store that takes its time, and then fails. */
+/** A store that fails after a delay. */
 class DyingStore extends MemoryYjsStore {
   override append = async (): Promise<never> => {
     await new Promise((resolve) => setTimeout(resolve, 50));
@@ -61,7 +60,7 @@ const cases: Record<string, Case> = {
     stage: { limits: { yjsMessageBytesMax: 1_000 } },
     ...{ act: write(1_000), code: 1009 },
   },
-  "an update of too many clients": {
+  "an update with too many client ids": {
     stage: { limits: { yjsRunsMax: 2 } },
     act: send((to) => {
       to.varint(3);
@@ -79,44 +78,47 @@ const cases: Record<string, Case> = {
     stage: { limits: { yjsDocumentBytesMax: 2_000 } },
     ...{ act: write(2_000), code: 4413, metric: "room" },
   },
-  "more than the store keeps of one room": {
+  "more than one room's storage quota": {
     stage: { yjs: yjsRooms({ roomBytesMax: 1_000 }) },
     ...{ act: write(1_000), code: 4413, metric: "room" },
   },
-  "more than the store keeps of all rooms": {
+  "more than the total storage quota": {
     stage: { yjs: yjsRooms({ bytesMax: 0 }) },
     ...{ act: write(1), code: 4413, metric: "store" },
   },
-  "more than open rooms have memory for": {
+  "more than the memory limit for open rooms": {
     stage: { limits: { yjsHeldBytesMax: 10_000 } },
     ...{ act: write(10_000), code: 1013, metric: "memory" },
   },
-  "more than may wait for the store": {
+  "more than the limit on unsaved data": {
     stage: { limits: { yjsUnsavedBytesMax: 1_000 } },
     ...{ act: write(1_000), code: 1013, metric: "unsaved" },
   },
-  "more in a minute than one room may grow": {
+  "more than a room's growth limit per minute": {
     stage: { limits: { spaceBytesPerMinute: 1_000 } },
     ...{ act: write(1_000), code: 1013, metric: "too_fast" },
   },
-  "something while the store stays out of reach": {
+  "an update during a long store outage": {
     stage: { limits: { yjsSaveWithinMs: 20 }, yjs: yjsRooms({ store: new DyingStore() }) },
     ...{ act: write(1), code: 1013 },
   },
 };
 
-describe("who sends", () => {
-  test.each(Object.entries(cases))("%s is sent away with the code that says so", async (_, row) => {
-    const { stage, act, code, metric } = row;
-    const { enter, refusals } = await relay(stage);
-    const editor = await enter();
-    const closed = new Promise((resolve) => editor.provider.once("connection-close", resolve));
-    act(editor);
-    expect(await closed).toMatchObject({ code });
-    expect(metric === undefined || (await refusals(metric)) > 0).toBe(true);
-  });
+describe("a Yjs client that sends", () => {
+  test.each(Object.entries(cases))(
+    "%s is disconnected with the matching close code",
+    async (_, row) => {
+      const { stage, act, code, metric } = row;
+      const { enter, refusals } = await relay(stage);
+      const editor = await enter();
+      const closed = new Promise((resolve) => editor.provider.once("connection-close", resolve));
+      act(editor);
+      expect(await closed).toMatchObject({ code });
+      expect(metric === undefined || (await refusals(metric)) > 0).toBe(true);
+    },
+  );
 
-  test("nothing, not even a sign of life, is given up", async () => {
+  test("nothing, not even a heartbeat, is disconnected", async () => {
     const { enter } = await relay({ limits: { yjsDeadAfterMs: 50 } });
     const editor = await enter();
     const closed = new Promise((resolve) => editor.provider.once("connection-close", resolve));
@@ -124,7 +126,7 @@ describe("who sends", () => {
   });
 });
 
-test("a room for which there is no memory is refused with 503 and the time to wait", async () => {
+test("opening a room over the memory limit is refused with 503 and a retry delay", async () => {
   const { port, metric, enter } = await relay({ limits: { yjsHeldBytesMax: 5_000 } });
   await enter();
   const refused = await RelayClient.connect(port, { path: "/yjs/another" }).catch(
@@ -134,7 +136,7 @@ test("a room for which there is no memory is refused with 503 and the time to wa
   expect(refused.status).toBe(503);
   expect(Number(refused.headers["retry-after"])).toBeGreaterThanOrEqual(10);
   expect(Number(refused.headers["retry-after"])).toBeLessThanOrEqual(20);
-  // Who is there may have company, and who leaves makes room.
+  // Clients can still join an open room, and closing it frees the memory.
   await enter();
   YjsEditor.closeAll();
   await expect.poll(() => metric("skein_yjs_held_bytes"), { timeout: 15_000 }).toBe(0);

@@ -1,4 +1,4 @@
-/** Yjs rooms with the clients that the world uses, unmodified. */
+/** Yjs rooms with standard, unmodified clients. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -38,7 +38,7 @@ describe("a Yjs room", () => {
     expect(ana.text).toBe(ben.text);
   });
 
-  it("gives a newcomer all there is before it is synced", async () => {
+  it("sends a new client the whole document before it reports being synced", async () => {
     const room = newRoom();
     const ana = await editor(room).synced();
     for (const letter of "typed letter by letter") ana.write(letter);
@@ -46,7 +46,7 @@ describe("a Yjs room", () => {
     expect(ben.text).toBe("typed letter by letter");
   });
 
-  it("is as large for others as for who wrote it", async () => {
+  it("delivers a 12 MB document to connected and new clients", async () => {
     const room = newRoom();
     const [ana, ben] = await Promise.all([editor(room).synced(), editor(room).synced()]);
     ana.write("x".repeat(12_000_000));
@@ -55,7 +55,7 @@ describe("a Yjs room", () => {
     expect(cem.text.length).toBe(ana.text.length);
   });
 
-  it("merges what two wrote while they were away", async () => {
+  it("merges two clients' offline edits", async () => {
     const room = newRoom();
     const ana = await editor(room).synced();
     const ben = await editor(room, { version: 1 }).synced();
@@ -75,7 +75,7 @@ describe("a Yjs room", () => {
 });
 
 describe("a message", () => {
-  it("that is too long is refused, and the others go on", async () => {
+  it("that is too long is refused without affecting other clients", async () => {
     const strict = await startRelay({
       limits: { yjsMessageBytesMax: 100_000 },
       yjs: yjsRooms(),
@@ -96,7 +96,7 @@ describe("a message", () => {
 });
 
 describe("awareness", () => {
-  it("shows who is here, also to newcomers, until they leave", async () => {
+  it("shows connected clients, also to new ones, until they leave", async () => {
     const room = newRoom();
     const ana = await editor(room).synced();
     ana.provider.awareness.setLocalStateField("name", "Ana");
@@ -104,13 +104,13 @@ describe("awareness", () => {
     ben.provider.awareness.setLocalStateField("name", "Ben");
     await until(() => ana.present.length === 2 && ben.present.length === 2);
     expect(ana.present).toEqual(["Ana", "Ben"]);
-    // Without a word of farewell, as when a laptop is shut.
+    // Without a close frame, as when a laptop is shut.
     ben.provider.ws?.close();
     ben.provider.shouldConnect = false;
     await until(() => ana.present.length === 1);
   });
 
-  it("shows somebody again at once who lost the connection and came back", async () => {
+  it("shows a client again immediately after it reconnects", async () => {
     const room = newRoom();
     const ana = await editor(room).synced();
     const ben = await editor(room).synced();
@@ -122,7 +122,7 @@ describe("awareness", () => {
     expect(ana.present).toEqual(["Ben"]);
   });
 
-  it("shows those who stayed to somebody who came back, long before they renew it", async () => {
+  it("shows the other clients to a reconnected one without waiting for their renewal", async () => {
     const room = newRoom();
     const [ana, ben] = [await editor(room).synced(), await editor(room, { version: 1 }).synced()];
     ana.write("they know each other");
@@ -137,8 +137,8 @@ describe("awareness", () => {
   }, 12_000);
 });
 
-describe("with a token", () => {
-  it("lets in whoever shows it, and tells others that they may not", async () => {
+describe("a Yjs room with a token", () => {
+  it("admits clients with the token, and denies permission to others", async () => {
     const guarded = await startRelay({
       yjs: yjsRooms({ access: { mode: "token", token: "open sesame" } }),
     });
@@ -156,8 +156,8 @@ describe("with a token", () => {
   });
 });
 
-describe("a relay on a disk", () => {
-  it("has the room again after it was killed, and takes what was written meanwhile", async () => {
+describe("a relay with disk storage", () => {
+  it("restores a room after being killed, and accepts the edits made meanwhile", async () => {
     const folder = mkdtempSync(join(tmpdir(), "skein-yjs-"));
     const settings = { SKEIN_DATA: folder, SKEIN_YJS: "open" };
     const first = await startRelayProcess(settings);

@@ -3,7 +3,7 @@ import { runtimeOf } from "@skein/client/sdk/space.ts";
 import { expect, it } from "vitest";
 import { syncedFolder } from "../../support/synced-folder.ts";
 
-it("sends a promoted reader's edit, explains text that comes back, and reports a removal", async () => {
+it("folder sync sends a promoted reader's edit, explains restored text, and reports the member's removal", async () => {
   const { space, joined, sync, write, writeLater, read, command } = await syncedFolder("reader");
   const member = runtimeOf(joined).space.core.me;
   const poll = <Value>(get: () => Value) => expect.poll(get, { timeout: 20_000 });

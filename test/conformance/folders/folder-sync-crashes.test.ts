@@ -122,7 +122,7 @@ function crashingAt(point: number): (kv: Kv) => Kv {
   });
 }
 
-it("loses and doubles no text when the command is killed at random moments", async () => {
+it("neither loses nor duplicates text when the command is killed at random moments", async () => {
   const { command, below, editBoth, addThenReplace, check } = await story();
   const NODE_OPTIONS = `--import ${new URL("../../support/kill-after-writes.ts", import.meta.url).href}`;
   // Most writes come early in a run, so each kind gets a kill of its own.
@@ -143,7 +143,7 @@ it("loses and doubles no text when the command is killed at random moments", asy
   await check(async () => (await command(["notes", "--once"])).output());
 }, 300_000);
 
-it("loses and doubles no text when a run ends just before or after storing its records", async () => {
+it("neither loses nor duplicates text when a run ends just before or after saving its state", async () => {
   const { sync, below, editBoth, check } = await story();
   for (let round = 0; round < 16; round++) {
     await editBoth();
@@ -158,7 +158,7 @@ it("loses and doubles no text when a run ends just before or after storing its r
   await check(sync);
 }, 300_000);
 
-it("loses and doubles no text that changes again after a crash, at every write of the records", async () => {
+it("neither loses nor duplicates text that changes again after a crash at any state write", async () => {
   const { sync, live, ids, addThenReplace, check } = await story();
   let point = 0;
   for (let hasEnded = false; !hasEnded;) {

@@ -106,7 +106,7 @@ it("updates the links to a file that gets another name because its own is taken"
   });
 });
 
-it("fills a file that was cut to zero bytes again, and copies one that lost most of its text", async () => {
+it("restores a file that was truncated to zero bytes, and copies one that lost most of its text", async () => {
   const text = "First line\n\nSecond line\n\nThird line\n";
   const { space, sync, write, read } = await withFiles({ "N.md": text });
   write("N.md", "");
@@ -179,7 +179,7 @@ it("keeps a file's mode, owner and group", async () => {
   expect([ownerOf("New"), ownerOf("New/B.md")]).toEqual([ownerOf(""), ownerOf("")]);
 });
 
-it("uploads no file that a member named, also from a save that is merged against an older version", async () => {
+it("uploads no local file that another member referenced, even when merging an outdated save", async () => {
   const { space, sync, write } = await withFiles({ "A.md": "a\n", "own.txt": "own" });
   await space.updateNote("A", "a\n\n![[own.txt]]\n\ntheirs\n");
   await sync();

@@ -61,7 +61,7 @@ async function repository(layout: "root" | "below the root" | "linked worktree" 
   return { ...world, git, commit, arrive, notes };
 }
 
-it("brings back what a stash or a reset takes of others' text, and lets the user delete it", async () => {
+it("restores others' text that git stash or reset removed, and lets the user delete it", async () => {
   const { git, commit, arrive, sync, write, files, notes, at } = await repository();
   await arrive();
   write("List.md", arrived["List.md"]);
@@ -78,7 +78,7 @@ it("brings back what a stash or a reset takes of others' text, and lets the user
   expect(await sync()).toEqual(["trash note: New.md"]);
 });
 
-it("brings back what git takes, also if the editor reloads", async () => {
+it("restores text that git removed, even if the editor reloads", async () => {
   const { git, arrive, sync, files, space } = await repository();
   await arrive();
   for (const line of ["restore List.md", "stash"]) {
@@ -145,7 +145,7 @@ it("pauses during a merge, rebase, cherry-pick or bisect, and skips conflict mar
   expect(await sync()).toEqual(["create note: Example.md"]);
 });
 
-it("takes no notice of a repository that does not track the folder", async () => {
+it("ignores a repository that does not track the folder", async () => {
   const { git, sync, write, home } = await syncedFolder().then((world) => ({
     ...world,
     git: (...args: string[]) => spawnSync("git", args, { cwd: world.home }).status,

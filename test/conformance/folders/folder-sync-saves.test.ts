@@ -107,7 +107,7 @@ it("merges a write to a file that was opened before it was replaced, then remove
   expect(fs.readdirSync(at(".skein")).sort()).toEqual([".gitignore", "folder.json", "owner"]);
 });
 
-it("deletes nothing if a line is appended, or the old text put back, while the file is aside", async () => {
+it("deletes nothing if a line is appended, or the old text restored, while the file is being replaced", async () => {
   const { sync, at, read, write, arrive, space, expectBoth } = await withNote();
   const old = read("A.md");
   await arrive("first");
@@ -193,21 +193,25 @@ it("writes and moves files where there are no hard links", async () => {
 it.for([
   ["EXDEV", /\.old$/, "B.md"],
   ["EACCES", /./, "A.md"],
-] as const)("makes no second note when a move meets %s", async ([code, refused, path]) => {
-  const { sync, space, files } = await withNote("a");
-  vi.spyOn(fs, "renameSync").mockImplementation((from, to) => {
-    if (refused.test(String(to))) throw Object.assign(new Error(code), { code, syscall: "rename" });
-    renameSync(from, to);
-  });
-  syncBuiltinESMExports();
-  await space.renameNote("A", "B");
-  await sync();
-  await sync();
-  expect(await space.notes()).toHaveLength(1);
-  expect(files()).toEqual({ [path]: "a" });
-});
+] as const)(
+  "creates no duplicate note when a move coincides with %s",
+  async ([code, refused, path]) => {
+    const { sync, space, files } = await withNote("a");
+    vi.spyOn(fs, "renameSync").mockImplementation((from, to) => {
+      if (refused.test(String(to)))
+        throw Object.assign(new Error(code), { code, syscall: "rename" });
+      renameSync(from, to);
+    });
+    syncBuiltinESMExports();
+    await space.renameNote("A", "B");
+    await sync();
+    await sync();
+    expect(await space.notes()).toHaveLength(1);
+    expect(files()).toEqual({ [path]: "a" });
+  },
+);
 
-it("merges outdated saves against their own version, and deletes only text that a save has had", async () => {
+it("merges an outdated save against its own base version, and deletes only text that a save contained", async () => {
   const { sync, write, read, arrive, expectBoth } = await withNote();
   await arrive("seen");
   await sync();
@@ -232,7 +236,7 @@ it("merges outdated saves against their own version, and deletes only text that 
   await expectBoth(buffer);
 });
 
-it("keeps both words if a save has another in place of one that has just arrived", async () => {
+it("keeps both words if a save replaces a word that has just arrived", async () => {
   const { sync, write, read, arrive } = await withNote();
   const buffer = read("A.md");
   await arrive("theirs");

@@ -48,7 +48,7 @@ const lines = [
   "<div class=x>raw</div>",
 ];
 
-it("writes any Markdown to a second folder as typed, and carries one changed word", async () => {
+it("writes any Markdown to a second folder as typed, and syncs a one-word change", async () => {
   const piece = fc.oneof(
     fc.constantFrom(...lines),
     fc.constantFrom(...examples),
@@ -94,7 +94,7 @@ it("writes any Markdown to a second folder as typed, and carries one changed wor
 const offers = (link: (name: string) => string) =>
   `Prices are in ${link("Offer 10% off.pdf")}.\n\nThe gate code is 4711.\n\nCompare ${link("Offer 25% off.pdf")}.\n\nWater on Monday.\n`;
 
-it("changes only the edited word of a note that does not read back as printed", async () => {
+it("changes only the edited word of a note whose Markdown does not round-trip", async () => {
   const files = {
     "Link.md": offers((name) => `[it](<${name}>)`),
     "Picture.md": offers((name) => `![it](<${name}>)`),
@@ -114,7 +114,7 @@ it("changes only the edited word of a note that does not read back as printed", 
   }
 });
 
-it("keeps the spelling through a member's edit, also in a folder that comes later", async () => {
+it("keeps a file's Markdown syntax through a member's edit, even in a folder synced later", async () => {
   const files = {
     "Plan.md": "plan",
     "A.md": `${lines.join("\n\n")}\n\nThe gate code is __4711__ for the [shed](Plan.md).\n`,
@@ -141,7 +141,7 @@ it("keeps the spelling through a member's edit, also in a folder that comes late
   expect([a.read("A.md"), b.read("A.md")]).toEqual([saved, saved]);
 });
 
-it("ignores a stored spelling that says something else than the note", async () => {
+it("ignores stored Markdown source that does not match the note", async () => {
   const { space, live, sync, files } = await syncedFolder();
   const forged = {
     Words: ["Pay Ana\n", "Pay Eve\n"],
@@ -165,7 +165,7 @@ it("ignores a stored spelling that says something else than the note", async () 
   );
 });
 
-it("brings attachments to where the links say, and keeps their sentences whole", async () => {
+it("downloads attachments to their linked paths, and keeps the surrounding sentences intact", async () => {
   const files = {
     "Home/A.md":
       '---\ncover: "[[cover.png]]"\n---\n![[photo.png|300]]\n\nSee [the signed lease](lease.pdf) before Friday, and press ![gear](../img/g.png) to pay.\n',
@@ -185,7 +185,7 @@ it("brings attachments to where the links say, and keeps their sentences whole",
   expect([a.files(), b.files()]).toEqual([wanted, wanted]);
 });
 
-it("rewrites only the addresses when notes move or are renamed", async () => {
+it("rewrites only link targets when notes move or are renamed", async () => {
   const index = (plan: string, name: string) =>
     `Read [the plan](${plan}#top) and [[${name}|it]], not \`[x](Plan.md)\`.\n\n* [${name}](./${plan})\n`;
   const { a, b, both, live, id } = await twoFolders({

@@ -45,7 +45,7 @@ it("merges both ways, keeps the file's own syntax, and previews without changing
   expect(await sync()).toEqual([]);
 });
 
-it("makes the same note of every saved variant, and rewrites none", async () => {
+it("parses every saved variant of a file to the same note, and rewrites none", async () => {
   const text = "---\nby: Zoë\n---\n\n# Café\n\n- [ ] one\n  - two\n";
   const variants = {
     "lf.md": text,
@@ -138,7 +138,7 @@ it("gives every title a safe name, and stays out of hidden folders and links", a
   ).toEqual(["other"]);
 });
 
-it("trashes both ways, and lets an edit beat a deletion", async () => {
+it("syncs deletions both ways, and keeps a note that was edited concurrently", async () => {
   const { space, live, sync, write, read, files, at, id, titles, move } = await withFiles(
     Object.fromEntries(["A", "B", "C", "D", "E"].map((name) => [`${name}.md`, name])),
   );
@@ -177,7 +177,7 @@ it("restores a note that was trashed before the file's edit could be sent", asyn
   expect(await sync()).toEqual(["restore note: A.md"]);
 });
 
-it("lets a sent edit beat a trashing that had not seen it, and no other", async () => {
+it("a sent edit overrides a move to the trash only if the two were concurrent", async () => {
   const { space, sync, write, files, id, home, live, joined } = await withFiles({
     "A.md": "a",
     "Old/B.md": "b",
@@ -289,7 +289,7 @@ it("keeps a reader's own edits in the folder", async () => {
   expect(read("A.md")).toBe("mine");
 });
 
-it("follows a reader's undoing of late notes, and keeps the files that the reader edited", async () => {
+it("removes the files of late notes that a read-only device undoes, unless they were edited locally", async () => {
   const { space, joined, live, home, sync, write, read, files } = await syncedFolder("reader");
   const [{ app }, { core }] = [runtimeOf(space), runtimeOf(joined).space];
   const poll = <Value>(get: () => Value) => expect.poll(get, { timeout: 30_000 });
@@ -329,7 +329,7 @@ it("follows a reader's undoing of late notes, and keeps the files that the reade
   expect(await space.readNote("Edited")).toBe("mine\n");
 });
 
-it("carries attachments both ways, but no file that only another member names", async () => {
+it("syncs attachments both ways, but no local file that only another member references", async () => {
   const { space, joined, sync, write, move, command, home, read } = await withFiles({
     "A.md": "![[cut list.pdf]]\n\n[late](late.txt)\n",
     "docs/cut list.pdf": "v1",

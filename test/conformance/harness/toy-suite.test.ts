@@ -22,8 +22,8 @@ const key = (suite = toySuite(countingRandom()), secret = 1) =>
 const nonce = (last: number) => new Uint8Array(12).fill(last, 11);
 const bytes = (text: string) => new TextEncoder().encode(text);
 
-describe("the toy suite", () => {
-  it("gives the same bytes for the same dice", async () => {
+describe("the toy cipher suite", () => {
+  it("produces the same bytes from the same random source", async () => {
     const [one, two] = [toySuite(countingRandom()), toySuite(countingRandom())];
     const first = await one.newSigningPair();
     const second = await two.newSigningPair();
@@ -34,7 +34,7 @@ describe("the toy suite", () => {
     );
   });
 
-  it("has no two hashes alike among many inputs that hardly differ", () => {
+  it("has no hash collisions among many similar inputs", () => {
     const suite = toySuite(countingRandom());
     const seen = new Set<string>();
     const input = new Uint8Array(37);
@@ -48,7 +48,7 @@ describe("the toy suite", () => {
     for (let length = 0; length < 300; length++) {
       seen.add(toHex(suite.hash("skein/test/1", new Uint8Array(length))).slice(0, 32));
     }
-    // The zeros of length 37 are the only input met in neither loop or in both: in the second.
+    // Only the second loop hashes the input of 37 zeros.
     expect(seen.size).toBe(37 * 255 + 300);
   });
 
@@ -72,7 +72,7 @@ describe("the toy suite", () => {
     );
   });
 
-  it("lets the same thing be sealed again under one nonce", async () => {
+  it("allows encrypting identical input again with the same nonce", async () => {
     const suite = toySuite(countingRandom());
     const first = await suite.seal(await key(suite), nonce(1), bytes("hello"), bytes("aad"));
     const again = await suite.seal(await key(suite), nonce(1), bytes("hello"), bytes("aad"));
@@ -81,16 +81,16 @@ describe("the toy suite", () => {
 
   it.each([
     ["another plain", "hallo", "aad"],
-    ["a longer plain", "hello you", "aad"],
+    ["a longer plaintext", "hello you", "aad"],
     ["other additional data", "hello", "add"],
-  ])("throws when %s is sealed under one nonce", async (_, plain, aad) => {
+  ])("throws when %s is encrypted with a used nonce", async (_, plain, aad) => {
     const suite = toySuite(countingRandom());
     await suite.seal(await key(suite), nonce(1), bytes("hello"), bytes("aad"));
     const again = await key(suite);
     expect(() => suite.seal(again, nonce(1), bytes(plain), bytes(aad))).toThrow(NonceReused);
   });
 
-  it("finds a nonce that two devices of one world share", async () => {
+  it("detects nonce reuse between two devices of one simulation", async () => {
     const ledger = new NonceLedger();
     const ana = toySuite(countingRandom(1), ledger);
     const ben = toySuite(countingRandom(2), ledger);
@@ -99,7 +99,7 @@ describe("the toy suite", () => {
     expect(() => ben.seal(same, nonce(1), bytes("hallo"), bytes("aad"))).toThrow(NonceReused);
   });
 
-  it("minds nothing about other keys, other nonces or other worlds", async () => {
+  it("reports no nonce reuse across different keys, nonces or simulations", async () => {
     const suite = toySuite(countingRandom());
     await suite.seal(await key(suite), nonce(1), bytes("hello"), bytes("aad"));
     await suite.seal(await key(suite), nonce(2), bytes("hallo"), bytes("aad"));

@@ -21,7 +21,7 @@ it(
   3 * hourMs,
 );
 
-describe("a run", { tags: "real-time" }, () => {
+describe("a virtual-time run", { tags: "real-time" }, () => {
   it("repeats exactly from its seed", async () => {
     const outcomeOf = async (seed: number) => {
       return onVirtualTime({ seed, cryptoMsMax: 2, pauseMsMax: 20 }, async (kernel) => {

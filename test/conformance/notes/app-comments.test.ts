@@ -1,4 +1,4 @@
-/** Comments on notes: said, answered, settled and read by whole apps. */
+/** Posting, replying to, resolving and reading comments on notes, in whole apps. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
@@ -35,7 +35,10 @@ async function notePlans({ space }: Person): Promise<DocumentId> {
 const position = Y.encodeRelativePosition(new Y.RelativePosition(null, "content", null));
 const place = { from: position, to: position, quote: "Carrots" };
 
-/** "Carrots✓: Ana Why? | Ben Because": what it is about, whether it is settled, and who said what. */
+/**
+ * "Carrots✓: Ana Why? | Ben Because": the quoted text, whether it is resolved, and each comment
+ * with its author.
+ */
 const saidIn = (comments: NoteComments) =>
   comments.threads
     .get()
@@ -51,7 +54,7 @@ const saidIn = (comments: NoteComments) =>
 const untilSaid = (comments: NoteComments, said: string) =>
   vi.waitFor(() => expect(saidIn(comments)).toBe(said), eventually);
 
-it("has threads about words and about the whole note, which are answered, settled and deleted", async () => {
+it("comment threads on a selection or a whole note can be replied to, resolved and deleted", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const id = await notePlans(ana);
   const hers = await ana.space.openComments(id);
@@ -71,7 +74,7 @@ it("has threads about words and about the whole note, which are answered, settle
   hers.resolve(settled, false);
   await untilSaid(his, "Carrots: Ana Why? | Ben They keep / : Ben Nice plan");
 
-  // What is deleted can be had back; a thread without words is none.
+  // A deletion can be undone. A thread without comments is not listed.
   const whole = his.threads.get()[1];
   if (whole === undefined) throw new Error("no thread");
   const takeBack = his.remove(whole, whole.messages[0]?.key ?? "");
@@ -82,14 +85,14 @@ it("has threads about words and about the whole note, which are answered, settle
   hers.close();
 });
 
-it("stay as drafts, whatever becomes of the page, until they are committed", async () => {
+it("comments stay as drafts until committed, even if the page closes", async () => {
   const [ana] = await together(world, "Ana");
   const id = await notePlans(ana);
   const comments = await ana.space.openComments(id);
   await comments.add("Why?", undefined);
   const thread = await vi.waitFor(() => {
     const [first] = comments.threads.get();
-    // Until it is committed it goes by another name.
+    // It has a temporary id until it is committed.
     if (first?.name.includes("@") !== true) throw new Error("no thread yet");
     return first;
   }, eventually);
@@ -111,7 +114,7 @@ it("stay as drafts, whatever becomes of the page, until they are committed", asy
   if (answered === undefined) throw new Error("no thread");
   await again.answer(answered, "Because");
   await again.add("Carrots are", place);
-  // Typed since, and not what was sent.
+  // Text typed since, which differs from the sent comment.
   again.drafts.keep(draftName.note, "All in all, fine");
   await again.add("All in all", undefined);
   await untilSaid(again, ": Ana Why? | Ana Because / Carrots: Ana Carrots are / : Ana All in all");
@@ -124,7 +127,7 @@ it("stay as drafts, whatever becomes of the page, until they are committed", asy
   last.close();
 });
 
-it("are new to others until they have read them, and name where they belong", async () => {
+it("comments are unread for others until read, and identify their note", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const id = await notePlans(ana);
   const hers = await ana.space.openComments(id);
@@ -146,7 +149,7 @@ it("are new to others until they have read them, and name where they belong", as
   hers.close();
 });
 
-it("can be read by who may only read, and are in an export", async () => {
+it("comments are visible to read-only members, and are exported", async () => {
   const [ana] = await together(world, "Ana");
   const id = await notePlans(ana);
   const hers = await ana.space.openComments(id);

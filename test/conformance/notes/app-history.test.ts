@@ -1,6 +1,5 @@
 /**
- * What notes said earlier: written, kept and brought back by whole apps.
- *
+ * Recording, storing and restoring note history in whole apps.
  * @module-tag slow
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
@@ -43,7 +42,7 @@ const saved = (note: OpenNote) =>
     interval: 1,
   });
 
-/** A new line at the end. */
+/** Appends a line. */
 function addLine(note: OpenNote, words: string): Y.XmlText {
   const line = new Y.XmlElement("paragraph");
   const text = new Y.XmlText(words);
@@ -73,7 +72,7 @@ async function textIn(history: NoteHistory, { key }: NoteVersion): Promise<strin
   return plainText(version.content);
 }
 
-/** As the tab that leads does it when there are many updates. */
+/** Compacts as the leader tab does when there are many updates. */
 async function compact({ core, tag }: LiveSpace, note: OpenNote): Promise<void> {
   await storeNoteHistory(core, note.id, new Map());
   const { kv, store } = core.device;
@@ -84,7 +83,7 @@ async function compact({ core, tag }: LiveSpace, note: OpenNote): Promise<void> 
 }
 
 it.each(["imported", "duplicated"])(
-  "keeps a note as it was %s apart from an immediate edit",
+  "keeps a note's version as it was %s separate from an immediate edit",
   async (how) => {
     const [{ space }] = await together(world, "Ana");
     const lines = ["Chop the plums.", "Simmer for 95 minutes.", "Fill the jars."];
@@ -110,7 +109,7 @@ it.each(["imported", "duplicated"])(
   },
 );
 
-it("brings a version back as an edit that can be undone, beside what others write meanwhile", async () => {
+it("restores a version as an undoable edit, and keeps others' concurrent edits", async () => {
   world.relay();
   const [ana, ben] = await together(world, "Ana", "Ben");
   const note = await ana.space.openNote(await ana.space.createNote("Plans"));
@@ -152,7 +151,7 @@ it("brings a version back as an edit that can be undone, beside what others writ
   history.close();
 });
 
-/** A block of each kind that has words. */
+/** One block of each kind that contains text. */
 function blocksAbout(words: string): readonly SavedNode[] {
   const node = (
     type: string,
@@ -205,7 +204,7 @@ function typeOf({
   return element;
 }
 
-it("brings back exactly what each of 50 versions said, in blocks of every kind by two people, across compactions", async () => {
+it("restores each of 50 versions exactly, with all block types, two authors and compactions", async () => {
   world.relay();
   const people = await together(world, "Ana", "Ben");
   const [ana, ben] = people;
@@ -232,7 +231,7 @@ it("brings back exactly what each of 50 versions said, in blocks of every kind b
       text.insert(2, `${at}`);
       text.format(1, 3, at % 4 === 0 ? { bold: null } : { link: { href: "https://example.org" } });
       if (at % 5 !== 4) return;
-      // As an editor makes another block of a line.
+      // Changes a line's block type as an editor does.
       const other = new Y.XmlElement(line.nodeName === "heading" ? "paragraph" : "heading");
       if (other.nodeName === "heading") other.setAttribute("level", 1 as never);
       content.insertAfter(line, [other]);
@@ -258,7 +257,7 @@ it("brings back exactly what each of 50 versions said, in blocks of every kind b
   history.close();
 }, 90_000);
 
-it("tells of every letter who wrote it, after merges, moves and compactions", async () => {
+it("attributes every character to its author after merges, moves and compactions", async () => {
   world.relay();
   const [ana, ben] = await together(world, "Ana", "Ben");
   const note = await ana.space.openNote(await ana.space.createNote("Plans"));
@@ -268,7 +267,7 @@ it("tells of every letter who wrote it, after merges, moves and compactions", as
   const hisText = () =>
     (his.doc.getXmlFragment("content").get(0) as Y.XmlElement).get(0) as Y.XmlText;
 
-  // Both at once, in the middle of each other's words.
+  // Both type concurrently inside each other's text.
   ana.browser.online.set(false);
   text.insert(3, "AA");
   hisText().insert(1, "bbb");
@@ -277,7 +276,7 @@ it("tells of every letter who wrote it, after merges, moves and compactions", as
   for (const each of [note, his]) {
     await vi.waitFor(() => expect(linesOf(each)).toEqual(["abbbaaAAa"]), eventually);
   }
-  // As an editor does it when somebody presses Enter: what follows is put there anew.
+  // As an editor does on Enter: the following text is inserted again.
   his.doc.transact(() => {
     hisText().delete(5, 4);
     addLine(his, "aAAa");
@@ -302,7 +301,7 @@ it("tells of every letter who wrote it, after merges, moves and compactions", as
   );
 });
 
-it("says who wrote what stands in an open note, while several write in it", async () => {
+it("attributes the text of an open note while several members edit it", async () => {
   world.relay();
   const [ana, ben] = await together(world, "Ana", "Ben");
   const note = await ana.space.openNote(await ana.space.createNote("Plans"));
@@ -317,7 +316,7 @@ it("says who wrote what stands in an open note, while several write in it", asyn
   await vi.waitFor(() => expect(linesOf(his)).toEqual(["Carrots!"]), eventually);
   await write(ben, his, "Beans");
   await vi.waitFor(() => expect(said()).toEqual(["Ana 8", "Ben 5"]), eventually);
-  // Ana moves his words, as by Enter: they stay his.
+  // Ana moves his text, as Enter does. He remains its author.
   note.doc.transact(() => {
     const [, line] = note.doc.getXmlFragment("content").toArray() as Y.XmlElement[];
     const words = line?.get(0);
@@ -370,7 +369,7 @@ it("named versions reach everybody, and open after compactions and on new device
   history.close();
 }, 90_000);
 
-it("a named version can be called something else or lose its name, and have it back", async () => {
+it("a named version can be renamed, unnamed and named again", async () => {
   world.relay();
   const [ana, ben] = await together(world, "Ana", "Ben");
   const note = await ana.space.openNote(await ana.space.createNote("Plans"));
@@ -394,7 +393,7 @@ it("a named version can be called something else or lose its name, and have it b
   for (const each of [his, hers]) each.close();
 });
 
-it("says who changed a note since somebody last looked, and which versions are new to them", async () => {
+it("shows who changed a note since the user last viewed it, and which versions are new", async () => {
   world.relay();
   const [ana, ben] = await together(world, "Ana", "Ben");
   const note = await ana.space.openNote(await ana.space.createNote("Plans"));
@@ -416,7 +415,7 @@ it("says who changed a note since somebody last looked, and which versions are n
     return opened;
   }, eventually);
   expect(again.changedBy).toEqual([ana.space.core.me]);
-  // Who has read it by now and looks at the comments has not come anew.
+  // Opening the comments after reading the note does not count as a new visit.
   const isRead = () => ben.space.readMark(note.id).get(ana.space.core.replica);
   await vi.waitFor(() => expect(isRead()).toBe(ana.space.core.head.get()), eventually);
   (await ben.space.openComments(note.id)).close();
@@ -425,7 +424,7 @@ it("says who changed a note since somebody last looked, and which versions are n
   history.close();
 });
 
-it("a note that a newer version has written in is only read from then on, and loses nothing", async () => {
+it("a note edited by a newer app version becomes read-only, and loses no content", async () => {
   world.relay();
   const [ana, ben] = await together(world, "Ana", "Ben");
   const note = await ana.space.openNote(await ana.space.createNote("Plans"));
@@ -451,7 +450,7 @@ it("a note that a newer version has written in is only read from then on, and lo
     kind: "refused",
   });
   history.close();
-  // As an editor would that drops what it does not know.
+  // Acts like an editor that drops unknown content.
   again.doc.getXmlFragment(again.fragment).delete(1, 1);
   await again.close();
   expect(ben.space.core.head.get()).toBe(head);

@@ -156,7 +156,7 @@ const wordsFor = (audience: Audience) => (name: string) => name + audience.repla
 describe.each(audiences)("%s", (audience) => {
   const word = wordsFor(audience);
 
-  it("takes pasted files from everywhere else, and keeps them when their sources are erased", async () => {
+  it("accepts files pasted from every other kind of space, and keeps them when their sources are erased", async () => {
     const target = await noteIn(audience, "Target");
     const others = [...audiences, "another space" as const].filter((each) => each !== audience);
     const pasted = await Promise.all(
@@ -212,7 +212,7 @@ describe.each(audiences)("%s", (audience) => {
       await poll(() => found(ben, { ...note, space: ben.space.tag }, word("plums"))).toEqual([]);
   });
 
-  it("takes a private message's file with a task", async () => {
+  it("copies a private message's attachment into a task created from it", async () => {
     const [note, from] = [await noteIn(audience, "To do"), spaces["direct conversation"]];
     const shelf = await from.files();
     const object = await shelf.keep(new Blob(["Quote"]), () => {}, new AbortController().signal);

@@ -90,7 +90,7 @@ it("a thousand private notes use no more logs than one", async () => {
   expect([listed(ana).length, await logs()]).toEqual([1_000, 2]);
 });
 
-it("private notes that two devices began apart are all listed, found, exported and recovered", async () => {
+it("private notes created independently on two devices are all listed, found, exported and recovered", async () => {
   const [ana] = await together(world, "Ana");
   const phone = await alsoOn(world, ana);
   await phone.tab.app.setOffline(true);
@@ -142,7 +142,7 @@ it("revoking a device rotates the keys of private notes and guest links", async 
   expect((await onlyMe(ana)).core.record.get().contentKeys.length).toBeGreaterThan(1);
 });
 
-it("a conversation is listed for its notes alone, and cannot pass for private notes", async () => {
+it("a conversation that has only notes is listed, and cannot pose as private notes", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const direct = await board(ben, ana, "direct", "Only me");
   await direct.createNote("Trip");
@@ -151,7 +151,7 @@ it("a conversation is listed for its notes alone, and cannot pass for private no
   expect((await onlyMe(ana)).tag).not.toBe(direct.tag);
 });
 
-it("a move carries files and offline edits, and asks about those from outside the audience", async () => {
+it("moving a note includes its files and offline edits, and asks about edits by members who lose access", async () => {
   const [ana, ben, cem] = await together(world, "Ana", "Ben", "Cem");
   const phone = await alsoOn(world, ana);
   const original = await written(ana, ana.space, "Minutes", "Agenda");
@@ -190,7 +190,7 @@ it("a move carries files and offline edits, and asks about those from outside th
   expect(await linesOf(ben, moved)).not.toContain("Later");
 });
 
-it("a wider audience gets neither linked titles nor late edits unasked", async () => {
+it("moving a note to more readers reveals no linked titles or late edits without confirmation", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const mine = await onlyMe(ana);
   const draft = await written(ana, mine, "Draft", "Hello");
@@ -243,7 +243,7 @@ it("a restored original no longer changes the moved note", async () => {
   ]);
 });
 
-it("false move records and reused ids draw nothing out of a private note", async () => {
+it("forged move records and reused ids leak nothing from a private note", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const [mine, audience] = [await onlyMe(ana), await board(ana, ben)];
   const draft = await written(ana, mine, "Draft", "Hello");

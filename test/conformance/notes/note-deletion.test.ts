@@ -172,7 +172,7 @@ it("erases a folder's text, history, comments and files for members, the relay a
   ]);
 });
 
-it("refuses editors, notes outside the trash and built-in documents", async () => {
+it("refuses permanent deletion by editors, outside the trash, and of built-in documents", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const note = await noteOf(ana, "Contacts", secret);
   await ana.channel.post("welcome");
@@ -203,7 +203,7 @@ it("erases offline edits and restores that arrive later, and keeps a note added 
   await expectListed([ana, ben], ["Minutes"]);
 });
 
-it("spares what was restored or moved out while the owner was offline", async () => {
+it("does not delete notes that were restored or moved out while the owner was offline", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const folder = await ana.space.createFolder("Committee");
   await noteOf(ana, "Contacts", secret, folder);
@@ -295,7 +295,7 @@ it.each(["online", "offline"])("keeps a file until a copy made %s is deleted too
   expect(await shelved(ben)).toEqual([]);
 });
 
-it("hides at once, and erases when an older device has had 30 days to update", async () => {
+it("hides a deleted note immediately, and erases it when an older device has had 30 days to update", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   vi.spyOn(ana.space.core.board.features, "get").mockReturnValue(undefined);
   expect(ana.space.delaysErasure.get()).toBe(true);
@@ -571,7 +571,7 @@ it("ignores a removed owner's late erasures that the relay did not carry out", a
   await expectListed([ana], ["Contacts", "Old"]);
 });
 
-it("spares a note that entered the folder after the owner was asked", async () => {
+it("does not delete a note that entered the folder after the confirmation opened", async () => {
   const [ana] = await talking(world, "Ana");
   const folder = await ana.space.createFolder("Committee");
   const shown = [folder, await noteOf(ana, "Contacts", secret, folder)];

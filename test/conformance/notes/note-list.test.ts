@@ -1,4 +1,4 @@
-/** What concerns the whole list of notes: templates, sorting, and who did what to it. */
+/** Features of the note list: templates, sorting and activity. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -22,7 +22,7 @@ async function write(space: LiveSpace, note: DocumentId, words: string): Promise
   await open.close();
 }
 
-it("everybody sees who did what to the notes, and can take it back", async () => {
+it("every member sees who changed the note list, and can undo the change", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const garden = await ana.space.createFolder("Garden");
   const beds = await ana.space.createNote("Beds");
@@ -36,7 +36,7 @@ it("everybody sees who did what to the notes, and can take it back", async () =>
     });
   const all = ["Ben moved “Beds” to “Garden”", "Ana created “Beds”", "Ana created “Garden”"];
   expect([await told(ana), await told(ben)]).toEqual([all, all]);
-  // Who wrote it is known in another tab as well, which has written nothing.
+  // Another tab, which has written nothing, also knows the author.
   expect(await told(await another(ben))).toEqual(all);
   const [moved] = await ana.space.noteActivity(1);
   expect(await ana.space.takeBackActivity(moved?.hash ?? "")).toBe(true);
@@ -44,7 +44,7 @@ it("everybody sees who did what to the notes, and can take it back", async () =>
   await vi.waitFor(() => expect(ben.space.tree.get().parentOf(beds)).toBeUndefined(), eventually);
 });
 
-it("a template makes notes that are none, and the last written one is known", async () => {
+it("a template creates ordinary notes, and the most recently edited note is tracked", async () => {
   const [{ space }] = await together(world, "Ana");
   const [meeting, other] = [await space.createNote("Meeting"), await space.createNote("Other")];
   await write(space, meeting, "Who is here?");

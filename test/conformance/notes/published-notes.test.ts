@@ -1,6 +1,5 @@
 /**
- * A note that is carried to a room on a relay, with unmodified y-websocket clients in the room.
- *
+ * A note that is bridged to a Yjs room on a relay, with unmodified y-websocket clients.
  * @module-tag real-time
  */
 import type { RunningRelay } from "@skein/server/serve.ts";
@@ -42,7 +41,7 @@ const address = (token = "open sesame"): RoomAddress => ({
 });
 const newSocket = (to: string) => new WebSocket(to);
 
-/** A member's copy of the note, and how safe it is. */
+/** A member's copy of the note, and its save status. */
 class Note implements CarriedNote {
   readonly doc: Y.Doc;
   readonly fragment = "content";
@@ -74,7 +73,7 @@ const stranger = (version: 1 | 3 = 3) =>
   new YjsEditor({ port: relay.port, room, version, token: "open sesame" }).synced();
 const contentOf = ({ doc }: YjsEditor) => doc.getXmlFragment("default");
 
-/** Paragraphs with strokes between them. */
+/** The paragraphs, separated by vertical bars. */
 const textOf = (fragment: Y.XmlFragment): string =>
   fragment
     .toArray()
@@ -89,7 +88,7 @@ function write(fragment: Y.XmlFragment, text: string, at = fragment.length): voi
 const lineOf = (fragment: Y.XmlFragment, at: number) =>
   (fragment.get(at) as Y.XmlElement).get(0) as Y.XmlText;
 
-it("is edited from both sides, also by an older client", async () => {
+it("a published note syncs edits both ways with its Yjs room, including an older client's", async () => {
   room = "both sides";
   const note = new Note();
   write(note.content, "from the note");
@@ -105,7 +104,7 @@ it("is edited from both sides, also by an older client", async () => {
   expect(textOf(contentOf(fred))).toBe(note.text);
 });
 
-it("loses nothing while the carrier is away, and what came meanwhile is there once", async () => {
+it("edits made while the publishing device is offline arrive exactly once", async () => {
   room = "away";
   const note = new Note();
   for (const text of ["one", "two", "three"]) write(note.content, text);
@@ -113,7 +112,7 @@ it("loses nothing while the carrier is away, and what came meanwhile is there on
   const fred = await stranger();
   await until(() => textOf(contentOf(fred)) === "one|two|three");
   carrier.setOnline(false);
-  // Each takes away what the other leaves, and both write in one line.
+  // Each side deletes text that the other keeps, and both edit one line.
   contentOf(fred).delete(0, 1);
   lineOf(contentOf(fred), 0).insert(3, " from Fred");
   note.content.delete(2, 1);
@@ -124,7 +123,7 @@ it("loses nothing while the carrier is away, and what came meanwhile is there on
   expect(note.text).toBe("also two from Fred|four");
 });
 
-it("goes on from another device, or after a reload, as if nothing had been", async () => {
+it("publishing resumes on another device or after a reload", async () => {
   room = "taken over";
   const note = new Note();
   write(note.content, "one");
@@ -138,7 +137,7 @@ it("goes on from another device, or after a reload, as if nothing had been", asy
   await until(() => second.state.get().kind === "carrying");
   await until(() => note.text === "number one|two");
   await until(() => textOf(contentOf(fred)) === note.text);
-  // The tab dies, and both sides change before the next one leads.
+  // The tab crashes, and both sides change before the next tab takes over.
   second.close();
   contentOf(fred).delete(1, 1);
   lineOf(note.content, 0).insert(0, "the ");
@@ -147,7 +146,7 @@ it("goes on from another device, or after a reload, as if nothing had been", asy
   expect(note.text).toBe("the number one");
 });
 
-it("tells the room nothing that could still be lost with this device", async () => {
+it("sends the Yjs room no edit that could still be lost with this device", async () => {
   room = "safe first";
   const note = new Note();
   let isSafe: () => void = () => {};
@@ -163,7 +162,7 @@ it("tells the room nothing that could still be lost with this device", async () 
   await until(() => textOf(contentOf(fred)) === note.text);
 });
 
-it("writes nothing into a note in which a word is being composed, and all of it afterwards", async () => {
+it("defers the Yjs room's edits until text composition in the note ends", async () => {
   room = "held";
   const note = new Note();
   const fred = await stranger();
@@ -175,7 +174,7 @@ it("writes nothing into a note in which a word is being composed, and all of it 
   expect(whileHeld.slice(0, 3)).toEqual(["", "", ""]);
 });
 
-it("goes on after the note could not be saved for a while", async () => {
+it("publishing resumes after the note temporarily could not be saved", async () => {
   room = "saved again";
   const note = new Note();
   let isBroken = true;
@@ -190,7 +189,7 @@ it("goes on after the note could not be saved for a while", async () => {
   expect(note.text).toBe("one|two");
 });
 
-it("is not filled again once somebody has emptied it", async () => {
+it("does not refill a published note's room after it was emptied", async () => {
   room = "emptied";
   const note = new Note();
   write(note.content, "private after all");
@@ -209,7 +208,7 @@ it("is not filled again once somebody has emptied it", async () => {
 it.each([
   ["arrives after the first check", true],
   ["never arrives", false],
-])("reports whether the copy is empty when the deletion %s", async (_, arrives) => {
+])("reports whether the published copy is empty when the deletion %s", async (_, arrives) => {
   room = `late-${arrives}`;
   const fred = await stranger();
   write(contentOf(fred), "private after all");
@@ -238,7 +237,7 @@ it.each([
   expect(await emptyRoom(address(), delayed)).toBe(arrives);
 });
 
-it("says so when the relay does not let it in", async () => {
+it("reports when the relay denies access to the Yjs room", async () => {
   room = "refused";
   const carrier = carry(new Note(), address("open says me"));
   await until(() => carrier.state.get().kind === "refused");
@@ -265,7 +264,7 @@ describe("an app", () => {
     return { ana, tag: here.tag, here, there, id };
   }
 
-  it("carries a note from the tab that leads, and from the next when that one dies", async () => {
+  it("syncs a published note from the leader tab, and from the next one after a crash", async () => {
     const { ana, tag, there, id } = await published();
     const second = await ana.browser.tab();
     const beside = spaceOf(second, tag);
@@ -297,7 +296,7 @@ describe("an app", () => {
     },
   );
 
-  it("has not seen what it only carries, and hands it on to another device", async () => {
+  it("does not mark a note as seen by publishing it, and lets another device take over", async () => {
     const { here, there, id } = await published();
     const bens = await there.openNote(id);
     const fragment = bens.doc.getXmlFragment(bens.fragment);
@@ -305,7 +304,7 @@ describe("an app", () => {
     write(fragment, "from Ben");
     await until(() => textOf(contentOf(fred)) === "from Ben");
     await until(() => bens.level.get().level === "delivered");
-    // Longer than it takes until a note that is on a screen counts as seen.
+    // Longer than it takes to mark a visible note as seen.
     await new Promise((resolve) => setTimeout(resolve, 1_500));
     expect(bens.level.get().level).toBe("delivered");
     await there.publishing.takeOver(id);
@@ -317,7 +316,7 @@ describe("an app", () => {
     await until(() => there.publishing.carriers.get().size === 0);
   });
 
-  it("is left to the device that took over while this one was away", async () => {
+  it("leaves publishing to the device that took over while this one was offline", async () => {
     const { ana, here, there, id } = await published();
     await until(() => here.publishing.carriers.get().get(id)?.kind === "carrying");
     await until(() => there.notes.get()[0]?.published !== undefined);

@@ -11,7 +11,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-it("ends when a message edit is refused", async () => {
+it("the saving state ends when a message edit is refused", async () => {
   const [{ tab, space, channel }] = await talking(world, "Ana");
   const posted = await channel.post("Plums");
   if (posted.kind !== "posted") throw new Error(posted.kind);
@@ -21,7 +21,7 @@ it("ends when a message edit is refused", async () => {
   expect(tab.app.saving.get()).toBe(false);
 });
 
-it("ends when a note is closed with edits in progress", async () => {
+it("the saving state ends when a note is closed with edits in progress", async () => {
   const [{ tab, space }] = await talking(world, "Ana");
   const note = await space.openNote(await space.createNote("Seeds"));
   for (let count = 0; count < 3; count++) {
@@ -32,7 +32,7 @@ it("ends when a note is closed with edits in progress", async () => {
   await expect.poll(() => tab.app.saving.get(), eventually).toBe(false);
 });
 
-it("lasts until a reaction or a change to the note tree is committed", async () => {
+it("the saving state lasts until a reaction or a change to the note tree is committed", async () => {
   const [{ tab, space, channel }] = await talking(world, "Ana");
   const note = await space.createNote("Seeds");
   const posted = await channel.post("Plums");

@@ -107,7 +107,7 @@ it("lists everyone's tasks or mine by date, and ticks the chosen one beside a co
   expect(await tasks.change(note, water!.task, { isDone: false })).toBe("refused");
 });
 
-it("repeats a task once when two members tick it while apart", async () => {
+it("a recurring task repeats once when two members complete it concurrently", async () => {
   const people = await together(world, "Ana", "Ben");
   const [ana, ben] = people;
   const bins = "Bins 🔁 every week";

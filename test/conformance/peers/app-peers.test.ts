@@ -1,6 +1,5 @@
 /**
- * Whole apps that reach each other directly, with a relay to begin with, and then without.
- *
+ * Whole apps with direct connections, first with a relay and then without.
  * @module-tag slow
  */
 import { webcrypto } from "node:crypto";
@@ -23,7 +22,7 @@ const eventually = { timeout: 15_000, interval: 20 };
 let world: AppWorld;
 let relay: RelayHost;
 let hub: PeerHub;
-/** To the last company's space. */
+/** The invite to the space that `company` created last. */
 let link = "";
 beforeEach(() => {
   world = new AppWorld();
@@ -33,7 +32,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-/** People in one space, all of them members for all others. */
+/** Members of one space, who all know of each other. */
 async function company(...names: readonly string[]): Promise<readonly Person[]> {
   const people = await together(world, ...names);
   const [founder] = people;
@@ -56,11 +55,11 @@ const general = (space: Space) => {
   return space.openChannel(first.id);
 };
 
-/** What each person's device lacks, as it is shown. */
+/** How far behind each member's device is shown to be. */
 const behind = (space: Space) =>
   space.members.get().flatMap(({ devices }) => devices.map((device) => device.behind));
 
-it("a device that has all of mine and lacks what a third person wrote is behind", async () => {
+it("shows a device as behind if it lacks only a third member's entries", async () => {
   const [ana, ben, eva] = await company("Ana", "Ben", "Eva");
   if (ana === undefined || ben === undefined || eva === undefined) throw new Error("three");
   const lacking = (...counts: readonly number[]) =>
@@ -72,22 +71,22 @@ it("a device that has all of mine and lacks what a third person wrote is behind"
   await vi.waitFor(() => expect(behind(ana.space)).toEqual(lacking(0, 0, 3)), eventually);
 });
 
-describe("who is connected with whom", () => {
-  it("is asked of others while somebody looks, and tells when changes pass", async () => {
+describe("the connection map", () => {
+  it("queries other devices only while it is watched, and shows changes in transit", async () => {
     const people = await company("Ana", "Ben", "Eva");
     await allDirect(people);
     const [ana, ben, eva] = people.map(({ space }) => space);
     if (ana === undefined || ben === undefined || eva === undefined) throw new Error("three");
     expect(ana.connections.get()).toEqual([]);
     const stop = ana.watchConnections();
-    /** For each device whether it has a relay, and with how many it is connected directly. */
+    /** For each device, whether it has a relay, and its number of direct connections. */
     const lines = () =>
       ana.connections
         .get()
         .map(({ connections: said }) => said && [said.relay !== undefined, said.peers.length]);
     const whole = [true, 2];
     await vi.waitFor(() => expect(lines()).toEqual([whole, whole, whole]), eventually);
-    // Nobody else looks.
+    // Nobody else is watching.
     expect(ben.connections.get()).toEqual([]);
 
     relay.stop();
@@ -106,7 +105,7 @@ describe("who is connected with whom", () => {
 });
 
 describe("three devices whose relay dies", () => {
-  it("go on chatting, with ticks up to read; it gets everything when it is back", async () => {
+  it("keep chatting with read receipts, and upload everything when it returns", async () => {
     const people = await company("Ana", "Ben", "Eva");
     await allDirect(people);
     relay.stop();
@@ -137,7 +136,7 @@ describe("three devices whose relay dies", () => {
       "direct",
     ]);
 
-    // Whoever comes in by the relay alone is told all of it.
+    // A device that uses only the relay receives everything.
     relay.start();
     for (const { space, tab } of people) {
       tab.app.connectNow();
@@ -155,11 +154,11 @@ describe("three devices whose relay dies", () => {
 
 describe("in a large space", () => {
   beforeEach(() => {
-    // As good as never: what shows within seconds was whispered.
+    // Effectively never, so anything shown within seconds came by ephemeral message.
     world.registers = { smallSpaceLogs: 1, renewMs: 3_600_000 };
   });
 
-  it("an author sees the ticks at once, and who has everything, long before clocks are renewed", async () => {
+  it("an author sees receipts and who is up to date without waiting for periodic updates", async () => {
     const [ana, ben, eva] = await company("Ana", "Ben", "Eva");
     if (ana === undefined || ben === undefined || eva === undefined) throw new Error("three");
     const anas = await general(ana.space);
@@ -167,7 +166,7 @@ describe("in a large space", () => {
     if (posted.kind !== "posted") throw new Error(posted.kind);
     const receipt = anas.receipt(posted.message);
     await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
-    // Of what others wrote nobody hears so soon.
+    // Receipts for other authors' messages do not arrive this soon.
     const has = (of: "everybody" | "this device") => ({ count: 0, of });
     const all = [has("everybody"), has("this device"), has("this device")];
     await vi.waitFor(() => expect(behind(ana.space)).toEqual(all), eventually);
@@ -178,7 +177,7 @@ describe("in a large space", () => {
     }
     await vi.waitFor(() => expect(receipt.get().level).toBe("read"), eventually);
 
-    // Not so after a reload, and in another tab.
+    // This differs after a reload, and in another tab.
     ana.tab.die();
     const [again, beside] = [await ana.browser.tab(), await ana.browser.tab()];
     for (const tab of [again, beside]) {
@@ -198,7 +197,7 @@ describe("in a large space", () => {
     }
   });
 
-  it("ticks come by the relay while a direct way is dead and no browser has noticed", async () => {
+  it("receipts arrive through the relay when a direct connection has failed undetected", async () => {
     const people = await company("Ana", "Ben");
     await allDirect(people);
     const [ana] = people;
@@ -212,7 +211,7 @@ describe("in a large space", () => {
     expect(ana.space.sync.get()).toMatchObject({ devicesOnline: 1, devicesDirect: 1 });
   });
 
-  it("an author asks for what was whispered while their network was gone unannounced", async () => {
+  it("an author requests the receipts missed during an undetected network outage", async () => {
     world.peers = undefined;
     const [ana, ben] = await company("Ana", "Ben");
     if (ana === undefined || ben === undefined) throw new Error("two");
@@ -222,7 +221,7 @@ describe("in a large space", () => {
     const receipt = anas.receipt(posted.message);
     await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
 
-    // Whatever Ben whispers from here on is lost, and he does not know.
+    // From here on, Ben's ephemeral messages are lost without his knowledge.
     relay.losesWhispers = true;
     for (const { key } of bens.messages.get()) bens.markRead(key);
     await new Promise((done) => setTimeout(done, 2_000));
@@ -233,7 +232,7 @@ describe("in a large space", () => {
     await vi.waitFor(() => expect(receipt.get().level).toBe("read"), eventually);
   });
 
-  it("an author asks who is there and has told nothing: a relay may lose it", async () => {
+  it("an author requests a receipt from an online member if the relay dropped it", async () => {
     world.peers = undefined;
     const [ana, ben] = await company("Ana", "Ben");
     if (ana === undefined || ben === undefined) throw new Error("two");
@@ -249,13 +248,13 @@ describe("in a large space", () => {
     relay.losesWhispers = true;
     const lost = await post("Are you there?");
     await vi.waitFor(() => expect(bens.messages.get()).toHaveLength(2), eventually);
-    // He has whispered it by then.
+    // He has sent the receipt by then.
     await new Promise((done) => setTimeout(done, 1_500));
     relay.losesWhispers = false;
     await isDelivered(lost);
   });
 
-  it("an author who was away is told by who is there, and by what others left behind", async () => {
+  it("a returning author gets live receipts from online members and stored ones from the rest", async () => {
     const [ana, ben, eva] = await company("Ana", "Ben", "Eva");
     if (ana === undefined || ben === undefined || eva === undefined) throw new Error("three");
     await eva.tab.app.setOffline(true);
@@ -272,7 +271,7 @@ describe("in a large space", () => {
       await vi.waitFor(() => expect(channel.messages.get()).toHaveLength(1), eventually);
       for (const { key } of channel.messages.get()) channel.markRead(key);
     }
-    // Ben is there when Ana comes back. Eva is not: she has looked away, as before a page may end.
+    // Ben is online when Ana returns. Eva is not: her page was hidden, as it is before closing.
     const evas = eva.space.members.get().flatMap(({ devices }) => devices);
     const device = evas.find(({ isThis }) => isThis)?.replica;
     await vi.waitFor(async () => {
@@ -288,7 +287,7 @@ describe("in a large space", () => {
 });
 
 describe("two people without any relay", () => {
-  it("connect their devices by codes that they carry", async () => {
+  it("connect their devices by exchanging connection codes", async () => {
     hub.isUp = false;
     const [ana, ben] = await company("Ana", "Ben");
     if (ana === undefined || ben === undefined) throw new Error("two");
@@ -296,7 +295,7 @@ describe("two people without any relay", () => {
     hub.isUp = true;
     const offer = codeOf(await ana.space.makeHandCode());
     expect(await ana.space.takeHandCode(offer)).toEqual({ kind: "refused", reason: "own code" });
-    // Broken by a messenger, with words around it.
+    // A messaging app has split the code, and there is text around it.
     const answer = codeOf(
       await ben.space.takeHandCode(`Here: ${offer.slice(0, 90)}\n${offer.slice(90)}`),
     );
@@ -307,7 +306,7 @@ describe("two people without any relay", () => {
     const [anas, bens] = [await general(ana.space), await general(ben.space)];
     await anas.post("We have no relay");
     await vi.waitFor(() => expect(bens.messages.get()).toHaveLength(1), eventually);
-    // It was taken: it connects nobody a second time.
+    // A used code does not work again.
     expect(await ana.space.takeHandCode(answer)).toEqual({ kind: "refused", reason: "outdated" });
   });
 
@@ -323,7 +322,7 @@ describe("two people without any relay", () => {
     expect(spaceOf(ben, here.tag).core.record.get().relays).toEqual([relay.origin]);
   });
 
-  it("share a space that never had one: the second one joins by a code", async () => {
+  it("share a space that never had a relay, by joining with a connection code", async () => {
     relay.stop();
     const [ana, ben] = [await world.browser("Ana").tab(), await world.browser("Ben").tab()];
     await ana.app.introduce("Ana");
@@ -355,13 +354,14 @@ describe("two people without any relay", () => {
     await vi.waitFor(() => expect(there.sync.get().network.kind).toBe("connected"), eventually);
   });
 
-  it("let a known device back in by one code: the others it reaches by who took it", async () => {
+  it("reconnect a known device with one code, and it reaches the others through that connection", async () => {
     const people = await company("Ana", "Ben", "Eva");
     await allDirect(people);
     relay.stop();
     const [ana, ben, eva] = people;
     if (ana === undefined || ben === undefined || eva === undefined) throw new Error("three");
-    // No page outlives its reload, and nobody can tell the new one of the others.
+    // Connections do not survive a reload, and nothing can tell the new page about the other
+    // devices.
     eva.tab.die();
     const evas = spaceOf(await eva.browser.tab(), eva.space.tag);
     await (await general(ben.space)).post("Where is Eva?");
@@ -373,7 +373,7 @@ describe("two people without any relay", () => {
     await vi.waitFor(() => expect(messages.get()).toHaveLength(1), eventually);
   });
 
-  it("are told what is wrong with a code of somebody else", async () => {
+  it("get an explanation when they enter someone else's connection code", async () => {
     const [ana, ben] = await company("Ana", "Ben");
     const [eva] = await company("Eva");
     if (ana === undefined || ben === undefined || eva === undefined) throw new Error("three");
@@ -388,7 +388,7 @@ describe("two people without any relay", () => {
   });
 });
 
-it("cursors go on by a device in common where no relay is, and no direct way", async () => {
+it("cursors are forwarded by a common peer when there is no relay or direct connection", async () => {
   const people = await company("Ana", "Ben", "Eva");
   const id = await people[0]?.space.createNote("Plan");
   if (id === undefined) throw new Error("nobody");
@@ -410,11 +410,11 @@ it("cursors go on by a device in common where no relay is, and no direct way", a
 });
 
 describe("direct connections", () => {
-  it("come about over a device in common when there is no relay any more", async () => {
+  it("are set up through a common peer once the relay is gone", async () => {
     const people = await company("Ana", "Ben", "Eva");
     await allDirect(people);
     relay.stop();
-    // Whoever lost whom, only the third one is left to tell them of each other.
+    // Whichever pair was disconnected, only the third device can forward their signals.
     for (let round = 0; round < 3; round++) {
       expect(hub.cutOne()).toBe(true);
       expect(hub.openChannels).toBe(2);
@@ -423,7 +423,7 @@ describe("direct connections", () => {
     }
   });
 
-  it("are not set up with somebody who tells everybody at once where to try", async () => {
+  it("are not set up from an offer that is broadcast to everyone", async () => {
     const people = await company("Ana", "Ben", "Eva");
     await allDirect(people);
     const [ana] = people;
@@ -443,11 +443,11 @@ describe("direct connections", () => {
         encodeWhisperContent({ kind: "signal", signal }),
         undefined,
       );
-      // Ana's leading tab passes on what another tab of hers has sealed.
+      // Ana's leader tab forwards a message that another of her tabs encrypted.
       const wish = { kind: "whisper", space: ana.space.tag, sealed } as const;
       core.device.tabs.post({ kind: "wish", wish });
     }
-    // Whispers keep their order: who has heard what was said next has heard those.
+    // Ephemeral messages are ordered, so a device that received the next one has received these.
     await (await general(ana.space)).post("Did you hear that?");
     for (const { space } of people) {
       const { messages } = await general(space);
@@ -456,7 +456,7 @@ describe("direct connections", () => {
     expect(hub.made).toBe(made);
   });
 
-  it("are not set up with somebody who has the keys and is no member, and diagnostics say so", async () => {
+  it("are refused to a non-member who has the keys, and diagnostics report it", async () => {
     const people = await company("Ana", "Ben");
     await allDirect(people);
     const [ana, ben] = people;
@@ -507,14 +507,14 @@ describe("direct connections", () => {
     for (const reason of ["1 forged", "1 malformed", "\\d+ heard before"]) {
       await told(new RegExp(`whispers ignored: .*\\b${reason}`));
     }
-    // A newcomer's come ahead of what makes them a member.
+    // A new member's signals arrive before their membership entry.
     expect(await ofNoMember()).toBe(before + 2);
-    // What is no frame at all ends the connection.
+    // Data that is not a frame ends the connection.
     hub.inject(new Uint8Array(9).fill(255));
     await told(/ [0-9a-f]{8} let go at .*Z \(\d+\): ./);
   });
 
-  it("somebody who forges what others say of themselves keeps nobody busy", async () => {
+  it("forged presence updates cause only limited work", async () => {
     const people = await company("Ana", "Ben", "Eva");
     const [ana, ben] = people;
     if (ana === undefined || ben === undefined) throw new Error("three");
@@ -531,11 +531,11 @@ describe("direct connections", () => {
     const verify = vi.spyOn(webcrypto.subtle, "verify");
     const checks = () =>
       verify.mock.calls.filter(([, , signature]) => equalBytes(signature as Uint8Array, forged));
-    // Ana's leading tab passes on what another tab of hers has sealed.
+    // Ana's leader tab forwards a message that another of her tabs encrypted.
     const wish = { kind: "whisper", space: ana.space.tag, sealed } as const;
     core.device.tabs.post({ kind: "wish", wish });
     await vi.waitFor(() => expect(checks().length).toBeGreaterThanOrEqual(2), eventually);
-    // As long as it takes to check all of them.
+    // Long enough to verify all of them.
     await (await general(ana.space)).post("Did you hear that?");
     const { messages } = await general(ben.space);
     await vi.waitFor(() => expect(messages.get()).toHaveLength(1), eventually);
@@ -544,7 +544,7 @@ describe("direct connections", () => {
     verify.mockRestore();
   });
 
-  it("end with Work offline and with Relays only, and come back after", async () => {
+  it("close under the Work offline and Relays only settings, and resume afterwards", async () => {
     const people = await company("Ana", "Ben");
     await allDirect(people);
     const [ana] = people;
@@ -558,7 +558,7 @@ describe("direct connections", () => {
     await vi.waitFor(() => expect(hub.openChannels).toBe(0), eventually);
   });
 
-  it("are not made by a tab that missed that the address is to be hidden, and leads now", async () => {
+  it("are not opened by a new leader tab that missed the setting to hide the IP address", async () => {
     const people = await company("Ana", "Ben");
     await allDirect(people);
     const [ana] = people;
@@ -573,13 +573,13 @@ describe("direct connections", () => {
       expect(sync.get().network.kind).toBe("connected");
       expect(sync.get().devicesOnline).toBe(1);
     }, eventually);
-    // As long as it takes to call somebody.
+    // Long enough to set up a connection.
     await new Promise((done) => setTimeout(done, 1_500));
     expect(hub.openChannels).toBe(0);
     expect(second.app.relayOnly.get()).toBe(true);
   });
 
-  it("end also when the disk is too full to remember that the address is to be hidden", async () => {
+  it("close even if the disk is too full to save the setting to hide the IP address", async () => {
     const people = await company("Ana", "Ben");
     await allDirect(people);
     const [ana] = people;
@@ -590,7 +590,7 @@ describe("direct connections", () => {
     ana.browser.full = false;
   });
 
-  it("are made anew after they broke, and after a reload", async () => {
+  it("are re-established after a failure and after a reload", async () => {
     const people = await company("Ana", "Ben");
     await allDirect(people);
     hub.cut();

@@ -1,4 +1,4 @@
-/** Devices without any relay: what they owe each other, and what a false one may do. */
+/** Sync between devices without a relay, and the limits on a malicious peer. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { documentId } from "@skein/shared/id/id.ts";
@@ -34,7 +34,7 @@ const at = (peers: readonly Peer[], index: number): Peer => {
 };
 
 describe("two devices", () => {
-  it("exchange what they wrote apart and together, and know how far it has come", async () => {
+  it("exchange offline and live entries, and track their delivery", async () => {
     const { world, peers } = await room(2);
     const [a, b] = [at(peers, first).tab, at(peers, second).tab];
     await a.writer.append(general, say("apart"));
@@ -52,8 +52,8 @@ describe("two devices", () => {
   });
 });
 
-describe("a device in common", () => {
-  it("passes entries and registers on, in both directions", async () => {
+describe("a device between two peers", () => {
+  it("forwards entries and registers in both directions", async () => {
     const { world, peers } = await room(3);
     const [a, b, c] = [at(peers, first), at(peers, second), at(peers, third)];
     world.connect(a, b);
@@ -68,7 +68,7 @@ describe("a device in common", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("sends on at once what it was asked for before", async () => {
+  it("immediately forwards new entries of a log that was requested earlier", async () => {
     const { world, peers } = await room(3);
     const [a, b, c] = [at(peers, first), at(peers, second), at(peers, third)];
     world.connect(a, b);
@@ -82,7 +82,7 @@ describe("a device in common", () => {
 });
 
 describe("a device that is new to a space of many authors", () => {
-  it("gets all of it from one other at once, though it asks for so many logs at a time", async () => {
+  it("gets every log from one peer without delay, despite the limit on concurrent requests", async () => {
     const { world, peers } = await room(limits.wantsMax + 20);
     const [holder, newcomer, ...authors] = peers;
     if (holder === undefined || newcomer === undefined) throw new Error("two");
@@ -98,33 +98,36 @@ describe("a device that is new to a space of many authors", () => {
   });
 });
 
-describe("a device that proves a key to write with", () => {
+describe("a peer that proves a write key", () => {
   it.each([
-    ["is nobody's that is known, and has the newest keys", undefined, true, 1],
-    ["is nobody's that is known, and has keys of before", undefined, false, 0],
-    ["is of somebody who may write, and has keys of before", true, false, 1],
-    ["is of somebody who may write no more", false, true, 0],
-  ] as const)("%s", async (_, mayWrite, isNewest, taken) => {
-    const { world, space, peers } = await room(3);
-    const [a, b, c] = [at(peers, first), at(peers, second), at(peers, third)];
-    const newest = isNewest ? space.certificate : (await world.newSpace()).certificate;
-    const standing = { mayWrite: () => mayWrite, newestCertificate: () => newest };
-    await c.tab.writer.append(general, say("passed on"));
-    world.connect(c, b);
-    const { offerer, answerer } = world.connect(a, b, { standing });
-    await a.tab.writer.append(general, say("for all"));
-    await b.tab.writer.append(general, say("its own"));
-    await world.settle(40);
-    const { vector } = a.tab.replica?.applied ?? {};
-    expect([b, c].map(({ tab }) => vector?.get(tab.replicaId) ?? 0)).toEqual([taken, taken]);
-    // It is sent everything, and stays.
-    expect(b.tab.applied).toHaveLength(3);
-    expect([...offerer.endings, ...answerer.endings, ...world.bugs]).toEqual([]);
-  });
+    ["has no known member and the newest keys", undefined, true, 1],
+    ["has no known member and old keys", undefined, false, 0],
+    ["belongs to a member with write access and has old keys", true, false, 1],
+    ["belongs to a member who lost write access", false, true, 0],
+  ] as const)(
+    "has its entries accepted only if authorised: it %s",
+    async (_, mayWrite, isNewest, taken) => {
+      const { world, space, peers } = await room(3);
+      const [a, b, c] = [at(peers, first), at(peers, second), at(peers, third)];
+      const newest = isNewest ? space.certificate : (await world.newSpace()).certificate;
+      const standing = { mayWrite: () => mayWrite, newestCertificate: () => newest };
+      await c.tab.writer.append(general, say("passed on"));
+      world.connect(c, b);
+      const { offerer, answerer } = world.connect(a, b, { standing });
+      await a.tab.writer.append(general, say("for all"));
+      await b.tab.writer.append(general, say("its own"));
+      await world.settle(40);
+      const { vector } = a.tab.replica?.applied ?? {};
+      expect([b, c].map(({ tab }) => vector?.get(tab.replicaId) ?? 0)).toEqual([taken, taken]);
+      // It receives everything, and stays connected.
+      expect(b.tab.applied).toHaveLength(3);
+      expect([...offerer.endings, ...answerer.endings, ...world.bugs]).toEqual([]);
+    },
+  );
 });
 
-describe("a device that may only read", () => {
-  it("is sent everything, is asked for nothing, and stays", async () => {
+describe("a read-only peer", () => {
+  it("receives everything, is asked for nothing, and stays connected", async () => {
     const { world, space, peers } = await room(3);
     const [a, b, c] = [at(peers, first), at(peers, second), at(peers, third)];
     const { secret } = await world.suite.signingPairFromSeed(space.seeds.read);
@@ -138,7 +141,7 @@ describe("a device that may only read", () => {
     ).toEqual([]);
   });
 
-  it("and appends all the same is sent away, and nothing of it is taken", async () => {
+  it("is disconnected if it appends, and its entries are discarded", async () => {
     const { world, space, peers } = await room(2);
     const [a, b] = [at(peers, first), at(peers, second)];
     const { secret } = await world.suite.signingPairFromSeed(space.seeds.read);
@@ -182,7 +185,7 @@ describe("devices that are all connected", () => {
 });
 
 describe("thirty devices with a few neighbours each", () => {
-  it("all hear of everything, and still do when a third of them is gone", async () => {
+  it("all receive every entry, even after a third of them disconnect", async () => {
     const { world, peers } = await room(30);
     const wires = peers.flatMap((peer, index) =>
       [2, 3, 7].map((step) => {
@@ -191,7 +194,7 @@ describe("thirty devices with a few neighbours each", () => {
       }),
     );
     await world.settle();
-    /** How many times as many entries as a tree for each author would take. */
+    /** Entries sent, as a multiple of what one spanning tree per author would need. */
     const write = async (from: readonly Peer[], to: readonly Peer[]): Promise<number> => {
       let entries = 0;
       world.onFrame = (frame) => {
@@ -212,10 +215,10 @@ describe("thirty devices with a few neighbours each", () => {
   });
 });
 
-describe("a false device", () => {
+describe("a malicious peer", () => {
   const codeOf = (endings: readonly { code: number }[]): number | undefined => endings[0]?.code;
 
-  it("without the space's key is sent away before it hears of anything", async () => {
+  it("without the space's key is disconnected before it receives any data", async () => {
     const { world, peers } = await room(2);
     const stranger = await world.peer(await world.newSpace());
     const [a, b] = [at(peers, first), at(peers, second)];
@@ -234,7 +237,7 @@ describe("a false device", () => {
     expect([...heard].toSorted()).toEqual(["bye", "greet", "hello"]);
   });
 
-  it("that welcomes itself before its proof was judged hears of nothing", async () => {
+  it("receives no data by sending a welcome frame before its proof is verified", async () => {
     const { world, peers } = await room(2);
     const stranger = await world.peer(await world.newSpace());
     const [a, b] = [at(peers, first), at(peers, second)];
@@ -261,7 +264,7 @@ describe("a false device", () => {
     expect(a.tab.replica?.exchange.sessions.size).toBe(0);
   });
 
-  it("that claims to be another one is sent away by both sides of a call", async () => {
+  it("that impersonates another device is rejected as caller and as callee", async () => {
     const { world, peers } = await room(3);
     const [a, b, c] = [at(peers, first), at(peers, second), at(peers, third)];
     const lie = { expects: c.tab.replicaId };
@@ -272,7 +275,7 @@ describe("a false device", () => {
     expect(codeOf(called.offerer.endings)).toBe(codes.unproven);
   });
 
-  it("that shows a proof from another channel proves nothing", async () => {
+  it("cannot reuse a proof from another channel", async () => {
     const { world, peers } = await room(2);
     const [a, b] = [at(peers, first), at(peers, second)];
     const { answerer } = world.connect(a, b, { channel: "peer:cc:dd" });
@@ -280,7 +283,7 @@ describe("a false device", () => {
     expect(codeOf(answerer.endings)).toBe(codes.unproven);
   });
 
-  it("that says nothing, or speaks before its proof, is let go of; others go on", async () => {
+  it("that is silent or sends data before its proof is dropped without affecting others", async () => {
     const { world, peers } = await room(3);
     const [a, b, c] = [at(peers, first), at(peers, second), at(peers, third)];
     const good = world.connect(a, c);
@@ -297,7 +300,7 @@ describe("a false device", () => {
     expect(c.tab.applied).toHaveLength(1);
   });
 
-  it("that promises entries and never sends them keeps them from nobody", async () => {
+  it("cannot block entries by announcing them and never sending them", async () => {
     const { world, peers } = await room(4);
     const [author, holder, reader, liar] = [0, 1, 2, 3].map((index) => at(peers, index));
     if (!author || !holder || !reader || !liar) throw new Error("four");
@@ -309,7 +312,7 @@ describe("a false device", () => {
     bad.offerer.link.connection.send({ type: "news", space: 0, heads: [head], versions: [] });
     await world.settle(4);
     await author.tab.writer.append(general, say("for everybody"));
-    // Its holder goes on writing: nobody compares for being silent.
+    // The device that has them keeps writing, so no idle timeout triggers a comparison.
     for (let count = 1; count <= 6; count++) {
       await holder.tab.writer.append(general, say("still here"));
       await world.settle(5, 1_000);
@@ -317,7 +320,7 @@ describe("a false device", () => {
     expect(reader.tab.applied).toHaveLength(6 + 1);
   });
 
-  it("that floods is cut off; others go on", async () => {
+  it("that floods is disconnected without affecting others", async () => {
     const { world, peers } = await room(3);
     const [a, b, c] = [at(peers, first), at(peers, second), at(peers, third)];
     const good = world.connect(a, c);
@@ -333,7 +336,7 @@ describe("a false device", () => {
     expect(c.tab.applied).toHaveLength(1);
   });
 
-  it("may not speak for somebody else's log", async () => {
+  it("cannot act for another device's log", async () => {
     const { world, peers } = await room(3);
     const [a, b, c] = [at(peers, first), at(peers, second), at(peers, third)];
     const { offerer, answerer } = world.connect(a, b);
@@ -347,7 +350,7 @@ describe("a false device", () => {
     expect(a.tab.applied).toEqual([]);
   });
 
-  it("that says whatever can be said ends its own connection at most", async () => {
+  it("that sends arbitrary frames ends at most its own connection", async () => {
     const { world, peers } = await room(3);
     const [a, b, c] = [at(peers, first), at(peers, second), at(peers, third)];
     const good = world.connect(a, c);
@@ -358,7 +361,7 @@ describe("a false device", () => {
     for (const frame of frames) {
       const bad = world.connect(a, b);
       await world.settle(1);
-      // About the one space there is, and a log that was announced.
+      // Frames refer to the only space and to an announced log.
       const said = {
         ...frame,
         ...("space" in frame && { space: 0 }),

@@ -1,4 +1,4 @@
-/** Who connects with whom, over channels in memory; and what a member's device may do to the others by it. */
+/** Mesh topology over in-memory channels, and the limits on a malicious member's device. */
 import { describe, expect, it } from "vitest";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -11,7 +11,7 @@ const pairOf = ([first, second]: readonly Member[]): readonly [Member, Member] =
   return [first, second];
 };
 
-it("spaces into which others have brought a device leave connections for its own", async () => {
+it("reserves connections for a device's own spaces when others add it to many more", async () => {
   const { world, hub, all } = await MeshRoom.of(1);
   const [own] = all;
   if (own === undefined) throw new Error("nobody");
@@ -19,7 +19,7 @@ it("spaces into which others have brought a device leave connections for its own
     ...{ env: world.env, suite: world.suite, newSocket: hub.newSocket, servers: () => [] },
     ...{ durable: true, on: true, onChanged: () => {}, onBug: (error) => world.bugs.push(error) },
   });
-  // All of them greater than its own, so that it is to offer.
+  // All ids are greater than the device's own, so it makes the offers.
   const others = Array.from({ length: 7 }, (_, at) => `${"f".repeat(31)}${at}` as ReplicaId);
   const enter = (number: number, isUnasked: boolean) => {
     const tag = number.toString(16).padStart(32, "0") as SpaceTag;
@@ -34,7 +34,7 @@ it("spaces into which others have brought a device leave connections for its own
   enter(20, false);
   transport.look();
   expect(hub.made).toBe(unaskedMax + 7);
-  // Those that find no room wait for a connection to end, and not for a time that is always over.
+  // Spaces without a slot wait for a connection to end, instead of spinning on an expired timer.
   world.nowMs += 2_000;
   transport.tick();
   expect(transport.wakeAtMs()).toBeGreaterThan(world.nowMs);
@@ -43,7 +43,7 @@ it("spaces into which others have brought a device leave connections for its own
 });
 
 describe("a mesh", () => {
-  it("of eight connects everybody with everybody", async () => {
+  it("of eight devices is fully connected", async () => {
     const room = await MeshRoom.of(8);
     await room.world.settle();
     expect(room.sizes).toEqual(Array.from({ length: 8 }, () => 7));
@@ -51,7 +51,7 @@ describe("a mesh", () => {
     expect(room.world.bugs).toEqual([]);
   });
 
-  it("of thirty has a few neighbours each, reaches everybody, and replaces who is lost", async () => {
+  it("of thirty devices gives each a few neighbours, reaches all, and replaces lost neighbours", async () => {
     const room = await MeshRoom.of(30);
     await room.world.settle(20);
     const isFew = (): boolean => room.sizes.every((size) => size >= 5 && size <= 12);
@@ -70,7 +70,7 @@ describe("a mesh", () => {
     expect(room.world.bugs).toEqual([]);
   });
 
-  it("leaves room for others, however many devices of one member ask for it", async () => {
+  it("keeps slots for others when many devices of one member connect", async () => {
     const room = await MeshRoom.of(24);
     const [asked, ...others] = room.all;
     const many = new Set(others.slice(0, 16).map(({ tab }) => tab.replicaId));
@@ -88,7 +88,7 @@ describe("a mesh", () => {
     expect(room.world.bugs).toEqual([]);
   });
 
-  it("comes together again after every channel broke, whoever noticed", async () => {
+  it("reconnects after every channel fails, whichever side detects it", async () => {
     const room = await MeshRoom.of(4);
     await room.world.settle();
     room.hub.cut();
@@ -96,7 +96,7 @@ describe("a mesh", () => {
     expect(room.sizes).toEqual([3, 3, 3, 3]);
   });
 
-  it("that is cut without a relay comes together again by the ways it knows", async () => {
+  it("reconnects over known routes after an interruption without a relay", async () => {
     const room = await MeshRoom.of(3);
     await room.world.settle();
     const sessions = () => room.all.map(({ mesh }) => [...mesh.links()].map(([, each]) => each));
@@ -119,10 +119,10 @@ describe("a mesh", () => {
     expect(room.all.map(({ tab }) => tab.applied.length)).toEqual([1, 1, 1]);
   });
 
-  it("comes together again at once when only the one who answered has given up", async () => {
+  it("reconnects immediately when only the answering side has closed the connection", async () => {
     const room = await MeshRoom.of(2);
     await room.world.settle();
-    // Whoever has offered does not hear of it, and looks for a new way within the old connection.
+    // The offering side does not notice, and looks for a new route within the old connection.
     room.hub.cutAnswerers();
     room.hub.loseWays();
     await room.world.settle(4);
@@ -136,7 +136,7 @@ describe("a mesh", () => {
     expect(room.world.bugs).toEqual([]);
   });
 
-  it("is joined by a device that the one who offers has given up", async () => {
+  it("admits a device that the offering side has stopped trying to reach", async () => {
     const room = await MeshRoom.of(2);
     const [offers, calls] = pairOf(room.all);
     calls.present = false;
@@ -144,7 +144,7 @@ describe("a mesh", () => {
     calls.present = true;
     const { present } = offers;
     offers.present = false;
-    // The smaller id does not see the other one: it is called.
+    // The device with the smaller id does not see the other, which therefore calls it.
     await room.world.settle(4, 1_000);
     offers.present = present;
     await room.world.settle(12, 1_000);
@@ -153,7 +153,7 @@ describe("a mesh", () => {
 });
 
 describe("in a mesh", () => {
-  it("signals that are played again end no connection that works", async () => {
+  it("replayed signals do not close a working connection", async () => {
     const room = await MeshRoom.of(3);
     await room.world.settle();
     const recorded = [...room.said];
@@ -170,7 +170,7 @@ describe("in a mesh", () => {
     );
   });
 
-  it("a device that offers without end gets no more than a few connections, others keep theirs", async () => {
+  it("a device that floods offers gets only a few connections, and others keep theirs", async () => {
     const room = await MeshRoom.of(3);
     await room.world.settle();
     const [hostile, victim] = pairOf(room.all);
@@ -187,7 +187,7 @@ describe("in a mesh", () => {
     expect(room.sizes).toEqual([2, 2, 2]);
   });
 
-  it("a device that names addresses without end makes others try at a few of them", async () => {
+  it("peers try only a few addresses of a device that floods them with candidates", async () => {
     const room = await MeshRoom.of(3);
     await room.world.settle();
     const [hostile, victim] = pairOf(room.all);
@@ -209,7 +209,7 @@ describe("in a mesh", () => {
     expect(room.sizes).toEqual([2, 2, 2]);
   });
 
-  it("a channel that says no frames is given up with the reason, and made anew", async () => {
+  it("a channel that sends invalid frames is closed with a reason and reopened", async () => {
     const room = await MeshRoom.of(2);
     await room.world.settle();
     room.hub.inject(new Uint8Array(100).fill(0xff));
@@ -220,7 +220,7 @@ describe("in a mesh", () => {
     expect(room.sizes).toEqual([1, 1]);
   });
 
-  it("a device that floods is not let in again at once, however often it asks", async () => {
+  it("a device that floods cannot reconnect immediately, however often it tries", async () => {
     const room = await MeshRoom.of(3);
     await room.world.settle();
     const [victim, hostile] = pairOf(room.all);
@@ -245,7 +245,7 @@ describe("in a mesh", () => {
     expect(room.sizes).toEqual([2, 2, 2]);
   });
 
-  it("what was cut off in the middle of a frame comes once, and whole", async () => {
+  it("data interrupted in the middle of a frame arrives once and intact", async () => {
     const room = await MeshRoom.of(2);
     await room.world.settle();
     const [a, b] = pairOf(room.all);

@@ -1,4 +1,4 @@
-/** What a headless peer says of its spaces, where parts of it are slow. */
+/** A headless peer's status output when some of its components are slow. */
 import { afterEach, expect, it, vi } from "vitest";
 import { watchSpaces } from "@skein/client/headless/watch.ts";
 import { CatalogEngine } from "@skein/client/runtime/catalog/catalog-engine.ts";
@@ -11,7 +11,7 @@ afterEach(() => {
   return world.end();
 });
 
-it("counts notes when their list is read, which may be long after everything has come", async () => {
+it("a headless peer reports its note count once the list loads, even long after syncing", async () => {
   world.relay();
   const [ana] = await together(world, "Ana");
   await ana.space.createNote("Plums");
@@ -19,7 +19,7 @@ it("counts notes when their list is read, which may be long after everything has
   const link = await inviteFrom(ana.space);
   const load = CatalogEngine.load.bind(CatalogEngine);
   vi.spyOn(CatalogEngine, "load").mockImplementation(async (...given) => {
-    // Longer than the peer waits before it says anything.
+    // Longer than the peer's delay before it prints a status.
     await new Promise((done) => setTimeout(done, 4_000));
     return load(...given);
   });

@@ -1,4 +1,4 @@
-/** What roles mean between devices that reach each other directly, where no relay looks at anybody's keys. */
+/** Roles on direct connections, where no relay checks keys. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Role } from "@skein/client/runtime/api/members.ts";
 import {
@@ -28,7 +28,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-/** Ana, the owner, and Ben: connected with each other, and with no relay any more. */
+/** Ana, the owner, and Ben are connected directly, and no longer have a relay. */
 async function direct(role: Role): Promise<readonly [Talker, Talker]> {
   const [ana] = await talking(world, "Ana");
   const { browser, tab } = await arrive(world, "Ben");
@@ -51,7 +51,7 @@ const shows = ({ channel }: Talker, ...texts: readonly string[]) =>
 const becomes = ({ space }: Talker, role: Role) =>
   vi.waitFor(() => expect(space.myRole.get()).toBe(role), eventually);
 
-it("who is made an editor writes by the connection that they had as a reader", async () => {
+it("a reader promoted to editor can write over their existing direct connection", async () => {
   const [ana, ben] = await direct("reader");
   await ana.space.setRole(ben.space.core.me, "editor");
   await becomes(ben, "editor");
@@ -60,7 +60,7 @@ it("who is made an editor writes by the connection that they had as a reader", a
   expect(ana.space.sync.get().devicesDirect).toBe(1);
 });
 
-it("who is made an editor is heard by somebody who has missed that", async () => {
+it("a new editor's entries reach a peer that missed the promotion", async () => {
   const [ana, cleo] = await talking(world, "Ana", "Cleo");
   const { tab } = await arrive(world, "Ben");
   const bens = await joined(tab, await inviteFrom(ana.space, "reader"));
@@ -77,7 +77,7 @@ it("who is made an editor is heard by somebody who has missed that", async () =>
   await shows(cleo, "Now I may");
 });
 
-it("nothing is taken from who was made a reader and still has the keys of before, until they may write again", async () => {
+it("peers reject entries from a demoted member with old keys until write access is restored", async () => {
   const [ana, ben] = await direct("editor");
   const { me, log, head } = ben.space.core;
   const before = head.get();
@@ -94,14 +94,14 @@ it("nothing is taken from who was made a reader and still has the keys of before
   expect(heads.find(({ replica }) => replica === log)?.to).toBe(before);
   const failed = { level: "failed", reason: { kind: "read only" } };
   expect(ben.channel.receipt(posted.message).get()).toMatchObject(failed);
-  // The status follows a moment behind, and may be from when her own message was still to be applied.
+  // The status lags briefly, and may date from before her own message was applied.
   await vi.waitFor(() => expect(ana.space.sync.get().missing).toBe(0), eventually);
 
   await ana.space.setRole(me, "editor");
   await shows(ana, "Written meanwhile", "Do you read me?");
 });
 
-it("what only a reader has stays in the outbox: no relay would ever get it from there", async () => {
+it("a message that only a read-only peer received stays in the outbox, because that peer cannot upload it", async () => {
   const [ana, ben] = await direct("reader");
   const posted = await ana.channel.post("Plums");
   if (posted.kind !== "posted") throw new Error(posted.kind);
@@ -110,7 +110,7 @@ it("what only a reader has stays in the outbox: no relay would ever get it from 
   await shows(ben, "Plums");
   expect(ana.space.sync.get().waiting).toBe(1);
 
-  // Nor does it count after a reload, when the ticks come from the disk.
+  // It is also unsent after a reload, when the delivery status comes from the disk.
   ana.tab.close();
   const { core, sync } = (await another(ana)).space;
   const isSent = vi.fn<() => void>();

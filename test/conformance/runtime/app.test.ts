@@ -32,7 +32,7 @@ afterEach(() => world.end());
 const member = (name: string) => arrive(world, name);
 
 describe("two devices and a relay", () => {
-  it("chat both ways, with ticks from waiting to read", async () => {
+  it("chat both ways, with message status from waiting to read", async () => {
     const ana = await member("Ana");
     const ben = await member("Ben");
     const tag = await ana.tab.app.createSpace("Garden");
@@ -64,7 +64,7 @@ describe("two devices and a relay", () => {
     expect(relay.connectionCount).toBe(2);
   });
 
-  it("go on without the relay, also after a reload, and converge when it is back", async () => {
+  it("keep working without the relay, even after a reload, and converge when it returns", async () => {
     const ana = await member("Ana");
     const ben = await member("Ben");
     const tag = await ana.tab.app.createSpace("Garden");
@@ -163,7 +163,7 @@ describe("tabs of one device", () => {
     }
   });
 
-  it("pass the network on when the leading one closes", async () => {
+  it("take over the connection when the leader tab closes", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const second = await ana.browser.tab();
@@ -176,7 +176,7 @@ describe("tabs of one device", () => {
     expect(relay.connectionCount).toBe(2);
   });
 
-  it("show what the leading one applied and died before it told", async () => {
+  it("show changes that the leader tab applied but crashed before announcing", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const second = await ana.browser.tab();
@@ -204,7 +204,7 @@ describe("tabs of one device", () => {
     await vi.waitFor(() => expect(spaceOf(second, tag).channels.get()).toHaveLength(2), eventually);
   });
 
-  it("learn of a space that is made after they have read which there are, and before they listen", async () => {
+  it("discover a space created between listing the spaces and subscribing to changes", async () => {
     const browser = world.browser("Ana");
     const first = await browser.tab();
     await first.app.introduce("Ana");
@@ -219,7 +219,7 @@ describe("tabs of one device", () => {
     });
     const starting = browser.tab();
     await read.promise;
-    // A tab that has heard of it: so has the one that starts.
+    // Once this tab has been notified, so has the starting tab.
     const third = await browser.tab();
     const tag = await first.app.createSpace("Garden");
     await vi.waitFor(() => expect(third.app.space(tag)).toBeDefined(), eventually);
@@ -245,17 +245,17 @@ describe("tabs of one device", () => {
     );
   });
 
-  it("do not write a first value over one that is on its way", async () => {
+  it("do not overwrite a pending value with an initial value", async () => {
     const [ana] = await talking(world, "Ana");
     const personal = new PersonalSettings(ana.space.core);
     await Promise.all([personal.set("name", "Anna"), personal.setFirst("name", "Ana")]);
     expect(personal.get("name").get()).toBe("Anna");
   });
 
-  it("show their person's new name before any register says it", async () => {
+  it("show the user's new name before it is published", async () => {
     const [ana] = await talking(world, "Ana");
     const name = () => ana.space.members.get()[0]?.name;
-    // As a view does: the list is made anew whenever it may have changed.
+    // Rebuilds the list whenever it may have changed, as a view does.
     ana.space.members.subscribe(() => void name());
     const shown: unknown[] = [];
     ana.tab.app.me.subscribe(() => queueMicrotask(() => shown.push(name())));
@@ -263,7 +263,7 @@ describe("tabs of one device", () => {
     await vi.waitFor(() => expect(shown[0]).toBe("Anna"), eventually);
   });
 
-  it("read in one is read in all", async () => {
+  it("share their read marks", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const second = await ana.browser.tab();
@@ -290,7 +290,7 @@ describe("tabs of one device", () => {
     expect(again.firstUnread.get()).toBeUndefined();
   });
 
-  it("one that ends while its person comes in leaves that to the next", async () => {
+  it("complete a join that a closed tab left unfinished", async () => {
     const [ana, ben] = [await member("Ana"), await member("Ben")];
     const here = spaceOf(ana.tab, await ana.tab.app.createSpace("Garden"));
     const there = await joined(ben.tab, await inviteFrom(here));
@@ -303,7 +303,7 @@ describe("tabs of one device", () => {
     await untilMembers(here, 2);
   });
 
-  it("under another name are a second whole device in the same browser", async () => {
+  it("act as a separate device under another profile name", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const b = await ana.browser.tab({ replica: "b" });
@@ -321,7 +321,7 @@ describe("tabs of one device", () => {
 });
 
 describe("a device whose disk is full", () => {
-  it("shows what is written as not saved, says so, and saves it when there is room", async () => {
+  it("shows new changes as unsaved, reports the error, and saves them once there is space", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const space = spaceOf(ana.tab, tag);
@@ -344,7 +344,7 @@ describe("a device whose disk is full", () => {
 });
 
 describe("invites", () => {
-  it("show what they lead to, count uses, and end when they are revoked", async () => {
+  it("preview their space, count uses, and stop working when revoked", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const space = spaceOf(ana.tab, tag);
@@ -383,7 +383,7 @@ describe("invites", () => {
     expect(await cy.tab.app.join(first.url)).toMatchObject({ reason: "unknown or revoked" });
   });
 
-  it("explain themselves when they lead nowhere", async () => {
+  it("give a reason when they are invalid", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const url = await inviteFrom(spaceOf(ana.tab, tag));
@@ -407,7 +407,7 @@ describe("invites", () => {
     relay.start();
   });
 
-  it("let somebody in while nobody is there, who can write at once", async () => {
+  it("admit a user while no member is online, and let them write immediately", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const url = await inviteFrom(spaceOf(ana.tab, tag));
@@ -430,7 +430,7 @@ describe("invites", () => {
   });
 });
 
-/** The blocks of a note in a row. */
+/** A note's blocks, in order. */
 const textOf = (doc: Y.Doc, fragment: string): string => doc.getXmlFragment(fragment).toJSON();
 
 function paragraph(doc: Y.Doc, fragment: string, at: number, words: string): void {
@@ -440,7 +440,7 @@ function paragraph(doc: Y.Doc, fragment: string, at: number, words: string): voi
 }
 
 describe("notes", () => {
-  it("are edited by two devices and two tabs at once, and end alike", async () => {
+  it("converge when two devices and two tabs edit them at once", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const id = await spaceOf(ana.tab, tag).createNote("Plan");
@@ -500,7 +500,7 @@ describe("notes", () => {
     expect(note.level.get().level).not.toBe("none");
   });
 
-  it("tell how far the newest change has come, and lose nothing on a full disk", async () => {
+  it("show the latest change's delivery status, and lose nothing on a full disk", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const space = spaceOf(ana.tab, tag);
@@ -515,7 +515,7 @@ describe("notes", () => {
     expect(note.trouble.get()).toBeUndefined();
   });
 
-  it("can be duplicated, however long, and be favourites of one person alone", async () => {
+  it("can be duplicated at any length, and marked as favourites per user", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const space = spaceOf(ana.tab, tag);
@@ -539,7 +539,7 @@ describe("notes", () => {
     expect([space, there].map(({ favourites }) => favourites.get())).toEqual([[copy], []]);
   });
 
-  it("show cursors of other devices and tabs under ids that are theirs", async () => {
+  it("show the cursors of other devices and tabs under their own ids", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const id = await spaceOf(ana.tab, tag).createNote("Plan");
@@ -577,7 +577,7 @@ describe("notes", () => {
 });
 
 describe("the catalog", () => {
-  it("is painted from its read model after a reload, and changed by everybody", async () => {
+  it("renders from its stored view after a reload, and can be changed by every member", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const here = spaceOf(ana.tab, tag);
@@ -654,7 +654,7 @@ describe("the catalog", () => {
 });
 
 describe("presence", () => {
-  it("shows who is here, where and typing, and who has left", async () => {
+  it("shows who is online, their location and typing, and who has left", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const here = spaceOf(ana.tab, tag);
@@ -682,7 +682,7 @@ describe("presence", () => {
     ben.tab.close();
     await vi.waitFor(() => expect(rowOf(here, "Ben")?.presence).toBe("offline"), eventually);
 
-    // Who comes back is told at once who is here.
+    // A returning device learns immediately who is online.
     const again = await ben.browser.tab();
     await vi.waitFor(
       () => expect(rowOf(spaceOf(again, tag), "Ana")?.presence).toBe("online"),
@@ -693,7 +693,7 @@ describe("presence", () => {
 });
 
 describe("working offline", () => {
-  it("is a switch of the device that all tabs and the next start remember", async () => {
+  it("is a device setting that applies to all tabs and survives a restart", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const second = await ana.browser.tab();
@@ -715,8 +715,8 @@ describe("working offline", () => {
   });
 });
 
-describe("what a device keeps to itself", () => {
-  it("a draft, though another tab with the same channel is closed after its own", async () => {
+describe("a device's local data", () => {
+  it("keeps a draft when another tab on the same channel closes later", async () => {
     const [ana] = await talking(world, "Ana");
     const other = await another(ana);
     ana.channel.changeDraft({ text: "half a thought" });
@@ -725,7 +725,7 @@ describe("what a device keeps to itself", () => {
     expect((await another(ana)).channel.draft.get().text).toBe("half a thought");
   });
 
-  it("a draft, which is there for who comes to another tab, and gone there once it is sent", async () => {
+  it("shares a draft between tabs, and clears it in all once it is sent", async () => {
     const [ana] = await talking(world, "Ana");
     const other = await another(ana, { isUnattended: true });
     const goTo = (to: Talker, from: Talker) => {
@@ -742,7 +742,7 @@ describe("what a device keeps to itself", () => {
     await shows(ana, "");
   });
 
-  it("a draft, though a tab in the background is done with what it was sending", async () => {
+  it("keeps a draft when a background tab finishes sending", async () => {
     const [ana] = await talking(world, "Ana");
     const other = await another(ana);
     ana.channel.changeDraft({ text: "with a large file" });
@@ -754,7 +754,7 @@ describe("what a device keeps to itself", () => {
     expect((await another(ana)).channel.draft.get().text).toBe("something else");
   });
 
-  it("a draft, though the page goes before its database is done", async () => {
+  it("keeps a draft when the page closes before the database write completes", async () => {
     const [ana] = await talking(world, "Ana");
     ana.channel.changeDraft({ text: "half a thought" });
     ana.browser.slowMs = 50;
@@ -768,7 +768,7 @@ describe("what a device keeps to itself", () => {
     await vi.waitFor(isKept, eventually);
   });
 
-  it("a later version's draft, until somebody writes there", async () => {
+  it("keeps a newer app version's draft until the user types over it", async () => {
     const [ana] = await talking(world, "Ana");
     const { device, tag } = ana.space.core;
     const later = '\0{"form":2,"words":[]}';
@@ -779,7 +779,7 @@ describe("what a device keeps to itself", () => {
     expect(await device.models.draft(tag, ana.channel.id)).toBe(later);
   });
 
-  it("drafts, until they are sent and committed", async () => {
+  it("keeps drafts until they are sent and committed", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const channel = await openGeneral(spaceOf(ana.tab, tag));
@@ -801,7 +801,7 @@ describe("what a device keeps to itself", () => {
     expect((await openGeneral(spaceOf(third, tag))).draft.get().text).toBe("");
   });
 
-  it("settings, in all tabs and after a reload", async () => {
+  it("keeps settings across tabs and reloads", async () => {
     const ana = await member("Ana");
     const second = await ana.browser.tab();
     await ana.tab.app.setSetting("theme", "dark");
@@ -815,7 +815,7 @@ describe("what a device keeps to itself", () => {
     await vi.waitFor(() => expect(third.app.setting("theme").get()).toBe("light"), eventually);
   });
 
-  it("names, words and keys: none stand in a report", async () => {
+  it("leaks no names, text or keys into a diagnostic report", async () => {
     const ana = await member("Anastasia");
     const tag = await ana.tab.app.createSpace("Gardeners");
     const space = spaceOf(ana.tab, tag);
@@ -839,7 +839,7 @@ describe("what a device keeps to itself", () => {
     }
   });
 
-  it("is missed when the browser has erased it", async () => {
+  it("is reported as lost when the browser has erased it", async () => {
     const ana = await member("Ana");
     ana.tab.close();
     ana.browser.disks.clear();
@@ -851,8 +851,8 @@ describe("what a device keeps to itself", () => {
   });
 });
 
-describe("a leader", () => {
-  it("that finds itself fenced lets go, stands in line again, and shows nothing twice", async () => {
+describe("a leader tab", () => {
+  it("that was replaced steps down, queues for leadership again, and shows no duplicates", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const here = spaceOf(ana.tab, tag);
@@ -877,7 +877,7 @@ describe("a leader", () => {
     );
   });
 
-  it("of several tabs that join at once brings the device in once", async () => {
+  it("adds the device once when several tabs join at the same time", async () => {
     const ana = await member("Ana");
     const here = spaceOf(ana.tab, await ana.tab.app.createSpace("Garden"));
     const url = await inviteFrom(here);
@@ -896,7 +896,7 @@ describe("a leader", () => {
 });
 
 describe("message info", () => {
-  it("counts who was there when it was written, not who came later", async () => {
+  it("counts only members who had joined when the message was written", async () => {
     const ana = await member("Ana");
     const here = spaceOf(ana.tab, await ana.tab.app.createSpace("Garden"));
     const url = await inviteFrom(here);
@@ -927,7 +927,7 @@ describe("message info", () => {
     expect(anas.receipt(later.message).get().of).toBe(2);
   });
 
-  it("lists who has read, got and not got it, with times", async () => {
+  it("lists who has read, received or not received the message, with times", async () => {
     const ana = await member("Ana");
     const here = spaceOf(ana.tab, await ana.tab.app.createSpace("Garden"));
     const url = await inviteFrom(here);

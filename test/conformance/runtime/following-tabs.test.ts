@@ -1,7 +1,6 @@
 /**
- * Chat in a tab that does not lead, and when another one begins to.
- * It imports components, which only Vite can load.
- *
+ * Chat in a follower tab, and during a change of leader. This file imports components, which only
+ * Vite can load.
  * @module-tag real-time
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
@@ -72,7 +71,7 @@ it("a draft has the same files in all tabs, and is gone from all once it is sent
   await vi.waitFor(() => expect(second.channel.draft.get().text).toBe(""), eventually);
 });
 
-it("words that were sent do not stay in the composer of the tab that somebody has gone on to", async () => {
+it("sent text is cleared from the composer of the tab that the user switched to", async () => {
   const [first] = await talking(world, "Ana");
   first.channel.changeDraft({ text: "Plums" });
   first.tab.active.set(false);
@@ -83,7 +82,7 @@ it("words that were sent do not stay in the composer of the tab that somebody ha
   await vi.waitFor(() => expect(second.channel.draft.get().text).toBe(""), eventually);
 });
 
-it("a message that waits for a file takes along nothing that is chosen meanwhile", async () => {
+it("a message that waits for an attachment does not include files chosen meanwhile", async () => {
   const [first] = await talking(world, "Ana");
   const chosen = new ChosenFiles(await first.space.files(), first.channel.id);
   chosen.add([new File(["Signed"], "contract.txt")], 1e6);
@@ -99,7 +98,7 @@ it("a message that waits for a file takes along nothing that is chosen meanwhile
   expect((await saying)?.map(({ name }) => name)).toEqual(["contract.txt"]);
 });
 
-it("a tab that nobody is at does not write over what is typed in another", async () => {
+it("an inactive tab does not overwrite a draft typed in another", async () => {
   const [first] = await talking(world, "Ana");
   const { device, tag } = first.space.core;
   const kept = () => device.models.draft(tag, first.channel.id);
@@ -114,7 +113,7 @@ it("a tab that nobody is at does not write over what is typed in another", async
   expect(await kept()).toContain("Hello and more");
 });
 
-it("what somebody types is kept when they leave the tab, whatever another has kept meanwhile", async () => {
+it("leaving a tab saves its draft, even if another tab saved one meanwhile", async () => {
   const [ana] = await talking(world, "Ana");
   const { device, tag } = ana.space.core;
   await device.models.putDraft(tag, ana.channel.id, "the rest of a message that waited");
@@ -123,7 +122,7 @@ it("what somebody types is kept when they leave the tab, whatever another has ke
   expect(await device.models.draft(tag, ana.channel.id)).toContain("Pasted");
 });
 
-it("a file that one tab has let go of is away for all", async () => {
+it("a file evicted by one tab shows as not downloaded in all tabs", async () => {
   const [first] = await talking(world, "Ana");
   const second = await follower(first);
   const { object } = await sentFile(first);
@@ -133,7 +132,7 @@ it("a file that one tab has let go of is away for all", async () => {
   await vi.waitFor(() => expect(place.get().kind).toBe("away"), eventually);
 });
 
-it("a file that somebody has stopped in one tab is not saved by another when it comes after all", async () => {
+it("a download cancelled in one tab is not saved by another if the file still arrives", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const second = await follower(ana);
   const file = await sentFile(ben);
@@ -156,7 +155,7 @@ it("a file that somebody has stopped in one tab is not saved by another when it 
   expect(opening).not.toHaveBeenCalled();
 });
 
-it("a read mark that the leading tab took with it shows all the same", async () => {
+it("a read mark takes effect even if the leader tab dies while handling it", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const second = await follower(ana);
   const posted = await second.channel.post("Plums");
@@ -173,7 +172,7 @@ it("a read mark that the leading tab took with it shows all the same", async () 
 });
 
 it("in a large space a new tab knows what was read on another device", async () => {
-  // As good as never: what shows within seconds was whispered.
+  // Effectively never, so anything shown within seconds came by ephemeral message.
   world.registers = { smallSpaceLogs: 1, renewMs: 3_600_000 };
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ana);
@@ -190,7 +189,7 @@ it("in a large space a new tab knows what was read on another device", async () 
   await hasUnread(await follower(ana), 1);
 });
 
-it("a search that the leading tab took with it is answered by the next", async () => {
+it("the next leader tab answers a search that the previous one left unfinished", async () => {
   const [first] = await talking(world, "Ana");
   await first.channel.post("Plums");
   await untilKept(first.space, first.space);

@@ -36,7 +36,7 @@ async function expectWarningUntilRestored(broken: { mockRestore(): void }): Prom
   await untilWarnings();
 }
 
-it("stores a space's new name", async () => {
+it("stores a space's new name after a storage failure", async () => {
   const { core } = ben.space;
   const broken = vi.spyOn(core, "changeRecord").mockRejectedValue(failure);
   await ana.space.core.appendMembership({ kind: "name", spaceName: "Orchard" });
@@ -44,7 +44,7 @@ it("stores a space's new name", async () => {
   expect(core.record.get().name).toBe("Orchard");
 });
 
-it.each(["leave", "putAway"] as const)("completes %s", async (action) => {
+it.each(["leave", "putAway"] as const)("completes %s after a storage failure", async (action) => {
   const { app } = ben.tab;
   await app.setOffline(true);
   await ben.channel.post("Goodbye");
@@ -56,7 +56,7 @@ it.each(["leave", "putAway"] as const)("completes %s", async (action) => {
   await untilSays(ana.space, ["Goodbye"]);
 });
 
-it("rereads the registers", async () => {
+it("rereads the registers after a storage failure", async () => {
   const { core } = ben.space;
   const read = vi.spyOn(core.device.store, "registers").mockRejectedValueOnce(failure);
   core.readRegisters();
@@ -65,7 +65,7 @@ it("rereads the registers", async () => {
   expect(read).toHaveResolvedTimes(1);
 });
 
-it("reloads the settings", async () => {
+it("reloads the settings after a storage failure", async () => {
   const set = vi.spyOn(PersonalSettings.prototype, "set");
   await ben.tab.app.setSetting("motto", "Dig");
   await untilIdle(ben.browser);
@@ -86,7 +86,7 @@ it("ends the warnings of a space that is removed from the device", async () => {
   expect(ben.tab.app.space(tag)).toBeUndefined();
 });
 
-it("syncs a space that was put away and brought back while it was starting", async () => {
+it("syncs a space that was removed from the device and restored while it was starting", async () => {
   const { tag } = ben.space;
   const { tab } = await another(ben);
   const slowDisk = Promise.withResolvers<void>();
@@ -114,7 +114,7 @@ it("syncs a space that was put away and brought back while it was starting", asy
   await untilSays(space, ["Welcome back"]);
 });
 
-it("applies parked operations", async () => {
+it("applies deferred operations after a storage failure", async () => {
   const first = ben.tab;
   ben = await another(ben);
   const replay = vi.spyOn(ben.space.core.device.store, "replayParked").mockRejectedValue(failure);

@@ -1,4 +1,4 @@
-/** The lab (client/src/lab): what it says of its stories is what happens in them, with the code that ships. */
+/** The lab (client/src/lab): its scenarios behave as described, using the production code. */
 import { readFileSync } from "node:fs";
 import { initializeWasm } from "@automerge/automerge/slim";
 import { type LabState, LabView } from "@skein/client/lab/lab-state.ts";
@@ -33,11 +33,11 @@ async function begin(scenario: Scenario) {
   return { world, at };
 }
 
-/** Every device has all of every log, and somebody else has all that it wrote. */
+/** Every device has every complete log, and has no unsent entries. */
 const hasAll = ({ replicas }: LabState) =>
   replicas.every(({ waiting, lacks }) => waiting === 0 && lacks === 0);
 
-describe("the lab", () => {
+describe("the sync lab", () => {
   const ring: Scenario = {
     ...standard,
     topology: "ring",
@@ -62,7 +62,7 @@ describe("the lab", () => {
   ];
 
   it.each([...presets, ...others])(
-    "shows how $name falls apart and comes together",
+    "shows how $name diverges and converges",
     async ({ scenario }) => {
       const { at } = await begin(scenario);
       const healsAtMs = scenario.steps.at(-1)?.atMs ?? 0;
@@ -76,7 +76,7 @@ describe("the lab", () => {
   );
 
   it.each(documentKinds)(
-    "brings %s together, though devices are copied and put back and changes sent twice",
+    "converges %s despite copied and restored devices and duplicated changes",
     async (document) => {
       const { world, at } = await begin({
         ...standard,
@@ -103,7 +103,7 @@ describe("the lab", () => {
   );
 
   it.each(["counter-operations", "counter", "upwards"] as const)(
-    "adds up in %s what everybody counts, exactly once, though all of it is sent twice",
+    "counts every increment in %s exactly once, although each is sent twice",
     async (document) => {
       const network = { ...standard.network, twicePercent: 100 };
       const { world, at } = await begin({ ...standard, document, network, writes: 0 });
@@ -115,26 +115,26 @@ describe("the lab", () => {
     },
   );
 
-  it("has a log for each of two copies of a profile that both went on", async () => {
+  it("gives separate logs to two copies of a profile that both wrote", async () => {
     const scenario = presets.find(({ name }) => name === "A copied profile")?.scenario ?? standard;
     const { at } = await begin(scenario);
     const { logs } = await at(60_000);
     expect(logs.map(({ name }) => name)).toEqual(["Ana", "Ben", "Cleo", "Dora", "Ben, branch"]);
   });
 
-  it("finds out who is gone, and that they are back, without anybody who keeps a list", async () => {
+  it("detects devices leaving and returning without a central list", async () => {
     const { scenario } = presets.find(({ name }) => name === "Who is here?") ?? presets[0];
     const { at } = await begin(scenario);
     const believersIn = (state: LabState, index: number) =>
       state.replicas.filter(({ believesIn }) => believesIn?.[index] === true).length;
     expect(believersIn(await at(5_900), 2)).toBe(6);
-    // Whoever is frozen goes on believing in themselves.
+    // A frozen device still considers itself online.
     expect(believersIn(await at(27_900), 2)).toBe(1);
     const back = await at(45_000);
     expect(back.devices.map(({ party }) => believersIn(back, party))).toEqual([6, 6, 6, 6, 6, 6]);
   });
 
-  it("replays by a link what somebody did in it", async () => {
+  it("replays a user's actions from a link", async () => {
     const first = await begin(standard);
     await first.at(3_000);
     first.world.do({ kind: "cut", of: [0, 1] });
@@ -148,7 +148,7 @@ describe("the lab", () => {
     const slow = { latencyMs: 900, jitterMs: 0, lossPercent: 0, twicePercent: 0 };
     first.world.do({ kind: "network", network: slow, of: [1], from: [-1] });
     const seen = await first.at(12_000);
-    // Alone, of the lines of five devices to their relay.
+    // Only this one of the five devices' connections to their relay.
     expect(seen.lines.map(({ network }) => network)).toEqual([
       ...[undefined, slow],
       ...[undefined, undefined, undefined],
@@ -162,7 +162,7 @@ describe("the lab", () => {
     );
   });
 
-  it("brings devices back from their backups, and gives them what they have forgotten", async () => {
+  it("restores devices from backups, and syncs the changes they lack", async () => {
     const { world, at } = await begin({ ...standard, replicas: 3, document: "channel" });
     await at(4_000);
     world.do({ kind: "backup", of: [1] });
@@ -176,7 +176,7 @@ describe("the lab", () => {
     expect(hasAll(whole)).toBe(true);
   });
 
-  it("ends with the same value however changes are sent, and whoever holds a text", async () => {
+  it("converges to the same value with every sync mode and text implementation", async () => {
     await platform.loadAutomerge();
     const all = comparisons.map((compare) => compare());
     expect(all.map(({ what, isEqual }) => [what, isEqual])).toEqual(
@@ -186,7 +186,7 @@ describe("the lab", () => {
       for (const { bytesEach } of ways) expect(bytesEach).toBeGreaterThan(0);
   });
 
-  it("takes nothing for a scenario that is none", () => {
+  it("rejects an invalid scenario", () => {
     const link = pathOfScenario({ ...standard, steps: [{ kind: "copy", of: 1, atMs: 5 }] });
     expect(parseScenario(link)).toBeDefined();
     const spoilt = [

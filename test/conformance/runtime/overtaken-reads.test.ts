@@ -1,4 +1,4 @@
-/** What is taken back after the database has answered, and before that answer is shown, does not come back with it. */
+/** A change that is cancelled between a database read and its rendering does not reappear. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Message } from "@skein/client/runtime/api/chat.ts";
 import { namesBeside } from "@skein/client/runtime/core/beside-database.ts";
@@ -20,7 +20,7 @@ import { AppWorld } from "../../support/app-world.ts";
 
 let world: AppWorld;
 let ana: Talker;
-/** The name of the one message that has left her device. */
+/** The id of the only message that has left her device. */
 let question: string;
 /** In the channel. */
 let applied: ReadyEntry[];
@@ -55,7 +55,7 @@ async function takeBack(seq: number): Promise<void> {
   expect(kind).toBe("taken back");
 }
 
-/** Answers of the database to that kind of question are held up until `meanwhile` is done. */
+/** Delays the results of that kind of database query until `meanwhile` finishes. */
 async function overtaken<T>(
   asked: keyof ReadModels,
   reading: () => Promise<T>,
@@ -90,14 +90,14 @@ it.each([
   ["an edit", "besideMessages", () => ana.channel.edit(question, "regretted")],
   ["a reaction", "besideMessages", () => ana.channel.react(keyOf("question"), "👍", true)],
   ["a pin", "pins", () => ana.channel.pin(keyOf("question"), true)],
-] as const)("%s stays out of a channel that is being opened", async (_, asked, write) => {
+] as const)("%s cancelled while a channel is opening is not shown", async (_, asked, write) => {
   const before = (await open()).messages.get();
   const seq = await written(write());
   const channel = await overtaken(asked, open, () => takeBack(seq));
   expect(channel.messages.get()).toEqual(before);
 });
 
-it("a message is not quoted", async () => {
+it("a message cancelled during a read is not quoted", async () => {
   const seq = await written(ana.channel.post("regretted"));
   await postTogether(ana, aPage);
   await written(ana.channel.post("about that", keyOf("regretted")));
@@ -105,20 +105,20 @@ it("a message is not quoted", async () => {
   expect(channel.messages.get().at(-1)?.answers).toMatchObject({ state: "not here", text: "" });
 });
 
-it("nor is one that stands in the same page as its answer", async () => {
+it("a message cancelled during a read is not quoted by a reply on the same page", async () => {
   const seq = await written(ana.channel.post("regretted"));
   await written(ana.channel.post("about that", keyOf("regretted")));
   const channel = await overtaken("messagesBefore", open, () => takeBack(seq));
   expect(channel.messages.get().at(-1)?.answers).toMatchObject({ state: "not here", text: "" });
 });
 
-it("a page of which nothing is left is read again", async () => {
+it("a page is read again if all its messages were cancelled during the read", async () => {
   const seq = await written(postTogether(ana, aPage));
   const channel = await overtaken("messagesBefore", open, () => takeBack(seq));
   expect(textsIn(channel)).toEqual(["question"]);
 });
 
-it("a message stays out of what is read after a leader has died", async () => {
+it("a message cancelled during the reload after a leader tab's crash is not shown", async () => {
   const seq = await written(ana.channel.post("regretted"));
   const { core } = ana.space;
   // They are read last.
@@ -131,21 +131,21 @@ it("a message stays out of what is read after a leader has died", async () => {
   expect(textsIn(ana.channel)).toEqual(["question"]);
 });
 
-it("a thread does not begin with a message that is gone", async () => {
+it("a thread does not start with a message that was removed during the read", async () => {
   const seq = await written(ana.channel.post("regretted"));
   const name = ana.channel.nameOf(keyOf("regretted")) ?? "";
   const opening = () => ana.space.openThread(ana.channel.id, name);
   expect(await overtaken("message", opening, () => takeBack(seq))).toBeUndefined();
 });
 
-it("an answer that comes and goes while a thread is read stays out of it", async () => {
+it("a reply that is added and removed while its thread loads is not shown", async () => {
   const messages = await overtaken("answersAfter", openThread, async () =>
     takeBack(await written(ana.channel.post("regretted", question))),
   );
   expect(messages).toMatchObject([{ text: "question", answered: 0 }]);
 });
 
-it("nothing counts that was read before all is applied anew", async () => {
+it("discards results that were read before the logs are replayed", async () => {
   await written(ana.channel.pin(keyOf("question"), true));
   const pinless = await overtaken("pins", open, anew);
   ana.space.core.onApplied.emit(applied.slice(0, 1));
@@ -154,7 +154,7 @@ it("nothing counts that was read before all is applied anew", async () => {
   expect([textsIn(channel), channel.hasOlder.get()]).toEqual([[], false]);
 });
 
-it("no edit is written of a message that went while it was read: it would not disappear with it", async () => {
+it("writes no edit for a message removed during the read, because the edit would outlive it", async () => {
   const seq = await written(ana.channel.post("regretted"));
   const name = ana.channel.nameOf(keyOf("regretted")) ?? "";
   await written(postTogether(ana, aPage));
@@ -167,7 +167,7 @@ it("no edit is written of a message that went while it was read: it would not di
   await expect(editing).rejects.toThrow("not here any more");
 });
 
-it("a deletion that another page has left stays noted while all is applied anew", async () => {
+it("another page's pending deletion survives a replay of the logs", async () => {
   const { core } = ana.space;
   const channel = await ana.space.openChannel(ana.channel.id);
   noteRemoval(core, { channel: channel.id, message: question });
@@ -175,7 +175,7 @@ it("a deletion that another page has left stays noted while all is applied anew"
   expect(namesBeside(core, "deleted ")).toHaveLength(1);
 });
 
-it("an edit that was begun outlasts that, too", async () => {
+it("a draft edit survives a replay of the logs", async () => {
   const edit = { message: question, text: "a better question" };
   ana.channel.changeDraft({ edit });
   ana.channel.close();
@@ -185,7 +185,7 @@ it("an edit that was begun outlasts that, too", async () => {
   await expect.poll(() => channel.draftAbout.get()?.text, eventually).toBe("question");
 });
 
-it("a thread that was opened just then finds its beginning", async () => {
+it("a thread opened during a replay of the logs finds its first message", async () => {
   await written(ana.channel.post("answer", question));
   const name = ana.channel.nameOf(keyOf("answer")) ?? "";
   const thread = await overtaken(

@@ -30,7 +30,7 @@ async function twoHiddenTabs() {
   return { browser, tab, away, onHide, onLocked };
 }
 
-it("hides at once if another tab has locked the device", async () => {
+it("a resumed tab hides its content immediately if another tab has locked the device", async () => {
   const { tab, away, onHide, onLocked } = await twoHiddenTabs();
   await tab.app.lock.lockNow();
   expect(onHide).not.toHaveBeenCalled();
@@ -39,7 +39,7 @@ it("hides at once if another tab has locked the device", async () => {
   await vi.waitFor(() => expect(onLocked).toHaveBeenCalled(), eventually);
 });
 
-it("locks at once if the idle time has passed", async () => {
+it("a resumed tab locks immediately if the idle time has passed", async () => {
   const { away, onHide, onLocked } = await twoHiddenTabs();
   world.aheadMs += 6 * 60_000;
   show(away, true);
@@ -47,7 +47,7 @@ it("locks at once if the idle time has passed", async () => {
   await vi.waitFor(() => expect(onLocked).toHaveBeenCalled(), eventually);
 });
 
-it("stays unlocked if another tab was in use meanwhile", async () => {
+it("a resumed tab stays unlocked if another tab was in use meanwhile", async () => {
   const { tab, away, onHide } = await twoHiddenTabs();
   world.aheadMs += 3 * 60_000;
   show(tab, true);
@@ -56,7 +56,7 @@ it("stays unlocked if another tab was in use meanwhile", async () => {
   expect(onHide).not.toHaveBeenCalled();
 });
 
-it("does not give its keys to a new tab after the idle time", async () => {
+it("a resumed tab does not give its keys to a new tab after the idle time", async () => {
   const { browser } = await twoHiddenTabs();
   world.aheadMs += 6 * 60_000;
   let wasAsked = false;
@@ -68,7 +68,7 @@ it("does not give its keys to a new tab after the idle time", async () => {
   expect(wasAsked).toBe(true);
 });
 
-it("restarts if another tab has erased the device", async () => {
+it("a resumed tab restarts if another tab has erased the device", async () => {
   const { tab, away, onLocked } = await twoHiddenTabs();
   await tab.app.lock.erase();
   expect(onLocked).not.toHaveBeenCalled();
@@ -76,7 +76,7 @@ it("restarts if another tab has erased the device", async () => {
   await vi.waitFor(() => expect(onLocked).toHaveBeenCalled(), eventually);
 });
 
-it("carries on if only localStorage was cleared", async () => {
+it("a resumed tab keeps running if only localStorage was cleared", async () => {
   const { browser, away, onHide } = await twoHiddenTabs();
   browser.marks.clear();
   show(away, true);
@@ -84,7 +84,7 @@ it("carries on if only localStorage was cleared", async () => {
   expect(onHide).not.toHaveBeenCalled();
 });
 
-it("restarts if it finds the sign-out only when its database reopens", async () => {
+it("a resumed tab restarts if it discovers the sign-out only when its database reopens", async () => {
   const { browser, tab, away, onHide } = await twoHiddenTabs();
   const kv = browser.disks.get("skein")!.open();
   await tab.app.lock.erase((tx) => new DeviceSettingsRecord(kv).begin(tx, { signedOutAtMs: 1 }));
@@ -92,7 +92,7 @@ it("restarts if it finds the sign-out only when its database reopens", async () 
   expect(onHide).toHaveBeenCalled();
 });
 
-it("does not take an old report of activity for a new one", async () => {
+it("a resumed tab does not treat an old activity report as new", async () => {
   const { browser, tab, away, onHide } = await twoHiddenTabs();
   browser.muted.clear();
   show(tab, true);

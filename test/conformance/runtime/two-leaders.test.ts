@@ -1,4 +1,4 @@
-/** What is left of a leader that froze, as the one after it meets it on the disk they share. */
+/** How a new leader tab handles the state that a frozen leader left in their shared database. */
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { Segment } from "@skein/shared/device/log-segments.ts";
@@ -53,7 +53,7 @@ function tabOf(owner: SigningPair, on: MemoryDisk): Tab {
   });
 }
 
-/** A delivery clock of somebody else. */
+/** Another device's delivery clock. */
 async function clockOf(other: Tab, vector: VersionVector): Promise<StoredRegister> {
   const desk = new OwnRegisterStore(env, other.sealer);
   desk.clockMoved(vector);
@@ -62,8 +62,8 @@ async function clockOf(other: Tab, vector: VersionVector): Promise<StoredRegiste
   return register;
 }
 
-describe("a new leader", () => {
-  it("holds a register that the old one had put when it arrives again", async () => {
+describe("a new leader tab", () => {
+  it("loads a register that the old leader stored when it arrives again", async () => {
     const old = tabOf(pair, disk);
     await old.lead(topics);
     const leader = tabOf(pair, disk);
@@ -80,7 +80,7 @@ describe("a new leader", () => {
     expect(replica.exchange.holdings.register(other.replicaId, register.name)?.number).toBe(1);
   });
 
-  it("alone publishes registers of its device", async () => {
+  it("is the only tab that publishes its device's registers", async () => {
     const old = tabOf(pair, disk);
     await old.lead(topics);
     const leader = tabOf(pair, disk);
@@ -88,7 +88,7 @@ describe("a new leader", () => {
     const author = leader.replicaId;
     leader.desk?.markRead(topics[1], new Map([[author, 2]]));
     replica.tick();
-    // Under the same number: of two values either might win.
+    // With the same version number, either value might win.
     for (const seq of [1, 3, 4, 5]) old.desk?.markRead(topics[1], new Map([[author, seq]]));
     old.replica?.tick();
     await vi.waitFor(() => expect(old.deposed).toBe(true), patience);
@@ -97,13 +97,13 @@ describe("a new leader", () => {
     }, patience);
   });
 
-  it("goes above a number that its device has used and forgotten", async () => {
+  it("skips past a register version that its device used before a restore", async () => {
     const leader = tabOf(pair, disk);
     const replica = await leader.lead(topics);
     const author = leader.replicaId;
     // As a relay has it, from before the profile was restored from a copy.
     const before = new OwnRegisterStore(env, leader.sealer);
-    // Of two values under one number either may be the newer.
+    // Either of two values with one version number may be the newer.
     for (const seq of [1, 3, 5, 7, 9, 11]) {
       before.markRead(topics[1], new Map([[author, seq]]));
       nowMs += 1_000;
@@ -121,7 +121,7 @@ describe("a new leader", () => {
   });
 });
 
-/** The own read mark as it stands on the disk. */
+/** The device's own read mark as stored on disk. */
 async function published(tab: Tab): Promise<{ number: number; mark: number | undefined }> {
   const name = await tab.keyring.registerName(`read/${channel}`);
   const held = await tab.store.registers(space.tag);
@@ -133,8 +133,8 @@ async function published(tab: Tab): Promise<{ number: number; mark: number | und
   return { number: register?.number ?? 0, mark };
 }
 
-describe("a name under a number that is used", () => {
-  it("is published above it", async () => {
+describe("a profile name whose version number is already used", () => {
+  it("is published again with a higher version", async () => {
     const one = new OwnRegisterStore(env, tabOf(pair, disk).sealer);
     const two = new OwnRegisterStore(env, tabOf(pair, disk).sealer);
     one.setProfile("Ana");
@@ -150,8 +150,8 @@ describe("a name under a number that is used", () => {
   });
 });
 
-describe("a leader", () => {
-  it("finds what a tab wrote that died before it could tell", async () => {
+describe("a leader tab", () => {
+  it("finds entries that a crashed tab wrote but never announced", async () => {
     const leader = tabOf(pair, disk);
     const replica = await leader.lead(topics);
     const dying = tabOf(pair, disk);
@@ -168,7 +168,7 @@ describe("a leader", () => {
     }, patience);
   });
 
-  it("applies what is written behind entries that the disk has spoilt", async () => {
+  it("applies entries written after ones that are corrupted on disk", async () => {
     const operation = { kind: 0x30, payload: new Uint8Array(3) };
     const before = tabOf(pair, disk);
     const replica = await before.lead(topics);

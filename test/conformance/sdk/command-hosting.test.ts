@@ -28,7 +28,7 @@ function skein(folder: string, args: string[], environment: NodeJS.ProcessEnv = 
 test.each([
   ["exported settings", `export ${token}\nexport SKEIN_DATA=file`, "", "file"],
   [".env without a relay.env", /^SetCredential=relay.env:(.+)/m.exec(unit)?.[1], token, "unit"],
-])("the unit's command applies %s", async (_, relayEnv, dotEnv, data) => {
+])("the systemd unit's command applies %s", async (_, relayEnv, dotEnv, data) => {
   const folder = tempFolder();
   if (relayEnv !== undefined) writeFileSync(join(folder, "relay.env"), relayEnv);
   writeFileSync(join(folder, ".env"), dotEnv);

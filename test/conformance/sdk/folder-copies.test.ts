@@ -71,14 +71,14 @@ async function setUp() {
   };
 }
 
-it("twenty copies in a row continue one log", async () => {
+it("twenty copies of a device folder, used in sequence, continue one log", async () => {
   const { inCopy, arrived, branches } = await setUp();
   for (const text of numbered(20)) await inCopy(send(text));
   expect(await arrived()).toEqual(numbered(20));
   expect(await branches()).toBe(0);
 });
 
-it("twenty copies at once take turns", async () => {
+it("twenty concurrent copies of a device folder take turns writing", async () => {
   const { inCopy, arrived } = await setUp();
   await Promise.all(numbered(20).map((text) => inCopy(send(text))));
   expect(await arrived()).toEqual(numbered(20));

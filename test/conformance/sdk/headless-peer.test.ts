@@ -1,4 +1,4 @@
-/** The headless peer from outside: the real program beside a real relay, its folder, and what it says. */
+/** The headless peer as a real process with a real relay: its folder and its output. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import {
@@ -24,7 +24,7 @@ import { PeerProcess } from "../../support/peer-process.ts";
 import { openPerson } from "../../support/person.ts";
 import { startRelayProcess } from "../../support/relay.ts";
 
-// Each test starts several programs, one after the other, on machines that have other things to do.
+// Each test starts several processes in sequence, possibly on a busy machine.
 vi.setConfig({ testTimeout: 120_000 });
 const eventually = { timeout: 30_000, interval: 50 };
 
@@ -47,7 +47,7 @@ function startPeer(...args: readonly string[]): PeerProcess {
   return peer;
 }
 
-/** What a program says that ends by itself. */
+/** The output of a process that exits by itself. */
 async function run(...args: readonly string[]): Promise<string> {
   const peer = startPeer(...args);
   expect([await peer.exited, peer.stderr]).toEqual([0, ""]);
@@ -88,7 +88,7 @@ async function say(space: LiveSpace, ...texts: readonly string[]): Promise<void>
   channel.close();
 }
 
-/** Says nothing, and sends two files of one name, of which one is shown as a picture. */
+/** Sends a message with no text and two files of the same name, one shown as an image. */
 async function sendFiles(
   space: LiveSpace,
   name: string,
@@ -111,7 +111,7 @@ async function sendFiles(
   channel.close();
 }
 
-/** Puts a picture and the name of another note into a note. */
+/** Adds an image and a link to another note to a note. */
 async function illustrate(space: LiveSpace, note: OpenNote, other: DocumentId): Promise<void> {
   const files = await space.files();
   const object = await files.keep(new Blob(["bees"]), () => {}, new AbortController().signal);
@@ -152,7 +152,7 @@ const says = (peer: PeerProcess, words: string | RegExp) =>
 const savedSpace = (folder: string): Record<string, unknown> =>
   JSON.parse(readFileSync(join(folder, "space.json"), "utf8")) as Record<string, unknown>;
 
-test("joins by a link, survives kill -9, catches up, and its export comes back the same", async () => {
+test("a headless peer joins by link, survives kill -9, catches up, and round-trips its export", async () => {
   const { origin } = await startRelay();
   const { space, link } = await found(origin, 1);
   const note = await space.createNote("What we / plant?");
@@ -181,7 +181,7 @@ test("joins by a link, survives kill -9, catches up, and its export comes back t
   await say(space, "Said while it was off");
   const film = Buffer.alloc(3_000_000, "film");
   await sendFiles(space, "garden: plan.png", film, new Uint8Array());
-  // The link was for one use: it has done its work.
+  // The single-use link is now used up.
   const second = startPeer("--link", link, "--data", data);
   await says(second, "is here in whole");
 
@@ -287,7 +287,7 @@ test("exports private conversations only on request, and does not import them", 
   expect(secretsIn(target)).toEqual([]);
 });
 
-test("waits for a relay that is away, and says so", async () => {
+test("waits for an unreachable relay, and reports it", async () => {
   const { relay, port, data, origin } = await startRelay();
   const { link } = await found(origin);
   await relay.kill("SIGTERM");
@@ -298,13 +298,13 @@ test("waits for a relay that is away, and says so", async () => {
   expect(peer.stderr).toBe("");
 });
 
-test("refuses in words what cannot be", async () => {
+test("rejects invalid usage with an explanation", async () => {
   const { origin } = await startRelay();
   const { app, link } = await found(origin, 1);
   const folder = newFolder();
   const peer = startPeer("--link", link, "--data", folder);
   await says(peer, "Joined");
-  // What is there already is not overwritten, unless it is an export.
+  // Existing content is not overwritten, unless it is an export.
   const target = newFolder();
   mkdirSync(join(target, "Garden ours"));
   writeFileSync(join(target, "Garden ours", "mine.txt"), "");
@@ -326,7 +326,7 @@ test("refuses in words what cannot be", async () => {
   app.close();
 });
 
-test("shows a relay its token for what it imports, and names who said it", async () => {
+test("imports to a private relay with its token, and names the original authors", async () => {
   const { origin } = await startRelay({ SKEIN_SPACE_TOKEN: "open-sesame-and-let-me-in" });
   const source = newFolder();
   const message = { at: "2026-01-02T03:04:05.678Z", author: "Ben", text: "Hello" };
@@ -362,7 +362,7 @@ test("shows a relay its token for what it imports, and names who said it", async
   channel?.close();
 });
 
-test("a peer that npx has started ends in order when npx is told to", async () => {
+test("a peer started by npx shuts down cleanly when npx is terminated", async () => {
   const token = `${"A".repeat(11)}.${"A".repeat(22)}`;
   const link = `http://localhost:1/#/join/${token}`;
   const args = ["pnpm", "peer", "--link", link, "--data", newFolder()];
@@ -374,13 +374,13 @@ test("a peer that npx has started ends in order when npx is told to", async () =
   if (pid === undefined) throw new Error("no npx");
   let said = "";
   npx.stdout.setEncoding("utf8").on("data", (text: string) => (said += text));
-  // All of them have let go of it.
+  // Resolves when all the processes have closed stdout.
   const ended = once(npx.stdout, "close");
   cleanups.push(() => {
     try {
       process.kill(-pid, "SIGKILL");
     } catch {
-      // Nobody is left.
+      // All the processes have already exited.
     }
   });
   await vi.waitFor(() => expect(said).toContain(": retrying"), eventually);

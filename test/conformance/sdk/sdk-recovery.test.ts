@@ -30,7 +30,7 @@ describe.each(runtimes)("%s", (runtime) => {
     return { ana, space, words: await ana.recoveryWords() };
   }
 
-  it("recovers the spaces from before and after the words were shown, as the same member", async () => {
+  it("recovers the spaces from before and after the recovery words were shown, as the same member", async () => {
     const { ana, space, words } = await person();
     await (await ana.createSpace("Later")).sync();
     await ana.close();
@@ -72,7 +72,7 @@ describe.each(runtimes)("%s", (runtime) => {
     await expect((await sdk.open()).recover(unknown)).rejects.toMatchObject({ code: "not-found" });
   });
 
-  it("accepts the right words after words that the relay does not know", async () => {
+  it("accepts the right recovery words after ones that the relay does not know", async () => {
     const { words } = await person();
     const next = await sdk.open();
     const unknown = `${"abandon ".repeat(11)}about`;
@@ -167,7 +167,7 @@ describe.each(runtimes)("%s", (runtime) => {
     expect(networks).toEqual(Array(5).fill("refused"));
   });
 
-  it("rejects wrong words, and another person's, and changes nothing", async () => {
+  it("rejects invalid recovery words and another user's, and changes nothing", async () => {
     const { ana, words } = await person();
     const fresh = await sdk.open();
     for (const wrong of ["", words.replace(/^\w+/, "zzz"), words.replace(/^\w+/, "")])
@@ -209,7 +209,7 @@ describe.each(runtimes)("%s", (runtime) => {
     expect((await ben.findOrCreateSpace("Studio")).id).toBe(own.id);
   });
 
-  it("locks out a revoked device, and the words still work", async () => {
+  it("locks out a revoked device, and the recovery words still work", async () => {
     const { ana, space, words } = await person();
     const phone = await sdk.open();
     await phone.recover(words);

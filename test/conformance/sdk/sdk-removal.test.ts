@@ -5,7 +5,7 @@ import { patience, sdkPair } from "../../support/sdk-world.ts";
 
 vi.setConfig({ testTimeout: 90_000 });
 
-it("ends earlier links, and readmits by a new one a device whose document stays connected", async () => {
+it("a removal revokes earlier links, and a new link readmits the device with its document still connected", async () => {
   const { ana, bot, botDevice, open } = await sdkPair();
   const [anas, bots] = [new Y.Doc(), new Y.Doc()];
   ana.connect("plan", anas);

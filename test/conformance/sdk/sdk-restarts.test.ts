@@ -15,7 +15,7 @@ afterEach(() => void vi.restoreAllMocks());
 
 const textsOf = (messages: readonly { text: string }[]) => messages.map(({ text }) => text);
 
-it("a key sends once, whether a crash comes before or after the message is stored", async () => {
+it("an idempotency key sends once, whether a crash comes before or after the message is stored", async () => {
   const { bot, botDevice, open } = await sdkPair();
   vi.spyOn(ChannelWriter.prototype, "post").mockRejectedValueOnce(new Error("crash"));
   await expect(bot.send("general", "OK", { key: "before" })).rejects.toThrow("crash");

@@ -39,18 +39,21 @@ describe.each(runtimes)("%s", (runtime) => {
     return { ana, next, added, reopen: () => sdk.open({}, ben.browser) };
   }
 
-  it.each(["erase", "sync", "waitFor"])("%s follows a missed move", async (method) => {
-    const { ana, reopen } = await missedMove();
-    const ben = await reopen();
-    if (method === "erase") await ben.erase();
-    else if (method === "sync") await ben.space().sync();
-    else await ben.space().connect("plan", new Y.Doc()).waitFor("sent");
-    await ben.close();
-    await sleep(2_000);
-    expect(await read(ana)).toBe("late");
-  });
+  it.each(["erase", "sync", "waitFor"])(
+    "%s follows a move to another relay that the device missed",
+    async (method) => {
+      const { ana, reopen } = await missedMove();
+      const ben = await reopen();
+      if (method === "erase") await ben.erase();
+      else if (method === "sync") await ben.space().sync();
+      else await ben.space().connect("plan", new Y.Doc()).waitFor("sent");
+      await ben.close();
+      await sleep(2_000);
+      expect(await read(ana)).toBe("late");
+    },
+  );
 
-  it("erase takes files along after a missed move", async () => {
+  it("erase uploads files to the new relay after a missed move", async () => {
     const { ana, added, reopen } = await missedMove(new File(["plums"], "list.txt"));
     await (await reopen()).erase();
     await sleep(2_000);

@@ -1,6 +1,6 @@
 /**
- * What becomes of a device whose profile was copied, or put back from a backup, and written on: of its
- * log, of what both wrote, and of everybody else who saw either.
+ * A profile is copied or restored from a backup, and both copies write. Covers their log, their
+ * entries, and the devices that saw either copy.
  */
 import { describe, expect, it } from "vitest";
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
@@ -9,7 +9,7 @@ import { MemoryBusHub } from "../../../server/src/bus/memory.ts";
 import { MemoryRelayStore } from "../../../server/src/store/memory.ts";
 import { copyOf, DeviceWorld, type TestDevice } from "../../support/device-world.ts";
 
-/** A device and a copy of it, which have written so much before. */
+/** A device and its copy, made after these messages were written. */
 async function twins(world: DeviceWorld, before: readonly string[]) {
   const one = await world.device();
   await one.post(...before);
@@ -20,7 +20,7 @@ async function twins(world: DeviceWorld, before: readonly string[]) {
 
 const sorted = (texts: readonly string[]) => [...texts].sort();
 
-/** Everybody shows all texts, each once, and waits for nothing. */
+/** Every device shows each text once, and has nothing pending. */
 const allShow = async (devices: readonly TestDevice[], texts: readonly string[]) => {
   for (const device of devices) {
     const shown = sorted(await device.texts());
@@ -29,7 +29,7 @@ const allShow = async (devices: readonly TestDevice[], texts: readonly string[])
   return true;
 };
 
-/** Of each log that is held, up to where, the same for all. */
+/** Every device has the same head for each log. */
 const vectors = (devices: readonly TestDevice[]) =>
   devices.map(({ replica }) =>
     [...replica.applied.vector].map(([log, seq]) => `${log}:${seq}`).sort(),
@@ -41,7 +41,7 @@ function expectSame(devices: readonly TestDevice[]): void {
 }
 
 describe("a log that has forked", () => {
-  it("goes on as two, and everybody shows what both wrote", async () => {
+  it("continues as two logs, and every device shows the entries of both", async () => {
     for (let round = 0; round < 2; round++) {
       const world = await DeviceWorld.begin();
       const relay = world.relay(new MemoryRelayStore());
@@ -57,14 +57,14 @@ describe("a log that has forked", () => {
       expect([...ben.replica.applied.vector.keys()]).toHaveLength(2);
       // The forked log stays set aside until the relay lists it again, up to five seconds later.
       await world.until(() => devices.every(({ session }) => !session.isForked(replica)));
-      // Both go on, each in its own log, and so does who reads them.
+      // Each copy continues in its own log, and the other devices follow both.
       await one.post("one 3");
       await two.post("two 4");
       await ben.post("ben 1");
       const more = [...texts, "one 3", "two 4", "ben 1"];
       const before = world.nowMs;
       await world.until(() => allShow(devices, more));
-      // It is pushed like any own entry: nobody has to compare first.
+      // The entry is pushed like any other, without a comparison first.
       expect(world.nowMs - before).toBeLessThan(5_000);
       expectSame(devices);
       expect(new Set([one.replica.ownLog, two.replica.ownLog]).size).toBe(2);
@@ -73,7 +73,7 @@ describe("a log that has forked", () => {
     }
   });
 
-  it("is the same to whoever had applied the branch that left it", async () => {
+  it("converges on devices that had applied different branches", async () => {
     for (let round = 0; round < 2; round++) {
       const world = await DeviceWorld.begin();
       const [left, right] = [new MemoryRelayStore(), new MemoryRelayStore()].map((store) =>
@@ -99,7 +99,7 @@ describe("a log that has forked", () => {
       await one.connect(right);
       await world.until(() => allShow([one, two, ben, cleo], texts));
       expectSame([one, two, ben, cleo]);
-      // Nobody's message stands twice, and the relay that nobody speaks to any more is healed later.
+      // No message appears twice, and the relay that is no longer used is repaired later.
       await cleo.connect(left);
       await world.until(() => allShow([one, two, ben, cleo], texts));
       const late = await world.device();
@@ -110,7 +110,7 @@ describe("a log that has forked", () => {
     }
   });
 
-  it("counts as sent only what the relay has of the very branch", async () => {
+  it("counts an entry as sent only if the relay has it on the same branch", async () => {
     for (let round = 0; round < 4; round++) {
       const world = await DeviceWorld.begin();
       const store = new MemoryRelayStore();
@@ -146,7 +146,7 @@ describe("a log that has forked", () => {
     }
   });
 
-  it("is written on where it was left, also after a start", async () => {
+  it("is continued on the same branch, even after a restart", async () => {
     const world = await DeviceWorld.begin();
     const relay = world.relay(new MemoryRelayStore());
     const { one, two, replica } = await twins(world, ["a"]);

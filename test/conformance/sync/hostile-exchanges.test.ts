@@ -1,7 +1,7 @@
 /**
- * All that anybody has thought of trying with a relay, as one table: what they do and how it ends. Of each: nothing
- * was said but that answer, no verb of the store changed anything, and whoever was there before goes on undisturbed.
- * What such things come to in detail, and more of their kind made by dice, stands in relay-hostile.test.ts.
+ * A table of attacks on a relay, and their outcomes. For each, the relay sends only the expected
+ * response, the store is unchanged, and existing clients are unaffected. relay-hostile.test.ts has
+ * longer and randomised attacks.
  */
 import { equal } from "node:assert/strict";
 import { beforeAll, describe, expect, test } from "vitest";
@@ -27,14 +27,14 @@ const random = (length: number) => testRandom.bytes(length);
 const flipped = (bytes: Uint8Array, at = bytes.length - 1) => bytes.with(at, (bytes[at] ?? 0) ^ 1);
 
 let relay: WatchedRelay;
-/** Where somebody else writes all the time. */
+/** A space in which another member keeps writing. */
 let space: TestSpace;
-/** Of neighbours, at the same relay. */
+/** Another space at the same relay. */
 let beside: TestSpace;
-/** Its keys have changed since, because an owner was removed: these are the ones of before. */
+/** A space with its old keys, from before an owner's removal rotated them. */
 let changed: TestSpace;
 let newest: readonly Uint8Array[];
-/** Of which the relay has never heard. */
+/** A space that the relay does not know. */
 let unknown: TestSpace;
 const kept = testBlob(300);
 const codeHash = random(16);
@@ -80,10 +80,10 @@ async function changeOf(
   return { keys, order };
 }
 
-/** What somebody does, and how it ends for them. */
+/** An attack and its expected outcome. */
 type Row<Act> = readonly [what: string, outcome: Outcome, act: Act];
 
-// Who has said nothing yet
+// Before the greeting
 
 const greeting = (nonce: Uint8Array = random(16)): Frame => ({
   ...{ type: "greet", versionMin: 1, versionMax: 1, party: "device", durable: true },
@@ -92,32 +92,32 @@ const greeting = (nonce: Uint8Array = random(16)): Frame => ({
 const greet = encodeFrame(greeting());
 
 const bytes: readonly Row<Uint8Array | string>[] = [
-  ["nothing", "bye 4400", new Uint8Array()],
-  ["one zero", "bye 4400", Uint8Array.of(0)],
-  ["a frame of a type that there is not", "bye 4400", Uint8Array.of(0x7f, 1, 2, 3)],
+  ["empty", "bye 4400", new Uint8Array()],
+  ["one zero byte", "bye 4400", Uint8Array.of(0)],
+  ["a frame of an unknown type", "bye 4400", Uint8Array.of(0x7f, 1, 2, 3)],
   ["half a greeting", "bye 4400", greet.subarray(0, 10)],
-  ["a greeting and a byte", "bye 4400", Uint8Array.of(...greet, 0)],
-  ["a greeting of a party that is neither", "bye 4400", greet.with(3, 9)],
-  ["a greeting whose versions stand the wrong way round", "bye 4400", greet.with(1, 9)],
-  ["a version to come", "bye 4406", greet.with(1, 2).with(2, 9)],
-  ["a number that never ends", "bye 4400", new Uint8Array(10).fill(0xff).with(0, 0x06)],
-  ["a number that is longer than it need be", "bye 4400", Uint8Array.of(0x06, 0x80, 0x00)],
-  ["a list that says it is endless", "bye 4413", Uint8Array.of(0x16, 0xff, 0xff, 0xff, 0x7f)],
+  ["a greeting with a trailing byte", "bye 4400", Uint8Array.of(...greet, 0)],
+  ["a greeting with an unknown party type", "bye 4400", greet.with(3, 9)],
+  ["a greeting with a reversed version range", "bye 4400", greet.with(1, 9)],
+  ["a greeting of a future version", "bye 4406", greet.with(1, 2).with(2, 9)],
+  ["an unterminated varint", "bye 4400", new Uint8Array(10).fill(0xff).with(0, 0x06)],
+  ["an overlong varint", "bye 4400", Uint8Array.of(0x06, 0x80, 0x00)],
+  ["a list with a huge declared length", "bye 4413", Uint8Array.of(0x16, 0xff, 0xff, 0xff, 0x7f)],
   ["text", "bye 4400", "\u0006\u0001"],
-  ["a request in the middle of a WebSocket", "bye 4400", "GET / HTTP/1.1\r\n\r\n"],
+  ["an HTTP request inside the WebSocket", "bye 4400", "GET / HTTP/1.1\r\n\r\n"],
   ["a ping before any greeting", "bye 4431", encodeFrame({ type: "ping", token: 1 })],
-  ["noise of a kilobyte", "bye 4400", random(1_024).with(0, 0xee)],
-  ["more than may be said without a proof", "bye 4401", new Uint8Array(5_000)],
-  ["more than a frame may hold", "bye 1009", new Uint8Array(262_145)],
+  ["a kilobyte of random bytes", "bye 4400", random(1_024).with(0, 0xee)],
+  ["over the unauthenticated size limit", "bye 4401", new Uint8Array(5_000)],
+  ["over the frame size limit", "bye 1009", new Uint8Array(262_145)],
 ];
 
-// Who has greeted, and proven nothing
+// After the greeting, before any proof
 
 const replica = () => relay.bystander.replica.id;
 const publicKey = () => relay.bystander.replica.pair.publicKey;
 const signature = random(64);
 
-/** Everything that a session could be told, in a space that nobody was let into. */
+/** Every session frame, for a space that the client has not opened. */
 const speech: readonly Row<() => Frame>[] = [
   ["a second greeting", greeting],
   ["a digest", () => ({ type: "digest", space: 0, logs: random(16), registers: random(16) })],
@@ -133,7 +133,7 @@ const speech: readonly Row<() => Frame>[] = [
   ["a list of registers", () => ({ type: "versions", space: 0, rows: [] })],
   ["news", () => ({ type: "news", space: 0, heads: [], versions: [] })],
   [
-    "the name of somebody's log",
+    "an announcement of another device's log",
     () => ({
       ...{ type: "alias", log: 0, space: 0, replica: replica(), publicKey: publicKey() },
       epoch: relay.bystander.replica.epoch,
@@ -157,21 +157,21 @@ const speech: readonly Row<() => Frame>[] = [
     }),
   ],
   [
-    "a wish for somebody's entries",
+    "a request for another device's entries",
     () => ({ type: "want", space: 0, replica: replica(), first: 1, last: 3, form: "entries" }),
   ],
   [
-    "a wish for their hashes",
+    "a request for another device's hashes",
     () => ({ type: "want", space: 0, replica: replica(), first: 1, last: 3, form: "hashes" }),
   ],
   ["hashes", () => ({ type: "hashes", space: 0, replica: replica(), first: 1, hashes: [] })],
-  ["a word of having stored", () => ({ type: "stored", logs: [{ yourLog: 0, seq: 1 }] })],
+  ["an acknowledgement", () => ({ type: "stored", logs: [{ yourLog: 0, seq: 1 }] })],
   [
     "a register",
     () => ({ type: "register", space: 0, publicKey: publicKey(), register: random(300) }),
   ],
   [
-    "a whisper",
+    "an ephemeral message",
     () => ({ type: "whisper", space: 0, publicKey: publicKey(), whisper: random(300) }),
   ],
   ["a fork", () => ({ type: "fork", space: 0, replica: replica(), seq: 1, hash: random(32) })],
@@ -183,20 +183,20 @@ const speech: readonly Row<() => Frame>[] = [
     }),
   ],
   ["an invite", () => invite(0)],
-  ["the end of an invite", () => ({ type: "uninvite", space: 0, request: 1, codeHash })],
-  ["a wish to keep a blob", () => ({ type: "keep", space: 0, request: 1, blobs: [kept.id] })],
-  ["a wish for a blob", () => ({ type: "get", space: 0, request: 1, blob: kept.id })],
+  ["an invite revocation", () => ({ type: "uninvite", space: 0, request: 1, codeHash })],
+  ["a blob lease renewal", () => ({ type: "keep", space: 0, request: 1, blobs: [kept.id] })],
+  ["a request for a blob", () => ({ type: "get", space: 0, request: 1, blob: kept.id })],
   ["a blob", () => ({ type: "blob", space: 0, request: 1, isAnswer: false, bytes: random(40) })],
-  ["an order to let go", () => ({ type: "truncate", space: 0, request: 1, order: random(300) })],
-  ["a change of keys", () => ({ type: "rotation", yourSpace: 0, rotation: random(300) })],
+  ["a prune command", () => ({ type: "truncate", space: 0, request: 1, order: random(300) })],
+  ["a key rotation", () => ({ type: "rotation", yourSpace: 0, rotation: random(300) })],
   ["a welcome", () => ({ type: "welcome", yourSpace: 0, mySpace: 0, certificate: 0, present: [] })],
-  ["an answer to no question", () => ({ type: "done", request: 0, code: 0, detail: "" })],
+  ["an unsolicited response", () => ({ type: "done", request: 0, code: 0, detail: "" })],
 ].map(([what, frame]) => [what, "bye 4431", frame] as Row<() => Frame>);
 
-// Who shows keys that are not theirs, or no longer
+// Wrong or outdated keys
 
 const byHello: readonly Row<(client: RelayClient) => Promise<Hello>>[] = [
-  ["a proof by dice", "leave 4401", async (c) => ({ ...(await c.hello(space)), proof: signature })],
+  ["a random proof", "leave 4401", async (c) => ({ ...(await c.hello(space)), proof: signature })],
   [
     "a proof of zeros",
     "leave 4401",
@@ -239,13 +239,13 @@ const byHello: readonly Row<(client: RelayClient) => Promise<Hello>>[] = [
       const hello = await c.hello(unknown);
       const [own = zeroHash] = hello.certificates;
       const [theirs = zeroHash] = (await c.hello(space)).certificates;
-      // Their beginning, and keys of one's own.
+      // The start of the real certificate, with the attacker's keys.
       const mixed = Uint8Array.of(...theirs.subarray(0, 54), ...own.subarray(54));
       return { ...hello, tag: space.tag, certificates: [mixed] };
     },
   ],
   [
-    "a certificate of a version to come",
+    "a certificate of a future version",
     "leave 4406",
     async (c) => {
       const hello = await c.hello(space);
@@ -298,14 +298,14 @@ const byHello: readonly Row<(client: RelayClient) => Promise<Hello>>[] = [
     "leave 4401",
     async (c) => ({ ...(await c.hello(unknown)), proof: signature }),
   ],
-  ["the keys of before a change", "leave 4401", (c) => c.hello(changed)],
+  ["the keys from before a rotation", "leave 4401", (c) => c.hello(changed)],
   [
-    "certificate n − 1 after n, signed by who was an owner",
+    "certificate n − 1 after n, signed by a former owner",
     "leave 4401",
     async (c) => byOwnRow(c, 1),
   ],
-  ["a rival of the newest certificate, likewise", "leave 4401", async (c) => byOwnRow(c, 2)],
-  ["a longer row than the one that counts", "leave 4401", async (c) => byOwnRow(c, 5)],
+  ["a former owner's rival to the newest certificate", "leave 4401", async (c) => byOwnRow(c, 2)],
+  ["a forged chain longer than the real one", "leave 4401", async (c) => byOwnRow(c, 5)],
   [
     "the newest certificate alone, without its keys",
     "leave 4401",
@@ -313,7 +313,7 @@ const byHello: readonly Row<(client: RelayClient) => Promise<Hello>>[] = [
   ],
 ];
 
-/** A hello under certificates that a former owner signs for themselves, from the first one on. */
+/** A hello with a chain that a former owner signs, starting from the first certificate. */
 async function byOwnRow(client: RelayClient, length: number): Promise<Hello> {
   const certificates: Uint8Array[] = [changed.founded.certificate];
   let { admin, write }: { admin: Uint8Array; write: Uint8Array } = changed.founded.seeds;
@@ -330,7 +330,7 @@ async function byOwnRow(client: RelayClient, length: number): Promise<Hello> {
   return { ...(await client.hello(own)), certificates };
 }
 
-// Who was let in, and means ill
+// Malicious members
 
 type Insider = Awaited<ReturnType<WatchedRelay["enter"]>>;
 type Deed = (insider: Insider) => Promise<unknown> | void;
@@ -363,7 +363,7 @@ const ofReaders: readonly Row<Deed>[] = [
   ],
   ["an invite", "done 4403", ({ client, number }) => client.send(invite(number))],
   [
-    "the end of somebody's invite",
+    "a revocation of another member's invite",
     "done 4403",
     ({ client, number }) => client.send({ type: "uninvite", space: number, request: 1, codeHash }),
   ],
@@ -376,9 +376,9 @@ const ofReaders: readonly Row<Deed>[] = [
         bytes: random(40),
       }),
   ],
-  ["an order to let go", "done 4403", (own) => truncate(own, order(space.write.secret))],
+  ["a prune command", "done 4403", (own) => truncate(own, order(space.write.secret))],
   [
-    "a change of keys, with an owner's own signature",
+    "a key rotation, with an owner's own signature",
     "done 4403",
     (own) =>
       truncate(
@@ -387,7 +387,7 @@ const ofReaders: readonly Row<Deed>[] = [
       ),
   ],
   [
-    "a whisper in somebody's name",
+    "an ephemeral message in somebody's name",
     "bye 4403",
     async ({ client, number }) =>
       client.send({
@@ -396,7 +396,7 @@ const ofReaders: readonly Row<Deed>[] = [
       }),
   ],
   [
-    "somebody's own register, which they have not proven to be",
+    "the register of a device that they have not authenticated as",
     "no word",
     async ({ client, number }) => {
       const { bytes: register } = await relay.bystander.replica.register(1);
@@ -451,7 +451,7 @@ const brokenRuns: readonly Row<(run: Run) => Run>[] = [
     (run) => withEntry(run, 3, { writer: { kind: "continues", distance: 1 } }),
   ],
   [
-    "an entry that was emptied",
+    "an erased entry",
     "bye 4409",
     (run) => withEntry(run, 1, { body: { kind: "hollow", hash: zeroHash, length: 80 } }),
   ],
@@ -473,7 +473,7 @@ const ofWriters: readonly Row<Deed>[] = [
       }),
   ],
   [
-    "entries behind somebody's own, signed by themselves",
+    "self-signed entries for another device's log",
     "bye 4409",
     async ({ client, replica: own }) => {
       const run = await own.write(1);
@@ -482,7 +482,7 @@ const ofWriters: readonly Row<Deed>[] = [
     },
   ],
   [
-    "entries whose first ones they keep to themselves",
+    "entries whose predecessors they withhold",
     "want",
     async ({ client, replica: own }) => {
       await own.write(3);
@@ -505,7 +505,7 @@ const ofWriters: readonly Row<Deed>[] = [
       client.send({ type: "digest", space: 9, logs: random(16), registers: random(16) }),
   ],
   [
-    "a word of having stored what was never sent",
+    "an acknowledgement of entries that were never sent",
     "bye 4431",
     ({ client }) => client.send({ type: "stored", logs: [{ yourLog: 99, seq: 1 }] }),
   ],
@@ -540,7 +540,7 @@ const ofWriters: readonly Row<Deed>[] = [
     },
   ],
   [
-    "a register of a version to come",
+    "a register of a future version",
     "bye 4406",
     async ({ client, number, replica: own }) => {
       const { publicKey: key, bytes: register } = await own.register(1);
@@ -553,7 +553,7 @@ const ofWriters: readonly Row<Deed>[] = [
     },
   ],
   [
-    "a whisper in somebody's name",
+    "an ephemeral message in somebody's name",
     "bye 4403",
     async ({ client, number }) =>
       client.send({
@@ -562,7 +562,7 @@ const ofWriters: readonly Row<Deed>[] = [
       }),
   ],
   [
-    "a whisper of another space",
+    "an ephemeral message of another space",
     "bye 4403",
     async ({ client, number }) => {
       const elsewhere = await changed.newReplica();
@@ -573,7 +573,7 @@ const ofWriters: readonly Row<Deed>[] = [
     },
   ],
   [
-    "a whisper of a version to come",
+    "an ephemeral message of a future version",
     "bye 4406",
     async ({ client, number, replica: own }) =>
       client.send({
@@ -582,27 +582,27 @@ const ofWriters: readonly Row<Deed>[] = [
       }),
   ],
   [
-    "an order to let go that no owner has signed",
+    "a prune command that no owner has signed",
     "done 4409",
     (own) => truncate(own, order(space.write.secret)),
   ],
   [
-    "an owner's order for another space",
+    "an owner's command for another space",
     "done 4409",
     async (own) => truncate(own, order(await adminOf(space), { tag: changed.tag })),
   ],
   [
-    "an order that is none",
+    "a malformed command",
     "done 4406",
     (own) => truncate(own, Promise.resolve(random(90).with(0, 77))),
   ],
   [
-    "an order to empty somebody's entries, signed by themselves",
+    "a self-signed command to erase another member's entries",
     "done 4409",
     (own) => truncate(own, bodyDrop(own.replica.pair.secret, "author")),
   ],
   [
-    "the same as an owner, who they are not",
+    "an erase command that falsely claims to be an owner's",
     "done 4409",
     (own) => truncate(own, bodyDrop(own.replica.pair.secret, "owner")),
   ],
@@ -625,7 +625,7 @@ const ofWriters: readonly Row<Deed>[] = [
       ),
   ],
   [
-    "a change of keys that was changed on its way",
+    "a tampered key rotation",
     "done 4409",
     (own) =>
       truncate(
@@ -634,12 +634,12 @@ const ofWriters: readonly Row<Deed>[] = [
       ),
   ],
   [
-    "a change of keys, outside of a hello",
+    "a key rotation, outside of a hello",
     "bye 4431",
     ({ client }) => client.send({ type: "rotation", yourSpace: 0, rotation: random(300) }),
   ],
   [
-    "the answer to a question about blobs that nobody has asked",
+    "an unsolicited blob response",
     "bye 4431",
     ({ client, number }) =>
       client.send({
@@ -648,7 +648,7 @@ const ofWriters: readonly Row<Deed>[] = [
       }),
   ],
   [
-    "a wish for a blob that the space does not have",
+    "a request for a blob that the space does not have",
     "lacking",
     ({ client, number }) =>
       client.send({ type: "get", space: number, request: 1, blob: testBlob(9).id }),
@@ -658,7 +658,7 @@ const ofWriters: readonly Row<Deed>[] = [
 const adminOf = async ({ founded }: TestSpace) =>
   (await suite.signingPairFromSeed(founded.seeds.admin)).secret;
 
-/** Of another space, with all that its members have. */
+/** A member of another space, with all its keys. */
 const ofNeighbours: readonly Row<Deed>[] = [
   [
     "an invite under a code that is in use",
@@ -666,18 +666,18 @@ const ofNeighbours: readonly Row<Deed>[] = [
     ({ client, number }) => client.send(invite(number, { codeHash })),
   ],
   [
-    "a wish for a blob",
+    "a request for a blob",
     "lacking",
     ({ client, number }) => client.send({ type: "get", space: number, request: 1, blob: kept.id }),
   ],
   [
-    "a wish to keep a blob",
+    "a blob lease renewal",
     "lacking",
     ({ client, number }) =>
       client.send({ type: "keep", space: number, request: 1, blobs: [kept.id] }),
   ],
   [
-    "a wish for entries",
+    "a request for entries",
     "no word",
     ({ client, number }) =>
       client.send({
@@ -701,35 +701,35 @@ const withPass =
   };
 
 const requests: readonly Row<() => Promise<Response>>[] = [
-  ["for a blob without a pass", "HTTP 401", () => relay.ask(`/blobs/${space.tag}/${kept.id}`)],
+  ["for a blob without a token", "HTTP 401", () => relay.ask(`/blobs/${space.tag}/${kept.id}`)],
   [
-    "for a blob with a pass that is none",
+    "for a blob with a malformed token",
     "HTTP 401",
     () => relay.ask(`/blobs/${space.tag}/${kept.id}`, { headers: { authorization: "Skein AAAA" } }),
   ],
-  ["for a blob with an expired pass", "HTTP 401", withPass(() => ({ untilMs: Date.now() - 1 }))],
+  ["for a blob with an expired token", "HTTP 401", withPass(() => ({ untilMs: Date.now() - 1 }))],
   [
-    "for a blob with a pass for a year",
+    "for a blob with a token valid for a year",
     "HTTP 401",
     withPass(() => ({ untilMs: Date.now() + 31_536_000_000 })),
   ],
   [
-    "for a blob with a pass for another relay",
+    "for a blob with a token for another relay",
     "HTTP 401",
     withPass({ origin: "https://elsewhere.example" }),
   ],
   [
-    "for a blob with another space's pass",
+    "for a blob with another space's token",
     "HTTP 401",
     withPass(() => ({ key: unknown.write.secret })),
   ],
   [
-    "for a blob with a pass for another space",
+    "for a blob with a token for another space",
     "HTTP 401",
     withPass(() => ({ space: unknown.tag })),
   ],
   [
-    "for a blob with the read key's pass for writing",
+    "for a blob with the read key's token for writing",
     "HTTP 401",
     withPass(() => ({ mode: "write", key: space.read.secret })),
   ],
@@ -739,23 +739,23 @@ const requests: readonly Row<() => Promise<Response>>[] = [
     async () => (await BlobClient.open(relay.port, changed)).request(kept.id),
   ],
   [
-    "to bring a blob as a reader",
+    "to upload a blob as a reader",
     "HTTP 403",
     async () => (await BlobClient.open(relay.port, space, { mode: "read" })).put(testBlob(40)),
   ],
   [
-    "to bring other bytes than the blob has",
+    "to upload a blob with the wrong hash",
     "HTTP 409",
     async () =>
       (await BlobClient.open(relay.port, space)).put({ ...testBlob(40), id: testBlob(41).id }),
   ],
   [
-    "to bring more than a blob may hold",
+    "to upload an oversized blob",
     "HTTP 413",
     async () => (await BlobClient.open(relay.port, space)).put(testBlob(262_161)),
   ],
   [
-    "to let go of a blob, as no owner",
+    "to delete a blob without an owner's signature",
     "HTTP 403",
     async () => (await BlobClient.open(relay.port, space)).drop([kept.id], space.write.secret),
   ],
@@ -770,10 +770,10 @@ const requests: readonly Row<() => Promise<Response>>[] = [
     "HTTP 404",
     async () => (await BlobClient.open(relay.port, space)).request("..%2f..%2fetc%2fpasswd"),
   ],
-  ["for a file of the machine", "HTTP 404", () => relay.ask("/..%2f..%2f..%2fetc%2fpasswd")],
-  ["for an invite by a guess", "HTTP 404", () => relay.ask(`/invites/${"00".repeat(16)}`)],
+  ["for a system file", "HTTP 404", () => relay.ask("/..%2f..%2f..%2fetc%2fpasswd")],
+  ["for a guessed invite", "HTTP 404", () => relay.ask(`/invites/${"00".repeat(16)}`)],
   [
-    "for the keys of an invite by a guess",
+    "for the keys of a guessed invite",
     "HTTP 404",
     () => relay.ask(`/invites/${"00".repeat(16)}`, { method: "POST" }),
   ],
@@ -788,7 +788,7 @@ const requests: readonly Row<() => Promise<Response>>[] = [
     () => relay.ask("/spaces", { method: "POST", body: unknown.founded.certificate.slice() }),
   ],
   [
-    "for a new space with a token by a guess",
+    "for a new space with a guessed token",
     "HTTP 401",
     () =>
       relay.ask("/spaces", {
@@ -813,10 +813,10 @@ const requests: readonly Row<() => Promise<Response>>[] = [
     () => relay.ask("/", { method: "POST", body: "x".repeat(1_000) }),
   ],
   ["for the metrics, which are on another port", "HTTP 404", () => relay.ask("/metrics")],
-  ["for an address without end", "HTTP 414", () => relay.ask(`/${"x".repeat(3_000)}`)],
+  ["for an overlong URL", "HTTP 414", () => relay.ask(`/${"x".repeat(3_000)}`)],
 ];
 
-// Doors that are shut
+// Refused WebSocket upgrades
 
 const doors: readonly Row<Parameters<typeof RelayClient.connect>[1]>[] = [
   ["the relay from another host's page", "upgrade 403", { origin: "https://elsewhere.example" }],
@@ -826,23 +826,26 @@ const doors: readonly Row<Parameters<typeof RelayClient.connect>[1]>[] = [
     "upgrade 403",
     { headers: { host: "rebound.example" } },
   ],
-  ["a Yjs room, where there are none", "upgrade 404", { path: "/yjs/garden" }],
+  ["a Yjs room when rooms are disabled", "upgrade 404", { path: "/yjs/garden" }],
   ["a Yjs room without a name", "upgrade 404", { path: "/yjs/" }],
-  ["a WebSocket where the app is", "upgrade 404", { path: "/" }],
+  ["the app's path", "upgrade 404", { path: "/" }],
 ];
 
 // The table
 
-describe("a relay and its people are not disturbed by", () => {
-  test.each(bytes)("who begins with %s → %s", async (_what, outcome, sent) => {
+describe("a relay and its clients are unaffected by", () => {
+  test.each(bytes)("a client whose first message is %s → %s", async (_what, outcome, sent) => {
     const client = await RelayClient.connect(relay.port);
     expect(await comingOf(client, outcome, () => client.socket.send(sent))).toBe(outcome);
   });
-  test.each(speech)("who has proven nothing and says %s → %s", async (_what, outcome, frame) => {
-    const client = await relay.greeted();
-    expect(await comingOf(client, outcome, () => client.send(frame()))).toBe(outcome);
-  });
-  test.each(byHello)("who shows %s → %s", async (_what, outcome, hello) => {
+  test.each(speech)(
+    "an unauthenticated client that sends %s → %s",
+    async (_what, outcome, frame) => {
+      const client = await relay.greeted();
+      expect(await comingOf(client, outcome, () => client.send(frame()))).toBe(outcome);
+    },
+  );
+  test.each(byHello)("a client that presents %s → %s", async (_what, outcome, hello) => {
     const client = await relay.greeted();
     const show = async () => client.send(await hello(client));
     expect(await comingOf(client, outcome, show)).toBe(outcome);
@@ -853,14 +856,17 @@ describe("a relay and its people are not disturbed by", () => {
   test.each(ofWriters)("a member who sends %s → %s", async (_what, outcome, deed) => {
     expect(await comingOfInsider(space, "write", outcome, deed)).toBe(outcome);
   });
-  test.each(ofNeighbours)("a neighbour who sends %s → %s", async (_what, outcome, deed) => {
-    expect(await comingOfInsider(beside, "write", outcome, deed)).toBe(outcome);
-  });
-  test.each(requests)("who asks %s → %s", async (_what, outcome, request) => {
+  test.each(ofNeighbours)(
+    "a member of another space who sends %s → %s",
+    async (_what, outcome, deed) => {
+      expect(await comingOfInsider(beside, "write", outcome, deed)).toBe(outcome);
+    },
+  );
+  test.each(requests)("an HTTP request %s → %s", async (_what, outcome, request) => {
     const attempt = async (): Promise<Outcome> => `HTTP ${(await request()).status}`;
     expect(await relay.undisturbed(attempt)).toBe(outcome);
   });
-  test.each(doors)("who knocks at %s → %s", async (_what, outcome, options) => {
+  test.each(doors)("a WebSocket upgrade to %s → %s", async (_what, outcome, options) => {
     const attempt = async (): Promise<Outcome> => {
       const refusal = await RelayClient.connect(relay.port, options).catch((e: unknown) => e);
       if (refusal instanceof UpgradeRefused) return `upgrade ${refusal.status}`;
@@ -878,7 +884,7 @@ async function comingOfInsider(home: TestSpace, mode: Mode, awaited: Outcome, de
   return comingOf(insider.client, awaited, () => deed(insider));
 }
 
-test("at least a hundred things were tried", () => {
+test("the tables contain at least a hundred attacks", () => {
   const rows = [bytes, speech, byHello, ofReaders, ofWriters, ofNeighbours, requests, doors].flat();
   expect(new Set(rows.map(([what]) => what)).size).toBeGreaterThanOrEqual(100);
 });

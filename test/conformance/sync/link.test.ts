@@ -1,4 +1,4 @@
-/** One connection of a device, many spaces: a relay link against the relay itself. */
+/** Many spaces over one device connection, tested against the real relay. */
 import { describe, expect, it } from "vitest";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { RelayLink } from "@skein/shared/device/link.ts";
@@ -46,7 +46,7 @@ const newRelay = (): Relay =>
     onBug,
   });
 
-/** A leading tab in a new space, and what opens the space at a relay. */
+/** A leader tab in a new space, and the means to open that space at a relay. */
 async function member(space?: NewSpace) {
   const of = space ?? (await newSpace(suite, env.random));
   const tab = new Tab({
@@ -98,8 +98,8 @@ function connect(relay: Relay | undefined, onSent: (type: number | undefined) =>
   return { link, endings };
 }
 
-describe("a link to a relay", () => {
-  it("opens all spaces of a device, though only three may be asked for without a proof", async () => {
+describe("a connection to a relay", () => {
+  it("opens all of a device's spaces, although only three may be requested before authentication", async () => {
     const members = await Promise.all(Array.from({ length: 20 }, () => member()));
     const { link, endings } = connect(newRelay());
     for (const { access } of members) link.add(access);
@@ -108,7 +108,7 @@ describe("a link to a relay", () => {
     for (const { tag } of members) expect(link.session(tag)?.isFollowing).toBe(true);
   });
 
-  it("opens the others when one is refused", async () => {
+  it("opens the other spaces when one is refused", async () => {
     const [first, second, third] = [await member(), await member(), await member()];
     const stranger = await member();
     const { link, endings } = connect(newRelay());
@@ -122,7 +122,7 @@ describe("a link to a relay", () => {
     for (const { tag } of [second, third]) expect(link.session(tag)?.isFollowing).toBe(true);
   });
 
-  it("asks again, after a while, for a space that the device itself had left", async () => {
+  it("reopens a space after a delay if the device itself ended the session", async () => {
     const [left, other] = [await member(), await member()];
     const { link, endings } = connect(newRelay());
     link.add(left.access);
@@ -144,7 +144,7 @@ describe("a link to a relay", () => {
     expect(endings).toEqual([]);
   });
 
-  it("lets go of a space that was given up before the relay had answered", async () => {
+  it("releases a space that was closed before the relay responded", async () => {
     const relay = newRelay();
     const [kept, given] = [await member(), await member()];
     const { link, endings } = connect(relay, (type) => {
@@ -176,7 +176,7 @@ describe("a link to a relay", () => {
     expect(endings).toEqual([]);
   });
 
-  it("gives up on a relay that greets and never answers", async () => {
+  it("times out if the relay greets but never responds", async () => {
     const { access } = await member();
     const { link, endings } = connect(undefined);
     const silent = newRelay().connect(

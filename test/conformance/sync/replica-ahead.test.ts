@@ -23,7 +23,10 @@ const suite = toySuite(env.random);
 const document = documentId(new Uint8Array(8).fill(1));
 const alone: Lock = (body) => body();
 
-/** A log of `count` entries, as the runs they were appended in. @param bytesAt is asked before each is written. */
+/**
+ * A log of `count` entries, in the batches in which they were appended.
+ * @param bytesAt is called before each entry is written.
+ */
 async function logOf(
   tab: Tab,
   count: number,
@@ -44,7 +47,7 @@ async function logOf(
   return runs;
 }
 
-/** Somebody who writes, and a replica that is handed their log. */
+/** An author, and a replica that receives their log. */
 async function two(gate: Partial<Gate>) {
   const space = await newSpace(suite, env.random);
   const newTab = async (): Promise<Tab> =>
@@ -84,11 +87,11 @@ async function two(gate: Partial<Gate>) {
 }
 
 const eventually = { timeout: 10_000, interval: 5 };
-/** Seventy such entries are more than may wait in memory. */
+/** Seventy such entries exceed the memory limit for pending entries. */
 const longBytes = 32_000;
 
 describe("a replica with entries that cannot be delivered", () => {
-  it("keeps a bounded part of them in memory, and delivers all once it may", async () => {
+  it("keeps a bounded number in memory, and delivers all once they are unblocked", async () => {
     const admitted = new Set<ReplicaId>();
     const { author, replica, hand } = await two({
       admitted: (log) => admitted.has(log),
@@ -105,7 +108,7 @@ describe("a replica with entries that cannot be delivered", () => {
     expect(replica.applied.vector.get(author.replicaId)).toBe(count);
   });
 
-  it("reads to its end what a log says of members that builds on an entry which nobody has", async () => {
+  it("reads all membership operations of a log that depends on a missing entry", async () => {
     const examined = new Set<number>();
     const { author, replica, hand } = await two({
       examine: async (entries) => entries.forEach(({ seq }) => examined.add(seq)),
@@ -122,7 +125,7 @@ describe("a replica with entries that cannot be delivered", () => {
     expect(replica.unapplied).toBe(120);
   });
 
-  /** Of a log that is held back 110 entries can be opened, and ten more are under another key. */
+  /** A blocked log with 110 readable entries, followed by ten under another key. */
   async function lockedFarAhead() {
     const examined = new Set<number>();
     const gate = { isIn: false };
@@ -143,7 +146,7 @@ describe("a replica with entries that cannot be delivered", () => {
     return { author, reader, replica, gate, examined, key, epoch, lacking };
   }
 
-  it("says which key it lacks far ahead in a log that is held back, and reads on when it comes", async () => {
+  it("reports a key missing far ahead in a blocked log, and continues when it arrives", async () => {
     const { reader, replica, examined, key, lacking } = await lockedFarAhead();
     expect(examined.size).toBe(110);
     reader.keyring.add(key);
@@ -152,17 +155,17 @@ describe("a replica with entries that cannot be delivered", () => {
     expect(lacking()).toBeUndefined();
   });
 
-  it("applies all before such an entry once it may", async () => {
+  it("applies all entries before one with a missing key once the log is unblocked", async () => {
     const { author, reader, replica, gate, epoch, lacking } = await lockedFarAhead();
     gate.isIn = true;
-    // As when another log's entry has let them in: nobody says that there are new keys.
+    // As when another log's entry admits the author, with no notification of new keys.
     await reader.writer.append(document, () => [{ kind: 0x70, payload: new Uint8Array(8) }]);
     const appliedTo = () => replica.applied.vector.get(author.replicaId);
     await vi.waitFor(() => expect(appliedTo()).toBe(110), eventually);
     expect(lacking()).toBe(epoch);
   });
 
-  it("opens an entry whose key has come just while it was found to lack", async () => {
+  it("decrypts an entry whose key arrives just as it is found missing", async () => {
     const key = env.random.bytes(32);
     const { author, reader, replica, hand } = await two({
       examine: async () => {

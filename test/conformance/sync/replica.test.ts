@@ -69,7 +69,7 @@ class World {
     return { disk, tab };
   }
 
-  /** Connects a leading tab to the relay; returns how to cut the wire. */
+  /** Connects a leader tab to the relay. Returns a function that disconnects it. */
   async connect(tab: Tab, space: NewSpace): Promise<() => void> {
     const writeKey = (await this.suite.signingPairFromSeed(space.seeds.write)).secret;
     let cut = false;
@@ -136,7 +136,7 @@ class World {
 const say = (text: string) => () => [{ kind: 0x7f, payload: new TextEncoder().encode(text) }];
 
 describe("replicas through a relay", () => {
-  it("apply each other's entries in causal order and hear of delivery by clocks", async () => {
+  it("apply each other's entries in causal order, and learn of delivery from vector clocks", async () => {
     const world = new World();
     const space = await newSpace(world.suite, world.env.random);
     const [a, b] = [(await world.device(space)).tab(), (await world.device(space)).tab()];
@@ -162,7 +162,7 @@ describe("replicas through a relay", () => {
     expect(b.board.clock(a.replicaId).get(b.replicaId)).toBe(1);
   });
 
-  it("keep what was written offline, over a relay that loses its memory and comes back", async () => {
+  it("keep offline writes when the relay restarts without its data", async () => {
     const world = new World();
     const space = await newSpace(world.suite, world.env.random);
     const deviceA = await world.device(space);
@@ -191,7 +191,7 @@ describe("replicas through a relay", () => {
     expect(b.sentTo).toBe(1);
   });
 
-  it("hear what another relay of the store commits while theirs opens the room", async () => {
+  it("receive entries that another relay commits while theirs is loading the space", async () => {
     const world = new World();
     const space = await newSpace(world.suite, world.env.random);
     const [a, b] = [(await world.device(space)).tab(), (await world.device(space)).tab()];
@@ -220,7 +220,7 @@ describe("replicas through a relay", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("let a second tab take the lead, and a deposed leader change nothing", async () => {
+  it("let a second tab become the leader, and block the old leader's writes", async () => {
     const world = new World();
     const space = await newSpace(world.suite, world.env.random);
     const device = await world.device(space);
@@ -243,7 +243,7 @@ describe("replicas through a relay", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("keep the lead when the disk works again while an application is under way", async () => {
+  it("stay the leader when the disk recovers while entries are being applied", async () => {
     const world = new World();
     const space = await newSpace(world.suite, world.env.random);
     const kv = new MemoryDisk(deviceStores).open();

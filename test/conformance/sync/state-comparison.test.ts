@@ -1,4 +1,6 @@
-/** Verify convergence: every device says what it shows, and whoever has it wrong is found. */
+/**
+ * Convergence check: every device reports its visible state, and one that differs is identified.
+ */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -12,7 +14,9 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-/** Somebody, or a disk, puts other words into what is shown there: as many letters. */
+/**
+ * Replaces the displayed text with other text of equal length, as tampering or corruption would.
+ */
 async function tamper(
   { disks }: Browser,
   store: typeof stores.messages | typeof stores.tails,
@@ -48,7 +52,7 @@ async function tamper(
   return count;
 }
 
-it("finds the device whose database says something else, and where", async () => {
+it("identifies the device whose database differs, and the affected document", async () => {
   const [ana, ben, eva] = await talking(world, "Ana", "Ben", "Eva");
   await ana.channel.post("Nine o’clock");
   await ben.channel.post("See you there");

@@ -1,4 +1,4 @@
-/** A backup of a device whose disk has spoilt logs, unnoticed until then. */
+/** Backups of a device whose logs have undetected corruption. */
 import { afterEach, beforeEach, expect, it } from "vitest";
 import type { Segment } from "@skein/shared/device/log-segments.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
@@ -54,7 +54,7 @@ async function restored(file: Blob) {
   return spaceOf(tab, ana.space.tag);
 }
 
-it("has what a relay gives back, also when it is made in a tab that does not lead", async () => {
+it("a backup recovers corrupted entries from the relay, even in a follower tab", async () => {
   const other = await another(ana);
   const { log } = ben.space.core;
   await spoil(log);
@@ -65,7 +65,7 @@ it("has what a relay gives back, also when it is made in a tab that does not lea
   expect(run?.entries).toHaveLength(ben.space.core.head.get());
 });
 
-it("is made all the same where nobody can, and says of what a part is missing", async () => {
+it("a backup succeeds with unrecoverable entries, and reports what is incomplete", async () => {
   await goOffline();
   await spoil(ben.space.core.log);
   const { file, damaged } = await ana.tab.app.backUp(cheap);

@@ -39,7 +39,7 @@ it("includes a message that was just committed to a slow disk", async () => {
     .toEqual({ isBehind: false, hasMessage: true });
 });
 
-it("reports an incomplete export when the leading tab never hears of the message", async () => {
+it("reports an incomplete export when the leader tab is never notified of a message", async () => {
   const [{ browser, space }] = await together(world, "Ana");
   const follower = await browser.tab();
   browser.muted.add(follower.number);

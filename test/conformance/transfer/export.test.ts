@@ -1,4 +1,4 @@
-/** What was said in a space, out of it and into a new one. */
+/** Exporting a space's messages, and importing them into a new space. */
 import { tmpdir } from "node:os";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
@@ -56,7 +56,7 @@ async function importedOf({ tab }: Person, messages: readonly SavedMessage[]): P
   );
 }
 
-it("threads, pins and how long a message stays come through an export", async () => {
+it("threads, pins and message lifetimes survive export and import", async () => {
   const [ana] = await talking(world, "Ana");
   const { channel, space } = ana;
   const say = async (text: string, answered?: string) => {
@@ -108,7 +108,7 @@ it("records the lifetime of imported messages whose channel no longer has one", 
   expect(again.channels.get()[0]?.stays?.days).toBe(0);
 });
 
-it("two channels of the first one's name stay two", async () => {
+it("two channels with the default channel's name stay separate after import", async () => {
   const [{ tab }] = await talking(world, "Ana");
   const channels = ["one", "two"].map((topic) => ({ name: "general", topic, messages: [] }));
   const file = {
@@ -126,7 +126,7 @@ it("two channels of the first one's name stay two", async () => {
   );
 });
 
-it("the first channel is the first again, whatever it is called by now", async () => {
+it("a renamed default channel is still the default after import", async () => {
   const [{ tab, space, channel }] = await talking(world, "Ana");
   await space.describeChannel(channel.id, { name: "lobby" });
   await vi.waitFor(() => expect(space.channels.get()[0]?.name).toBe("lobby"), eventually);
@@ -138,7 +138,7 @@ it("the first channel is the first again, whatever it is called by now", async (
   );
 });
 
-it("a message that has no room for its author's name is imported all the same", async () => {
+it("imports a message that is too long to add its author's name", async () => {
   const [ana] = await talking(world, "Ana");
   const text = "x".repeat(limits.postBytesMax);
   const message = { at: new Date().toISOString(), author: "Ben", text };
@@ -152,7 +152,7 @@ it("a message that has no room for its author's name is imported all the same", 
   }, eventually);
 });
 
-it("who has taken another's name does not pass for them", async () => {
+it("an export distinguishes a member who copied another's name", async () => {
   const [ana, mal] = await talking(world, "Ana", "Mal");
   await mal.channel.post("I agree");
   await mal.tab.app.rename("Ana");
@@ -164,7 +164,7 @@ it("who has taken another's name does not pass for them", async () => {
   }, eventually);
 });
 
-it("a space of which nothing has come is not exported as an empty one", async () => {
+it("a space that has not synced yet is not exported as empty", async () => {
   const [ana] = await talking(world, "Ana");
   const link = await inviteFrom(ana.space);
   const { tab } = await arrive(world, "Ben");

@@ -103,7 +103,7 @@ describe("Markdown", () => {
       "codeBlock",
       2,
     ],
-  ])("with %s is understood and exported as it came", async (_, text, type, count) => {
+  ])("with %s is parsed and exported unchanged", async (_, text, type, count) => {
     const { body, attrs, tags, remarks } = await one(text);
     expect(body).toBe(text);
     expect(attrs(type)).toHaveLength(count);
@@ -212,7 +212,7 @@ describe("archives", () => {
     });
   });
 
-  it("lose nothing to equal names", async () => {
+  it("lose no file when names collide", async () => {
     const { notes } = await imported(
       await zipOf("Notes.zip", ["a.md", "1"], ["a.md", "2"]),
       await zipOf("Notes.zip", ["a.md", "3"]),
@@ -242,7 +242,7 @@ describe("archives", () => {
     expect(remarks).toContain(`${expected[0]}.md has a name that was read as IBM${page}`);
   });
 
-  it("name the depth limit", async () => {
+  it("report the depth limit when folders are nested too deeply", async () => {
     expect((await imported(zip("deep-folders"))).remarks.join()).toContain("deep.md lies too deep");
   });
 
@@ -321,7 +321,7 @@ describe("sources", () => {
     expect((await imported(file)).titles).toEqual(["Mulch", "Rules for our WhatsApp group"]);
   });
 
-  it("a file that a reader drops is reported", async () => {
+  it("a file that an importer skips is reported", async () => {
     const { remarks } = await imported(new File(["<en-export></en-export>"], "Empty.enex"));
     expect(remarks).toEqual(["Empty.enex has nothing that Skein can import"]);
   });

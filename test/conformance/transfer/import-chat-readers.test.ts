@@ -1,4 +1,4 @@
-/** What the chat readers make of exports, and what they keep out of notes. */
+/** How the chat importers parse exports, and what they exclude from notes. */
 import { downloadZip } from "client-zip";
 import { describe, expect, it, vi } from "vitest";
 import { findChats, type FoundChats } from "@skein/client/features/import/import-chats.ts";

@@ -242,7 +242,7 @@ const whatsApp = (lines: readonly string[], media: Record<string, string> = {}) 
     ...media,
   });
 
-it("continues a WhatsApp chat from another time zone, and keeps its namesake apart", async () => {
+it("continues a WhatsApp chat from another time zone, and keeps another chat of that name separate", async () => {
   const [{ tab, space }] = await together(world, "Ana");
   for (const lines of [
     ["10:00 - Encrypted", "10:01 - A: OK"],
@@ -380,7 +380,7 @@ it.each([
   expect(await texts()).toEqual(expected);
 });
 
-it("keeps apart namesakes who got the same greeting", async () => {
+it("keeps two chats with the same name and the same greeting separate", async () => {
   const { bring, texts } = await importer();
   await bring(["10:00 - A: Greetings", "10:01 - B: Thanks", "10:02 - B: Sow"]);
   await bring(["10:00 - A: Greetings\n25/05/2024, 10:00 - B: Secret"]);

@@ -178,7 +178,7 @@ it.each([
   "## Two<br>lines",
   "<strong>Note:</strong>text",
   "[[soil]] and [[Soil|Soil]]",
-])("exports %j as it came", async (text) => {
+])("exports imported %j unchanged", async (text) => {
   expect((await read(text)).body).toBe(text);
 });
 
@@ -284,7 +284,7 @@ describe("a file as people save it", () => {
   it.each([
     ['a,b\n"open,1\n2,3', "quotation mark"],
     ["a,b\n".repeat(1_001), "more than 2,000 cells"],
-  ])("CSV that is no table is attached, with the cause (%#)", async (text, cause) => {
+  ])("CSV that is not a table is attached, with the reason (%#)", async (text, cause) => {
     const { first, remarks } = await readNotes({ "Table.csv": text });
     expect(first?.nodes).toMatchObject([{ type: "file" }]);
     expect(remarks.join()).toContain(cause);

@@ -27,7 +27,7 @@ const times = fc
   .tuple(fc.noBias(fc.integer({ min: 0, max: 3_000 })), minutes, minutes, minutes, minutes)
   .map(([day, ...all]) => all.map((minute, at) => new Date(2016, 0, day + at, 0, minute)));
 
-it.each(locales)("reads %s in both styles, or asks", async (locale) => {
+it.each(locales)("parses %s dates in both export styles, or asks the user", async (locale) => {
   for (const timeStyle of ["short", "medium"] as const) {
     for (const hourCycle of ["h12", "h23"] as const) {
       const format = new Intl.DateTimeFormat(locale, { dateStyle: "short", timeStyle, hourCycle });
@@ -64,7 +64,7 @@ it.each([
   ["17.05.2024 r., 14:05", 14],
   ["17/5/2024 14:5", 14],
   ["14:05, 17/05/2024", 14],
-])("reads %s without asking", async (stamp, hour) => {
+])("parses the date %s without asking the user", async (stamp, hour) => {
   const chat = await chatOf(`${stamp} - A: Hi`);
   expect([chat.ambiguousDate, chat.messages("month first")[0]?.at]).toEqual([
     undefined,

@@ -1,6 +1,5 @@
 /**
- * Notes that come from other programs: folders, archives, and what is wrong with some of them.
- *
+ * Importing notes from other programs: folders, archives and invalid input.
  * @module-tag slow
  */
 import { tmpdir } from "node:os";
@@ -48,7 +47,7 @@ async function imported(files: Files): Promise<Person & { readonly report: Impor
   return { ...ana, report: await space.importNotes(vaultOf(files), options) };
 }
 
-/** As a list of files would show them. */
+/** The paths as a file listing would show them. */
 function pathsIn(space: LiveSpace): readonly string[] {
   const tree = space.tree.get();
   const pathOf = (id: (typeof tree.notes)[number]["id"]): string => {
@@ -67,8 +66,8 @@ async function xmlOf(space: LiveSpace, title: string): Promise<string> {
   return xml;
 }
 
-describe("a vault of Obsidian", () => {
-  it("comes with folders, links, properties and pictures", async () => {
+describe("an Obsidian vault", () => {
+  it("is imported with folders, links, properties and images", async () => {
     const { space, report } = await imported({
       "Bees.md":
         "---\ntags: [Garden, Honey]\ncreated: 2020-02-03\naliases: [Hive]\nauthor: Ana\n---\n# Bees\n\nSee [[Wax]], [[Garden/Beds#Peas]] and [[Nowhere]].\n\nHere ![[comb.png|200]] it is. #hum",
@@ -120,8 +119,8 @@ describe("a vault of Obsidian", () => {
   });
 });
 
-describe("an export of Notion", () => {
-  it("has its ids taken out of names, and pages within pages", async () => {
+describe("a Notion export", () => {
+  it("is imported with nested pages and without ids in names", async () => {
     const [garden, beds] = ["0123456789abcdef0123456789abcdef", "fedcba9876543210fedcba9876543210"];
     const inner = await downloadZip([
       {
@@ -151,7 +150,7 @@ describe("an export of Notion", () => {
   });
 });
 
-it("an export of a space is the same notes again, in their folders", async () => {
+it("importing a space's export restores the same notes and folders", async () => {
   const before = {
     "Garden/Beds.md":
       "---\ntags: [bees]\ntemplate: true\ncreated: 2020-02-03\n---\n[[Wax]], ![[comb.txt]]",
@@ -174,7 +173,7 @@ it("an export of a space is the same notes again, in their folders", async () =>
   const told = "Garden/notes/";
   const paths = pathsIn(again).filter((path) => path.startsWith(told));
   const expected = pathsIn(space).map((path) => told + path);
-  // What disks do not take in names is in the text's own title alone.
+  // Characters that file systems forbid in names appear only in the title inside the file.
   expect(paths).toEqual(expected.map((path) => path.replace("a: b", "a b")).toSorted());
   const beds = again.tree.get().notes.find(({ title, template }) => title === "Beds" && template);
   expect(beds).toMatchObject({ tags: ["bees"], createdMs: Date.UTC(2020, 1, 3) });
@@ -186,7 +185,7 @@ it("an export of a space is the same notes again, in their folders", async () =>
   );
 });
 
-it("comments come back with an export, where they were, by whoever brings them", async () => {
+it("importing an export restores comments in place, authored by the importing user", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const wax = await ana.space.createNote("Wax");
   const note = await ana.space.openNote(await ana.space.createNote("Plans"));
@@ -201,7 +200,7 @@ it("comments come back with an export, where they were, by whoever brings them",
   await hers.add(`Why? See [Wax](note:${wax})`, place);
   await hers.add("Good", undefined);
   const his = await ben.space.openComments(note.id);
-  // Then hers are on the disk as well, which an export reads.
+  // Her comments are then on disk too, where the export reads them.
   const quotes = () => his.threads.get().map(({ mark }) => mark.place?.quote);
   await vi.waitFor(() => expect(quotes()).toEqual(["beans", undefined]), eventually);
   const [thread] = his.threads.get();
@@ -242,7 +241,7 @@ it("comments come back with an export, where they were, by whoever brings them",
       ?.index;
   expect([at(mark?.from), at(mark?.to)]).toEqual([12, 17]);
 
-  // A machine without a screen makes a whole space of the same.
+  // A headless peer imports the same export as a whole space.
   const written = new Map<string, unknown>();
   await exportSpace(ana.space, {
     write: async (path, content) => void written.set(path, content),
@@ -262,8 +261,8 @@ it("comments come back with an export, where they were, by whoever brings them",
   for (const each of [comments, third, his, hers]) each.close();
 });
 
-describe("what means harm, or is broken", () => {
-  it("comes as far as it can, and the rest is told", async () => {
+describe("malicious or corrupted input", () => {
+  it("is imported as far as possible, and the rest is reported", async () => {
     const latin = Uint8Array.of(0x63, 0x61, 0x66, 0xe9);
     const { space, report } = await imported({
       "old.md": latin,
@@ -297,7 +296,7 @@ describe("what means harm, or is broken", () => {
     expect(await xmlOf(space, "empty")).toBe("<paragraph></paragraph>");
   });
 
-  it("in an archive leads nowhere, and unpacks to no more than it says", async () => {
+  it("cannot escape its archive or unpack beyond its declared size", async () => {
     const archive = await downloadZip([
       { name: "Notes/a.md", input: "words" },
       { name: "Notes/../../../etc/cron.md", input: "words" },
@@ -316,7 +315,7 @@ describe("what means harm, or is broken", () => {
   });
 });
 
-it("what is stopped lies in the trash, and nothing else does", async () => {
+it("stopping an import moves only its own notes to the trash", async () => {
   const [{ space }] = await together(world, "Ana");
   await space.createNote("Mine");
   const files = Object.fromEntries(Array.from({ length: 200 }, (_, at) => [`${at}.md`, "words"]));
@@ -337,7 +336,7 @@ it("what is stopped lies in the trash, and nothing else does", async () => {
   expect(space.notes.get().length).toBeGreaterThan(60);
 });
 
-it("where there is no room it ends with that, and does not wait for ever", async () => {
+it("an import fails on a full disk instead of hanging", async () => {
   const [{ browser, space }] = await together(world, "Ana");
   browser.full = true;
   await expect(space.importNotes(vaultOf({ "a.md": "words" }), options)).rejects.toMatchObject({
@@ -346,12 +345,12 @@ it("where there is no room it ends with that, and does not wait for ever", async
   browser.full = false;
 });
 
-it("comes to others as it is here", async () => {
+it("imported notes sync unchanged to other members", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await ana.space.importNotes(vaultOf({ "a.md": "one [[b]]", "b/b.md": "*two*" }), options);
   await vi.waitFor(() => expect(pathsIn(ben.space)).toEqual(pathsIn(ana.space)), eventually);
   expect(await xmlOf(ben.space, "a")).toBe(await xmlOf(ana.space, "a"));
-  // Who imported it goes on under the same peer.
+  // The importing device keeps editing under the same peer id.
   const [note] = ana.space.notes.get();
   const open = await ana.space.openNote(note?.id ?? ("" as never));
   open.doc.getXmlFragment(open.fragment).insert(0, [new Y.XmlElement("horizontalRule")]);
@@ -424,7 +423,7 @@ describe("importing notes again", () => {
     );
   });
 
-  it("brings back what is in the trash", async () => {
+  it("brings back notes that are in the trash", async () => {
     const { space, report } = await imported(first);
     if (report.top) await space.trashNote(report.top, true);
     expect(await space.importNotes(vaultOf(first), options)).toMatchObject({ notes: 2, files: 2 });

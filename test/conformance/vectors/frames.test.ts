@@ -1,6 +1,6 @@
 /**
- * What holds for every frame, whatever is in it: it survives its bytes, has one form only, and
- * nothing anybody sends makes a decoder throw or take more memory than it was sent.
+ * Properties of every frame: it round-trips, it has one encoding, and no input makes a decoder
+ * throw or allocate more than the input's size.
  */
 import { concatBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed, type Malformed } from "@skein/shared/bytes/malformed.ts";
@@ -23,7 +23,7 @@ import {
 
 type Found = "by the frame" | "by what it carries" | "by its signature" | "not at all";
 
-/** How bytes that were cut or lengthened are found out. */
+/** The errors for truncated or extended input. */
 function found(bytes: Uint8Array): Found {
   const frame = decodeFrame(bytes);
   if (isMalformed(frame)) return "by the frame";
@@ -37,7 +37,7 @@ function found(bytes: Uint8Array): Found {
   return isMalformed(carried) ? "by what it carries" : "not at all";
 }
 
-/** A frame says how long each of its parts is, but for the last of these. */
+/** Every field of a frame has a known length, except the last field of these types. */
 const allowed: Readonly<Partial<Record<string, readonly Found[]>>> = {
   entry: ["by the frame", "by its signature"],
   register: ["by the frame", "by what it carries"],
@@ -48,7 +48,7 @@ const allowedFor = (type: string): readonly Found[] => allowed[type] ?? ["by the
 describe.each(Object.entries(arbitraryFrames))("a frame of type %s", (type, ofType) => {
   const arbitrary: fc.Arbitrary<Frame> = ofType;
 
-  it("survives its bytes", () => {
+  it("round-trips through its encoding", () => {
     fc.assert(
       fc.property(arbitrary, (frame) => {
         expect(decodeFrame(encodeFrame(frame))).toEqual(frame);
@@ -56,7 +56,7 @@ describe.each(Object.entries(arbitraryFrames))("a frame of type %s", (type, ofTy
     );
   });
 
-  it("is found out when cut off anywhere", () => {
+  it("is rejected when truncated at any point", () => {
     fc.assert(
       fc.property(arbitrary, (frame) => {
         const bytes = encodeFrame(frame);
@@ -70,7 +70,7 @@ describe.each(Object.entries(arbitraryFrames))("a frame of type %s", (type, ofTy
     );
   });
 
-  it("is found out with bytes to spare", () => {
+  it("is rejected with trailing bytes", () => {
     fc.assert(
       fc.property(arbitrary, fc.uint8Array({ minLength: 1 }), (frame, more) => {
         expect(allowedFor(type)).toContain(found(concatBytes(encodeFrame(frame), more)));
@@ -81,7 +81,7 @@ describe.each(Object.entries(arbitraryFrames))("a frame of type %s", (type, ofTy
 });
 
 describe("a number in a frame", () => {
-  it("is refused in any form but the shortest", () => {
+  it("is rejected unless it has the shortest encoding", () => {
     // All types whose first field is a number, or the length of a list.
     const numbered = arbitraryFrame.filter(({ type }) => type !== "greet" && type !== "bye");
     fc.assert(
@@ -101,8 +101,8 @@ describe("a number in a frame", () => {
   });
 });
 
-describe("a run", () => {
-  it("survives its frame under any alias", () => {
+describe("a batch of entries", () => {
+  it("round-trips through a frame with any log alias", () => {
     fc.assert(
       fc.property(arbitraryRun, fc.nat(), fc.boolean(), (run, log, sameEpoch) => {
         const alias = (sameEpoch ? run.entries[0] : run.entries.at(-1))?.epoch;
@@ -168,7 +168,7 @@ const mutation: fc.Arbitrary<Mutation> = fc.oneof(
   ),
 );
 
-/** Bytes nobody honest would send: made from valid ones, or a first byte that counts and noise. */
+/** Malicious input: mutated valid bytes, or a valid first byte followed by noise. */
 const hostile = (samples: readonly Uint8Array[]): fc.Arbitrary<Uint8Array> =>
   fc.oneof(
     {
@@ -194,7 +194,7 @@ const hostile = (samples: readonly Uint8Array[]): fc.Arbitrary<Uint8Array> =>
     { weight: 1, arbitrary: fc.uint8Array({ maxLength: 64 }) },
   );
 
-/** How many values a decoded thing holds; its bytes must be views of what was sent. */
+/** Counts the values in a decoded result. Its byte arrays must be views of the input. */
 function sizeOf(value: unknown, sent: Uint8Array): number {
   if (value instanceof Uint8Array) {
     if (value.buffer !== sent.buffer) throw new Error("bytes that are not a view of the input");
@@ -207,11 +207,11 @@ function sizeOf(value: unknown, sent: Uint8Array): number {
   return size;
 }
 
-/** One of the decoders of what strangers send, with the encoder of what it takes. */
+/** A decoder of untrusted input, with the matching encoder. */
 interface Decoder {
   readonly name: string;
   readonly samples: readonly Uint8Array[];
-  /** The value and its bytes again; undefined if the bytes were refused. */
+  /** The decoded value and its re-encoding, or undefined if the input was rejected. */
   readonly reencode: (bytes: Uint8Array) => { value: unknown; again: Uint8Array } | undefined;
 }
 
@@ -244,28 +244,31 @@ const decoders: readonly [Decoder, hostileMin: number, takenMin: number][] = [
   ],
 ];
 
-describe.each(decoders)("of hostile $name", ({ name, samples, reencode }, numRuns, takenMin) => {
-  it("none throws, holds more than was sent, or means what other bytes mean", () => {
-    let taken = 0;
-    fc.assert(
-      fc.property(hostile(samples), (sent) => {
-        const result = reencode(sent);
-        if (result === undefined) return;
-        taken++;
-        if (toHex(result.again) !== toHex(sent)) throw new Error(`${name}: not its one form`);
-        const size = sizeOf(result.value, sent);
-        if (size > 20 + 4 * sent.length) throw new Error(`${name}: ${size} values`);
-      }),
-      { numRuns },
-    );
-    // A fuzzer whose bytes are all refused at once would show nothing.
-    expect(taken).toBeGreaterThan(takenMin);
-  }, 120_000);
-});
+describe.each(decoders)(
+  "decoding hostile $name",
+  ({ name, samples, reencode }, numRuns, takenMin) => {
+    it("never throws, allocates more than the input, or accepts a non-canonical encoding", () => {
+      let taken = 0;
+      fc.assert(
+        fc.property(hostile(samples), (sent) => {
+          const result = reencode(sent);
+          if (result === undefined) return;
+          taken++;
+          if (toHex(result.again) !== toHex(sent)) throw new Error(`${name}: not its one form`);
+          const size = sizeOf(result.value, sent);
+          if (size > 20 + 4 * sent.length) throw new Error(`${name}: ${size} values`);
+        }),
+        { numRuns },
+      );
+      // A fuzzer whose bytes are all refused at once would show nothing.
+      expect(taken).toBeGreaterThan(takenMin);
+    }, 120_000);
+  },
+);
 
-describe("a frame that promises more than it holds", () => {
-  it("is refused before anything is made of it", () => {
-    // 2^53 − 1 in whatever place a count or length stands.
+describe("a frame that declares more data than it contains", () => {
+  it("is rejected before anything is allocated", () => {
+    // 2^53 − 1 in every position of a count or length.
     const most = Uint8Array.of(0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x0f);
     fc.assert(
       fc.property(arbitraryFrame, fc.nat(60), (frame, at) => {

@@ -1,4 +1,4 @@
-/** Asking to come in, against the golden vector, which was computed with another library. */
+/** Join requests against the golden vector, which was computed with another library. */
 import { expect, it } from "vitest";
 import { webcrypto } from "node:crypto";
 import { realEnv } from "@skein/client/runtime/compose/platform.ts";
@@ -52,7 +52,7 @@ const place = {
 };
 const answerSecret = fieldOf(vector.request.plain, "answer secret");
 
-it("a link says where to ask, and members know the same place", async () => {
+it("an approval link and the members derive the same space for join requests", async () => {
   const token = { code: fromHex(vector.code), secret: fromHex(vector.secret) };
   const preview = await openPreview(suite, token, fromHex(vector.preview.bytes));
   const desk = decodeDesk(bytesOf(vector.desk));
@@ -63,7 +63,7 @@ it("a link says where to ask, and members know the same place", async () => {
   expect(toHex(encodeDesk(desk))).toBe(hexOf(vector.desk));
 });
 
-it("a request is opened at the desk alone, and tells whose it is", async () => {
+it("a join request decrypts only with the request key, and identifies its sender", async () => {
   const desk = await suite.agreementPairFromSeed(fieldOf(vector.desk, "agreement secret"));
   const padded = new Uint8Array([...bytesOf(vector.request.bytes), 0, 0, 0]);
   const opened = await openRequest(suite, desk, place, padded);
@@ -81,12 +81,12 @@ it("a request is opened at the desk alone, and tells whose it is", async () => {
   const again = { name: "Ben", answerSecret, introduction };
   const sealed = await sealRequest(suite, desk.publicKey, place, again);
   expect(await openRequest(suite, desk, place, sealed ?? padded)).toEqual(opened);
-  // Signed for another replica: somebody passes on what they have read.
+  // Signed for another replica, as if someone replayed a request that they had read.
   const stolen = await sealRequest(suite, desk.publicKey, asAnother, again);
   expect(await openRequest(suite, desk, asAnother, stolen ?? padded)).toBeUndefined();
 });
 
-it("an answer is opened by who has asked, and written by nobody who has not read the request", async () => {
+it("the requester can decrypt a response, which only a reader of the request can write", async () => {
   expect(await answerSecretOf(suite, { seed: fromHex(vector.asker.seed) })).toEqual(answerSecret);
   const letIn = await openAnswer(suite, place, answerSecret, bytesOf(vector.letIn));
   expect(letIn).toMatchObject({ kind: "let in", keys: { seeds: { role: "editor" } } });
@@ -99,7 +99,7 @@ it("an answer is opened by who has asked, and written by nobody who has not read
   expect(await openAnswer(suite, place, answerSecret, again)).toEqual(letIn);
 });
 
-it("what was asked has these bytes among a person's settings", () => {
+it("a join request in the user's settings matches the golden vector", () => {
   const asked = decodeAsked(bytesOf(vector.asked));
   if (isMalformed(asked)) throw asked;
   expect(asked).toMatchObject({ state: "waiting", relay: "https://notes.example", role: "editor" });

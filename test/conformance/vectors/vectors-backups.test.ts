@@ -1,4 +1,7 @@
-/** The file of a backup, against the golden vector, whose key comes from another implementation of Argon2id. */
+/**
+ * The backup file against the golden vector, whose key comes from another implementation of
+ * Argon2id.
+ */
 import { webcrypto } from "node:crypto";
 import { expect, it } from "vitest";
 import { openSealedFile, SealingFile } from "@skein/client/model/backup/sealed-file.ts";
@@ -25,14 +28,14 @@ const value = [
   ...[{ a: 1 }, new Map([["b", 2]]), new Set([3])],
 ];
 
-it("values have these bytes", () => {
+it("backup values encode to the golden bytes", () => {
   const writer = new Writer();
   writeValue(writer, value);
   expect(toHex(writer.finish())).toBe(hexOf(plain));
   expect(readValue(new Reader(bytesOf(plain)))).toEqual(value);
 });
 
-it("the passphrase opens the file, and makes the same again", async () => {
+it("the passphrase decrypts the golden backup, and encrypting reproduces it", async () => {
   const suite = await webSuite();
   const bytes = concatBytes(bytesOf(head), bytesOf(pieces));
   const opened: string[] = [];

@@ -1,7 +1,6 @@
 /**
- * Passes to blobs and orders to let go of them, against the golden vectors: the bytes that were
- * assembled elsewhere are read to what stands beside them and written again as they were, and hold for
- * what they say and for nothing else.
+ * Blob access tokens and delete commands against the golden vectors. The independently built bytes
+ * decode to the expected values, re-encode identically, and authorise only what they state.
  */
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
@@ -57,8 +56,8 @@ const taken = <T>(value: T | Malformed): T => {
 const rows = <T extends { readonly name: string }>(file: string) =>
   loadVectors<T>(file).map((vector) => [vector.name, vector] as const);
 
-describe("a pass that", () => {
-  it.each(rows<PassVector>("passes.json"))("%s", async (_, vector) => {
+describe("a blob access token", () => {
+  it.each(rows<PassVector>("passes.json"))("matches the golden vector: %s", async (_, vector) => {
     const text = vector.header.replace("Skein ", "");
     const pass = taken(parseBlobPass(text));
     expect(encodeBlobPass(pass)).toBe(text);
@@ -81,26 +80,29 @@ describe("a pass that", () => {
   });
 });
 
-describe("an order to let go of", () => {
-  it.each(rows<DropVector>("blob-drops.json"))("%s", async (_, vector) => {
-    const bytes = bytesOf(vector.bytes);
-    const drop = taken(parseBlobDrop(bytes));
-    expect(toHex(encodeBlobDrop(drop))).toBe(toHex(bytes));
-    expect(toHex(blobDropStatement(drop))).toBe(toHex(bytes.subarray(0, -signatureBytes)));
-    const ids = vector.contents.map((content) => blobIdOf(suite, fromHex(content)));
-    expect(vector.blobs).toEqual(ids.toSorted());
+describe("a command to delete blobs", () => {
+  it.each(rows<DropVector>("blob-drops.json"))(
+    "matches the golden vector: %s",
+    async (_, vector) => {
+      const bytes = bytesOf(vector.bytes);
+      const drop = taken(parseBlobDrop(bytes));
+      expect(toHex(encodeBlobDrop(drop))).toBe(toHex(bytes));
+      expect(toHex(blobDropStatement(drop))).toBe(toHex(bytes.subarray(0, -signatureBytes)));
+      const ids = vector.contents.map((content) => blobIdOf(suite, fromHex(content)));
+      expect(vector.blobs).toEqual(ids.toSorted());
 
-    const space = spaceTag(fromHex(vector.space));
-    const admin = fromHex(vector.signer.public);
-    expect(await verifyBlobDrop(suite, space, admin, bytes)).toEqual(vector.blobs);
-    const otherSpace = spaceTag(new Uint8Array(16));
-    const fault = (value: unknown) => expect(value).toMatchObject({ kind: "refused" });
-    fault(await verifyBlobDrop(suite, otherSpace, admin, bytes));
-    fault(await verifyBlobDrop(suite, space, admin.toReversed(), bytes));
-    fault(await verifyBlobDrop(suite, space, admin, bytes.with(-1, (bytes.at(-1) ?? 0) ^ 1)));
-  });
+      const space = spaceTag(fromHex(vector.space));
+      const admin = fromHex(vector.signer.public);
+      expect(await verifyBlobDrop(suite, space, admin, bytes)).toEqual(vector.blobs);
+      const otherSpace = spaceTag(new Uint8Array(16));
+      const fault = (value: unknown) => expect(value).toMatchObject({ kind: "refused" });
+      fault(await verifyBlobDrop(suite, otherSpace, admin, bytes));
+      fault(await verifyBlobDrop(suite, space, admin.toReversed(), bytes));
+      fault(await verifyBlobDrop(suite, space, admin, bytes.with(-1, (bytes.at(-1) ?? 0) ^ 1)));
+    },
+  );
 
-  it("blobs that stand in another order, or twice, is malformed", () => {
+  it("is malformed if its blobs are unsorted or duplicated", () => {
     const [vector] = loadVectors<DropVector>("blob-drops.json").filter(
       ({ blobs }) => blobs.length > 1,
     );

@@ -13,12 +13,15 @@ interface Vector {
   readonly bytes: readonly Field[];
 }
 
-it.each(loadVectors<Vector>("carried-signals.json"))("$name", ({ bytes }) => {
-  const field = (name: string) => fromHex(hexOf(bytes.filter(([each]) => each === name)));
-  const code = encodeHandCode({
-    publicKey: field("replica public key"),
-    whisper: field("whisper"),
-  });
-  expect(toHex(encodeWhisperContent({ kind: "carried", code }))).toBe(hexOf(bytes));
-  expect(decodeWhisperContent(bytesOf(bytes))).toEqual({ kind: "carried", code });
-});
+it.each(loadVectors<Vector>("carried-signals.json"))(
+  "a forwarded signal matches the golden vector: $name",
+  ({ bytes }) => {
+    const field = (name: string) => fromHex(hexOf(bytes.filter(([each]) => each === name)));
+    const code = encodeHandCode({
+      publicKey: field("replica public key"),
+      whisper: field("whisper"),
+    });
+    expect(toHex(encodeWhisperContent({ kind: "carried", code }))).toBe(hexOf(bytes));
+    expect(decodeWhisperContent(bytesOf(bytes))).toEqual({ kind: "carried", code });
+  },
+);

@@ -1,4 +1,4 @@
-/** The golden vectors of what a device says of its connections: docs/protocol.md section 6.4. */
+/** The golden vectors of a device's connection report: docs/protocol.md section 6.4. */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { connectionsMax } from "@skein/shared/gossip/connections.ts";
@@ -19,24 +19,27 @@ interface ConnectionsVector {
 
 const revive = (_key: string, value: unknown): unknown => (value === null ? undefined : value);
 
-describe.each(loadVectors<ConnectionsVector>("connections.json"))("$name", ({ value, bytes }) => {
-  const content = JSON.parse(JSON.stringify(value), revive) as ConnectionsContent;
+describe.each(loadVectors<ConnectionsVector>("connections.json"))(
+  "connection report: $name",
+  ({ value, bytes }) => {
+    const content = JSON.parse(JSON.stringify(value), revive) as ConnectionsContent;
 
-  it("reads and writes as it stands there", () => {
-    expect(decodeWhisperContent(bytesOf(bytes))).toEqual(content);
-    expect(toHex(encodeWhisperContent(content))).toBe(hexOf(bytes));
-  });
+    it("decodes and encodes as in the golden vector", () => {
+      expect(decodeWhisperContent(bytesOf(bytes))).toEqual(content);
+      expect(toHex(encodeWhisperContent(content))).toBe(hexOf(bytes));
+    });
 
-  it("is refused when it is cut off or goes on", () => {
-    const whole = bytesOf(bytes);
-    for (let length = 0; length < whole.length; length++) {
-      expect(isMalformed(decodeWhisperContent(whole.subarray(0, length)))).toBe(true);
-    }
-    expect(isMalformed(decodeWhisperContent(Uint8Array.of(...whole, 0)))).toBe(true);
-  });
-});
+    it("is rejected when truncated or followed by extra bytes", () => {
+      const whole = bytesOf(bytes);
+      for (let length = 0; length < whole.length; length++) {
+        expect(isMalformed(decodeWhisperContent(whole.subarray(0, length)))).toBe(true);
+      }
+      expect(isMalformed(decodeWhisperContent(Uint8Array.of(...whole, 0)))).toBe(true);
+    });
+  },
+);
 
-it("names no more devices than one may be connected with", () => {
+it("a connection report cannot list more devices than the connection limit", () => {
   const replica = "b60fab3373f9239d265ebdfbd18f79a7" as ReplicaId;
   const peers = Array.from({ length: connectionsMax + 1 }, () => ({ replica, passed: 1 }));
   const connections = { relay: undefined, peers };

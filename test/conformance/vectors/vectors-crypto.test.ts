@@ -1,7 +1,7 @@
 /**
- * Everything that needs a secret, against the golden vectors: our suites, in JavaScript and on
- * WebCrypto, seal, sign and derive to exactly these bytes and open them again; and OpenSSL comes to
- * the same bytes when the notation of docs/protocol.md is composed by hand.
+ * All operations that need a secret, against the golden vectors. Our JavaScript and WebCrypto
+ * suites encrypt, sign and derive exactly these bytes, and decrypt them. OpenSSL produces the same
+ * bytes from the formulas in docs/protocol.md.
  */
 import { describe, expect, it } from "vitest";
 import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
@@ -73,7 +73,7 @@ import {
 
 // Our suites
 
-/** Dice that were thrown before. */
+/** A random source that returns predetermined bytes. */
 function loaded(...throws: readonly string[]): Random {
   const left = [...throws];
   return {
@@ -229,7 +229,7 @@ const roleByNumber: Readonly<Partial<Record<string, Role>>> = {
   "03": "owner",
 };
 
-/** Seeds as the fields of a plain have them; those of zeros stand for none. */
+/** Seeds as plaintext fields. An all-zero seed means that there is none. */
 function seedsOf(plain: readonly Field[]): AccessSeeds {
   const role = roleByNumber[toHex(fieldOf(plain, "role"))];
   const read = fieldOf(plain, "read seed");
@@ -264,8 +264,8 @@ const sealerFrom = async (
 
 // Ours
 
-describe.each(suites)("our suite in %s", (_, open) => {
-  it("names members, devices, epochs and documents as the vectors do", async () => {
+describe.each(suites)("our cipher suite in %s", (_, open) => {
+  it("derives the golden ids of members, devices, epochs and documents", async () => {
     const { suite } = await open();
     const keysOf = (of: string) => ({
       signing: fieldOf(certificate("device certificate").bytes, `${of}Key`),
@@ -296,7 +296,7 @@ describe.each(suites)("our suite in %s", (_, open) => {
     expect(automergeActor(seed)).toBe(vector.automergeActor);
   });
 
-  it("makes the certificates of the vectors, and takes them as an introduction", async () => {
+  it("creates the golden certificates, and accepts them as a device's introduction", async () => {
     const { suite, agreementPair } = await open();
     const ofDevice = certificate("device certificate");
     const ofReplica = certificate("replica certificate");
@@ -331,7 +331,7 @@ describe.each(suites)("our suite in %s", (_, open) => {
     });
   });
 
-  it("seals the entries of the vectors, and opens them", async () => {
+  it("encrypts and decrypts the golden entries", async () => {
     const { suite } = await open();
     for (const log of logs) {
       const sealer = await sealerFrom(suite, log.space, log.epochKey, log.replicaKey);
@@ -361,13 +361,16 @@ describe.each(suites)("our suite in %s", (_, open) => {
     }
   });
 
-  it.each(named(registerNames))("names the register %s", async (name, { firstKey, tag }) => {
-    const { suite } = await open();
-    const keyring = new Keyring(suite, spaceTag(new Uint8Array(16)), fromHex(firstKey));
-    expect(await keyring.registerName(name)).toBe(tag);
-  });
+  it.each(named(registerNames))(
+    "derives the name of the register %s",
+    async (name, { firstKey, tag }) => {
+      const { suite } = await open();
+      const keyring = new Keyring(suite, spaceTag(new Uint8Array(16)), fromHex(firstKey));
+      expect(await keyring.registerName(name)).toBe(tag);
+    },
+  );
 
-  it.each(named(registers))("seals the register %s, and opens it", async (_name, vector) => {
+  it.each(named(registers))("encrypts and decrypts the register %s", async (_name, vector) => {
     const { suite } = await open();
     const space = toHex(fieldOf(vector.bytes, "spaceTag"));
     const sealer = await sealerFrom(suite, space, vector.epochKey, vector.replicaKey);
@@ -382,18 +385,21 @@ describe.each(suites)("our suite in %s", (_, open) => {
     expect(await openRegister(sealer.keyring, bytesOf(vector.bytes))).toEqual(plain);
   });
 
-  it.each(named(whispers))("seals the whisper %s, and opens it", async (_name, vector) => {
-    const { suite } = await open();
-    const space = toHex(fieldOf(vector.bytes, "spaceTag"));
-    const sealer = await sealerFrom(suite, space, vector.epochKey, vector.replicaKey);
-    const whisper = parseWhisper(bytesOf(vector.bytes));
-    if (isMalformed(whisper)) throw whisper;
-    const { to, nonce, counter } = whisper;
-    const plain = fromHex(vector.plain);
-    const sealed = await sealWhisper(sealer, { to, nonce, counter, plain });
-    expect(toHex(sealed)).toBe(hexOf(vector.bytes));
-    expect(await openWhisper(sealer.keyring, whisper)).toEqual(plain);
-  });
+  it.each(named(whispers))(
+    "encrypts and decrypts the ephemeral message %s",
+    async (_name, vector) => {
+      const { suite } = await open();
+      const space = toHex(fieldOf(vector.bytes, "spaceTag"));
+      const sealer = await sealerFrom(suite, space, vector.epochKey, vector.replicaKey);
+      const whisper = parseWhisper(bytesOf(vector.bytes));
+      if (isMalformed(whisper)) throw whisper;
+      const { to, nonce, counter } = whisper;
+      const plain = fromHex(vector.plain);
+      const sealed = await sealWhisper(sealer, { to, nonce, counter, plain });
+      expect(toHex(sealed)).toBe(hexOf(vector.bytes));
+      expect(await openWhisper(sealer.keyring, whisper)).toEqual(plain);
+    },
+  );
 
   it.each(named(admissions))("signs the %s", async (_name, vector) => {
     const { suite } = await open();
@@ -409,7 +415,7 @@ describe.each(suites)("our suite in %s", (_, open) => {
     expect(await verifyAdmission(suite, publicKey, label, admission, signature)).toBe(true);
   });
 
-  it.each(named(foundings))("founds %s", async (_name, vector) => {
+  it.each(named(foundings))("creates %s", async (_name, vector) => {
     const { suite } = await open();
     const { salt, readSeed, writeSeed, adminSeed, contentKey } = vector;
     const dice = loaded(salt, readSeed, writeSeed, adminSeed, contentKey);
@@ -419,7 +425,7 @@ describe.each(suites)("our suite in %s", (_, open) => {
     expect(toHex(space.contentKey)).toBe(contentKey);
   });
 
-  it.each(named(grants))("opens %s", async (_name, vector) => {
+  it.each(named(grants))("decrypts %s", async (_name, vector) => {
     const { suite, agreementPair } = await open();
     const recipient = await agreementPair(vector.recipient.secret);
     expect(toHex(recipient.publicKey)).toBe(vector.recipient.public);
@@ -433,7 +439,7 @@ describe.each(suites)("our suite in %s", (_, open) => {
     });
   });
 
-  it.each(named(invites))("seals %s, and opens it", async (_name, vector) => {
+  it.each(named(invites))("encrypts and decrypts %s", async (_name, vector) => {
     const { suite } = await open();
     const token = { code: fromHex(vector.code), secret: fromHex(vector.secret) };
     const origin = "https://notes.example";
@@ -468,7 +474,7 @@ describe.each(suites)("our suite in %s", (_, open) => {
 });
 
 it.each(named(grants))(
-  "our suite in JavaScript, given the dice, seals %s",
+  "our JavaScript cipher suite encrypts %s to the golden bytes with fixed randomness",
   async (_name, vector) => {
     const suite = nobleSuite(loaded(vector.ephemeral.secret));
     const recipient = fromHex(vector.recipient.public);
@@ -487,26 +493,26 @@ it.each(named(grants))(
 
 const hex = (bytes: Uint8Array): string => toHex(bytes);
 
-describe("composed by hand on OpenSSL", () => {
-  it.each(named(ids))("the %s is the same", (_name, { label, input, id }) => {
+describe("an independent OpenSSL implementation", () => {
+  it.each(named(ids))("reproduces the %s", (_name, { label, input, id }) => {
     expect(hex(H(label, bytesOf(input)).subarray(0, id.length / 2))).toBe(id);
   });
 
-  it.each(named(peers))("%s is the same", (_name, vector) => {
+  it.each(named(peers))("reproduces %s", (_name, vector) => {
     const seed = H("skein/peer/1", bytesOf(vector.input));
     expect(hex(seed)).toBe(vector.seed);
     expect(Number(seed.readBigUInt64BE() >> 11n)).toBe(vector.yjsClientId);
     expect(hex(seed.subarray(0, 16))).toBe(vector.automergeActor);
   });
 
-  it.each(named(certificates))("the signature of %s is the same", (_name, vector) => {
+  it.each(named(certificates))("reproduces the signature of %s", (_name, vector) => {
     const statement = bytesOf(vector.bytes.slice(0, -1));
     const seed = fromHex(vector.signer.seed);
     expect(hex(ed25519PublicKey(seed))).toBe(vector.signer.public);
     expect(hex(S(seed, vector.label, statement))).toBe(hex(fieldOf(vector.bytes, "signature")));
   });
 
-  it("entries are the same", () => {
+  it("reproduces the entries", () => {
     for (const log of logs) {
       const replica = H("skein/replica", fromHex(log.replicaKey.public)).subarray(0, 16);
       const context = concatBytes(replica, fromHex(log.sessionNonce));
@@ -525,12 +531,12 @@ describe("composed by hand on OpenSSL", () => {
     }
   });
 
-  it.each(named(registerNames))("the register name %s is the same", (name, { firstKey, tag }) => {
+  it.each(named(registerNames))("reproduces the register name %s", (name, { firstKey, tag }) => {
     const key = KDF(fromHex(firstKey), "skein/register-name/1", new TextEncoder().encode(name));
     expect(hex(key.subarray(0, 16))).toBe(tag);
   });
 
-  it.each(named(registers))("the register %s is the same", (_name, { bytes, ...vector }) => {
+  it.each(named(registers))("reproduces the register %s", (_name, { bytes, ...vector }) => {
     const context = concatBytes(fieldOf(bytes, "replicaId"), fieldOf(bytes, "name"));
     const key = KDF(fromHex(vector.epochKey), "skein/register/1", context);
     expect(hex(key)).toBe(vector.contentKey);
@@ -547,7 +553,7 @@ describe("composed by hand on OpenSSL", () => {
     expect(hex(signature)).toBe(hex(fieldOf(bytes, "signature")));
   });
 
-  it.each(named(whispers))("the whisper %s is the same", (_name, { bytes, ...vector }) => {
+  it.each(named(whispers))("reproduces the ephemeral message %s", (_name, { bytes, ...vector }) => {
     const context = concatBytes(fieldOf(bytes, "from"), fieldOf(bytes, "nonce"));
     const key = KDF(fromHex(vector.epochKey), "skein/whisper/1", context);
     expect(hex(key)).toBe(vector.contentKey);
@@ -560,13 +566,13 @@ describe("composed by hand on OpenSSL", () => {
     expect(hex(signature)).toBe(hex(fieldOf(bytes, "signature")));
   });
 
-  it.each(named(admissions))("the signature of a %s is the same", (_name, vector) => {
+  it.each(named(admissions))("reproduces the signature of a %s", (_name, vector) => {
     const seed = fromHex(vector.signer.seed);
     expect(hex(ed25519PublicKey(seed))).toBe(vector.signer.public);
     expect(hex(S(seed, vector.label, bytesOf(vector.message)))).toBe(vector.signature);
   });
 
-  it.each(named(foundings))("%s is the same", (_name, { certificate: fields, ...vector }) => {
+  it.each(named(foundings))("reproduces %s", (_name, { certificate: fields, ...vector }) => {
     for (const [name, seed] of [
       ["readKey", vector.readSeed],
       ["writeKey", vector.writeSeed],
@@ -580,7 +586,7 @@ describe("composed by hand on OpenSSL", () => {
     expect(hex(H("skein/space", statement).subarray(0, 16))).toBe(vector.tag);
   });
 
-  it.each(named(grants))("%s is the same", (_name, vector) => {
+  it.each(named(grants))("reproduces %s", (_name, vector) => {
     const { recipient, ephemeral } = vector;
     expect(hex(x25519PublicKey(fromHex(recipient.secret)))).toBe(recipient.public);
     expect(hex(x25519PublicKey(fromHex(ephemeral.secret)))).toBe(ephemeral.public);
@@ -594,7 +600,7 @@ describe("composed by hand on OpenSSL", () => {
     expect(hex(sealed)).toBe(vector.sealed);
   });
 
-  it.each(named(invites))("%s is the same", (_name, vector) => {
+  it.each(named(invites))("reproduces %s", (_name, vector) => {
     const code = fromHex(vector.code);
     expect(hex(H("skein/invite-code", code).subarray(0, 16))).toBe(vector.codeHash);
     for (const [label, bundle] of [

@@ -1,6 +1,6 @@
 /**
- * Notes and the catalog against the golden vectors: interned updates to the Yjs updates they stand
- * for and back, and changes that Automerge's own API made, in the order of the files.
+ * Notes and the catalog against the golden vectors, in file order: interned updates to and from Yjs
+ * updates, and changes made with Automerge's own API.
  */
 import { readFileSync } from "node:fs";
 import { initializeWasm } from "@automerge/automerge/slim";
@@ -19,7 +19,7 @@ interface UpdateVector {
   readonly name: string;
   readonly client: number;
   readonly bytes: readonly Field[];
-  /** The same as Yjs would write it. */
+  /** The same update in Yjs's encoding. */
   readonly update: readonly Field[];
   /** The note after this update and those before it. */
   readonly shown: string;
@@ -48,20 +48,20 @@ beforeAll(() => {
 describe.each(updates.map((vector) => [vector.name, vector] as const))("%s", (_, vector) => {
   const { client, bytes, update } = vector;
 
-  it("is interned to these bytes", () => {
+  it("encodes to the golden interned update", () => {
     const interned = internUpdate(bytesOf(update), client);
     if (interned instanceof Malformed) throw interned;
     expect(toHex(interned)).toBe(hexOf(bytes));
   });
 
-  it("is resolved from them", () => {
+  it("decodes from the golden interned update", () => {
     const resolved = resolveUpdate(bytesOf(bytes), client);
     if (resolved instanceof Malformed) throw resolved;
     expect(toHex(joinUpdates(client, [resolved]))).toBe(hexOf(update));
   });
 });
 
-it("a note shows what its updates say", () => {
+it("the golden updates produce the expected note", () => {
   const note = new YjsDocument();
   defineNote(note.doc);
   for (const { client, bytes, shown } of updates) {
@@ -72,7 +72,7 @@ it("a note shows what its updates say", () => {
 
 const general = documentId(fromHex("fe".repeat(8)));
 
-it("a catalog begins with these bytes", () => {
+it("a new catalog matches the golden bytes", () => {
   const [genesis] = changes;
   expect(toHex(catalogGenesis.change)).toBe(genesis?.change);
   const { view } = new Catalog({ general });
@@ -80,7 +80,7 @@ it("a catalog begins with these bytes", () => {
   expect(view).toMatchObject(genesis?.shows ?? {});
 });
 
-it("a catalog shows what its changes say", () => {
+it("the golden changes produce the expected catalog", () => {
   const catalog = new Catalog({ general });
   for (const { actor, hash, change, shows } of changes.slice(1)) {
     const { outcomes } = catalog.apply([{ actor, change: fromHex(change) }]);

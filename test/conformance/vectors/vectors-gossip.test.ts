@@ -13,12 +13,12 @@ import { bytesOf, type Field, hexOf, loadVectors } from "../../support/vectors.t
 interface GossipVector {
   readonly name: string;
   readonly value: unknown;
-  /** Replica, incarnation and version of all whom `prints` cover. */
+  /** The replica, incarnation and version of every device that `prints` covers. */
   readonly present: readonly (readonly [ReplicaId, number, number])[];
   readonly bytes: readonly Field[];
 }
 
-/** JSON to what a whisper says: `{ hex }` is bytes, null is nothing. */
+/** Converts JSON to an ephemeral message's content: `{ hex }` is bytes, and null is undefined. */
 const revive = (_key: string, value: unknown): unknown => {
   if (value === null) return undefined;
   return typeof value === "object" && "hex" in value && typeof value.hex === "string"
@@ -29,12 +29,12 @@ const revive = (_key: string, value: unknown): unknown => {
 describe.each(loadVectors<GossipVector>("gossip.json"))("$name", ({ value, present, bytes }) => {
   const content = JSON.parse(JSON.stringify(value), revive) as GossipContent;
 
-  it("reads and writes as it stands there", () => {
+  it("decodes and encodes as in the golden vector", () => {
     expect(decodeWhisperContent(bytesOf(bytes))).toEqual(content);
     expect(toHex(encodeWhisperContent(content))).toBe(hexOf(bytes));
   });
 
-  it("has the prints of who is present", () => {
+  it("contains the fingerprints of the online devices", () => {
     const { prints } = content.gossip;
     const expected = Array.from({ length: prints.length }, () => 0);
     for (const [replica, incarnation, version] of present) {
@@ -56,7 +56,7 @@ interface ReceiptsVector {
 }
 
 describe.each(loadVectors<ReceiptsVector>("receipts.json"))("$name", ({ parts, bytes }) => {
-  it("reads and writes as it stands there", () => {
+  it("decodes and encodes as in the golden vector", () => {
     const content = {
       kind: "receipts" as const,
       parts: parts.map(({ document, rows }) => ({

@@ -1,4 +1,4 @@
-/** Keys that are handed over, against the golden vectors: computed anew with OpenSSL, and opened by us. */
+/** Key handovers against the golden vectors: recomputed with OpenSSL, and decrypted by our code. */
 import { describe, expect, it } from "vitest";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -37,59 +37,70 @@ const vectors = loadVectors<HandoverVector>("handovers.json");
 const random = { bytes: (length: number) => crypto.getRandomValues(new Uint8Array(length)) };
 const suite = nobleSuite({ ...random, fraction: () => 0 });
 
-/** The pair of a recipient whose secret is given. */
+/** A recipient's key pair, from its secret. */
 const pairOf = ({ secret }: SecretVector) =>
   nobleSuite({ bytes: () => fromHex(secret), fraction: () => 0 }).newAgreementPair();
 
-describe.each(vectors.map((vector) => [vector.name, vector] as const))("%s", (_, vector) => {
-  const { recipient, ephemeral } = vector;
-  const place = {
-    space: spaceTag(fromHex(vector.space)),
-    from: replicaId(fromHex(vector.from)),
-  };
+describe.each(vectors.map((vector) => [vector.name, vector] as const))(
+  "key handover: %s",
+  (_, vector) => {
+    const { recipient, ephemeral } = vector;
+    const place = {
+      space: spaceTag(fromHex(vector.space)),
+      from: replicaId(fromHex(vector.from)),
+    };
 
-  it("is sealed to one device, for one place", () => {
-    const shared = X25519(fromHex(ephemeral.secret), fromHex(recipient.public));
-    const key = KDF(shared, "skein/sealed/1", fromHex(ephemeral.public + recipient.public));
-    const aad = fromHex(vector.space + vector.from);
-    const sealed = AES256GCM(key, new Uint8Array(12), bytesOf(vector.plain), aad);
-    expect(toHex(sealed)).toBe(vector.sealed);
-  });
-
-  it("is read and written to exactly these bytes, and opened by that device alone", async () => {
-    const bytes = bytesOf(vector.register);
-    const handovers = decodeHandovers(bytes);
-    if (isMalformed(handovers)) throw handovers;
-    expect(toHex(encodeHandovers(handovers))).toBe(hexOf(vector.register));
-    const [handover] = handovers;
-    if (handover === undefined) throw new Error("nothing is handed over");
-    const handed = await openHandover(suite, place, await pairOf(recipient), handover);
-    expect(handed).toMatchObject({
-      kind: vector.name === "a private channel" ? "private" : "direct",
-      keys: { seeds: { role: "owner" } },
+    it("is encrypted to one device, and bound to its context", () => {
+      const shared = X25519(fromHex(ephemeral.secret), fromHex(recipient.public));
+      const key = KDF(shared, "skein/sealed/1", fromHex(ephemeral.public + recipient.public));
+      const aad = fromHex(vector.space + vector.from);
+      const sealed = AES256GCM(key, new Uint8Array(12), bytesOf(vector.plain), aad);
+      expect(toHex(sealed)).toBe(vector.sealed);
     });
-    expect(
-      await openHandover(suite, place, await suite.newAgreementPair(), handover),
-    ).toBeUndefined();
-    const elsewhere = { ...place, from: replicaId(new Uint8Array(16)) };
-    expect(await openHandover(suite, elsewhere, await pairOf(recipient), handover)).toBeUndefined();
-    await expectHandedOn(handed);
-  });
 
-  /** What we seal ourselves reaches each of those for whom it is, and does not tell how many they are. */
-  async function expectHandedOn(handed: HandedOver | undefined): Promise<void> {
-    if (handed === undefined) throw new Error("not opened");
-    const pairs = await Promise.all([1, 2, 3].map(() => suite.newAgreementPair()));
-    const keys = pairs.map(({ publicKey }) => publicKey);
-    const again = await sealHandover(suite, { ...random, fraction: () => 0 }, place, keys, handed);
-    expect(again.boxes).toHaveLength(4);
-    for (const pair of pairs) {
-      expect(await openHandover(suite, place, pair, again)).toEqual(handed);
+    it("round-trips to the golden bytes, and only its recipient can decrypt it", async () => {
+      const bytes = bytesOf(vector.register);
+      const handovers = decodeHandovers(bytes);
+      if (isMalformed(handovers)) throw handovers;
+      expect(toHex(encodeHandovers(handovers))).toBe(hexOf(vector.register));
+      const [handover] = handovers;
+      if (handover === undefined) throw new Error("nothing is handed over");
+      const handed = await openHandover(suite, place, await pairOf(recipient), handover);
+      expect(handed).toMatchObject({
+        kind: vector.name === "a private channel" ? "private" : "direct",
+        keys: { seeds: { role: "owner" } },
+      });
+      expect(
+        await openHandover(suite, place, await suite.newAgreementPair(), handover),
+      ).toBeUndefined();
+      const elsewhere = { ...place, from: replicaId(new Uint8Array(16)) };
+      expect(
+        await openHandover(suite, elsewhere, await pairOf(recipient), handover),
+      ).toBeUndefined();
+      await expectHandedOn(handed);
+    });
+
+    /** Our own handover reaches every recipient, and does not reveal their number. */
+    async function expectHandedOn(handed: HandedOver | undefined): Promise<void> {
+      if (handed === undefined) throw new Error("not opened");
+      const pairs = await Promise.all([1, 2, 3].map(() => suite.newAgreementPair()));
+      const keys = pairs.map(({ publicKey }) => publicKey);
+      const again = await sealHandover(
+        suite,
+        { ...random, fraction: () => 0 },
+        place,
+        keys,
+        handed,
+      );
+      expect(again.boxes).toHaveLength(4);
+      for (const pair of pairs) {
+        expect(await openHandover(suite, place, pair, again)).toEqual(handed);
+      }
     }
-  }
-});
+  },
+);
 
-it("bytes of another form are refused, not thrown about", () => {
+it("rejects a malformed key handover without throwing", () => {
   const [vector] = vectors;
   const bytes = bytesOf(vector?.register ?? []);
   for (let length = 0; length < bytes.length; length += 7) {

@@ -1,4 +1,4 @@
-/** The golden vectors of keys that a device lacks, and is given: docs/protocol.md section 9.3. */
+/** The golden vectors of requesting and receiving missing keys: docs/protocol.md section 9.3. */
 import { expect, it } from "vitest";
 import { concatBytes, fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -29,10 +29,10 @@ interface Answer extends Vector {
 }
 const [question, answer] = loadVectors<Vector>("lacking-keys.json") as [Question, Answer];
 
-/** Dice that were thrown before. */
+/** A random source that returns predetermined bytes. */
 const suite = (secret = "") => nobleSuite({ bytes: () => fromHex(secret), fraction: () => 0 });
 
-it("a device says what it lacks", () => {
+it("a request for missing keys matches the golden vector", () => {
   const logs = question.logs.map((log, at) => ({
     replica: replicaId(fromHex(log)),
     epoch: epochIdOf(suite(), fromHex(question.keys[at] ?? "")),
@@ -46,7 +46,7 @@ it("a device says what it lacks", () => {
   }
 });
 
-it("and is given it, for its own eyes", async () => {
+it("the missing keys are encrypted to the requesting device as in the golden vector", async () => {
   const keys = concatBytes(...answer.keys.map(fromHex));
   const [space, secret] = [fromHex(answer.space), fromHex(answer.recipient.secret)];
   const once = fromHex(answer.ephemeral.secret);

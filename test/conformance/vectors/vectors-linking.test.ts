@@ -1,4 +1,7 @@
-/** Several devices of one person, against the golden vectors: seeds, the digits of a linking, keys of own spaces. */
+/**
+ * Device linking against the golden vectors: seeds, confirmation digits, and the keys of a user's
+ * spaces.
+ */
 import { expect, it } from "vitest";
 import { webcrypto } from "node:crypto";
 import { realEnv } from "@skein/client/runtime/compose/platform.ts";
@@ -56,7 +59,7 @@ const [linking] = loadVectors<LinkingVector>("linking.json");
 const ownSpaces = loadVectors<{ name: string; bytes: readonly Field[] }>("own-spaces.json");
 if (member === undefined || linking === undefined) throw new Error("no vectors");
 
-it.each(suites)("a seed leads to a member and their personal space, in %s", async (_, open) => {
+it.each(suites)("a seed derives a member and their personal space, in %s", async (_, open) => {
   const suite = await open();
   const seed = fromHex(member.seed);
   const keys = publicKeysOf(await memberOfSeed(suite, seed));
@@ -75,37 +78,40 @@ it.each(suites)("a seed leads to a member and their personal space, in %s", asyn
   expect(parseCarried(member.words)).toEqual({ kind: "recovery", seed });
 });
 
-it.each(suites)("two devices come to the digits of the vector, in %s", async (_, open) => {
-  const suite = await open();
-  const secret = fromHex(linking.secret);
-  const { tag } = await spaceOfSecret(suite, secret, linkingLabels.space);
-  expect(tag).toBe(linking.space);
-  expect(formatLinkingLink("https://notes.example", secret)).toBe(linking.link);
-  expect(wordsOf(secret)).toBe(linking.words);
+it.each(suites)(
+  "two linking devices derive the golden confirmation digits, in %s",
+  async (_, open) => {
+    const suite = await open();
+    const secret = fromHex(linking.secret);
+    const { tag } = await spaceOfSecret(suite, secret, linkingLabels.space);
+    expect(tag).toBe(linking.space);
+    expect(formatLinkingLink("https://notes.example", secret)).toBe(linking.link);
+    expect(wordsOf(secret)).toBe(linking.words);
 
-  const nonce = fieldOf(linking.reveal, "nonce");
-  const device = {
-    signing: fieldOf(linking.reveal, "device signing key"),
-    agreement: fieldOf(linking.reveal, "device agreement key"),
-  };
-  const pairOf = (publicKey: Uint8Array<ArrayBuffer>) => ({
-    publicKey,
-    secret: undefined as never,
-  });
-  const guest = new LinkingGuest({
-    ...{ suite, space: spaceTag(fromHex(linking.space)), onChanged: () => {} },
-    env: { ...env, random: { ...env.random, bytes: () => nonce } },
-    device: { signing: pairOf(device.signing), agreement: pairOf(device.agreement) },
-    keep: async () => {},
-  });
-  const saying = () => toHex(guest.saying ?? new Uint8Array());
-  expect(saying()).toBe(hexOf(linking.commit));
-  await guest.hear(replicaId(new Uint8Array(16)), bytesOf(linking.answer));
-  expect(saying()).toBe(hexOf(linking.reveal));
-  expect(guest.state).toMatchObject({ kind: "comparing", digits: linking.digits });
-});
+    const nonce = fieldOf(linking.reveal, "nonce");
+    const device = {
+      signing: fieldOf(linking.reveal, "device signing key"),
+      agreement: fieldOf(linking.reveal, "device agreement key"),
+    };
+    const pairOf = (publicKey: Uint8Array<ArrayBuffer>) => ({
+      publicKey,
+      secret: undefined as never,
+    });
+    const guest = new LinkingGuest({
+      ...{ suite, space: spaceTag(fromHex(linking.space)), onChanged: () => {} },
+      env: { ...env, random: { ...env.random, bytes: () => nonce } },
+      device: { signing: pairOf(device.signing), agreement: pairOf(device.agreement) },
+      keep: async () => {},
+    });
+    const saying = () => toHex(guest.saying ?? new Uint8Array());
+    expect(saying()).toBe(hexOf(linking.commit));
+    await guest.hear(replicaId(new Uint8Array(16)), bytesOf(linking.answer));
+    expect(saying()).toBe(hexOf(linking.reveal));
+    expect(guest.state).toMatchObject({ kind: "comparing", digits: linking.digits });
+  },
+);
 
-it("what they say has these bytes, and what is handed over", () => {
+it("linking messages and the transferred keys match the golden bytes", () => {
   const { ready, done, end, commit, answer, reveal, grant } = linking;
   for (const bytes of [ready, done, end, hexOf(commit), hexOf(answer), hexOf(reveal)]) {
     const message = decodeLinkingMessage(fromHex(bytes));
@@ -118,7 +124,7 @@ it("what they say has these bytes, and what is handed over", () => {
   expect(toHex(encodeLinkingGrant(granted))).toBe(hexOf(grant));
 });
 
-it.each(ownSpaces)("$name has these bytes", ({ bytes }) => {
+it.each(ownSpaces)("$name matches the golden bytes", ({ bytes }) => {
   const space = decodeOwnSpace(bytesOf(bytes));
   if (isMalformed(space)) throw space;
   expect(toHex(encodeOwnSpace(space))).toBe(hexOf(bytes));

@@ -1,6 +1,6 @@
 /**
- * Operations and rumours against the golden vectors: our code writes the values beside them to exactly
- * these bytes, reads them back, and believes the signatures that others made.
+ * Operations and presence updates against the golden vectors. Our code encodes the values to
+ * exactly these bytes, decodes them, and verifies the independently made signatures.
  */
 import { describe, expect, it } from "vitest";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
@@ -47,7 +47,7 @@ import {
 interface OperationVector {
   readonly name: string;
   readonly kind: number;
-  /** What it says, byte strings aside; null for what this version parks. */
+  /** The decoded value without byte strings, or null if this version defers the operation. */
   readonly value: Readonly<Record<string, unknown>> | null;
   readonly payload: readonly Field[];
 }
@@ -96,13 +96,13 @@ const operationOf = (name: string): RawOperation => {
 describe.each(operations.map((vector) => [vector.name, vector] as const))("%s", (_, vector) => {
   const raw = rawOf(vector);
 
-  it("means what stands beside it", () => {
-    // Those had their bytes before they had a meaning; later vectors tell it.
+  it("decodes to the expected value", () => {
+    // These vectors predate the operations' meaning, which later vectors cover.
     if (["remove", "role"].includes(vector.name)) return;
     expect(meaningOf(raw)).toEqual(vector.value);
   });
 
-  it("is written to exactly these bytes", () => {
+  it("encodes to the golden bytes", () => {
     expect(toHex(rewritten(raw).payload)).toBe(hexOf(vector.payload));
     expect(rewritten(raw).kind).toBe(vector.kind);
   });
@@ -111,11 +111,11 @@ describe.each(operations.map((vector) => [vector.name, vector] as const))("%s", 
 describe.each(files.map((vector) => [vector.name, vector] as const))("%s", (_, vector) => {
   const raw = rawOf(vector);
 
-  it("means what stands beside it", () => {
+  it("decodes to the expected value", () => {
     expect(inHex(fileOf(raw))).toEqual(vector.value);
   });
 
-  it("is written to exactly these bytes, and void where they break the form", () => {
+  it("encodes to the golden bytes, and is ignored when malformed", () => {
     const file = fileOf(raw);
     if (file === undefined) throw new Error("not understood");
     expect(encodeFile(file)).toEqual({ kind: vector.kind, payload: raw.payload });
@@ -131,7 +131,7 @@ interface VersionVector {
   readonly payload: readonly Field[];
 }
 
-it("versions of a note that somebody named are read, and written to exactly these bytes", () => {
+it("named note versions round-trip to the golden bytes", () => {
   const [version, rename] = loadVectors<VersionVector>("named-versions.json");
   if (version === undefined || rename === undefined) throw new Error("no vectors");
   const replica = replicaId(new Uint8Array(16));
@@ -149,7 +149,7 @@ it("versions of a note that somebody named are read, and written to exactly thes
   ]);
 });
 
-/** As JSON has it: bytes in hexadecimal, nothing as null. */
+/** Converts to JSON: bytes become hexadecimal, and undefined becomes null. */
 const inHex = (value: unknown): unknown =>
   JSON.parse(
     JSON.stringify(value, (_, item: unknown) =>
@@ -157,7 +157,7 @@ const inHex = (value: unknown): unknown =>
     ),
   );
 
-/** What an operation says, without what stands in its fields: keys, hashes and signatures. */
+/** An operation's decoded value, without its keys, hashes and signatures. */
 function meaningOf(raw: RawOperation): Readonly<Record<string, unknown>> | null {
   const understood = understand(raw);
   if (understood.kind === "void") throw new Error(understood.reason);
@@ -180,7 +180,7 @@ function understand(raw: RawOperation) {
   return raw.kind === setKind ? understandSetting(raw) : understandMembership(raw);
 }
 
-/** The operation as our encoders write what our decoders read; parked ones stay as they are. */
+/** Decodes and re-encodes an operation. Deferred operations are returned unchanged. */
 function rewritten(raw: RawOperation): RawOperation {
   if (raw.kind === postKind || isAmendment(raw.kind)) {
     const understood = understandChannel(raw);
@@ -227,7 +227,7 @@ it("a founder's first entry makes them a member", async () => {
 });
 
 describe.each(rumours.map((vector) => [vector.name, vector] as const))(
-  "a rumour: %s",
+  "a presence update: %s",
   (_, vector) => {
     const rumour: Rumour = {
       ...vector.value,
@@ -236,7 +236,7 @@ describe.each(rumours.map((vector) => [vector.name, vector] as const))(
       signature: fieldOf(vector.bytes, "signature"),
     };
 
-    it("is these bytes", () => {
+    it("matches the golden bytes", () => {
       const writer = new Writer();
       writeRumour(writer, rumour);
       expect(toHex(writer.finish())).toBe(hexOf(vector.bytes));
@@ -251,7 +251,7 @@ describe.each(rumours.map((vector) => [vector.name, vector] as const))(
       expect(await verifyRumour(suite, key, space, rumour)).toBe(true);
     });
 
-    it("travels in a whisper", () => {
+    it("round-trips in an ephemeral message", () => {
       const plain = encodeWhisperContent({ kind: "presence", rumours: [rumour] });
       expect(toHex(plain)).toBe(`0101${hexOf(vector.bytes)}`);
       expect(decodeWhisperContent(plain)).toEqual({ kind: "presence", rumours: [rumour] });
@@ -260,7 +260,7 @@ describe.each(rumours.map((vector) => [vector.name, vector] as const))(
 );
 
 describe.each(loadVectors<IntroductionVector>("introductions.json"))("$name", (vector) => {
-  it("is read and written in a register as an entry would say it", () => {
+  it("has the same encoding in a register as in a log entry", () => {
     const { deps, lamport, document } = vector.value;
     const plain = decodeIntroduction(bytesOf(vector.bytes));
     if (isMalformed(plain)) throw plain;

@@ -1,4 +1,4 @@
-/** What notes said earlier, as devices hand it on: docs/protocol.md section 12.9. */
+/** Note history as devices share it: docs/protocol.md section 12.9. */
 import { expect, it } from "vitest";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -21,7 +21,7 @@ interface PastVector {
 
 const [pasts, index, ...registers] = loadVectors<PastVector>("pasts.json");
 
-/** As JSON has it: bytes in hexadecimal, maps as lists, nothing as null. */
+/** Converts to JSON: bytes become hexadecimal, maps become lists, and undefined becomes null. */
 const inJson = (value: unknown): unknown =>
   JSON.parse(
     JSON.stringify(value, (_, item: unknown) => {
@@ -40,7 +40,7 @@ function read<Value>(
   return value as Exclude<Value, Error>;
 }
 
-it("what notes said is read, and written to exactly these bytes", () => {
+it("note history round-trips to the golden bytes", () => {
   const value = read(pasts, decodeHistories);
   // JSON leaves out what is undefined in an object.
   const told = value.map((past) => ({
@@ -51,7 +51,7 @@ it("what notes said is read, and written to exactly these bytes", () => {
   expect(toHex(encodeHistories(value))).toBe(toHex(bytesOf(pasts?.bytes ?? [])));
 });
 
-it("so is where that lies, and the register that tells of it", () => {
+it("the history's index and its register round-trip to the golden bytes", () => {
   const packs = read(index, decodeHistoryIndex);
   expect(inJson(packs)).toEqual(index?.value);
   expect(toHex(encodeHistoryIndex(packs))).toBe(toHex(bytesOf(index?.bytes ?? [])));
@@ -62,7 +62,7 @@ it("so is where that lies, and the register that tells of it", () => {
   }
 });
 
-it("refuses what says more than a note may have said, or says it otherwise than it is written", () => {
+it("rejects note history that is oversized or not canonically encoded", () => {
   const [past] = read(pasts, decodeHistories);
   const version = past?.versions[1];
   if (past === undefined || version === undefined) throw new Error("no version");

@@ -23,7 +23,7 @@ function linesOfVectors(): string[] {
 
 const pinned = readFileSync(join(folder, "pins.txt"), "utf8").trimEnd().split("\n");
 
-it("no golden vector has changed or gone", () => {
+it("no golden vector was changed or removed", () => {
   const present = new Set(linesOfVectors());
   expect(pinned.filter((line) => !present.has(line))).toEqual([]);
 });

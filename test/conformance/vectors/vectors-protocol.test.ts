@@ -1,7 +1,7 @@
 /**
- * The golden vectors of test/vectors, in both directions and byte for byte. Hashes, signatures and
- * ciphertexts are judged by Node's OpenSSL, which shares no code with ours; the vectors themselves
- * were made by a third party, and a handful of frames is assembled by hand here once more.
+ * The golden vectors of test/vectors, in both directions and byte for byte. Node's OpenSSL, which
+ * shares no code with ours, checks hashes, signatures and ciphertexts. The vectors were generated
+ * independently of both, and a few frames are also assembled manually here.
  */
 import {
   createDecipheriv,
@@ -94,7 +94,7 @@ const field = (fields: readonly Field[], name: string): string => {
 /** All fields but the last few. */
 const without = (fields: readonly Field[], count: number) => fields.slice(0, -count);
 
-/** What must not be refused. */
+/** Unwraps a result that must be valid. */
 function taken<T extends object>(value: T): Exclude<T, Error | { kind: "refused" }> {
   if (isMalformed(value)) throw value;
   if (isRefusal(value)) throw new Error(value.words);
@@ -163,13 +163,16 @@ interface FrameVector {
 const frames = load<FrameVector>("frames.json");
 
 describe("the frame", () => {
-  it.each(frames.map((vector) => [vector.name, vector] as const))("%s", (_, vector) => {
-    const frame = revive(vector.frame) as Frame;
-    expect(toHex(encodeFrame(frame))).toBe(hexOf(vector.bytes));
-    expect(decodeFrame(bytesOf(vector.bytes))).toEqual(frame);
-  });
+  it.each(frames.map((vector) => [vector.name, vector] as const))(
+    "%s matches its golden vector",
+    (_, vector) => {
+      const frame = revive(vector.frame) as Frame;
+      expect(toHex(encodeFrame(frame))).toBe(hexOf(vector.bytes));
+      expect(decodeFrame(bytesOf(vector.bytes))).toEqual(frame);
+    },
+  );
 
-  it("is there for every type", () => {
+  it("of every type has a golden vector", () => {
     const types = new Set(frames.map(({ frame }) => (revive(frame) as Frame).type));
     expect([...types].toSorted()).toEqual(Object.keys(arbitraryFrames).toSorted());
   });
@@ -267,7 +270,7 @@ describe("assembled by hand from docs/protocol.md, the frame", () => {
     ["22" + "07" + "0000" + "00", { type: "done", request: 7, code: 0, detail: "" }],
   ];
 
-  it.each(byHand)("%s", (hex, frame) => {
+  it.each(byHand)("%s has the expected bytes", (hex, frame) => {
     expect(toHex(encodeFrame(frame))).toBe(hex);
     expect(decodeFrame(fromHex(hex))).toEqual(frame);
   });
@@ -285,12 +288,15 @@ interface IdVector {
 describe("the id", () => {
   const ids = load<IdVector>("ids.json");
 
-  it.each(ids.map((vector) => [vector.name, vector] as const))("%s", (_, vector) => {
-    const { label, input, id } = vector;
-    expect(hash(label, hexOf(input)).slice(0, id.length)).toBe(id);
-  });
+  it.each(ids.map((vector) => [vector.name, vector] as const))(
+    "%s matches its golden vector",
+    (_, vector) => {
+      const { label, input, id } = vector;
+      expect(hash(label, hexOf(input)).slice(0, id.length)).toBe(id);
+    },
+  );
 
-  it("is what our code derives", () => {
+  it("in each golden vector equals the one that our code derives", () => {
     const vectorOf = (name: string) => {
       const found = ids.find((vector) => vector.name === name);
       if (found === undefined) throw new Error(`no vector ${name}`);
@@ -333,7 +339,7 @@ const ofKind = (kind: CertificateVector["kind"]) =>
 
 describe("the certificate", () => {
   it.each(certificates.map((vector) => [vector.name, vector] as const))(
-    "%s is signed over all before the signature",
+    "%s has a signature over all preceding bytes",
     (_, { label, signer, bytes }) => {
       const statement = hexOf(without(bytes, 1));
       expect(signatureOf(signer, label, statement)).toBe(field(bytes, "signature"));
@@ -341,7 +347,7 @@ describe("the certificate", () => {
   );
 
   it.each(ofKind("access").map((vector) => [vector.name, vector] as const))(
-    "%s",
+    "%s matches its golden vector",
     (_, { bytes, ...vector }) => {
       const certificate = taken(parseAccessCertificate(bytesOf(bytes)));
       expect(toHex(encodeAccessCertificate(certificate))).toBe(hexOf(bytes));
@@ -356,7 +362,7 @@ describe("the certificate", () => {
     },
   );
 
-  it("of access leads from the first to the newest", async () => {
+  it("chain for access verifies from the first to the newest", async () => {
     const chain = ofKind("access").map(({ bytes }) => bytesOf(bytes));
     const verdict = await verifyCertificateChain(openSsl, chain);
     const tag = ofKind("access")[0]?.space;
@@ -365,7 +371,7 @@ describe("the certificate", () => {
     expect(spaceTagOf(openSsl, first)).toBe(tag);
   });
 
-  it("of a device and of a replica has its parts in place and holds", async () => {
+  it("of a device or replica has the documented layout and verifies", async () => {
     const [device] = ofKind("device");
     const [replica] = ofKind("replica");
     if (device === undefined || replica === undefined) throw new Error("vectors are missing");
@@ -442,7 +448,7 @@ describe.each(load<EntriesVector>("entries.json"))("the log: $name", (vector) =>
   };
   const hashes = vector.entries.map((entry) => entry.hash);
 
-  it("has these headers and hashes", () => {
+  it("has the golden headers and hashes", () => {
     vector.entries.forEach(({ seq, header, body, hash: expected }, index) => {
       const entry = run.entries[index];
       if (entry === undefined) throw new Error("no entry");
@@ -474,7 +480,7 @@ describe.each(load<EntriesVector>("entries.json"))("the log: $name", (vector) =>
     expect(await verifyHead(openSsl, space, run, chain, publicKey)).toBe(true);
   });
 
-  it("travels in these frames, whole and with a hollow entry", () => {
+  it("encodes to the golden frames, both complete and with an erased entry", () => {
     for (const [sent, fields] of [
       [run, vector.frame],
       [hollowed, vector.frameWithTheSecondHollow],
@@ -485,7 +491,7 @@ describe.each(load<EntriesVector>("entries.json"))("the log: $name", (vector) =>
     }
   });
 
-  it("is sealed under keys of its replica and writer session, and says this", () => {
+  it("decrypts to the expected content with the keys of its replica and writer session", () => {
     const context = vector.replica + vector.sessionNonce;
     expect(derive(vector.epochKey, "skein/log/1", context)).toBe(vector.contentKey);
     for (const { seq, plain, aeadNonce, body, header } of vector.entries) {
@@ -496,7 +502,7 @@ describe.each(load<EntriesVector>("entries.json"))("the log: $name", (vector) =>
   });
 });
 
-// Registers and whispers
+// Registers and ephemeral messages
 
 interface SealedVector {
   readonly name: string;
@@ -513,7 +519,7 @@ describe.each(load<SealedVector>("registers.json"))("the register $name", (vecto
   const header = hexOf(without(bytes, 2));
   const body = field(bytes, "body");
 
-  it("has these parts in these places", () => {
+  it("has the documented byte layout", () => {
     const parts = taken(parseRegister(bytesOf(bytes)));
     expect(toHex(encodeRegister(parts))).toBe(hexOf(bytes));
     expect(toHex(registerAad(parts, parts.body.length))).toBe(aad);
@@ -526,7 +532,7 @@ describe.each(load<SealedVector>("registers.json"))("the register $name", (vecto
     expect(toHex(nonce)).toBe(field(bytes, "nonce"));
   });
 
-  it("is hashed, signed, sealed and named by these labels", async () => {
+  it("is hashed, signed, encrypted and named with the documented labels", async () => {
     expect(hash("skein/register-body/1", body)).toBe(field(bytes, "bodyHash"));
     expect(signatureOf(vector.replicaKey, "skein/register/1", header)).toBe(
       field(bytes, "signature"),
@@ -546,14 +552,14 @@ describe.each(load<SealedVector>("registers.json"))("the register $name", (vecto
 });
 
 describe.each(load<SealedVector & { readonly aeadNonce: string }>("whispers.json"))(
-  "the whisper: $name",
+  "the ephemeral message: $name",
   (vector) => {
     const { bytes } = vector;
     const aad = hexOf(without(bytes, 3));
     const header = hexOf(without(bytes, 2));
     const body = field(bytes, "body");
 
-    it("has these parts in these places", () => {
+    it("has the documented byte layout", () => {
       const parts = taken(parseWhisper(bytesOf(bytes)));
       expect(toHex(encodeWhisper(parts))).toBe(hexOf(bytes));
       expect(toHex(whisperAad(parts, parts.body.length))).toBe(aad);
@@ -566,7 +572,7 @@ describe.each(load<SealedVector & { readonly aeadNonce: string }>("whispers.json
       expect(toHex(nonce)).toBe(field(bytes, "nonce"));
     });
 
-    it("is hashed, signed and sealed by these labels", async () => {
+    it("is hashed, signed and encrypted with the documented labels", async () => {
       expect(hash("skein/whisper-body/1", body)).toBe(field(bytes, "bodyHash"));
       expect(signatureOf(vector.replicaKey, "skein/whisper/1", header)).toBe(
         field(bytes, "signature"),
@@ -613,7 +619,7 @@ describe.each(load<AccessVector>("access.json"))("access: $name", (vector) => {
   const [read, write, replica] = vector.proofs;
   if (read === undefined || write === undefined || replica === undefined) throw new Error();
 
-  it("signs these messages", () => {
+  it("signs the golden proof messages", () => {
     const plain = hexOf(vector.transcript);
     expect(toHex(accessProofMessage(transcript, "read"))).toBe(`${plain}01`);
     expect(toHex(accessProofMessage(transcript, "write"))).toBe(`${plain}02`);
@@ -628,7 +634,7 @@ describe.each(load<AccessVector>("access.json"))("access: $name", (vector) => {
     }
   });
 
-  it("is granted for them", async () => {
+  it("is granted for the golden proofs", async () => {
     const { origin, responderNonce, initiatorNonce, space } = transcript;
     for (const [mode, proof] of [
       ["read", read],
@@ -659,7 +665,7 @@ describe.each(load<AccessVector>("access.json"))("access: $name", (vector) => {
   });
 });
 
-// Truncations
+// Erase and prune commands
 
 interface TruncationVector {
   readonly name: string;
@@ -688,28 +694,31 @@ interface BodyDropVector {
   readonly bytes: readonly Field[];
 }
 
-describe("the order to let go of what entries say", () => {
+describe("the command to erase entry bodies", () => {
   const vectors = load<BodyDropVector>("body-drops.json");
 
-  it.each(vectors.map((vector) => [vector.name, vector] as const))("%s", async (_, vector) => {
-    const bytes = bytesOf(vector.bytes);
-    const read = taken(parseBodyDrop(bytes));
-    expect(toHex(encodeBodyDrop(read))).toBe(toHex(bytes));
-    const { space, log, by, dueMs } = vector;
-    expect(read).toMatchObject({ space, log, by, dueMs });
-    const entries = read.entries.map(({ seq, hash }) => ({ seq, hash: toHex(hash) }));
-    expect(entries).toEqual(vector.entries);
+  it.each(vectors.map((vector) => [vector.name, vector] as const))(
+    "matches the golden vector: %s",
+    async (_, vector) => {
+      const bytes = bytesOf(vector.bytes);
+      const read = taken(parseBodyDrop(bytes));
+      expect(toHex(encodeBodyDrop(read))).toBe(toHex(bytes));
+      const { space, log, by, dueMs } = vector;
+      expect(read).toMatchObject({ space, log, by, dueMs });
+      const entries = read.entries.map(({ seq, hash }) => ({ seq, hash: toHex(hash) }));
+      expect(entries).toEqual(vector.entries);
 
-    const key = fromHex(vector.signer.public);
-    const refusal = (of: string, given: Uint8Array) =>
-      refusalOfBodyDrop(openSsl, spaceTag(fromHex(of)), key, given);
-    expect(await refusal(space, bytes)).toBeUndefined();
-    const forged = bytes.with(-1, (bytes.at(-1) ?? 0) ^ 1);
-    expect(await refusal(space, forged)).toMatchObject({ fault: "forged" });
-    expect(await refusal("00".repeat(16), bytes)).toMatchObject({ fault: "foreign" });
-  });
+      const key = fromHex(vector.signer.public);
+      const refusal = (of: string, given: Uint8Array) =>
+        refusalOfBodyDrop(openSsl, spaceTag(fromHex(of)), key, given);
+      expect(await refusal(space, bytes)).toBeUndefined();
+      const forged = bytes.with(-1, (bytes.at(-1) ?? 0) ^ 1);
+      expect(await refusal(space, forged)).toMatchObject({ fault: "forged" });
+      expect(await refusal("00".repeat(16), bytes)).toMatchObject({ fault: "foreign" });
+    },
+  );
 
-  it("names its entries in order, each once, and at least one", () => {
+  it("must list at least one entry, in order and without duplicates", () => {
     const [vector] = vectors;
     if (vector === undefined) throw new Error("no vector");
     const read = taken(parseBodyDrop(bytesOf(vector.bytes)));
@@ -720,35 +729,38 @@ describe("the order to let go of what entries say", () => {
   });
 });
 
-describe("the order to let go of", () => {
+describe("the prune command", () => {
   const vectors = load<TruncationVector>("truncations.json");
 
-  it.each(vectors.map((vector) => [vector.name, vector] as const))("%s", async (_, vector) => {
-    const bytes = bytesOf(vector.bytes);
-    const read = taken(parseTruncation(bytes));
-    expect(toHex(encodeTruncation(read))).toBe(toHex(bytes));
-    expect(toHex(read.snapshot)).toBe(vector.snapshot);
-    const space = spaceTag(fromHex(vector.space));
-    const admin = fromHex(vector.signer.public);
-    const order = taken(await verifyTruncation(openSsl, space, admin, bytes));
-    expect(order.number).toBe(vector.number);
-    const bases = order.bases.map(({ replica, publicKey, seq, hash, branch }) => ({
-      replica,
-      publicKey: toHex(publicKey),
-      seq,
-      hash: toHex(hash),
-      ...(branch && { branch: { ...branch, hash: toHex(branch.hash) } }),
-    }));
-    expect(bases).toEqual(vector.logs);
+  it.each(vectors.map((vector) => [vector.name, vector] as const))(
+    "matches the golden vector: %s",
+    async (_, vector) => {
+      const bytes = bytesOf(vector.bytes);
+      const read = taken(parseTruncation(bytes));
+      expect(toHex(encodeTruncation(read))).toBe(toHex(bytes));
+      expect(toHex(read.snapshot)).toBe(vector.snapshot);
+      const space = spaceTag(fromHex(vector.space));
+      const admin = fromHex(vector.signer.public);
+      const order = taken(await verifyTruncation(openSsl, space, admin, bytes));
+      expect(order.number).toBe(vector.number);
+      const bases = order.bases.map(({ replica, publicKey, seq, hash, branch }) => ({
+        replica,
+        publicKey: toHex(publicKey),
+        seq,
+        hash: toHex(hash),
+        ...(branch && { branch: { ...branch, hash: toHex(branch.hash) } }),
+      }));
+      expect(bases).toEqual(vector.logs);
 
-    const forged = bytes.slice();
-    forged[forged.length - 1] = (forged[forged.length - 1] ?? 0) ^ 1;
-    expect(await verifyTruncation(openSsl, space, admin, forged)).toMatchObject({
-      fault: "forged",
-    });
-    const elsewhere = spaceTag(new Uint8Array(16));
-    expect(await verifyTruncation(openSsl, elsewhere, admin, bytes)).toMatchObject({
-      fault: "foreign",
-    });
-  });
+      const forged = bytes.slice();
+      forged[forged.length - 1] = (forged[forged.length - 1] ?? 0) ^ 1;
+      expect(await verifyTruncation(openSsl, space, admin, forged)).toMatchObject({
+        fault: "forged",
+      });
+      const elsewhere = spaceTag(new Uint8Array(16));
+      expect(await verifyTruncation(openSsl, elsewhere, admin, bytes)).toMatchObject({
+        fault: "foreign",
+      });
+    },
+  );
 });

@@ -68,7 +68,7 @@ it.each([
     note: documentId(ascending(0x40, 8)),
     sha256: "50979257ae76021038e4c261155cd266e76def308d09350ae45ccfba9de55f0b",
   },
-])("seals and opens the push preview of a $name", async ({ note, sha256 }) => {
+])("encrypts and decrypts the push preview of a $name", async ({ note, sha256 }) => {
   const channel = documentId(ascending(0x30, 8));
   const [message, title, body] = [`4711@${replica}:300:1`, "Ana", "Café?"];
   const notes = note === undefined ? "00" : `01${note}`;
@@ -102,7 +102,7 @@ it.each([
   expect(amendmentOf(expected)).toEqual(erase);
 });
 
-it("writes and reads a move notice", async () => {
+it("encodes and decodes the notice of a move to another relay", async () => {
   const [first, second, to] = ["https://a.example", "https://b.example", "https://c.example"];
   const written: RawOperation[] = [];
   const stored = () =>

@@ -48,13 +48,13 @@ let dice: Uint8Array<ArrayBuffer>[] = [];
 const random = { bytes: () => dice.shift() ?? new Uint8Array(32), fraction: () => 0 };
 const suite = nobleSuite(random);
 
-/** Noble's secrets are their bytes. */
+/** In Noble, a secret key is its raw bytes. */
 async function agreementPair({ secret }: RotationVector["device"]): Promise<OwnKeys["agreement"]> {
   dice = [fromHex(secret)];
   return suite.newAgreementPair();
 }
 
-describe.each(vectors)("$name", (vector) => {
+describe.each(vectors)("key rotation: $name", (vector) => {
   const [firstKey, contentKey] = vector.contentKeys.map(fromHex) as [Uint8Array, Uint8Array];
   const certificate = bytesOf(vector.certificate);
   const bytes = bytesOf(vector.record);
@@ -64,7 +64,7 @@ describe.each(vectors)("$name", (vector) => {
     expect(saltOf(suite, contentKey)).toEqual(fieldOf(vector.certificate, "salt"));
   });
 
-  it("stands in the log, and gives a device its keys", async () => {
+  it("is recorded in the log, and gives a device its keys", async () => {
     const epoch = decodeEpoch(bytesOf(vector.epoch));
     if (isMalformed(epoch)) throw epoch;
     expect(toHex(encodeEpoch(epoch.certificate, epoch.grants))).toBe(hexOf(vector.epoch));
@@ -76,7 +76,7 @@ describe.each(vectors)("$name", (vector) => {
     expect(given).toEqual({ contentKey, seeds: { ...seeds, write: fromHex(vector.writeSeed) } });
   });
 
-  it("lies at a relay, sealed under the key of before", async () => {
+  it("is stored at a relay, encrypted with the previous key", async () => {
     const rotation = await verifyRotation(suite, space, bytes);
     if (isRefusal(rotation)) throw new Error(rotation.words);
     expect(toHex(encodeRotation(rotation))).toBe(hexOf(vector.record));
@@ -93,7 +93,7 @@ describe.each(vectors)("$name", (vector) => {
     expect(toHex(again ?? new Uint8Array())).toBe(hexOf(vector.record));
   });
 
-  it("is asked for by who was forgotten", () => {
+  it("can be requested by a device that was left out", () => {
     const plea = decodeWhisperContent(bytesOf(vector.plea));
     const before = parseAccessCertificate(fromHex(vector.before));
     if (isMalformed(plea) || plea.kind !== "plea" || isMalformed(before))
@@ -103,7 +103,7 @@ describe.each(vectors)("$name", (vector) => {
     expect(toHex(encodeWhisperContent(plea))).toBe(hexOf(vector.plea));
   });
 
-  it("is joined with another change that was made apart from it", () => {
+  it("is combined with a concurrent rotation", () => {
     const epochs = new Epochs(suite);
     const other = fromHex(vector.other);
     for (const [seq, key] of [contentKey, other].entries()) {

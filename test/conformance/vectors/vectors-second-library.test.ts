@@ -1,6 +1,6 @@
 /**
- * What no other test of vectors composes on OpenSSL: signatures, hashes and derivations of docs/protocol.md, written
- * out in its notation, come to the bytes that stand in the golden vectors. And none is left out.
+ * Recomputes with OpenSSL the signatures, hashes and derivations of docs/protocol.md that no other
+ * vector test does, and compares them with the golden vectors. Also checks that none is missing.
  */
 import { argon2Sync } from "node:crypto";
 import { globSync, readFileSync } from "node:fs";
@@ -47,7 +47,7 @@ const signed = (fields: readonly Field[]) => bytesOf(fields.slice(0, -1));
 const signatureOf = (fields: readonly Field[]) => hexOf(fields.slice(-1));
 const seedOf = ({ signer }: Vector) => raw((signer as { readonly seed: string }).seed);
 
-/** Certificate 0 of the space that follows from a secret, and so its address. */
+/** Certificate 0 of the space derived from a secret, which determines its tag. */
 function tagOfSecret(secret: Uint8Array, label: string): string {
   const part = (name: string) => KDF(secret, label, text(name));
   const keys = ["read", "write", "admin"].map((name) => ed25519PublicKey(part(name)));
@@ -61,27 +61,27 @@ it.each([
   ["truncations.json", "skein/truncation/1"],
   ["body-drops.json", "skein/body-drop/1"],
   ["blob-drops.json", "skein/blob-drop/1"],
-])("signatures of %s", (file, label) => {
+])("OpenSSL reproduces the signatures of %s", (file, label) => {
   for (const [, vector] of all(file)) {
     const signature = S(seedOf(vector), label, signed(vector.bytes));
     expect(signature.toString("hex")).toBe(signatureOf(vector.bytes));
   }
 });
 
-it.each(all("passes.json"))("a pass that %s", (_name, vector) => {
+it.each(all("passes.json"))("OpenSSL reproduces an access token that %s", (_name, vector) => {
   const { seed } = vector["key"] as { readonly seed: string };
   const message = bytesOf(vector["message"] as readonly Field[]);
   const signature = S(raw(seed), "skein/blob-pass/1", message);
   expect(signature.toString("hex")).toBe(signatureOf(vector.bytes));
 });
 
-it.each(all("rumours.json"))("a rumour: %s", (_name, vector) => {
+it.each(all("rumours.json"))("OpenSSL reproduces a presence update: %s", (_name, vector) => {
   const message = Buffer.concat([raw(vector["space"]), signed(vector.bytes)]);
   const signature = S(seedOf(vector), "skein/presence/1", message);
   expect(signature.toString("hex")).toBe(signatureOf(vector.bytes));
 });
 
-it.each(all("members.json"))("%s leads to keys and a space", (_name, vector) => {
+it.each(all("members.json"))("OpenSSL derives the keys and the space from %s", (_name, vector) => {
   const seed = raw(vector["seed"]);
   const signing = ed25519PublicKey(KDF(seed, "skein/member-signing/1", nothing));
   const agreement = x25519PublicKey(KDF(seed, "skein/member-agreement/1", nothing));
@@ -94,7 +94,7 @@ it.each(all("members.json"))("%s leads to keys and a space", (_name, vector) => 
   expect(personal["certificate"]).toContain(part("salt").slice(0, 32));
 });
 
-it.each(all("objects.json"))("an object: %s", (_name, vector) => {
+it.each(all("objects.json"))("OpenSSL reproduces an encrypted object: %s", (_name, vector) => {
   const key = KDF(raw(vector["key"]), "skein/object/1", nothing);
   expect(key.toString("hex")).toBe(vector["contentKey"]);
   const {
@@ -115,7 +115,7 @@ it.each(all("objects.json"))("an object: %s", (_name, vector) => {
   }
 });
 
-it.each(all("rotations.json"))("%s", (_name, vector) => {
+it.each(all("rotations.json"))("OpenSSL reproduces the vector: %s", (_name, vector) => {
   const [before, now] = (vector["contentKeys"] as readonly string[]).map(raw);
   const certificate = vector["certificate"] as readonly Field[];
   const record = vector["record"] as readonly Field[];
@@ -126,7 +126,7 @@ it.each(all("rotations.json"))("%s", (_name, vector) => {
   expect(signature.toString("hex")).toBe(signatureOf(record));
   const hash = H("skein/access-certificate", signed(certificate));
   const sealed = Buffer.from(fieldOf(record, "sealed"));
-  // After its length: a nonce, then the box.
+  // The length is followed by a nonce and the ciphertext.
   const nonce = sealed.subarray(2, 14);
   const plain = bytesOf(vector["plain"] as readonly Field[]);
   const box = AES256GCM(
@@ -142,7 +142,7 @@ it.each(all("rotations.json"))("%s", (_name, vector) => {
   );
 });
 
-it.each(all("linking.json"))("%s", (_name, vector) => {
+it.each(all("linking.json"))("OpenSSL reproduces the vector: %s", (_name, vector) => {
   const fields = (name: string) => vector[name] as readonly Field[];
   const reveal = Buffer.from(bytesOf(fields("reveal").slice(2)));
   const commitment = H("skein/linking-commitment/1", reveal);
@@ -153,18 +153,18 @@ it.each(all("linking.json"))("%s", (_name, vector) => {
   const digits = transcript.readUIntBE(0, 6) % 1_000_000;
   expect(`${digits}`.padStart(6, "0")).toBe(vector["digits"]);
 
-  // Where they meet.
+  // The space in which the devices meet.
   expect(tagOfSecret(raw(vector["secret"]), "skein/linking-space/1")).toBe(vector["space"]);
 });
 
-it("the anteroom of a link by which one asks", () => {
+it("OpenSSL derives an approval link's space for join requests", () => {
   const vector = first("asking.json");
   const { plain } = vector["preview"] as { readonly plain: readonly Field[] };
   const secret = fieldOf(plain, "anteroom secret");
   expect(tagOfSecret(secret, "skein/anteroom/1")).toBe(vector["anteroom"]);
 });
 
-it("check values of what lies on a device's disk", () => {
+it("OpenSSL reproduces the checksums of a device's stored data", () => {
   const previous = Buffer.alloc(32, 1);
   const [one, two] = [text("a group"), text("another")];
   const check = H("skein/segment/1", Buffer.concat([previous, one]));
@@ -187,12 +187,12 @@ it("check values of what lies on a device's disk", () => {
   expect(rows.map((row) => Buffer.from(row.check))).toEqual([H("skein/spare/1", packRun(run))]);
 });
 
-it("the address of a Yjs room", () => {
+it("OpenSSL derives the address of a Yjs room", () => {
   const address = H("skein/yjs-room", text("garden")).subarray(0, 16);
   expect(addressOfRoom("garden")).toBe(address.toString("hex"));
 });
 
-it.each(all("founders.json"))("%s", (_name, vector) => {
+it.each(all("founders.json"))("OpenSSL reproduces the vector: %s", (_name, vector) => {
   const [adminKey, founder] = [raw(vector["adminKey"]), raw(vector["founder"])];
   const mark = H("skein/founder/1", adminKey).subarray(0, 4);
   const name = H("skein/founder/1", Buffer.concat([adminKey, founder])).subarray(0, 12);
@@ -201,7 +201,7 @@ it.each(all("founders.json"))("%s", (_name, vector) => {
   expect(Buffer.from(salt).toString("hex")).toBe(vector["salt"]);
 });
 
-it("safety numbers", () => {
+it("OpenSSL reproduces the safety numbers", () => {
   const digitsOf = (of: Uint8Array): string => {
     let hash: Buffer = nothing;
     for (let round = 0; round < 5_200; round++) {
@@ -228,7 +228,7 @@ it("safety numbers", () => {
   expect(digitsOf(whole)).toBe(list["digits"]);
 });
 
-it("digests of what snapshots hold, and where channels may be cut", () => {
+it("OpenSSL reproduces snapshot digests and channel split points", () => {
   const named = new Map(all("snapshots.json"));
   for (const name of ["messages", "operations", "sessions"]) {
     const part = named.get(name);
@@ -245,7 +245,7 @@ it("digests of what snapshots hold, and where channels may be cut", () => {
   expect(found).toEqual(cuts?.["boundaries"]);
 });
 
-it("the digest of a snapshot is that of its manifest without any reference", () => {
+it("a snapshot's digest is the hash of its manifest without blob references", () => {
   const ofReferences = new Set(["key", "size", "pieces", "blob id"]);
   for (const [name, { bytes, canonicalDigest }] of all("snapshots.json")) {
     if (!name.startsWith("manifest")) continue;
@@ -254,7 +254,7 @@ it("the digest of a snapshot is that of its manifest without any reference", () 
   }
 });
 
-it("an answer to who has asked to come in", () => {
+it("OpenSSL reproduces the response to a join request", () => {
   const vector = first("asking.json");
   const { seed } = vector["asker"] as { readonly seed: string };
   const { plain } = vector["request"] as { readonly plain: readonly Field[] };
@@ -264,11 +264,11 @@ it("an answer to who has asked to come in", () => {
   const declined = vector["declined"] as readonly Field[];
   const key = KDF(secret, "skein/asking-answer/1", place);
   const sealed = AES256GCM(key, fieldOf(declined, "nonce"), Buffer.of(0), nothing);
-  // After its length.
+  // Skips the length.
   expect(sealed).toEqual(Buffer.from(fieldOf(declined, "sealed").subarray(1)));
 });
 
-it("the key of a backup", () => {
+it("OpenSSL derives the key of a backup", () => {
   const vector = first("backups.json");
   const head = vector["head"] as readonly Field[];
   const of = (name: string) => Buffer.from(fieldOf(head, name));
@@ -329,7 +329,7 @@ it("a command that restores entries signs all of its fields", async () => {
   );
 });
 
-it("no label of the protocol or the code is without such a test", () => {
+it("every cryptographic label in the protocol and the code has an OpenSSL test", () => {
   const folder = join(import.meta.dirname, "../..");
   const read = (...path: string[]) => readFileSync(join(folder, ...path), "utf8");
   const sources = globSync("../{shared,server,client}/src/**/*.{ts,tsx}", { cwd: folder }).filter(

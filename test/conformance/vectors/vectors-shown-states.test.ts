@@ -1,4 +1,4 @@
-/** The golden vectors of what devices tell each other when somebody compares: docs/protocol.md section 6.6. */
+/** The golden vectors of state comparison messages: docs/protocol.md section 6.6. */
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import {
@@ -32,12 +32,12 @@ const revive = (key: string, value: unknown): unknown =>
 describe.each(loadVectors<ShownVector>("shown-states.json"))("$name", ({ value, bytes }) => {
   const content = JSON.parse(JSON.stringify(value), revive) as ShownContent;
 
-  it("reads and writes as it stands there", () => {
+  it("decodes and encodes as in the golden vector", () => {
     expect(decodeWhisperContent(bytesOf(bytes))).toEqual(content);
     expect(toHex(encodeWhisperContent(content))).toBe(hexOf(bytes));
   });
 
-  it("is refused when it is cut off or goes on", () => {
+  it("is rejected when truncated or followed by extra bytes", () => {
     const whole = bytesOf(bytes);
     for (let length = 0; length < whole.length; length++) {
       expect(isMalformed(decodeWhisperContent(whole.subarray(0, length)))).toBe(true);
@@ -46,7 +46,7 @@ describe.each(loadVectors<ShownVector>("shown-states.json"))("$name", ({ value, 
   });
 });
 
-describe("the digests in it", () => {
+describe("the digests in a state report", () => {
   const short = (bytes: Uint8Array) => toHex(H("skein/shown-state/1", bytes).subarray(0, 16));
   /** A `varint` of docs/protocol.md section 1. */
   const varint = (value: number): number[] =>
@@ -54,7 +54,7 @@ describe("the digests in it", () => {
   const text = (words: string) =>
     Buffer.from([...varint(Buffer.byteLength(words)), ...Buffer.from(words)]);
 
-  it("are those of the messages and notes that a device shows", async () => {
+  it("match the messages and notes that a device shows", async () => {
     const world = new AppWorld();
     world.relay();
     const [ana] = await talking(world, "Ana");

@@ -25,12 +25,12 @@ const revive = (_key: string, value: unknown): unknown =>
 describe.each(loadVectors<SignalVector>("signals.json"))("$name", ({ value, bytes }) => {
   const signal = JSON.parse(JSON.stringify(value), revive) as Signal;
 
-  it("reads and writes as it stands there", () => {
+  it("decodes and encodes as in the golden vector", () => {
     expect(decodeSignal(bytesOf(bytes))).toEqual(signal);
     expect(toHex(encodeSignal(signal))).toBe(hexOf(bytes));
   });
 
-  it("travels in a whisper", () => {
+  it("round-trips in an ephemeral message", () => {
     const plain = encodeWhisperContent({ kind: "signal", signal });
     expect(toHex(plain)).toBe(`03${hexOf(bytes)}`);
     expect(decodeWhisperContent(plain)).toEqual({ kind: "signal", signal });
@@ -45,14 +45,14 @@ describe.each(
     whisper: fieldOf(bytes, "whisper"),
   };
 
-  it("is the text that stands there, and is found in what people paste", () => {
+  it("matches the golden text, and is found within pasted text", () => {
     expect(formatHandCode(encodeHandCode(code))).toBe(text);
     expect(parseHandCode(text)).toEqual(code);
     const pasted = `My code is:\n> ${text.slice(0, 60)}\n> ${text.slice(60)}\n`;
     expect(parseHandCode(pasted.replaceAll("> ", ""))).toEqual(code);
   });
 
-  it("is told apart from what is none, is incomplete, or of a later version", () => {
+  it("is distinguished from invalid, incomplete and newer-version codes", () => {
     expect(parseHandCode("https://notes.example/#/join/abc")).toBe("not a code");
     expect(parseHandCode("skein-A")).toBe("damaged");
     expect(parseHandCode(text.slice(0, 30))).toBe("damaged");
@@ -70,7 +70,7 @@ describe.each(
     offer: fieldOf(bytes, "offer"),
   };
 
-  it("is the text that stands there, and no link", () => {
+  it("matches the golden text, and is not a link", () => {
     expect(formatHandInvite(invite)).toBe(text);
     expect(parseHandInvite(` ${text.slice(0, 100)}\n${text.slice(100)}`)).toEqual(invite);
     expect(parseHandCode(text)).toBe("not a code");

@@ -1,6 +1,6 @@
 /**
- * Sealed objects, manifests and what they hold, against the golden vectors: our code writes what stands
- * beside them to exactly these bytes, reads the bytes to the same, and cuts channels where they say.
+ * Encrypted objects, manifests and their contents against the golden vectors. Our code encodes the
+ * values to exactly these bytes, decodes them, and splits channels at the given points.
  */
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed, type Malformed } from "@skein/shared/bytes/malformed.ts";
@@ -90,28 +90,31 @@ function known<Value>(value: Value | Malformed): Value {
   return value as Value;
 }
 
-describe("a sealed object", () => {
-  it.each(objects.map((vector) => [vector.name, vector] as const))("of %s", async (_, vector) => {
-    const { key, plain: spec, pieces, bytes } = vector;
-    const plain =
-      "hex" in spec
-        ? fromHex(spec.hex)
-        : new Uint8Array(spec.length).fill(Number.parseInt(spec.byte, 16));
-    const { ref, blobs } = await sealObject(suite, fromHex(key), plain);
-    expect(blobs.map(({ id }) => id)).toEqual(pieces.map(({ id }) => id));
-    for (const [at, { sealed }] of pieces.entries()) {
-      const ours = blobs[at]?.bytes ?? new Uint8Array();
-      expect(toHex(ours)).toBe(sealed ?? toHex(ours));
-    }
-    expect(toHex(writeObjectRef(new Writer(), ref).finish())).toBe(hexOf(bytes));
-    const read = known(decode(bytesOf(bytes), readObjectRef));
-    expect(read).toEqual(ref);
-    const held = new Map<BlobId, Uint8Array>(blobs.map((blob) => [blob.id, blob.bytes]));
-    expect(await openObject(suite, read, async (id) => held.get(id))).toEqual(plain);
-  });
+describe("an encrypted object", () => {
+  it.each(objects.map((vector) => [vector.name, vector] as const))(
+    "of %s matches its golden vector",
+    async (_, vector) => {
+      const { key, plain: spec, pieces, bytes } = vector;
+      const plain =
+        "hex" in spec
+          ? fromHex(spec.hex)
+          : new Uint8Array(spec.length).fill(Number.parseInt(spec.byte, 16));
+      const { ref, blobs } = await sealObject(suite, fromHex(key), plain);
+      expect(blobs.map(({ id }) => id)).toEqual(pieces.map(({ id }) => id));
+      for (const [at, { sealed }] of pieces.entries()) {
+        const ours = blobs[at]?.bytes ?? new Uint8Array();
+        expect(toHex(ours)).toBe(sealed ?? toHex(ours));
+      }
+      expect(toHex(writeObjectRef(new Writer(), ref).finish())).toBe(hexOf(bytes));
+      const read = known(decode(bytesOf(bytes), readObjectRef));
+      expect(read).toEqual(ref);
+      const held = new Map<BlobId, Uint8Array>(blobs.map((blob) => [blob.id, blob.bytes]));
+      expect(await openObject(suite, read, async (id) => held.get(id))).toEqual(plain);
+    },
+  );
 });
 
-describe("of a snapshot", () => {
+describe("a snapshot matches the golden vectors for", () => {
   it("messages", () => {
     const { value, bytes, digest } = named<ContentVector<MessageVector>>("messages");
     const messages = value.map(({ timeMs, text, ...stamp }) => ({
@@ -124,7 +127,7 @@ describe("of a snapshot", () => {
     expect(toHex(partDigest(suite, bytesOf(bytes)))).toBe(digest);
   });
 
-  it("operations kept whole", () => {
+  it("operations stored verbatim", () => {
     const { value, bytes, digest } = named<ContentVector<OperationVector>>("operations");
     const operations = value.map(({ kind, payload, hash, deps, timeMs, ...stamp }) => ({
       ...stampOf(stamp),
@@ -195,7 +198,7 @@ describe("of a snapshot", () => {
     expect(log?.branch?.parent).toBe(signer);
   });
 
-  it("where a channel may be cut", async () => {
+  it("a channel's split points", async () => {
     const { replica, index, seqsTo, boundaries } = named<{
       readonly replica: string;
       readonly index: number;

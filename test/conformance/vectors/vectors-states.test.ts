@@ -1,6 +1,6 @@
 /**
- * States of the state-based types, and of the list, against the golden vectors: our code writes the
- * states beside them to exactly these bytes, reads the bytes to those states, and shows what they show.
+ * State-based CRDTs and the list against the golden vectors. Our code encodes the states to exactly
+ * these bytes, decodes them, and derives the expected values.
  */
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
@@ -75,7 +75,7 @@ const causalOf = <Rows, Store>(
 });
 const setOf = (rows: Keyed<readonly Row[]>) => keyed(rows, dotsOf);
 
-/** What a vector's JSON can say of a value: maps as pairs, sets as lists. */
+/** A value in a vector's JSON form: maps as pairs, sets as lists. */
 function plain(value: unknown): unknown {
   if (value instanceof Map) {
     return Array.from(value as Map<unknown, unknown>, ([key, inner]) => [key, plain(inner)]);
@@ -170,12 +170,15 @@ function expectVector(vector: StateVector): void {
 
 const vectors = loadVectors<StateVector>("states.json");
 
-describe("a state has the bytes of its golden vector", () => {
-  it.each(vectors.map((vector) => [vector.name, vector] as const))("%s", (_, vector) => {
-    expectVector(vector);
-  });
+describe("a CRDT state", () => {
+  it.each(vectors.map((vector) => [vector.name, vector] as const))(
+    "matches the golden vector: %s",
+    (_, vector) => {
+      expectVector(vector);
+    },
+  );
 
-  it("and every type has one", () => {
+  it("of every type has a golden vector", () => {
     const pinned = new Set(vectors.map(({ type }) => type));
     expect(Object.keys(checks).filter((type) => !pinned.has(type))).toEqual([]);
   });

@@ -31,7 +31,7 @@ function expectBytes(op: MembershipOperation, kind: number, hex: string): void {
   expect(understandMembership({ kind, payload: raw.payload.slice(0, -1) }).kind).toBe("void");
 }
 
-it("a device revocation", async () => {
+it("a device revocation has the documented encoding", async () => {
   const device = Buffer.alloc(16, 2);
   const statement = Buffer.concat([keys, device]);
   const expected = toHex(statement) + toHex(S(seed, "skein/revoke-device/1", statement));
@@ -47,7 +47,7 @@ it("a device revocation", async () => {
   expect(await verifyRevocation(suite, proof.slice(1))).toBeUndefined();
 });
 
-it("a charter", async () => {
+it("an ownership charter has the documented encoding", async () => {
   const space = spaceTag(Buffer.alloc(16, 5));
   const terms = `02${member}01${member}01${hash}`;
   const signature = S(seed, "skein/charter/1", Buffer.from(space + terms, "hex"));
@@ -59,7 +59,7 @@ it("a charter", async () => {
   );
 });
 
-it("an invite policy, and the mark of a ranked founding", () => {
+it("an invite policy and the flag for ranked owners have the documented encoding", () => {
   expectBytes(
     { kind: "policy", ownersOnly: true, members: [member], entries: [hash] },
     0x1e,

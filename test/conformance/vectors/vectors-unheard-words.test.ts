@@ -1,4 +1,4 @@
-/** The golden vectors of what somebody who was shut out says of others: docs/protocol.md section 9.2. */
+/** The golden vectors of a locked-out member's rulings on others: docs/protocol.md section 9.2. */
 import { expect, it } from "vitest";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { memberId, replicaId } from "@skein/shared/id/id.ts";
@@ -25,18 +25,21 @@ interface Vector {
 
 const seenLog = ([log, seq]: Vector["cut"]) => ({ replica: replicaId(fromHex(log)), seq });
 
-it.each(loadVectors<Vector>("unheard-words.json"))("$name", (vector) => {
-  const { seq, lamport, member, cut, seen, bytes } = vector;
-  const operations = [
-    { kind: "remove", member: memberId(fromHex(member)), cut: [seenLog(cut)] } as const,
-    { kind: "seen", logs: [seenLog(seen)] } as const,
-  ].map(encodeMembershipOperation);
-  const word = encodeUnheardWord({ seq, lamport, operations });
-  expect(word.kind).toBe(0x1a);
-  expect(toHex(word.payload)).toBe(hexOf(bytes));
-  const raw = { kind: unheardWordKind, payload: bytesOf(bytes) };
-  expect(decodeUnheardWord(raw)).toEqual({ seq, lamport, operations });
-  // In a log it says nothing.
-  expect(understandMembership(raw).kind).toBe("parked");
-  expect(decodeUnheardWord({ ...raw, payload: raw.payload.subarray(0, -1) })).toBeUndefined();
-});
+it.each(loadVectors<Vector>("unheard-words.json"))(
+  "a locked-out member's membership change matches the golden vector: $name",
+  (vector) => {
+    const { seq, lamport, member, cut, seen, bytes } = vector;
+    const operations = [
+      { kind: "remove", member: memberId(fromHex(member)), cut: [seenLog(cut)] } as const,
+      { kind: "seen", logs: [seenLog(seen)] } as const,
+    ].map(encodeMembershipOperation);
+    const word = encodeUnheardWord({ seq, lamport, operations });
+    expect(word.kind).toBe(0x1a);
+    expect(toHex(word.payload)).toBe(hexOf(bytes));
+    const raw = { kind: unheardWordKind, payload: bytesOf(bytes) };
+    expect(decodeUnheardWord(raw)).toEqual({ seq, lamport, operations });
+    // In a log, the operation has no effect.
+    expect(understandMembership(raw).kind).toBe("parked");
+    expect(decodeUnheardWord({ ...raw, payload: raw.payload.subarray(0, -1) })).toBeUndefined();
+  },
+);
