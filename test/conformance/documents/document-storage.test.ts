@@ -218,7 +218,7 @@ describe.each<Runtime>(["app", "skein/browser"])("%s", (runtime) => {
   );
 });
 
-it("sessions of one second each add up towards snapshot maintenance", async () => {
+it("compacts a document that is edited only in one-second sessions", async () => {
   let ana = await visit("skein/browser", world.browser("Ana"));
   const invite = await ana.facade.invite();
   for (let count = 0; count < 20; count++) {

@@ -337,7 +337,7 @@ it("a removed owner cannot read the removal while the relay still accepts their 
   await untilStored(ana);
 });
 
-it("a removed owner cannot read the removal early if the relay goes down during the key rotation", async () => {
+it("a removed owner cannot read the removal early if the connection drops during the key rotation", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.space.setRole(idOf(ben), "owner");
   await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);

@@ -177,7 +177,7 @@ describe("in a large space", () => {
     }
     await vi.waitFor(() => expect(receipt.get().level).toBe("read"), eventually);
 
-    // This differs after a reload, and in another tab.
+    // The status is also correct after a reload, and in another tab.
     ana.tab.die();
     const [again, beside] = [await ana.browser.tab(), await ana.browser.tab()];
     for (const tab of [again, beside]) {

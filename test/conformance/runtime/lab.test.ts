@@ -148,7 +148,7 @@ describe("the sync lab", () => {
     const slow = { latencyMs: 900, jitterMs: 0, lossPercent: 0, twicePercent: 0 };
     first.world.do({ kind: "network", network: slow, of: [1], from: [-1] });
     const seen = await first.at(12_000);
-    // Only this one of the five devices' connections to their relay.
+    // Only one of the five devices' relay connections is slow.
     expect(seen.lines.map(({ network }) => network)).toEqual([
       ...[undefined, slow],
       ...[undefined, undefined, undefined],

@@ -184,7 +184,7 @@ it("uploads a file again whose message is sent after the upload was reclaimed", 
   await expect.poll(lacking, patiently).toEqual([]);
 });
 
-it("the relay keeps a space's cleanup pending until its last deleted file is reclaimed", async () => {
+it("a device records pending work in a space until its last deleted file is reclaimed", async () => {
   const world = await ArchiveWorld.start(newStore());
   const [ana] = await talking(world, "Ana");
   const { tag, core } = ana.space;
