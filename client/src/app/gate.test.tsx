@@ -16,11 +16,11 @@ const whole = {
 };
 
 describe("the app", () => {
-  it("runs where all is there", () => {
+  it("starts when the browser has every required feature", () => {
     expect(obstacleIn(whole)).toBeUndefined();
   });
 
-  it("does not run on an insecure origin, whatever else is there", () => {
+  it("does not start on an insecure origin, even with every required feature", () => {
     const obstacle = obstacleIn({
       ...whole,
       isSecureContext: false,
@@ -33,7 +33,7 @@ describe("the app", () => {
     expect(page).toContain("ssh -L 8787:localhost:8787 10.0.0.5");
   });
 
-  it("says which part a browser lacks", () => {
+  it("names the feature that the browser lacks", () => {
     const obstacle = obstacleIn({ ...whole, navigator: {}, crypto: {} });
     expect(obstacle).toEqual({ kind: "unsupported", missing: ["web cryptography", "web locks"] });
     expect(renderToStaticMarkup(<Gate obstacle={obstacle!} />)).toContain(
@@ -41,18 +41,18 @@ describe("the app", () => {
     );
   });
 
-  it("tells a browser that is too old which ones will do, instead of staying blank", () => {
+  it("lists supported browsers instead of showing a blank page in an outdated one", () => {
     const obstacle = obstacleIn({ ...whole, Promise: {} });
     expect(obstacle).toEqual({ kind: "unsupported", missing: ["JavaScript features from 2024"] });
     expect(renderToStaticMarkup(<Gate obstacle={obstacle!} />)).toContain("iOS 17.5");
   });
 
-  it("says why it could not open its storage, as text", () => {
+  it("shows the reason as plain text when storage fails to open", () => {
     const page = renderToStaticMarkup(<CannotOpen error={new Error("<b>denied</b>")} />);
     expect(page).toContain("Error: &lt;b&gt;denied&lt;/b&gt;");
   });
 
-  it("has words of its own for a full disk and for a newer version's storage", () => {
+  it("has specific error messages for a full disk and for data from a newer version", () => {
     const said = [
       new CannotOpenDatabase("unavailable", "UnknownError"),
       new CannotOpenDatabase("full", "QuotaExceededError"),

@@ -10,7 +10,7 @@ it.each([
   [{ kind: "mentions", note: "n" }, ["note"]],
   [{ kind: "files", channel: "c" }, ["note", "channel"]],
   [{ kind: "members" }, ["note", "channel", "space"]],
-])("keeps %j beside %j, and never as a sheet", (side, kinds) => {
+])("side panel %j stays open on navigation to %j, unless it is shown as a sheet", (side, kinds) => {
   const kept = (isSheet: boolean) =>
     places.filter((to) => sideAfter(side as Side, to, isSheet)).map(({ kind }) => kind);
   expect(kept(false)).toEqual(kinds);

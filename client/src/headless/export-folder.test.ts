@@ -14,7 +14,7 @@ afterEach(() => rm(target, { recursive: true }));
 const space = { format: "skein space", version: 1, name: "Garden", notes: [], channels: [] };
 const write = (to: ExportTarget) => to.write("space.json", JSON.stringify(space));
 
-it("an export leaves alone what people keep beside it", async () => {
+it("an export leaves unrelated files in the target folder untouched", async () => {
   for (const name of ["Garden.old", "Garden.new"]) {
     await mkdir(join(target, name));
     await writeFile(join(target, name, "mine.txt"), "mine");
@@ -28,7 +28,7 @@ it("an export leaves alone what people keep beside it", async () => {
   );
 });
 
-it("one that failed is not imported beside the one before", async () => {
+it("a failed export is not imported along with the previous one", async () => {
   await writeExport(target, "Garden", write);
   const failing = writeExport(target, "Garden", async (to) => {
     await write(to);

@@ -7,7 +7,7 @@ test.each([
   [["--import", "a", "--relay", "b"], /not a relay address/],
   [["--import", "a", "--private"], /requires --export/],
   [["here"], /Unexpected argument/],
-])("arguments that make no sense are refused: %j", (args, reason) => {
+])("rejects invalid arguments: %j", (args, reason) => {
   expect(readOptions(args)).toMatch(reason);
 });
 
@@ -15,6 +15,6 @@ test.each([
   [["--export", "a"], undefined],
   [["--relay-only"], true],
   [["--no-relay-only"], false],
-])("whether members may learn its address stays as it was, unless it is said: %j", (args, is) => {
+])("changes the relay-only setting only when a flag specifies it: %j", (args, is) => {
   expect(readOptions(args)).toMatchObject({ relayOnly: is });
 });

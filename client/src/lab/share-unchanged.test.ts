@@ -3,13 +3,13 @@ import { shareUnchanged } from "./share-unchanged.ts";
 
 const line = (key: string, text: string) => ({ key, units: [{ text }] });
 
-describe("what is shown again", () => {
-  it("is the same object where nothing in it has changed", () => {
+describe("structural sharing", () => {
+  it("returns the previous object when nothing has changed", () => {
     const before = { lines: [line("a", "one")], network: undefined, has: [1, 2] };
     expect(shareUnchanged(before, structuredClone(before))).toBe(before);
   });
 
-  it("keeps the parts that have not changed, wherever they have moved", () => {
+  it("reuses unchanged parts, even if they have moved", () => {
     const before = { lines: [line("a", "one"), line("b", "two"), line("c", "three")], has: [1, 2] };
     const next = { lines: [line("b", "two"), line("c", "four"), line("d", "five")], has: [1, 2] };
     const wanted = structuredClone(next);
@@ -20,7 +20,7 @@ describe("what is shown again", () => {
     expect(shown.lines[1]).not.toBe(before.lines[2]);
   });
 
-  it("is another where something is gone, new, or of another kind", () => {
+  it("returns a new object when a part is removed, added or changes type", () => {
     const before: Record<string, unknown> = { list: [1, 2], name: "Ana", hasBug: undefined };
     for (const next of [
       { list: [1], name: "Ana", hasBug: undefined },

@@ -3,7 +3,7 @@ import { Prng } from "@skein/shared/simulated/prng.ts";
 import { crewTabs, TabCrew } from "./tab-crew.ts";
 import { type LabTabMessage, labChannelName } from "./tab-commands.ts";
 
-it("a tab that was loading when all were closed is closed when it is back", async () => {
+it("a tab that was loading when all tabs were closed is closed once it has loaded", async () => {
   const crew = new TabCrew({ dice: new Prng(1), now: () => 0, open: () => true });
   const tab = new BroadcastChannel(labChannelName);
   onTestFinished(() => {
@@ -16,7 +16,7 @@ it("a tab that was loading when all were closed is closed when it is back", asyn
   crew.begin();
   crew.end();
   await vi.waitFor(() => expect(heard).toHaveLength(crewTabs), 5_000);
-  // Of these it has heard nothing.
+  // The loading tab missed these messages.
   heard.length = 0;
   const shows = { tab: 2, hash: "", text: "", leads: false, isOffline: false };
   tab.postMessage({ kind: "shows", ...shows } satisfies LabTabMessage);

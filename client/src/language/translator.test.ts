@@ -35,12 +35,12 @@ it("shows English for a missing translation, with English plural rules", () => {
   expect(inPage("ja")(notes, { count: 1 })).toBe("1 note");
 });
 
-it("tells meanings apart by their context", () => {
+it("distinguishes identical source strings by their context", () => {
   const translate = inPage("de", { Open: "Öffnen", [messageKey("Open", "task")]: "Offen" });
   expect([translate("Open"), translate("Open", { context: "task" })]).toEqual(["Öffnen", "Offen"]);
 });
 
-it("isolates values in pages where directions can mix, and never for programs", () => {
+it("adds bidirectional isolates around values in mixed-direction pages, but never for programs", () => {
   expect(inPage("en")("{name} left", { name: "Ana" })).toBe("Ana left");
   expect(inPage("en")("{name} left", { name: "ليلى" })).toBe("\u2068ليلى\u2069 left");
   expect(inPage("ar")("{name} left", { name: "Ana" })).toBe("\u2068Ana\u2069 left");

@@ -1,4 +1,4 @@
-/** What a device keeps, in a peer's folder: the same contracts as in memory and in browsers. */
+/** Runs the storage contracts on a peer's data folder, as for memory and browsers. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -42,7 +42,7 @@ logStoreContract("a peer's folder", { durable: true, orders: 5 }, async () => {
   let folder = openFolder(path);
   return {
     store: new DeviceLog(folder.kv, testSuite),
-    // A process cannot die here; test/conformance kills one.
+    // This test cannot kill its process; test/conformance covers that.
     reopen: async () => {
       await folder.close();
       folder = openFolder(path);
@@ -62,7 +62,7 @@ const refusalOf = (open: () => unknown): string => {
   return "";
 };
 
-test("a folder is for one peer at a time, and for any number of readers, who cannot write", async () => {
+test("a data folder allows one writing peer at a time, and any number of read-only users", async () => {
   const path = newFolder();
   const peer = openFolder(path);
   expect(refusalOf(() => openFolder(path))).toMatch(/^Another peer is running in /);
@@ -76,7 +76,7 @@ test("a folder is for one peer at a time, and for any number of readers, who can
   await openFolder(path).close();
 });
 
-test("a folder of somebody else's, or of a newer version, stays as it is", async () => {
+test("a data folder from another program or a newer version is left untouched", async () => {
   const [text, foreign, newer] = [newFolder(), newFolder(), newFolder()];
   writeFileSync(
     join(text, "peer.db"),
@@ -92,11 +92,11 @@ test("a folder of somebody else's, or of a newer version, stays as it is", async
   raised.exec(`PRAGMA user_version = ${rowsVersion + 1}`);
   raised.close();
   expect(refusalOf(() => openFolder(newer))).toMatch(/was written by a newer Skein/);
-  // Let go of after each refusal.
+  // The lock is released after each refusal.
   expect(refusalOf(() => openFolder(newer))).toMatch(/was written by a newer Skein/);
 });
 
-test("a folder of an older version is read once its peer has brought it up to date", async () => {
+test("a data folder from an older version is readable once its peer has migrated it", async () => {
   const path = newFolder();
   await openFolder(path).close();
   const older = new DatabaseSync(join(path, "peer.db"));
@@ -109,7 +109,7 @@ test("a folder of an older version is read once its peer has brought it up to da
   await readFolder(path).close();
 });
 
-test("rows have the form that the app's own database has", () => {
-  // A step that changes rows has to be taken in peer-folder.ts as well.
+test("a data folder uses the same schema version as the app's database", () => {
+  // A migration that changes rows must also be added to peer-folder.ts.
   expect(rowsVersion).toBe(migrations.at(-1)?.version);
 });

@@ -36,7 +36,7 @@ test("commits flush the drive's cache on macOS", async () => {
   await disk.close();
 });
 
-describe("keys as bytes", () => {
+describe("encoded keys", () => {
   const part = fc.oneof(
     fc.double({ noNaN: true }),
     fc.integer(),
@@ -45,7 +45,7 @@ describe("keys as bytes", () => {
   );
   const key: fc.Arbitrary<Key> = fc.oneof(part, fc.array(part, { maxLength: 3 }));
 
-  test("sort as the keys do, and come back", () => {
+  test("preserve the key order and round-trip", () => {
     fc.assert(
       fc.property(key, key, (a, b) => {
         const order = Buffer.compare(bytesOfKey(a), bytesOfKey(b));
@@ -56,7 +56,7 @@ describe("keys as bytes", () => {
     );
   });
 
-  test("are what they were in the first version", () => {
+  test("have the same bytes as in the first version", () => {
     const pinned: [Key, string][] = [
       [1, "01bff0000000000000"],
       [-1, "01400fffffffffffff"],
@@ -67,8 +67,8 @@ describe("keys as bytes", () => {
   });
 });
 
-describe("values as bytes", () => {
-  test("of the first version are read", () => {
+describe("encoded values", () => {
+  test("can be read in the first version's format", () => {
     const value = { list: [1, "ä"], map: new Map([["key", Uint8Array.of(1, 2)]]), no: undefined };
     const pinned =
       "ff0f6f22046c697374410249022201e424000222036d61703b22036b65795c010201023a0222026e6f5f7b03";
@@ -76,7 +76,7 @@ describe("values as bytes", () => {
     expect(valueOfBytes(bytesOfValue(value))).toEqual(value);
   });
 
-  test("keep a private key that goes on signing, also when it is written once more", async () => {
+  test("preserve a usable private signing key, even when it is stored again", async () => {
     const { subtle } = storableCrypto();
     const pair = (await subtle.generateKey("Ed25519", false, ["sign", "verify"])) as CryptoKeyPair;
     let key = pair.privateKey;

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from "vitest";
 import { Cell, derived, each, type Observable, sameValue, Soon } from "./observable.ts";
 
 describe("a derived value", () => {
-  it("is computed when its sources changed, and keeps its reference where nothing differs", () => {
+  it("is recomputed when its sources change, and keeps its reference if the result is equal", () => {
     const [a, b] = [new Cell(1), new Cell(2)];
     const compute = vi.fn<(x: number, y: number) => { readonly odd: boolean }>((x, y) => ({
       odd: (x + y) % 2 === 1,
@@ -18,7 +18,7 @@ describe("a derived value", () => {
     expect(sum.get()).toEqual({ odd: false });
   });
 
-  it("tells listeners of any source until they leave", () => {
+  it("notifies listeners of changes to any source until they unsubscribe", () => {
     const [a, b] = [new Cell(1), new Cell(2)];
     const heard = vi.fn<() => void>();
     const undo = derived([a, b], (x, y) => x + y).subscribe(heard);
@@ -31,7 +31,7 @@ describe("a derived value", () => {
     expect(heard).toHaveBeenCalledTimes(2);
   });
 
-  it("tells nobody while it stays the same", () => {
+  it("does not notify while its value is unchanged", () => {
     const a = new Cell(1);
     const odd = derived([a], (x) => x % 2 === 1);
     const heard = vi.fn<() => void>();
@@ -43,7 +43,7 @@ describe("a derived value", () => {
     expect(heard).toHaveBeenCalledTimes(1);
   });
 
-  it("tells of a change once, by however many ways it comes", () => {
+  it("notifies once for a change that arrives through several dependencies", () => {
     const a = new Cell(1);
     let top: Observable<number> = a;
     for (let level = 0; level < 6; level++) top = derived([top, top, a], (x, y) => x + y);
@@ -53,7 +53,7 @@ describe("a derived value", () => {
     expect(heard).toEqual([128]);
   });
 
-  it("tells of a change that somebody else has read first", () => {
+  it("notifies of a change even if another caller has already read the new value", () => {
     const a = new Cell(1);
     const twice = derived([a], (x) => 2 * x);
     a.subscribe(() => twice.get());
@@ -64,7 +64,7 @@ describe("a derived value", () => {
     expect(heard).toHaveBeenCalledTimes(1);
   });
 
-  it("throws at who asks for it, and lets others hear of the change", () => {
+  it("throws a computation error to its reader, and still notifies listeners", () => {
     const a = new Cell(1);
     const failing = derived([a], (x) => {
       if (x > 1) throw new RangeError("too much");
@@ -77,7 +77,7 @@ describe("a derived value", () => {
     expect(() => failing.get()).toThrow(RangeError);
   });
 
-  it("listens to its sources once, for as long as anybody listens to it", () => {
+  it("subscribes to its sources once, and only while it has listeners", () => {
     const stop = vi.fn<() => void>();
     const subscribe = vi.fn<() => () => void>(() => stop);
     const value = derived([{ get: () => 1, subscribe }], (x) => x);
@@ -92,7 +92,7 @@ describe("a derived value", () => {
   });
 });
 
-it("the values of a list follow its items as they come and go, and stay the same in between", () => {
+it("an observed list tracks added and removed items, and is otherwise stable", () => {
   const [a, b] = [new Cell(1), new Cell(2)];
   const list = new Cell([a]);
   const values = each(list, (item) => derived([item], (x) => ({ x })));
@@ -108,7 +108,7 @@ it("the values of a list follow its items as they come and go, and stay the same
   expect(heard).toEqual([[1, 2], [1, 3], [3]]);
 });
 
-it("values are the same by what is in them", () => {
+it("values are compared structurally", () => {
   const value = () => ({ list: [1, new Map([["a", { b: undefined }]])], text: "x" });
   expect(sameValue(value(), value())).toBe(true);
   expect(sameValue(value(), { ...value(), text: "y" })).toBe(false);
@@ -118,7 +118,7 @@ it("values are the same by what is in them", () => {
   expect(sameValue(Number.NaN, Number.NaN)).toBe(true);
 });
 
-it("what is asked for often is done once, soon", async () => {
+it("repeated requests are coalesced into one deferred run", async () => {
   const task = vi.fn<() => void>();
   const soon = new Soon(task);
   soon.ask();

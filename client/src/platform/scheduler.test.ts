@@ -26,7 +26,7 @@ it("runs a callback once or repeatedly, until it is cancelled", async () => {
   expect(runs).toEqual([10, 15, 20]);
 });
 
-it("sets its timers through the port", () => {
+it("sets its timers through the injected timer interface", () => {
   const delays: number[] = [];
   const set = (ms: number) => (delays.push(ms), () => {});
   const own = new Scheduler({ after: set, every: set });
@@ -46,7 +46,7 @@ it("a restarted timer runs once, and is pending until then", async () => {
   expect([timer.isSet, scheduler.pending, runs]).toEqual([false, [], [15]]);
 });
 
-it("a wait ends with its work or at the deadline, and leaves no timer", async () => {
+it("a wait ends when its work finishes or at the deadline, and leaves no timer", async () => {
   expect(await scheduler.within(10, Promise.resolve("done"))).toBe("done");
   await expect(scheduler.within(10, Promise.reject(new Error("failed")))).rejects.toThrow("failed");
   await pass(0);
@@ -96,7 +96,7 @@ it("retries with backoff, which is not pending work and restarts after a success
   expect(backoffMs({ first: 1_000, max: 5_000 }, 2_000)).toBe(5_000);
 });
 
-describe.each(["before", "after"])("closing %s the call", (order) => {
+describe.each(["before", "after"])("closing the scheduler %s the call", (order) => {
   const closing = <T>(call: () => T): T => {
     if (order === "before") scheduler.close();
     const result = call();

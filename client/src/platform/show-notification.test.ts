@@ -64,13 +64,13 @@ it("closes a notification that was read or dismissed too early", async () => {
   expect(titles()).toEqual([]);
 });
 
-it("leaves no placeholder, since Safari only counts that one was shown", async () => {
+it("leaves no placeholder notification, since Safari only requires that one was shown", async () => {
   await showNothing(registration, "/", false);
   await vi.runAllTimersAsync();
   expect(titles()).toEqual([]);
 });
 
-it("closes what a stopped worker left at the next notification", async () => {
+it("the next notification closes those that a stopped service worker left behind", async () => {
   await show("one");
   await show("two");
   await show("repeat", { tag: "other", isDismissed: true });

@@ -49,7 +49,7 @@ it.each([
   "---\nzip: 01234 # as typed\ntags: [a]\n---\n\nText\n",
   "---\na: b\n---\n",
   "***\n\n# Slide\n\n---\n",
-])("reads back %j", (text) => expect(device(1).update(text)).toBe(text));
+])("round-trips the note text %j", (text) => expect(device(1).update(text)).toBe(text));
 
 it.each([
   [table("a,b,c", "1,2,3"), table("a,b", "1,2")],
@@ -71,7 +71,7 @@ it.each([
   ["100", "2100", "1005"],
   ["1,000.50", "2,000.50", "1,000.75"],
   ["2026-01-05", "2026-02-05", "2026-01-09"],
-])("keeps both replacements of %s whole", (...values) => {
+])("keeps both concurrent replacements of %s intact", (...values) => {
   for (const line of ["Pay N now", "Total: $N.", "N boards", "N", "- N", table("a,b", "x,N")]) {
     const [base = "", mine = "", theirs = ""] = values.map((value) => line.replace("N", value));
     for (const merged of [offline(base, mine, theirs), withBase(base, mine, theirs)])
@@ -81,7 +81,7 @@ it.each([
 
 it("merges a new number with words added around it", () => {
   expect(offline("Pay 100 now", "Pay 200 now", "Pay about 100 euros now")).toBe(
-    // Both edits bring the line's first space.
+    // Both edits insert the line's first space.
     "Pay about  200 euros now\n",
   );
   expect(offline("We pay 100 now", "We pay 200 now", "We pay about 100 euros now")).toBe(
@@ -92,7 +92,7 @@ it("merges a new number with words added around it", () => {
 it.each([
   ["oak", "ash", "elm"],
   ["in progress", "done", "blocked"],
-])("keeps both replacements of %s apart", (...values) => {
+])("keeps both concurrent replacements of %s separate", (...values) => {
   const lines = ["Buy N now", "Buy N.", 'Buy "N"', "N boards", "N, please", "N", "N!", "# N"];
   for (const line of [...lines, "- [ ] N", "**N**", "---\nby: N\n---", table("a,b", "x,N")]) {
     const [base = "", mine = "", theirs = ""] = values.map((value) => line.replace("N", value));
@@ -196,7 +196,7 @@ it("puts the items that both sides added into one list", () => {
   );
 });
 
-it("leaves a block that does not read back as it was printed", () => {
+it("leaves a block unchanged if it does not round-trip through Markdown", () => {
   const source = (text: string) =>
     new Element("codeBlock", { language: "skein:source" }, [new Text([{ text, marks: {} }])]);
   const content = [

@@ -18,10 +18,13 @@ it("replaces the invite that opened the page", () => {
   expect(linkTo(new URL(linkTo(link, "https://earlier.example")))).toBe(link);
 });
 
-it.each([relay, "http://localhost:8787", "http://[::1]:8787"])("names the relay %s", (origin) => {
-  const parsed = parseInviteLink(linkTo("https://my.app", origin));
-  expect(parsed).toEqual({ kind: "invite link", origin, ...token });
-});
+it.each([relay, "http://localhost:8787", "http://[::1]:8787"])(
+  "an invite link preserves the relay origin %s",
+  (origin) => {
+    const parsed = parseInviteLink(linkTo("https://my.app", origin));
+    expect(parsed).toEqual({ kind: "invite link", origin, ...token });
+  },
+);
 
 it.each([
   `Join us at <${link}>.`,
@@ -34,7 +37,7 @@ it.each([
   expect(parseInviteLink(text)).toEqual({ kind: "invite link", origin: relay, ...token });
 });
 
-it("never takes the page for the relay when the link is truncated or damaged", () => {
+it("never mistakes the page's origin for the relay when the link is truncated or damaged", () => {
   for (const whole of [link, decodeURIComponent(link)]) {
     for (let length = whole.indexOf("/join") + 5; length < whole.length; length++)
       expect(parseInviteLink(whole.slice(0, length))).toMatchObject({ reason: "incomplete" });
@@ -46,6 +49,6 @@ it("never takes the page for the relay when the link is truncated or damaged", (
 });
 
 it.each(["", "/editor", "localhost:5173", "file:///a.html", "https://me:pw@my.app", 7])(
-  "refuses the page %j",
+  "rejects the page URL %j",
   (page) => expect(() => linkTo(page)).toThrow("`page` must be a full address"),
 );

@@ -1,4 +1,7 @@
-/** What a device keeps, in a real browser: the same contracts as in memory, and what only a browser has. */
+/**
+ * Device storage in a real browser: the same contracts as in memory, plus browser-specific
+ * behaviour.
+ */
 import { deleteDB } from "idb";
 import { DeviceLog } from "@skein/shared/device/device-log.ts";
 import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
@@ -34,7 +37,7 @@ async function opened(name: string): Promise<Kv> {
   return opening.kv;
 }
 
-/** A database of its own, with as many connections as are asked for. */
+/** A fresh database that can be opened any number of times. */
 async function inIndexedDb(): Promise<KvUnderTest> {
   const name = freshName();
   const connections: Kv[] = [];
@@ -54,7 +57,7 @@ logStoreContract("IndexedDB", { durable: true, orders: 5 }, async () => {
   const { kv, connect, dispose } = await inIndexedDb();
   return {
     store: new DeviceLog(kv, testSuite),
-    // A process cannot die here; test/browser kills one.
+    // This test cannot kill its process; test/browser covers that.
     reopen: async (after) => {
       if (after === "close") kv.close();
       return new DeviceLog(await connect(), testSuite);
@@ -67,12 +70,12 @@ deviceStoreContract("IndexedDB", inIndexedDb);
 readModelsContract("IndexedDB", inIndexedDb);
 installContract("IndexedDB", inIndexedDb);
 
-describe("the transactions of a device", () => {
+describe("device store transactions", () => {
   afterEach(() => {
     vi.restoreAllMocks();
   });
 
-  test("are as durable, in the browser's own books, as what they carry", async () => {
+  test("use the IndexedDB durability level that their data requires", async () => {
     const { kv, dispose } = await inIndexedDb();
     const asked: string[] = [];
     const begin = Reflect.get(IDBDatabase.prototype, "transaction") as (
@@ -131,9 +134,9 @@ describe("the transactions of a device", () => {
     await dispose();
   });
 
-  // Only Chromium lets a page have less room.
+  // Only Chromium lets a page lower its own quota.
   test.runIf("storageBuckets" in navigator)(
-    "fail as quota when the browser gives no more room, and leave nothing",
+    "fail with a quota error and write nothing when storage is full",
     async () => {
       const buckets = (navigator as unknown as { storageBuckets: StorageBuckets }).storageBuckets;
       const bucketName = freshName();
@@ -176,7 +179,7 @@ describe("the transactions of a device", () => {
   );
 });
 
-/** https://developer.chrome.com/docs/web-platform/storage-buckets: a small disk within the disk. */
+/** Storage with its own quota: https://developer.chrome.com/docs/web-platform/storage-buckets */
 interface StorageBuckets {
   open(name: string, options: { quota: number }): Promise<{ readonly indexedDB: IDBFactory }>;
   delete(name: string): Promise<void>;

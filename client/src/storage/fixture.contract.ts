@@ -1,6 +1,6 @@
 /**
- * A device that has something in every store, written by today's code, and its rows as text: what the
- * files in `fixtures/` were made of, one for each version of the schema that was ever shipped.
+ * Fills every store of a device using the current code, and prints its rows as text. This generated
+ * the files in `fixtures/`, one for each released schema version.
  *
  *   node --input-type=module -e 'import("./client/src/storage/fixture.contract.ts").then(async (m) =>
  *     console.log(await m.fixtureText()))' > client/src/storage/fixtures/version-N.json
@@ -64,7 +64,7 @@ const receipts: ReceiptRow = {
 
 const plainRecord = { form: 1, upgrade: (value: unknown) => value };
 
-/** Fills an empty database, always alike. */
+/** Fills an empty database deterministically. */
 export async function fillDevice(kv: Kv): Promise<void> {
   const store = new KvDeviceStore(kv, testSuite);
   const models = new ReadModels(kv);
@@ -166,7 +166,7 @@ const drafted = { name: "a.png", object: fileObject, preview };
 
 const amended = { id: { replica: ana, seq: 2, index: 1 }, lamport: 5 };
 
-/** A space of which a part of everything that may be pending is still to come. */
+/** Creates a space with a partly loaded snapshot, with one pending part of each kind. */
 async function beginWithSnapshot(store: KvDeviceStore, epoch: number): Promise<void> {
   const publicKey = filled(32, 7);
   const replica = replicaIdOf(testSuite, publicKey);
@@ -213,7 +213,7 @@ const snapshotSpace = spaceTag(filled(16, 0xc0));
 const forkedSpace = spaceTag(filled(16, 0xf0));
 const object = { key: filled(32, 0x71), size: 9, chunks: [blobId(filled(32, 0x72))] };
 
-/** All that can be learned of it, whatever form it is kept in, if `version` of the schema kept it. */
+/** Reads all the data that schema `version` stored, independently of its storage format. */
 export async function readDevice(kv: Kv, version: number): Promise<unknown> {
   const store = new KvDeviceStore(kv, testSuite);
   const models = new ReadModels(kv);
@@ -300,7 +300,10 @@ function entry(seq: number, kind: "opens" | "continues" | "hollow"): Entry {
   };
 }
 
-/** As versions before 11 have left the newest segment of a channel: nothing is shown behind it until it has come. */
+/**
+ * A channel's newest segment as versions before 11 stored it: later messages are hidden until it
+ * loads.
+ */
 function openEnded(part: PendingPart): PendingPart {
   const { row } = part;
   const isNewest = row.kind === "segment" && row.before?.endsWith("\0") === true;
@@ -318,7 +321,7 @@ export async function fixtureText(): Promise<string> {
   return JSON.stringify(asJson(await dump(kv)), undefined, 1);
 }
 
-/** JSON has no bytes, no maps and no undefined: they stand under a key that nothing else has. */
+/** JSON has no bytes, maps or undefined, so these are wrapped in objects with reserved keys. */
 export function asJson(value: unknown): unknown {
   if (value === undefined) return { $: "undefined" };
   if (value instanceof Uint8Array) return { $: "bytes", hex: toHex(value) };
@@ -338,7 +341,7 @@ export function fromJson(json: unknown): unknown {
   return Object.fromEntries(Object.entries(json).map(([key, item]) => [key, fromJson(item)]));
 }
 
-/** When a note was changed last is known since version 9. */
+/** A note's modification time is stored only since version 9. */
 const withoutTimes = ({ tails, ...others }: Record<string, unknown>) => ({
   ...others,
   tails: (tails as readonly object[]).map((tail) => ({ ...tail, changedMs: undefined })),

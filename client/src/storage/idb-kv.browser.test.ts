@@ -54,7 +54,7 @@ describe("in a browser without getAllRecords", () => {
   kvContract("IndexedDB", forContract);
 });
 
-describe("where promises go on late, as in Firefox while a window is opened", () => {
+describe("when promise callbacks run late, as in Firefox while a window opens", () => {
   afterEach(() => vi.restoreAllMocks());
 
   function holdUp() {
@@ -62,14 +62,14 @@ describe("where promises go on late, as in Firefox while a window is opened", ()
     const listen = IDBRequest.prototype.addEventListener;
     const late = vi.spyOn(IDBRequest.prototype, "addEventListener");
     late.mockImplementation(function (this: IDBRequest, type, listener, options) {
-      // Without options idb listens, to resolve its promise.
+      // A listener without options is the one that idb uses to resolve its promise.
       const hear = (event: Event) => setTimeout(listener as EventListener, 100, event);
       listen.call(this, type, options === undefined ? hear : listener, options);
     });
     return late;
   }
 
-  test("nothing of a transaction is committed, rather than its first half", async () => {
+  test("a transaction commits nothing instead of only its first half", async () => {
     const { kv, dispose } = await forContract();
     const [store = ""] = contractStores;
     const late = holdUp();
@@ -86,7 +86,7 @@ describe("where promises go on late, as in Firefox while a window is opened", ()
     await dispose();
   });
 
-  test("one that only reads is run again, though not for ever", async () => {
+  test("a read-only transaction is retried a limited number of times", async () => {
     const { kv, dispose } = await forContract();
     const [store = ""] = contractStores;
     await kv.write([store], "strict", async (tx) => tx.put(store, "head", 1));
@@ -102,7 +102,7 @@ describe("where promises go on late, as in Firefox while a window is opened", ()
     await dispose();
   });
 
-  test("an upgrade is whole all the same: none of its steps waits for one", async () => {
+  test("a schema upgrade still completes, because no migration awaits a promise", async () => {
     const name = freshName();
     let hasWaited = false;
     let wasWhole = false;
@@ -122,7 +122,7 @@ async function plainDatabase(name: string, version: number): Promise<IDBPDatabas
   return openDB(name, version, { upgrade: (database) => void database.createObjectStore("a") });
 }
 
-/** A version that nobody has shipped: one more store, and every row of another rewritten. */
+/** A hypothetical next version, which adds one store and rewrites every row of another. */
 const nextVersion: Migration = {
   version: migrations.length + 1,
   async migrate(database, transaction) {
@@ -153,12 +153,12 @@ describe("opening a database", () => {
     for (const name of names.splice(0)) await deleteDB(name);
   });
 
-  test("names one for each device in this browser", () => {
+  test("uses a separate database name for each device in the browser", () => {
     expect(databaseName(undefined)).toBe("skein");
     expect(databaseName("b")).toBe("skein-b");
   });
 
-  test("creates the stores of a device, no more and no less", async () => {
+  test("creates exactly the expected object stores", async () => {
     const name = named();
     keep(await opened({ name }));
     const database = keep(await openDB(name));
@@ -174,7 +174,7 @@ describe("opening a database", () => {
     expect(migrations.map(({ version }) => version)).toEqual(migrations.map((_, at) => at + 1));
   });
 
-  test("runs the steps between the version found and the newest, and keeps the rows", async () => {
+  test("runs the migrations from the stored version to the newest, and keeps the rows", async () => {
     const name = named();
     const before = await opened({ name });
     await before.write(["drafts"], "strict", async (tx) => tx.put("drafts", ["s", "d"], "words"));
@@ -186,7 +186,7 @@ describe("opening a database", () => {
     expect(read).toEqual([{ text: "words" }, undefined]);
   });
 
-  test("leaves everything as it was when a step fails half-way, and says so", async () => {
+  test("rolls back and reports an error when a migration fails partway", async () => {
     const name = named();
     const before = await opened({ name });
     await before.write(["drafts"], "strict", async (tx) => tx.put("drafts", ["s", "d"], "words"));
@@ -206,13 +206,13 @@ describe("opening a database", () => {
     expect(text).toBe("words");
   });
 
-  test("says so when a newer version of the app has written it", async () => {
+  test("reports a database written by a newer app version", async () => {
     const name = named();
     keep(await plainDatabase(name, 1_000));
     expect(await openIdbKv({ ...quiet, name })).toMatchObject({ kind: "outdated" });
   });
 
-  test("makes way for a newer version at once, and says so once", async () => {
+  test("closes immediately for a newer version's upgrade, and reports it once", async () => {
     const name = named();
     const ends: DatabaseEnd[] = [];
     const old = await opened({ name, onEnd: (end) => ends.push(end) });
@@ -233,7 +233,7 @@ describe("opening a database", () => {
     expect(await newer.read(["drafts"], (tx) => tx.get("drafts", "x"))).toBe("kept");
   });
 
-  test("waits for a tab that does not let go, says so, and goes on when it does", async () => {
+  test("reports being blocked by another tab, and continues when that tab closes its connection", async () => {
     const name = named();
     const stubborn = await plainDatabase(name, 1);
     const next = [...ofContract, { version: 2, migrate: () => undefined }];
@@ -246,7 +246,7 @@ describe("opening a database", () => {
     expect(blocks).toEqual(["blocked"]);
   });
 
-  test("ends when the device's data is erased", async () => {
+  test("reports the connection as ended when the device's data is erased", async () => {
     const name = named();
     const ends: DatabaseEnd[] = [];
     await opened({ name, onEnd: (end) => ends.push(end) });
@@ -254,19 +254,19 @@ describe("opening a database", () => {
     expect(ends).toEqual(["erased"]);
   });
 
-  test("ends when the browser takes the connection away", async () => {
+  test("reports the connection as ended when the browser closes it", async () => {
     const name = named();
     const ends: DatabaseEnd[] = [];
     const open = vi.spyOn(indexedDB, "open");
     keep(await opened({ name, onEnd: (end) => ends.push(end) }));
     const request = open.mock.results[0]?.value as IDBOpenDBRequest;
-    // Chromium sends this when a disk fails; nothing in a page can make it.
+    // Chromium fires this event when a disk fails. A page cannot trigger that.
     request.result.dispatchEvent(new Event("close"));
     request.result.dispatchEvent(new Event("close"));
     expect(ends).toEqual(["lost"]);
   });
 
-  test("does not end by its own closing", async () => {
+  test("does not report its own call to close as a lost connection", async () => {
     const name = named();
     const ends: DatabaseEnd[] = [];
     const kv = await opened({ name, onEnd: (end) => ends.push(end) });
@@ -278,13 +278,13 @@ describe("opening a database", () => {
   test.each([
     ["a window that forbids storage", new DOMException("denied", "SecurityError"), "unavailable"],
     [
-      "a private window that has none",
+      "a private window without storage",
       new DOMException("none", "InvalidStateError"),
       "unavailable",
     ],
     ["a broken database", new DOMException("Internal error", "UnknownError"), "unavailable"],
     ["a full disk", new DOMException("full", "QuotaExceededError"), "full"],
-  ])("answers in words for %s", async (_, error, kind) => {
+  ])("returns a descriptive failure for %s", async (_, error, kind) => {
     vi.spyOn(indexedDB, "open").mockImplementation(() => {
       throw error;
     });
@@ -292,7 +292,7 @@ describe("opening a database", () => {
     expect(opening).toEqual({ kind, detail: String(error) });
   });
 
-  test("answers in words where there is no IndexedDB at all", async () => {
+  test("returns a descriptive failure when IndexedDB is unavailable", async () => {
     vi.stubGlobal("indexedDB", undefined);
     try {
       expect(await openIdbKv({ ...quiet, name: "never" })).toMatchObject({ kind: "unavailable" });
@@ -303,7 +303,10 @@ describe("opening a database", () => {
 });
 
 describe("a database in this browser", () => {
-  /** A database whose puts fail, as on a broken disk: only that a row is there makes one fail here. */
+  /**
+   * A database whose puts fail, as on a broken disk. Here a put fails only if its row already
+   * exists.
+   */
   async function failingPuts(name: string): Promise<Kv> {
     const kv = await opened({ name });
     await kv.write(["drafts"], "strict", async (tx) => tx.put("drafts", "there", 1));
@@ -317,7 +320,7 @@ describe("a database in this browser", () => {
     return kv;
   }
 
-  test("names the request that made a transaction fail, and leaves nothing", async () => {
+  test("names the request that failed a transaction, and commits nothing", async () => {
     const name = freshName();
     const kv = await failingPuts(name);
     const bodies: ((tx: Writing) => Promise<unknown>)[] = [
@@ -349,7 +352,7 @@ describe("a database in this browser", () => {
     await deleteDB(name);
   });
 
-  test("keeps keys that nobody can read out", async () => {
+  test("stores non-extractable keys", async () => {
     const name = freshName();
     const kv = await opened({ name });
     const pair = await crypto.subtle.generateKey("Ed25519", false, ["sign", "verify"]);

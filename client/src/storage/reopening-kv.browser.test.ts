@@ -69,7 +69,7 @@ it("reports a failure on a working connection to the caller", async () => {
 it.each([
   ["erased", (name: string) => deleteDB(name)],
   ["outdated", async (name: string) => (await openDB(name, 1_000)).close()],
-])("writes nothing to a database that comes back %s", async (end, change) => {
+])("writes nothing to a database that is %s when reopened", async (end, change) => {
   const { name, append, connection, events } = await setUp();
   connection.close();
   await change(name);

@@ -1,7 +1,7 @@
 /**
- * What earlier versions of the app left on a device is still read by this one. Each schema version
- * that was shipped has its rows in `fixtures/`; the newest must be what today's code writes, so that
- * no row changes its form without a new version.
+ * The app must read the data of all earlier versions. `fixtures/` has the rows of each released
+ * schema version. The newest must match what the current code writes, so that no row format changes
+ * without a new version.
  */
 import { deleteDB, openDB } from "idb";
 import type { Kv } from "@skein/shared/device/kv.ts";
@@ -62,7 +62,7 @@ async function opened(steps: readonly Migration[] = migrations): Promise<Kv> {
   return opening.kv;
 }
 
-/** A database as a version of the app left it, without a word of today's code above the schema. */
+/** Creates a database as an app version left it, using no current code except the schema. */
 async function leave(version: number): Promise<void> {
   (await opened(migrations.slice(0, version))).close();
   const database = await openDB(name);
@@ -73,7 +73,7 @@ async function leave(version: number): Promise<void> {
   database.close();
 }
 
-/** A version nobody has shipped: drafts get a time, and there is one more store. */
+/** A hypothetical next version, which adds a time to drafts and one more store. */
 const next: Migration = {
   version: migrations.length + 1,
   async migrate(database, transaction) {
@@ -97,7 +97,7 @@ describe("the schema", () => {
     expect(fixtures).toHaveLength(migrations.length);
   });
 
-  test("has the newest fixture from today's code: a row in another form is a new version", async () => {
+  test("matches the newest fixture, so that a changed row format requires a new version", async () => {
     const kv = await opened();
     await fillDevice(kv);
     const rows = (await dump(kv)) as Rows;
@@ -108,7 +108,7 @@ describe("the schema", () => {
     expect(empty).toEqual([]);
   });
 
-  test("of any version is read by today's code", async () => {
+  test("can be read by the current code in every version", async () => {
     const renew = async () => {
       for (const kv of connections.splice(0)) kv.close();
       await deleteDB(name);
@@ -124,12 +124,15 @@ describe("the schema", () => {
     }
   });
 
-  test.each([10, 11, 12, 13])("of version %i loses what search had kept", async (version) => {
-    await leave(version);
-    expect(((await dump(await opened())) as Rows)["words"]).toEqual([]);
-  });
+  test.each([10, 11, 12, 13])(
+    "drops the stored search index when migrating from version %i",
+    async (version) => {
+      await leave(version);
+      expect(((await dump(await opened())) as Rows)["words"]).toEqual([]);
+    },
+  );
 
-  test("of the next version keeps every row, in the form that it wants", async () => {
+  test("keeps and converts every row when migrating to a future version", async () => {
     await leave(migrations.length);
     const before = (await dump(await opened())) as Rows;
     connections.splice(0).forEach((kv) => kv.close());

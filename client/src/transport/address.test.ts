@@ -10,18 +10,18 @@ it.each([
   ["http://relay.example:80", "http://relay.example"],
   ["wss://relay.example/sync", "https://relay.example"],
   ["ws://[::1]:9/sync", "http://[::1]:9"],
-])("%s is below the relay %s", (address, origin) => {
+])("%s has the relay origin %s", (address, origin) => {
   expect(relayOrigin(address)).toBe(origin);
 });
 
 it.each(["", "relay.example", "ftp://relay.example", "javascript:alert(1)", "data:,x", "http://"])(
-  "%j is no relay",
+  "rejects %j as a relay address",
   (address) => {
     expect(relayOrigin(address)).toBeUndefined();
   },
 );
 
-it("has its socket and its invites below it", () => {
+it("derives the socket and invite URLs from the relay origin", () => {
   const [plain, secure] = [relayOrigin("http://a:1"), relayOrigin("https://b")];
   if (plain === undefined || secure === undefined) throw new Error("two relays");
   expect(socketAddress(plain, [])).toBe("ws://a:1/sync");
@@ -30,7 +30,7 @@ it("has its socket and its invites below it", () => {
   expect([relayName(plain), relayName(secure)]).toEqual(["a:1", "b"]);
 });
 
-it("tells a load balancer the same of devices that share their least space, and no more than a hint", () => {
+it("gives the load balancer only a short prefix of the device's lowest space id as a routing hint", () => {
   const relay = relayOrigin("https://b");
   if (relay === undefined) throw new Error("a relay");
   const [one, two, three] = ["ab", "cd", "ef"].map((byte) => spaceTag(fromHex(byte.repeat(16))));

@@ -21,7 +21,7 @@ class Sleeper {
   }
 }
 
-it("calls each when its time has come, with one timer", async () => {
+it("wakes each subscriber at its deadline, using one timer", async () => {
   const alarm = new Alarm({ now: () => Date.now() });
   const start = Date.now();
   const [a, b] = [new Sleeper(start + 300), new Sleeper(start + 100)];
@@ -34,7 +34,7 @@ it("calls each when its time has come, with one timer", async () => {
   await vi.advanceTimersByTimeAsync(100);
   expect(a.rang).toEqual([start + 300]);
   expect(vi.getTimerCount()).toBe(0);
-  // Somebody changed their mind.
+  // A subscriber changes its deadline.
   b.wakes = start + 400;
   alarm.look();
   await vi.advanceTimersByTimeAsync(100);
@@ -47,7 +47,7 @@ it("calls each when its time has come, with one timer", async () => {
   alarm.close();
 });
 
-it("looks again when a clock jumps, and is silent once closed", async () => {
+it("rechecks deadlines when the clock jumps, and stops firing once closed", async () => {
   const clock = { ms: 1e12, now: () => clock.ms };
   const alarm = new Alarm(clock);
   const sleeper = new Sleeper(clock.ms + 86_400_000);
@@ -64,7 +64,7 @@ it("looks again when a clock jumps, and is silent once closed", async () => {
   expect(sleeper.rang).toHaveLength(1);
 });
 
-it("does what is due when somebody looks, though the browser holds timers back", async () => {
+it("runs overdue work on an explicit check, even if the browser throttles timers", async () => {
   const clock = { ms: 1e12, now: () => clock.ms };
   const alarm = new Alarm(clock);
   const sleeper = new Sleeper(clock.ms + 100);
@@ -74,7 +74,7 @@ it("does what is due when somebody looks, though the browser holds timers back",
   alarm.look();
   await Promise.resolve();
   expect(sleeper.rang).toHaveLength(1);
-  // Whoever is always due has to wait for the timer.
+  // A subscriber that is always due must wait for the timer.
   for (let look = 0; look < 10; look++) {
     sleeper.wakes = 0;
     clock.ms += 10;

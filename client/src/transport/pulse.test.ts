@@ -11,7 +11,7 @@ const entry = (length = 120) => new Uint8Array(length).fill(layouts.entry.number
 
 const openingMs = 20;
 
-/** A relay that gives beats. */
+/** A monitor for a relay that sends heartbeats. */
 function newPulse(fraction = () => 0.5) {
   const clock = { ms: 1_000, now: () => clock.ms };
   const pulse = new Pulse({
@@ -20,7 +20,7 @@ function newPulse(fraction = () => 0.5) {
   });
   pulse.opened(openingMs);
   let looks = 0;
-  /** As an alarm calls it. */
+  /** Advances time, and calls the monitor as an alarm would. */
   const pass = (ms: number): number => {
     const untilMs = clock.ms + ms;
     const before = looks;
@@ -40,8 +40,8 @@ function newPulse(fraction = () => 0.5) {
   return { pulse, clock, pass, beats };
 }
 
-describe("the pulse of a relay", () => {
-  it("is missed at once while somebody writes", () => {
+describe("the relay heartbeat monitor", () => {
+  it("detects missing heartbeats immediately while someone is writing", () => {
     const { pulse, pass, beats } = newPulse();
     pulse.heard(entry());
     beats(3);
@@ -49,7 +49,7 @@ describe("the pulse of a relay", () => {
     expect(pass(limits.beatAfterMs)).toBe(1);
   });
 
-  it("is missed by who writes to a relay that froze before", () => {
+  it("detects an already frozen relay when the device writes to it", () => {
     const { pulse, pass, beats } = newPulse();
     pulse.heard(entry());
     beats(allBeats);
@@ -59,7 +59,7 @@ describe("the pulse of a relay", () => {
     expect(pass(openingMs + 2 * limits.beatAfterMs)).toBe(1);
   });
 
-  it("is not missed by who writes and has an answer", () => {
+  it("raises no alarm when a write gets a response", () => {
     const { pulse, pass } = newPulse();
     for (let each = 0; each < 10; each++) {
       expect(pulse.said(entry())).toBeDefined();
@@ -69,7 +69,7 @@ describe("the pulse of a relay", () => {
     }
   });
 
-  it("is missed whatever else is said meanwhile", () => {
+  it("detects missing heartbeats even while the device sends other frames", () => {
     const { pulse, clock, pass, beats } = newPulse();
     pulse.heard(entry());
     beats(1);
@@ -78,20 +78,20 @@ describe("the pulse of a relay", () => {
     expect(pass(2 * limits.beatAfterMs)).toBeGreaterThan(0);
   });
 
-  it("is not missed when nobody writes any more, nor where it was never given", () => {
+  it("raises no alarm after writing stops, or if the relay never sent heartbeats", () => {
     const { pulse, pass, beats } = newPulse();
     pulse.heard(entry());
     beats(allBeats);
     expect(pass(60_000)).toBe(0);
-    // It answers a `ping`.
+    // The relay answers a `ping`.
     pulse.heard(beat);
     expect(pass(60_000)).toBe(0);
-    // A relay with too much to do gives none.
+    // An overloaded relay sends no heartbeats.
     pulse.heard(entry());
     expect(pass(60_000)).toBe(0);
   });
 
-  it("leads to three others, and after a while to three more, until it is felt again", () => {
+  it("tries other relays in batches of three until heartbeats resume", () => {
     const { pulse, pass } = newPulse();
     pulse.said(entry());
     expect(pass(2_000)).toBe(3);
@@ -101,7 +101,7 @@ describe("the pulse of a relay", () => {
     expect(pass(60_000)).toBe(0);
   });
 
-  it("is listened for anew by a device that slept itself, and not behind something long", () => {
+  it("raises no alarm after the device slept, or after a large incoming frame", () => {
     const { pulse, clock, pass, beats } = newPulse();
     pulse.heard(entry());
     beats(1);
@@ -115,7 +115,7 @@ describe("the pulse of a relay", () => {
     expect(pass(60_000)).toBe(0);
   });
 
-  it("is not missed while something long is on its way there, whatever comes back meanwhile", () => {
+  it("raises no alarm during a large upload, whatever is received meanwhile", () => {
     const { pulse, pass } = newPulse();
     const onRead = pulse.said(entry(50_000));
     for (let each = 0; each < 5; each++) {
@@ -128,7 +128,7 @@ describe("the pulse of a relay", () => {
     expect(pass(openingMs + 2 * limits.beatAfterMs)).toBe(1);
   });
 
-  it("is missed however much was written before, if that has arrived", () => {
+  it("detects missing heartbeats after large uploads have been delivered", () => {
     const { pulse, pass } = newPulse();
     for (let each = 0; each < 500; each++) {
       const onRead = pulse.said(entry());
@@ -139,7 +139,7 @@ describe("the pulse of a relay", () => {
     }
   });
 
-  it("is waited for longer where it comes late", () => {
+  it("waits longer when heartbeats tend to arrive late", () => {
     const { pulse, pass, beats } = newPulse();
     const prng = new Prng(1);
     pulse.heard(entry());
@@ -153,7 +153,7 @@ describe("the pulse of a relay", () => {
     expect(pass(100)).toBe(1);
   });
 
-  it("is looked for in vain once on a line that hiccups, and missed at once when it has frozen", () => {
+  it("raises one false alarm on a jittery connection, and still detects a freeze immediately", () => {
     const { pulse, pass, beats } = newPulse();
     const talk = (seconds: number): void => {
       for (let half = 0; half < 2 * seconds; half++) {
@@ -172,7 +172,7 @@ describe("the pulse of a relay", () => {
     expect(pass(200)).toBe(1);
   });
 
-  it("gives few false alarms, whatever a relay with too much to do makes of it", () => {
+  it("raises few false alarms with an overloaded relay", () => {
     const { pulse, pass } = newPulse();
     const prng = new Prng(2);
     let looks = 0;
@@ -186,9 +186,9 @@ describe("the pulse of a relay", () => {
     expect(looks).toBeLessThan(60);
   });
 
-  it("leads from one relay to the next ever more rarely, until all has been well for a while", () => {
+  it("backs off from switching relays until the connection has been stable for a while", () => {
     const { pulse, pass, beats } = newPulse();
-    /** All of them pause for as long as it takes to find another. */
+    /** Every relay stalls just long enough for the device to switch to another. */
     const moves = (seconds: number): number => {
       let count = 0;
       for (let second = 0; second < seconds; second++) {
@@ -210,7 +210,7 @@ describe("the pulse of a relay", () => {
     expect(moves(10)).toBe(2);
   });
 
-  it("is missed by its people one after the other", () => {
+  it("adds jitter, so that a relay's clients do not all fail over at once", () => {
     const lookAtMs = (fraction: number): number => {
       const { pulse, clock } = newPulse(() => fraction);
       pulse.said(entry());

@@ -26,11 +26,11 @@ const random: Env["random"] = {
 };
 const suite = nobleSuite(random);
 
-/** Relays by host: how they answer a space, or undefined for none that listens. */
+/** How a relay responds to a space's hello. A host without a script is not listening. */
 type Script = (hello: Extract<Frame, { type: "hello" }>) => Code | "welcome";
 type Relays = Map<string, Script>;
 
-/** A relay's end and its wire in one: greets, and lets spaces in or sends them away. */
+/** A fake socket and relay in one. It sends the greeting, and accepts or refuses each space. */
 class ScriptedSocket extends EventTarget {
   readonly OPEN = 1;
   readyState = 0;
@@ -149,7 +149,7 @@ const tagOf = (byte: string) => byte.repeat(16) as SpaceTag;
 
 interface Circumstances {
   readonly on?: boolean;
-  /** When the next relay answers who connects: at once otherwise. */
+  /** Delays the relay's response to the next connection. By default it responds immediately. */
   readonly answers?: () => Promise<void>;
 }
 
@@ -157,7 +157,7 @@ function transportTo(relays: Relays, options: Circumstances = {}) {
   const sockets: ScriptedSocket[] = [];
   const bugs: unknown[] = [];
   const clock = { ms: 1_000_000, now: () => clock.ms };
-  /** For when an alarm is set that asks after every change. */
+  /** The deadline of an alarm that is rescheduled after every change. */
   const alarm = { atMs: Number.POSITIVE_INFINITY };
   const transport: RelayTransport = new RelayTransport({
     env: { clock, random },
@@ -185,7 +185,7 @@ function transportTo(relays: Relays, options: Circumstances = {}) {
     clock,
     alarm,
     open: () => sockets.filter(({ readyState }) => readyState === 1).map(({ host }) => host),
-    /** Lets the time come for which the transport waits. */
+    /** Advances the clock to the transport's next deadline. */
     wait: () => {
       clock.ms = Math.max(clock.ms, transport.wakeAtMs());
       transport.tick();
@@ -196,8 +196,8 @@ function transportTo(relays: Relays, options: Circumstances = {}) {
 const becomes = (transport: RelayTransport, tag: SpaceTag, state: object) =>
   vi.waitFor(() => expect(transport.stateOf(tag)).toMatchObject(state));
 
-describe("the way to relays", () => {
-  it("is one socket for all spaces at a relay", async () => {
+describe("the relay transport", () => {
+  it("uses one socket for all spaces on a relay", async () => {
     const { transport, sockets, bugs } = transportTo(new Map([["one.test", () => "welcome"]]));
     for (const byte of ["aa", "bb"]) transport.add(await spaceAccess(tagOf(byte)), [one]);
     for (const byte of ["aa", "bb"]) {
@@ -208,7 +208,7 @@ describe("the way to relays", () => {
     transport.close();
   });
 
-  it("is asked for with keys that this person chose before any that came unasked", async () => {
+  it("authenticates spaces that the user chose before unsolicited ones", async () => {
     const asked: SpaceTag[] = [];
     const relays: Relays = new Map([
       [
@@ -229,7 +229,7 @@ describe("the way to relays", () => {
     transport.close();
   });
 
-  it("leads to the next relay when one does not listen, and stays there", async () => {
+  it("fails over to the next relay when one is unreachable, and stays there", async () => {
     const relays: Relays = new Map([["two.test", () => "welcome"]]);
     const { transport, open } = transportTo(relays);
     transport.add(await spaceAccess(tagOf("aa")), [one, two]);
@@ -240,7 +240,7 @@ describe("the way to relays", () => {
     transport.close();
   });
 
-  it("is tried again later when nobody listens, and at once when something changed", async () => {
+  it("retries after a delay when no relay is reachable, and immediately when conditions change", async () => {
     const relays: Relays = new Map();
     const { transport, sockets, wait } = transportTo(relays);
     const tag = tagOf("aa");
@@ -261,7 +261,7 @@ describe("the way to relays", () => {
     transport.close();
   });
 
-  it("goes on to a relay that lets a space in, and ends where none does", async () => {
+  it("tries relays until one accepts the space, and stops if all refuse", async () => {
     const relays: Relays = new Map<string, Script>([
       ["one.test", ({ tag }) => (tag === tagOf("aa") ? codes.unknownSpace : "welcome")],
       ["two.test", ({ tag }) => (tag === tagOf("bb") ? codes.quota : "welcome")],
@@ -271,7 +271,7 @@ describe("the way to relays", () => {
     transport.add(await spaceAccess(tagOf("bb")), [two]);
     await becomes(transport, tagOf("aa"), { kind: "connected", relay: "two.test" });
     await becomes(transport, tagOf("bb"), { kind: "refused", code: codes.quota, reason: "no" });
-    // Nothing is tried again by itself.
+    // There is no automatic retry.
     expect(sockets.length).toBeLessThanOrEqual(2);
     relays.set("two.test", () => "welcome");
     transport.connectNow();
@@ -279,7 +279,7 @@ describe("the way to relays", () => {
     transport.close();
   });
 
-  it("is needed by no space that it has refused, and open to it again when others take it", async () => {
+  it("closes the socket for a refused space, and retries that space when another one connects", async () => {
     const relays: Relays = new Map<string, Script>([["one.test", () => codes.unknownSpace]]);
     const { transport, sockets, open } = transportTo(relays);
     const [first, second] = [tagOf("aa"), tagOf("bb")];
@@ -287,7 +287,7 @@ describe("the way to relays", () => {
     await becomes(transport, first, { kind: "refused", code: codes.unknownSpace });
     await vi.waitFor(() => expect(open()).toEqual([]));
     expect(transport.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
-    // Of the two, the relay still refuses the first one.
+    // The relay still refuses the first space.
     relays.set("one.test", ({ tag }) => (tag === first ? codes.unknownSpace : "welcome"));
     transport.add(await spaceAccess(second), [one]);
     transport.connectNow();
@@ -300,10 +300,13 @@ describe("the way to relays", () => {
     transport.close();
   });
 
-  describe("that falls silent while somebody writes", () => {
+  describe("when a relay goes silent while someone is writing", () => {
     const tag = tagOf("aa");
 
-    /** One that gives beats, and has just passed an entry on: of a space that we left, and do not hear. */
+    /**
+     * A relay that sends heartbeats and has just forwarded an entry. The entry is for a space that
+     * the device has left, so it is ignored.
+     */
     async function amongWriters(answers: () => Promise<void>) {
       const world = transportTo(new Map([["one.test", () => "welcome"]]), { answers });
       const { transport, sockets, clock } = world;
@@ -326,13 +329,13 @@ describe("the way to relays", () => {
       return { ...world, relay };
     }
 
-    it("is missed by an alarm that was set when it began to give beats", async () => {
+    it("has had a timeout scheduled since the first heartbeat", async () => {
       const { transport, alarm } = await amongWriters(() => Promise.resolve());
       await vi.waitFor(() => expect(alarm.atMs).toBe(transport.wakeAtMs()));
       transport.close();
     });
 
-    it("is left for one that answers, and not before", async () => {
+    it("switches relays only once another one responds", async () => {
       const next = Promise.withResolvers<void>();
       const answers = [Promise.resolve(), next.promise];
       const world = await amongWriters(() => answers.shift() ?? Promise.resolve());
@@ -349,7 +352,7 @@ describe("the way to relays", () => {
       transport.close();
     });
 
-    it("is kept if its beats are over and it answers, and not doubted again", async () => {
+    it("keeps the relay and stops probing if its heartbeats ended but it answers a ping", async () => {
       const never = new Promise<void>(() => {});
       const answers = [Promise.resolve(), never];
       const world = await amongWriters(() => answers.shift() ?? never);
@@ -362,7 +365,7 @@ describe("the way to relays", () => {
       transport.close();
     });
 
-    it("is kept if it was only late", async () => {
+    it("keeps the relay if its heartbeat was only late", async () => {
       const never = new Promise<void>(() => {});
       const answers = [Promise.resolve(), never];
       const world = await amongWriters(() => answers.shift() ?? never);
@@ -376,7 +379,7 @@ describe("the way to relays", () => {
     });
   });
 
-  it("is cut by the person's switch and taken up again by it", async () => {
+  it("disconnects and reconnects when the user toggles offline mode", async () => {
     const relays: Relays = new Map([["one.test", () => "welcome"]]);
     const { transport, sockets, open } = transportTo(relays, { on: false });
     const tag = tagOf("aa");
@@ -395,7 +398,7 @@ describe("the way to relays", () => {
     transport.close();
   });
 
-  it("is dropped when the system loses its network, and tried again", async () => {
+  it("drops the connection when the system loses its network, and retries", async () => {
     const relays: Relays = new Map([["one.test", () => "welcome"]]);
     const { transport, sockets, wait } = transportTo(relays);
     const tag = tagOf("aa");
@@ -409,7 +412,7 @@ describe("the way to relays", () => {
     transport.close();
   });
 
-  it("ends for good when it is closed, and when its last space goes", async () => {
+  it("disconnects permanently when it is closed or its last space is removed", async () => {
     const relays: Relays = new Map([["one.test", () => "welcome"]]);
     const { transport, open, sockets } = transportTo(relays);
     transport.add(await spaceAccess(tagOf("aa")), [one]);

@@ -8,7 +8,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-it("nobody looks at a window that was left open, until somebody touches it", () => {
+it("the user counts as inactive in an idle window until the next input", () => {
   vi.useFakeTimers();
   vi.spyOn(document, "hasFocus").mockReturnValue(true);
   watchAttention(browserPlatform().page.active);
@@ -20,7 +20,7 @@ it("nobody looks at a window that was left open, until somebody touches it", () 
   expect(attention.get()).toBe(true);
 });
 
-it("such a window is in front all the same, until another one is", () => {
+it("an idle window counts as in the foreground until another one takes the focus", () => {
   const hasFocus = vi.spyOn(document, "hasFocus").mockReturnValue(true);
   watchAttention(new Cell(false));
   expect([attention.get(), inFront.get()]).toEqual([false, true]);

@@ -1,4 +1,4 @@
-/** Buttons in a real browser: their words show beside them, and a mouse and the focus find them as elsewhere. */
+/** Tests buttons in a real browser: tooltips, hover and focus. */
 import { useEffect } from "react";
 import { createRoot, type Root } from "react-dom/client";
 import { afterAll, afterEach, beforeEach, expect, it } from "vitest";
@@ -9,8 +9,8 @@ import { watchPointer } from "./pointer.ts";
 import { Toolbar } from "./toolbar.tsx";
 
 /**
- * The browser's own mouse may rest anywhere, and says so a moment after what is under it has changed: to these tests
- * that would be somebody who goes on to another button.
+ * The real pointer may rest anywhere, and fires events shortly after the element under it changes.
+ * These tests would mistake that for a move to another button.
  */
 const byItself = ["pointerover", "pointerleave", "scroll"];
 const stop = (event: Event) => {
@@ -22,7 +22,7 @@ afterAll(() => {
 });
 
 let root: Root;
-/** Resolves when all that is drawn listens. */
+/** Resolves when the rendered components have attached their listeners. */
 const draw = (words: string) =>
   new Promise<void>((onDrawn) => {
     root.render(
@@ -50,7 +50,10 @@ afterEach(() => root.unmount());
 const patient = { timeout: 10_000 };
 const tip = () => document.querySelector('[role="tooltip"]')?.textContent;
 
-/** As a mouse and a keyboard do it: the first that a driven browser sends may get lost. */
+/**
+ * Dispatches synthetic mouse and keyboard events, because an automated browser may drop its first
+ * real one.
+ */
 const over = (words: string) =>
   page
     .getByText(words)
@@ -59,7 +62,7 @@ const over = (words: string) =>
 const press = (key: string) =>
   document.body.dispatchEvent(new KeyboardEvent("keydown", { bubbles: true, key }));
 
-it("a tooltip stands there while a mouse rests on its button, and says what the button says by now", async () => {
+it("a tooltip stays visible during hover, and shows the button's current label", async () => {
   over("tick");
   await expect.poll(tip, patient).toBe("WaitingT");
   await draw("Sent");
@@ -68,7 +71,7 @@ it("a tooltip stands there while a mouse rests on its button, and says what the 
   await expect.poll(tip, patient).toBeUndefined();
 });
 
-it("a tooltip comes with the keyboard, and goes at Escape, which closes nothing else", async () => {
+it("a tooltip opens on keyboard focus, and Escape closes only the tooltip", async () => {
   let escapes = 0;
   document.body.addEventListener("keydown", ({ key }) => (escapes += key === "Escape" ? 1 : 0));
   press("Tab");
@@ -81,7 +84,7 @@ it("a tooltip comes with the keyboard, and goes at Escape, which closes nothing 
   expect(escapes).toBe(1);
 });
 
-it("the button that a mouse is on is marked, and no other", () => {
+it("only the button under the mouse is marked as hovered", () => {
   watchPointer();
   const hovered = () => document.querySelector("[data-hovered]")?.textContent;
   over("tick");
@@ -92,7 +95,7 @@ it("the button that a mouse is on is marked, and no other", () => {
   expect(hovered()).toBeUndefined();
 });
 
-it("a toolbar is one stop of the Tab key, at the button where somebody was", async () => {
+it("a toolbar is a single tab stop, at its last focused button", async () => {
   root.render(
     <>
       <BareButton>before</BareButton>
@@ -118,6 +121,6 @@ it("a toolbar is one stop of the Tab key, at the button where somebody was", asy
   expect(await focused("{Shift>}{Tab}{/Shift}")).toBe("before");
 });
 
-it("a button says that it takes the focus: Safari gives it to no other, by click or by Tab", () => {
+it("a button is explicitly focusable, which Safari requires for both clicks and Tab", () => {
   expect(page.getByText("plain").element().getAttribute("tabindex")).toBe("0");
 });

@@ -3,7 +3,7 @@ import { copyText } from "./clipboard.ts";
 
 afterEach(() => vi.restoreAllMocks());
 
-it("asks for the clipboard before the text is there: Safari gives it only during the click", async () => {
+it("starts the clipboard write before the text is ready, because Safari allows it only during the click", async () => {
   const write = vi.spyOn(navigator.clipboard, "write").mockResolvedValue();
   const copied = copyText(Promise.resolve("Plums"));
   const [item] = write.mock.lastCall?.[0] ?? [];
@@ -11,7 +11,7 @@ it("asks for the clipboard before the text is there: Safari gives it only during
   expect(await copied).toBe(true);
 });
 
-it("tells a browser that refuses from a text that could not be made", async () => {
+it("distinguishes a denied clipboard write from a failure to produce the text", async () => {
   vi.spyOn(navigator.clipboard, "write").mockRejectedValue(new DOMException("", "NotAllowedError"));
   expect(await copyText(Promise.resolve("Plums"))).toBe(false);
   await expect(copyText(Promise.reject(new Error("damaged")))).rejects.toThrow("damaged");

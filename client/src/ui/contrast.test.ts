@@ -50,7 +50,7 @@ describe.each(themes)("in the %s theme", (theme) => {
     ["text", "text-quiet", "text-faint", "accent"].flatMap((text) =>
       surfaces.map((surface) => [text, surface] as const),
     ),
-  )("%s can be read on %s", (text, surface) => {
+  )("%s text has enough contrast on %s", (text, surface) => {
     expect(contrast(text, surface, theme)).toBeGreaterThanOrEqual(4.5);
   });
 
@@ -70,7 +70,7 @@ describe.each(themes)("in the %s theme", (theme) => {
     ["danger", "raised"],
     ["danger", "side"],
     ["danger", "hover"],
-  ])("%s can be read on %s", (text, surface) => {
+  ])("%s text has enough contrast on %s", (text, surface) => {
     expect(contrast(text, surface, theme)).toBeGreaterThanOrEqual(4.5);
   });
 
@@ -82,11 +82,11 @@ describe.each(themes)("in the %s theme", (theme) => {
     ["positive", "side"],
     ["positive", "content"],
     ["positive", "selected"],
-  ])("the shape of %s shows on %s", (shape, surface) => {
+  ])("%s has enough non-text contrast on %s", (shape, surface) => {
     expect(contrast(shape, surface, theme)).toBeGreaterThanOrEqual(3);
   });
 
-  it("people's letters and names can be read in all twelve colours", () => {
+  it("members' initials and names have enough contrast in all twelve colours", () => {
     const hues = [...css.matchAll(/--hue: (\d+);/g)].map((match) => Number(match[1]));
     expect(hues).toHaveLength(12);
     for (const hue of hues) {

@@ -1,4 +1,4 @@
-/** How a dialog is left besides by its button, and that it stays in its place. */
+/** Ways to close a dialog other than its button, and the stability of its position. */
 import type { ReactNode } from "react";
 import { createRoot, type Root } from "react-dom/client";
 import { afterEach, expect, it, vi } from "vitest";
@@ -29,14 +29,14 @@ async function opened(content: ReactNode = "Plums") {
   return onClose;
 }
 
-it("does not stay over the page that somebody goes back to", async () => {
+it("a dialog closes when the user navigates back", async () => {
   history.pushState(null, "");
   const onClose = await opened();
   history.back();
   await expect.poll(() => onClose).toHaveBeenCalledOnce();
 });
 
-it("nor does a menu stay over where a notification leads", async () => {
+it("a menu closes when a notification navigates to another page", async () => {
   root = createRoot(document.body.appendChild(document.createElement("div")));
   root.render(
     <Menu label="More" groups={[[{ id: "mute", label: "Mute", onAction: () => {} }]]}>
@@ -49,7 +49,7 @@ it("nor does a menu stay over where a notification leads", async () => {
   await expect.element(page.getByRole("menu")).not.toBeInTheDocument();
 });
 
-it("is what the Back of a phone closes first", async () => {
+it("a phone's Back button closes an open dialog first", async () => {
   const real = matchMedia.bind(globalThis);
   vi.spyOn(globalThis, "matchMedia").mockImplementation((query) =>
     real(query === "(pointer: coarse)" ? "all" : query),
@@ -72,7 +72,7 @@ it("is what the Back of a phone closes first", async () => {
   expect(onClose).toHaveBeenCalledOnce();
 });
 
-it("on a phone scrolls a switch as a whole, so that a tap does not send it off the screen", async () => {
+it("a switch scrolls with its hidden input on a phone, so that a tap does not move the dialog off screen", async () => {
   expect(innerWidth).toBeLessThan(640);
   await opened(
     <div style={{ paddingTop: "200vh" }}>
@@ -82,7 +82,7 @@ it("on a phone scrolls a switch as a whole, so that a tap does not send it off t
     </div>,
   );
   document.querySelector(".switch")?.scrollIntoView({ block: "nearest" });
-  // Browsers scroll to what has the focus, and that is its hidden input.
+  // Browsers scroll to the focused element, which is the switch's hidden input.
   const topOf = (selector: string) => document.querySelector(selector)!.getBoundingClientRect().top;
   expect(Math.abs(topOf("input") - topOf(".switch"))).toBeLessThan(32);
 });

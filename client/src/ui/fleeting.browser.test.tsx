@@ -1,4 +1,4 @@
-/** Where the focus is once what had it has gone. */
+/** Where the focus goes when a temporary element that had it is removed. */
 import type { ReactNode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
@@ -7,7 +7,7 @@ import { page, userEvent } from "vitest/browser";
 import { Fleeting } from "./fleeting.tsx";
 import { Notices, showNotice } from "./notices.tsx";
 
-/** Behind a field that has the focus. */
+/** Renders the content after a focused field. */
 async function drawn(first: ReactNode) {
   const place = document.body.appendChild(document.createElement("div"));
   const root = createRoot(place);
@@ -37,7 +37,7 @@ const bars = (...names: string[]) =>
     </Fleeting>
   ));
 
-it("goes back the way it came, through one bar after the other", async () => {
+it("the focus returns in reverse order as temporary bars close", async () => {
   const draw = await drawn(bars("one", "two"));
   await userEvent.keyboard("{Tab>4/}");
   draw(bars("one"));
@@ -46,14 +46,14 @@ it("goes back the way it came, through one bar after the other", async () => {
   expect(page.getByRole("textbox").element()).toHaveFocus();
 });
 
-it("stays where somebody has taken it meanwhile", async () => {
+it("the focus is not restored if the user has moved it meanwhile", async () => {
   const draw = await drawn(bars("one", "two"));
   await userEvent.keyboard("{Tab>3/}");
   draw(bars("two"));
   expect(page.getByRole("button", { name: "About two" }).element()).toHaveFocus();
 });
 
-it("goes back from a notice, also where another has taken its button away", async () => {
+it("the focus returns from a notice, even when another notice replaces its button", async () => {
   await drawn(<Notices />);
   flushSync(() => showNotice("Message deleted.", { label: "Undo", run() {} }));
   await userEvent.keyboard("{Tab}");

@@ -6,7 +6,7 @@ afterEach(() => {
   document.body.replaceChildren();
 });
 
-/** A field under something that stays open for so many frames. */
+/** A field under an overlay that stays open for the given number of frames. */
 function coveredFor(frames: number): HTMLElement {
   vi.useFakeTimers({ toFake: ["requestAnimationFrame"] });
   const field = document.body.appendChild(document.createElement("input"));
@@ -19,7 +19,7 @@ function coveredFor(frames: number): HTMLElement {
 }
 
 it.each([0, 30])(
-  "the focus comes with the first frame after %i covered ones, and only once",
+  "focuses a field once, on the first frame after it was covered for %i frames",
   (frames) => {
     const field = coveredFor(frames);
     expect(document.activeElement).toBe(field);
@@ -29,7 +29,7 @@ it.each([0, 30])(
   },
 );
 
-it("what stays covered does not take the focus much later", () => {
+it("gives up focusing a field that stays covered", () => {
   coveredFor(600);
   expect(document.activeElement).toBe(document.body);
 });

@@ -20,7 +20,7 @@ afterEach(() => {
 const noon = new Date(2026, 10, 18, 12, 5).getTime();
 const clockTime = async (atMs: number) => (await import("./time-text.ts")).clockTime(atMs);
 
-it("hours run to 12 or to 24 as they did the last time, and are looked up again later", async () => {
+it("uses the cached 12- or 24-hour format, and refreshes it later", async () => {
   const here = new Intl.DateTimeFormat(undefined, { hour: "numeric" }).resolvedOptions().hour12;
   const other = `en-GB ${here === true ? 24 : 12}`;
   kept.set("skein.hours", other);
@@ -29,13 +29,13 @@ it("hours run to 12 or to 24 as they did the last time, and are looked up again 
   expect(kept.get("skein.hours")).not.toBe(other);
 });
 
-it("hours are looked up at once where the language is another one", async () => {
+it("detects the hour format immediately when the language has changed", async () => {
   kept.set("skein.hours", "en-US 12");
   await clockTime(noon);
   expect(kept.get("skein.hours")).toMatch(/^en-GB (?:12|24)$/);
 });
 
-it("midnight and noon are 12 where hours run to 12", async () => {
+it("shows midnight and noon as 12 in the 12-hour format", async () => {
   kept.set("skein.hours", "en-GB 12");
   expect(await clockTime(noon)).toBe("12:05 PM");
   expect(await clockTime(noon - 12 * 3_600_000)).toBe("12:05 AM");

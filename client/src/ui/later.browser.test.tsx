@@ -19,12 +19,12 @@ function draw(children: ReactNode): HTMLElement {
   return place;
 }
 
-/** No timer has had its turn by then. */
+/** Flushes microtasks without letting any timer run. */
 async function withinThisTask(): Promise<void> {
   for (let turn = 0; turn < 20; turn++) await Promise.resolve();
 }
 
-it("a part is shown in the task in which it has come", async () => {
+it("a lazy component renders in the same task in which it loads", async () => {
   const loaded = Promise.withResolvers<ComponentType>();
   const Part = later(() => loaded.promise);
   const place = draw(<Part />);
@@ -34,7 +34,7 @@ it("a part is shown in the task in which it has come", async () => {
   expect(place.textContent).toBe("here");
 });
 
-it("so is what a view has waited for", async () => {
+it("a view renders awaited data in the same task in which it arrives", async () => {
   const words = Promise.withResolvers<string>();
   const useWords = laterOf(() => words.promise);
   const View = () => useWords(words);
@@ -45,7 +45,7 @@ it("so is what a view has waited for", async () => {
   expect(place.textContent).toBe("here");
 });
 
-it("what cannot be loaded is asked for again when somebody wants it, and not before", async () => {
+it("a failed lazy load is retried only on request", async () => {
   const load = vi.fn<() => Promise<string>>().mockRejectedValueOnce(new Error("no network"));
   const useWords = laterOf(load.mockResolvedValue("here"));
   const View = () => useWords(load);

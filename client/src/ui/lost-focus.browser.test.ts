@@ -1,10 +1,10 @@
-/** Where the focus goes when what had it is gone, and no view has seen to it. */
+/** Where the focus goes when the focused element is removed and no view handles that. */
 import { expect, it, onTestFinished } from "vitest";
 import { page, userEvent } from "vitest/browser";
 import { afterFrames } from "./frames.ts";
 import { watchLostFocus } from "./lost-focus.ts";
 
-/** Each button does what `onPress` says, by its name. */
+/** Each button calls `onPress` with its name. */
 function drawn(onPress: (name: string, byId: (id: string) => HTMLElement) => void) {
   const place = document.body.appendChild(document.createElement("div"));
   place.innerHTML = `
@@ -26,7 +26,7 @@ const press = async (element: HTMLElement) => {
   await userEvent.keyboard("{Enter}");
 };
 
-it("goes to the part around what a menu has done away with, and on from there by Tab", async () => {
+it("the focus moves to the enclosing region when a menu removes its element, and Tab continues from there", async () => {
   const byId = drawn((_, byId) => [byId("menu"), byId("first")].forEach((each) => each.remove()));
   byId("first").focus();
   await press(byId("trash"));
@@ -36,13 +36,13 @@ it("goes to the part around what a menu has done away with, and on from there by
   expect(byId("notes").hasAttribute("tabindex")).toBe(false);
 });
 
-it("goes to what is open if all around it is gone", async () => {
+it("the focus moves to the open view if the enclosing regions are also removed", async () => {
   const byId = drawn((_, byId) => byId("sidebar").remove());
   await press(byId("second"));
   await expect.poll(focused).toBe("content");
 });
 
-it("stays where a view has put it, and with nobody after a click", async () => {
+it("the focus is left alone after a view sets it or a click clears it", async () => {
   const byId = drawn((name, byId) => {
     byId(name).remove();
     if (name === "first") requestAnimationFrame(() => byId("back").focus());
@@ -58,7 +58,7 @@ it("stays where a view has put it, and with nobody after a click", async () => {
   expect(document.activeElement).toBe(document.body);
 });
 
-it("does not go back to what somebody has left and scrolls out of sight", async () => {
+it("the focus does not return to an element that the user left and scrolled out of view", async () => {
   const byId = drawn(() => {});
   byId("back").focus();
   await afterFrames(2);

@@ -6,7 +6,7 @@ import { Menu } from "./menu.tsx";
 // Loaded up front, so that the wait for focus does not include fetching it.
 import "./popovers.tsx";
 
-it("a menu that is opened by a key has the focus at once, also right after it was closed", async () => {
+it("a menu opened with the keyboard gets the focus immediately, even just after it was closed", async () => {
   document.body.innerHTML = '<style>:root { --motion: 60s }</style><div id="here"></div>';
   const root = createRoot(document.querySelector("#here") ?? document.body);
   onTestFinished(() => root.unmount());

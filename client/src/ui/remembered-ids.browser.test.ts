@@ -4,7 +4,7 @@ import { RememberedIds } from "./remembered-ids.ts";
 const key = "remembered ids";
 afterEach(() => localStorage.removeItem(key));
 
-it("the next page knows what each of two tabs has changed", () => {
+it("a new page sees the stored ids that each of two tabs changed", () => {
   new RememberedIds(key).set("a", true);
   const [one, other] = [new RememberedIds(key), new RememberedIds(key)];
   one.set("a", false);

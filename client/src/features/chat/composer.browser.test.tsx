@@ -1,4 +1,6 @@
-/** The composer in a channel of the real app, without a network: what is being written, whatever happens beside it. */
+/**
+ * Tests the message composer in the real app, offline. Text in progress must survive other events.
+ */
 import type { ReactNode } from "react";
 import { createRoot, type Root } from "react-dom/client";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
@@ -25,7 +27,7 @@ import { choose } from "./choosing.ts";
 import { messageJumpRequest } from "../common/message-jump.ts";
 import type { FilePlace } from "../../runtime/api/files.ts";
 
-// The first of them loads most of the app, file by file.
+// The first test loads most of the app, one module at a time.
 vi.setConfig({ testTimeout: 60_000 });
 
 watchPointer();
@@ -72,7 +74,7 @@ afterEach(() => {
   document.body.replaceChildren();
 });
 
-/** @param channel undefined for some other place. */
+/** @param channel undefined to show a view other than a channel. */
 async function show(channel: DocumentId | undefined, beside?: ReactNode): Promise<void> {
   const ways = { app, go: () => {}, show: () => {}, side: undefined, setSide: () => {} };
   root.render(
@@ -105,11 +107,11 @@ async function say(text: string): Promise<void> {
 async function pressAt(text: string, key: string): Promise<void> {
   await expect.element(message(text), eventually).toBeVisible();
   (message(text).element() as HTMLElement).focus();
-  // As who has come there by keys.
+  // Simulates reaching the message with the keyboard.
   await userEvent.keyboard(`{ArrowLeft}${key}`);
 }
 
-/** A file goes with what is sent next, and takes until the answer is called. */
+/** Attaches a file whose processing does not finish until the returned function is called. */
 async function chooseSlowFile(): Promise<() => void> {
   const files = await space.files();
   const sealed = Promise.withResolvers<void>();
@@ -120,7 +122,7 @@ async function chooseSlowFile(): Promise<() => void> {
   return sealed.resolve;
 }
 
-it("an edit that is begun once more goes on where it was", async () => {
+it("choosing Edit again keeps the edit in progress", async () => {
   await say("Plums");
   await pressAt("Plums", "e");
   await userEvent.keyboard(" and pears");
@@ -131,7 +133,7 @@ it("an edit that is begun once more goes on where it was", async () => {
   await expect.element(edited).toHaveValue("Plums and pears");
 });
 
-it("who comes back to a draft goes on at its end", async () => {
+it("reopening a draft puts the caret at its end", async () => {
   await composer.fill("see you at");
   await show(undefined);
   await show(general);
@@ -140,7 +142,7 @@ it("who comes back to a draft goes on at its end", async () => {
   await expect.element(composer).toHaveValue("see you at five");
 });
 
-it("who looks elsewhere comes back to where they were reading, unless that was the end", async () => {
+it("returning to a channel restores the scroll position, unless it was at the bottom", async () => {
   const channel = await space.openChannel(general);
   await Promise.all(Array.from({ length: 150 }, (_, number) => channel.post(`plum ${number}.`)));
   await vi.waitUntil(() => channel.messages.get().every(({ pending }) => !pending), eventually);
@@ -149,7 +151,7 @@ it("who looks elsewhere comes back to where they were reading, unless that was t
   const sought = channel.messages.get().find(({ text }) => text === "plum 20.")?.key;
   const name = channel.nameOf(sought ?? "") ?? "";
   channel.close();
-  /** Virtua goes on for a moment to where it was sent. */
+  /** Virtua keeps scrolling to its last target for a moment. */
   const still = () => new Promise((done) => setTimeout(done, 500));
   const log = () => page.getByRole("log").element();
   const below = () => log().scrollHeight - log().scrollTop - log().clientHeight;
@@ -174,7 +176,7 @@ it("who looks elsewhere comes back to where they were reading, unless that was t
   expect(below()).toBeLessThanOrEqual(2);
 });
 
-it("a deletion can be undone from elsewhere", async () => {
+it("a message deletion can be undone from another view", async () => {
   await say("Plums");
   await pressAt("Plums", "{Delete}");
   await show(undefined);
@@ -184,7 +186,7 @@ it("a deletion can be undone from elsewhere", async () => {
   await expect.element(message("Plums")).toBeVisible();
 });
 
-it("a cancelled edit comes back by Undo, but not over one that was made since", async () => {
+it("Undo restores a cancelled edit, but does not overwrite a later edit", async () => {
   await say("Plums");
   await show(general, <Outbox />);
   const edit = async (before: string, after: string) => {
@@ -209,7 +211,7 @@ it("a cancelled edit comes back by Undo, but not over one that was made since", 
   await expect.element(message("Quinces")).toBeVisible();
 });
 
-it("an edit ends with its message, and what was written before it goes on", async () => {
+it("deleting a message ends its edit and restores the earlier draft", async () => {
   await say("Plums");
   await composer.fill("half a sen");
   await pressAt("Plums", "e");
@@ -219,7 +221,7 @@ it("an edit ends with its message, and what was written before it goes on", asyn
   await expect.poll(onDisk, eventually).toBe("half a sen");
 });
 
-it("a message that will disappear says so, whatever is set later; who only reads is told what is set", async () => {
+it("a disappearing message keeps its label when the setting changes, and read-only members see the setting", async () => {
   await say("Quinces");
   await space.setStays(general, 7);
   await expect.element(page.getByText(/Disappears after 7 days/), eventually).toBeVisible();
@@ -238,7 +240,7 @@ it("a message that will disappear says so, whatever is set later; who only reads
   await expect.element(page.getByText("Disappears after 1 day")).toBeVisible();
 });
 
-it("a message that has disappeared is not shown as what is edited", async () => {
+it("an unfinished edit is discarded when its message expires", async () => {
   await space.setStays(general, 7);
   await expect.element(page.getByText(/Disappears after 7 days/), eventually).toBeVisible();
   await say("Plums");
@@ -246,7 +248,7 @@ it("a message that has disappeared is not shown as what is edited", async () => 
   await userEvent.keyboard("!");
   await show(undefined);
   await expect.poll(onDisk, eventually).toContain("Plums!");
-  // What nobody else has had stays.
+  // Unsent messages do not expire.
   space.core.sentUpTo({ sentTo: space.core.head.get(), storedTo: 0 });
   aheadMs = 8 * dayMs;
   await show(general);
@@ -254,7 +256,7 @@ it("a message that has disappeared is not shown as what is edited", async () => 
   await expect.poll(onDisk, eventually).toBe("");
 });
 
-it("a message that waits for its file leaves an edit alone that was begun meanwhile", async () => {
+it("a message waiting for its attachment does not affect an edit started meanwhile", async () => {
   await say("Plums");
   const seal = await chooseSlowFile();
   await composer.fill("The letter");
@@ -268,7 +270,7 @@ it("a message that waits for its file leaves an edit alone that was begun meanwh
   await expect.element(composer).toHaveValue("");
 });
 
-it("a message that has waited for its file leaves the focus where it has gone meanwhile", async () => {
+it("a message delayed by its attachment does not take the focus back when it is sent", async () => {
   await say("Plums");
   const seal = await chooseSlowFile();
   await composer.fill("The letter");
@@ -279,7 +281,7 @@ it("a message that has waited for its file leaves the focus where it has gone me
   await expect.element(message("Plums")).toHaveFocus();
 });
 
-it("who takes a file out goes on writing, and why one was refused goes with the next message", async () => {
+it("removing an attachment focuses the composer, and sending clears an attachment error", async () => {
   (await chooseSlowFile())();
   await page.getByRole("button", { name: "Do not send letter.txt" }).click();
   await expect.element(composer).toHaveFocus();
@@ -290,7 +292,7 @@ it("who takes a file out goes on writing, and why one was refused goes with the 
   await expect.element(page.getByRole("alert")).not.toBeInTheDocument();
 });
 
-it("words that are added to a file say that they are only here, and can be taken away", async () => {
+it("a caption added to a sent file is marked as unsent, and can be removed", async () => {
   (await chooseSlowFile())();
   await composer.click();
   await userEvent.keyboard("{Enter}");
@@ -311,7 +313,7 @@ it("words that are added to a file say that they are only here, and can be taken
   await expect.element(edited).toHaveValue("");
 });
 
-it("a message that waits for its file is sent once, though its channel was left meanwhile", async () => {
+it("a message waiting for its attachment is sent once, even after leaving the channel", async () => {
   const seal = await chooseSlowFile();
   await composer.fill("The letter");
   await userEvent.keyboard("{Enter}");
@@ -326,7 +328,7 @@ it("a message that waits for its file is sent once, though its channel was left 
   expect(message("The letter").elements()).toHaveLength(1);
 });
 
-it("what is typed while a message waits for its file is the next message, without the words of that one", async () => {
+it("text typed while a message waits for its attachment starts a new message", async () => {
   const seal = await chooseSlowFile();
   await composer.fill("The letter");
   await userEvent.keyboard("{Enter}");
@@ -339,7 +341,7 @@ it("what is typed while a message waits for its file is the next message, withou
 });
 
 it.each(["r", "e"])(
-  "an edit that gives way to the key %s at another message can be had back",
+  "an edit discarded by pressing %s on another message can be restored",
   async (key) => {
     await say("Plums");
     await say("Pears");
@@ -351,7 +353,7 @@ it.each(["r", "e"])(
   },
 );
 
-it("on a touch screen Enter breaks the line, and the button or Control with it sends", async () => {
+it("on a touch screen, Enter inserts a line break and the button or Ctrl+Enter sends", async () => {
   const real = matchMedia.bind(globalThis);
   vi.spyOn(globalThis, "matchMedia").mockImplementation((query) =>
     real(query === "(pointer: coarse)" ? "all" : query),
@@ -363,7 +365,7 @@ it("on a touch screen Enter breaks the line, and the button or Control with it s
   await expect.element(waiting("Pears"), eventually).toBeInTheDocument();
 });
 
-it("the newest message stays in view above a field that is measured to grow, as in Safari", async () => {
+it("the newest message stays in view when the composer is resized by script, as in Safari", async () => {
   vi.spyOn(CSS, "supports").mockReturnValue(false);
   composer.element().style.setProperty("field-sizing", "fixed");
   await say("Plums ".repeat(400).trim());
@@ -375,7 +377,7 @@ it("the newest message stays in view above a field that is measured to grow, as 
   expect(belowPx()).toBe(0);
 });
 
-it("the list of names goes with the message that is sent past it", async () => {
+it("sending a message closes the mention suggestions", async () => {
   await composer.click();
   await userEvent.keyboard("Plums for @An");
   await expect.element(page.getByRole("listbox")).toBeVisible();
@@ -384,13 +386,13 @@ it("the list of names goes with the message that is sent past it", async () => {
   expect(page.getByRole("listbox").elements()).toEqual([]);
 });
 
-it("letters with thousands of marks stay within their message", async () => {
+it("characters with thousands of combining marks do not overflow their message", async () => {
   await say(`a${"\u0301".repeat(2_000)} tower`);
   const words = document.querySelector(".message-text")!;
   expect(getComputedStyle(words).overflow).toBe("clip");
 });
 
-it("what is typed after a click on a message or a reaction is the next message", async () => {
+it("text typed after clicking a message or a reaction goes into the composer", async () => {
   await say("Plums");
   await message("Plums").getByText("Plums").click();
   await userEvent.keyboard("see you");
@@ -405,7 +407,7 @@ it("what is typed after a click on a message or a reaction is the next message",
   await expect.element(composer).toHaveValue("see you, all right");
   await expect.element(page.getByRole("list", { name: "Reactions" })).toBeVisible();
 
-  // Also where the click leads to another message.
+  // This also applies when the click jumps to another message.
   await pressAt("Plums", "r");
   await userEvent.keyboard("{Enter}");
   await message("see you").getByRole("button", { name: /Plums/ }).click();
@@ -413,7 +415,7 @@ it("what is typed after a click on a message or a reaction is the next message",
   await userEvent.keyboard("yes");
   await expect.element(composer).toHaveValue("yes");
 
-  // Who goes on by keys has the commands.
+  // After keyboard navigation, letter keys are shortcuts.
   await message("see you")
     .getByText(/see you/)
     .click();
@@ -421,7 +423,7 @@ it("what is typed after a click on a message or a reaction is the next message",
   await expect.element(edited).toHaveValue("Plums");
 });
 
-it("what is pasted at a message goes into the field, and so do the words for a chosen file", async () => {
+it("text pasted on a message, or typed after choosing a file, goes into the composer", async () => {
   await say("Plums");
   await composer.fill("pears");
   await userEvent.keyboard("{ControlOrMeta>}ax{/ControlOrMeta}");
@@ -433,7 +435,7 @@ it("what is pasted at a message goes into the field, and so do the words for a c
   expect(composer.element()).toHaveFocus();
 });
 
-it("keys in the list of emoji are its own", async () => {
+it("keys pressed in the emoji picker are handled only by the picker", async () => {
   await say("Plums");
   await pressAt("Plums", "{Shift}");
   await page.getByRole("button", { name: "Other reactions" }).click();
@@ -443,7 +445,7 @@ it("keys in the list of emoji are its own", async () => {
   await expect.element(search).toHaveValue("Vase");
 });
 
-it("the focus stays at a message when what had it there is gone", async () => {
+it("a message takes the focus when its focused control is removed", async () => {
   await say("Plums");
   await pressAt("Plums", "{Shift}");
   await page
@@ -460,26 +462,26 @@ it("the focus stays at a message when what had it there is gone", async () => {
   await expect.element(message("Message deleted")).toHaveFocus();
 });
 
-it("a file on its way can be tried again now, or stopped with its message", async () => {
+it("a pending upload can be retried immediately, or cancelled with its message", async () => {
   (await chooseSlowFile())();
   await composer.click();
   await userEvent.keyboard("{Enter}");
   const again = page.getByRole("button", { name: "Retry letter.txt" });
   await expect.element(page.getByText(/when connected/), eventually).toBeVisible();
-  // Who works offline has asked for that.
+  // Offline mode is the user's choice, so no retry is offered.
   expect(again.elements()).toEqual([]);
   await app.setOffline(false);
   const connectNow = vi.spyOn(app, "connectNow");
   await again.click();
   expect(connectNow).toHaveBeenCalledOnce();
-  // When the button goes, the keys go on from its message.
+  // When the button disappears, the focus moves to its message.
   await app.setOffline(true);
   await expect.element(message("letter.txt"), eventually).toHaveFocus();
   await page.getByRole("button", { name: "Stop sending and delete the message" }).click();
   await expect.element(message("Message deleted")).toBeVisible();
 });
 
-it("a name that was begun elsewhere in the text takes none of the words in between", async () => {
+it("moving the caret away from a partial mention closes the suggestions and keeps the text", async () => {
   await composer.fill(" look at the plan");
   await userEvent.keyboard("{Home}@An");
   await expect.element(page.getByRole("option", { name: "Ana" })).toBeVisible();
@@ -489,14 +491,14 @@ it("a name that was begun elsewhere in the text takes none of the words in betwe
   await expect.element(message("@An look at the plan"), eventually).toBeVisible();
 });
 
-it("the Enter that ends a word of an input method sends nothing, also as Safari tells of it", async () => {
+it("the Enter that ends an IME composition does not send, including with Safari's event order", async () => {
   await composer.fill("すもも");
   const init = { key: "Enter", keyCode: 229, bubbles: true, cancelable: true };
   const isLeftToField = composer.element().dispatchEvent(new KeyboardEvent("keydown", init));
   expect(isLeftToField).toBe(true);
 });
 
-it("a picture that was copied from a page is pasted; of a table the words are", async () => {
+it("pasting a copied image attaches it, and pasting a copied table inserts its text", async () => {
   const isTaken = (name: string, words?: string) => {
     const clipboardData = new DataTransfer();
     clipboardData.items.add(new File(["bytes"], name));
@@ -509,7 +511,7 @@ it("a picture that was copied from a page is pasted; of a table the words are", 
   await expect.element(page.getByText("bees.bin"), eventually).toBeVisible();
 });
 
-it("files that are pasted or dropped into an edit wait for the next message, and say so", async () => {
+it("files pasted or dropped during an edit are kept for the next message, with a notice", async () => {
   await say("Plums");
   await pressAt("Plums", "e");
   const [clipboardData, dataTransfer] = [new DataTransfer(), new DataTransfer()];
@@ -525,16 +527,16 @@ it("files that are pasted or dropped into an edit wait for the next message, and
   await expect.element(page.getByText("pasted.bin")).toBeVisible();
 });
 
-it("a folder that has no size is not taken for an empty file", async () => {
+it("a folder of size zero is not mistaken for an empty file", async () => {
   const folder = new File([], "Holiday");
-  // As in Chromium, where its slices are read without complaint.
+  // Simulates Chromium, where reading a slice of a folder succeeds.
   vi.spyOn(folder, "arrayBuffer").mockRejectedValue(new DOMException("", "NotFoundError"));
   await choose(app, space, general, [folder, new File([], "empty.txt")]);
   await expect.element(page.getByText(/^“Holiday” could not be read/), eventually).toBeVisible();
   await expect.element(page.getByText("empty.txt")).toBeVisible();
 });
 
-it("a picture of any shape can be pressed and leaves room for words; a long name shows its end", async () => {
+it("an image of any aspect ratio is clickable and leaves room for text, and a long file name shows its end", async () => {
   const pictureOf = (name: string, width: number, height: number) => {
     const canvas = Object.assign(document.createElement("canvas"), { width, height });
     const bytes = Uint8Array.from(atob(canvas.toDataURL().split(",")[1] ?? ""), (letter) =>
@@ -556,7 +558,7 @@ it("a picture of any shape can be pressed and leaves room for words; a long name
   expect(name.scrollWidth).toBe(name.clientWidth);
 });
 
-it("who removes a file from this device keeps their place in the list", async () => {
+it("removing a file's local copy keeps the focus in the storage list", async () => {
   (await chooseSlowFile())();
   await page.getByRole("button", { name: "Send", exact: true }).click();
   await expect.element(waiting("letter.txt"), eventually).toBeInTheDocument();
@@ -572,7 +574,7 @@ it("who removes a file from this device keeps their place in the list", async ()
   expect(free).toHaveBeenCalledOnce();
 });
 
-it("a file that has to be fetched first is saved when it has come, wherever one is by then", async () => {
+it("a file is saved once it has downloaded, even after the user navigates away", async () => {
   const files = await space.files();
   const place = new Cell<FilePlace>({ kind: "away", transfer: undefined });
   (await chooseSlowFile())();
@@ -588,7 +590,7 @@ it("a file that has to be fetched first is saved when it has come, wherever one 
     .toMatchObject([{ download: "letter.txt" }]);
 });
 
-it("an edit that was begun in another tab has the words of its message", async () => {
+it("an edit started in another tab shows its message's text", async () => {
   await say("Plums");
   const other = await space.openChannel(general);
   const message = other.nameOf(other.messages.get()[0]?.key ?? "") ?? "";
@@ -604,7 +606,7 @@ it("an edit that was begun in another tab has the words of its message", async (
   await expect.element(edited).toHaveValue("Plums");
 });
 
-it("a pinned file is called by its name", async () => {
+it("a pinned file is labelled with its file name", async () => {
   (await chooseSlowFile())();
   await composer.click();
   await userEvent.keyboard("{Enter}");

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { frequentEmoji } from "./frequent-emoji.ts";
 
-it("three emoji stand ready, the last ones taken first", () => {
+it("offers three quick reactions, most recently used first", () => {
   expect(frequentEmoji(undefined)).toEqual(["👍", "❤️", "😂"]);
   expect(frequentEmoji("🎉 👍")).toEqual(["🎉", "👍", "❤️"]);
   expect(frequentEmoji("👍\uFE0F")).toEqual(["👍\uFE0F", "❤️", "😂"]);

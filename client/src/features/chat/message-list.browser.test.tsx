@@ -1,4 +1,7 @@
-/** The list of messages in a real browser: where it stands, what counts as read, how one moves in it. */
+/**
+ * Tests the message list in a real browser: scroll position, read detection and keyboard
+ * navigation.
+ */
 import { createRoot, type Root } from "react-dom/client";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { userEvent } from "vitest/browser";
@@ -28,7 +31,7 @@ function message(number: number, isMine = false): Message {
     author: author as MemberId,
     authorName: author,
     isMine,
-    // Of different heights, as people write.
+    // Messages vary in height, as real ones do.
     text: `message ${number}${"\nand a line".repeat((number * 7) % 5)}`,
     atMs: startMs + number * 10_000,
     pending: false,
@@ -52,7 +55,7 @@ const sent: Receipt = {
   reason: undefined,
 };
 
-/** A channel of `count` messages of which the newest fifty are loaded, and never many more than 100. */
+/** A channel of `count` messages. It loads the newest 50 at first, and keeps about 100 at most. */
 class FakeChannel implements OpenChannel {
   readonly id = "00" as DocumentId;
   readonly messages = new Cell<readonly Message[]>([]);
@@ -101,7 +104,10 @@ class FakeChannel implements OpenChannel {
     return this.#inTurn(async () => this.show(this.#all.length - 50, this.#all.length));
   }
 
-  /** As `ChannelPages`: a page that is being read does not take the place of what was asked for since. */
+  /**
+   * As in `ChannelPages`, a page that is still loading does not replace the result of a later
+   * request.
+   */
   #inTurn(move: () => Promise<void>): Promise<void> {
     return (this.#last = this.#last.then(move));
   }
@@ -114,7 +120,7 @@ class FakeChannel implements OpenChannel {
     return next.key;
   }
 
-  /** Somebody wrote them while they were cut off. */
+  /** Inserts messages that their author wrote while offline. */
   arriveLate(before: string, count: number): void {
     const [from, to] = this.#ends;
     const late = Array.from({ length: count }, (_, at) => message(this.#all.length + at + 5_000));
@@ -123,7 +129,7 @@ class FakeChannel implements OpenChannel {
     this.show(from, to + count);
   }
 
-  /** A hundred arrive, of which the channel keeps one. */
+  /** Delivers 100 messages, of which the channel keeps only one loaded. */
   overflow(): void {
     const [from, to] = this.#ends;
     for (let count = 0; count < 100; count++) this.#all.push(message(this.#all.length + 1_000));
@@ -205,7 +211,7 @@ const frames = async (count = 4) => {
   for (let frame = 0; frame < count; frame++) await new Promise(requestAnimationFrame);
 };
 
-/** Until the list has measured what it shows. */
+/** Waits until the list has measured its rows. */
 async function still(): Promise<void> {
   await expect.poll(() => rows().length).toBeGreaterThan(3);
   await frames(8);
@@ -223,8 +229,8 @@ afterEach(() => {
   document.body.replaceChildren();
 });
 
-describe("the list stands", () => {
-  it("at the newest message when nothing is unread, and draws only what is near", async () => {
+describe("the message list", () => {
+  it("opens at the newest message when nothing is unread, and renders only nearby rows", async () => {
     show(new FakeChannel(1_000));
     await still();
     expect(below()).toBeLessThanOrEqual(2);
@@ -232,7 +238,7 @@ describe("the list stands", () => {
     expect(rows().at(-1)?.textContent).toContain("message 999");
   });
 
-  it("at the first unread message, with a line above it", async () => {
+  it("opens at the first unread message, with a divider above it", async () => {
     show(new FakeChannel(200, 160));
     await still();
     await expect.poll(() => row("r:160:0")).toBeDefined();
@@ -242,7 +248,7 @@ describe("the list stands", () => {
     expect(document.querySelector(".log-unread")?.textContent).toBe("New");
   });
 
-  it("there also where the last one that was read is higher than the list", async () => {
+  it("opens at the first unread message even if the previous one is taller than the viewport", async () => {
     const channel = new FakeChannel(200, 160);
     const long = (each: Message) => ({ ...each, text: "long\n".repeat(60) });
     channel.messages.set(
@@ -256,7 +262,7 @@ describe("the list stands", () => {
     expect(top).toBeLessThan(250);
   });
 
-  it("still at the first new message for who did not look while more and more came", async () => {
+  it("stops scrolling at the first unread message when many arrive while the user is away", async () => {
     const channel = new FakeChannel(200);
     show(channel);
     await still();
@@ -273,7 +279,7 @@ describe("the list stands", () => {
     expect(top()).toBeLessThan(100);
   });
 
-  it("where a button leads back to the first unread message, until somebody was there", async () => {
+  it("offers a button to the first unread message until the user has seen it", async () => {
     attention.set(true);
     const channel = new FakeChannel(200);
     show(channel);
@@ -291,7 +297,7 @@ describe("the list stands", () => {
     await expect.poll(button).toBeUndefined();
   });
 
-  it("at a message that somebody is led to, and from there at the newest again", async () => {
+  it("jumps to a linked message, and from there back to the newest", async () => {
     const channel = new FakeChannel(2_000);
     show(channel);
     await still();
@@ -309,9 +315,9 @@ describe("the list stands", () => {
   });
 
   it.each([
-    ["older messages come in above", -900],
-    ["newer ones come in below", 900],
-  ])("where it is while %s, and what is far away goes", async (_, step) => {
+    ["older messages load above", -900],
+    ["newer messages load below", 900],
+  ])("keeps its scroll position while %s, and unloads distant ones", async (_, step) => {
     const channel = new FakeChannel(2_000);
     if (step > 0) channel.show(1_000, 1_100);
     show(channel);
@@ -335,7 +341,7 @@ describe("the list stands", () => {
     expect(left.length).toBeLessThanOrEqual(150);
   });
 
-  it("with the very same rows when a page comes or goes just after others were measured", async () => {
+  it("keeps the same rows when a page loads or unloads just after others were measured", async () => {
     const channel = new FakeChannel(2_000);
     channel.loadOlder = () => Promise.resolve();
     channel.show(1_800, 2_000);
@@ -344,7 +350,8 @@ describe("the list stands", () => {
     for (const from of [1_750, 1_700, 1_760, 1_710, 1_770, 1_720]) {
       log().scrollTop -= 600;
       await frames(1);
-      // The frame is over: the list has made up for their heights, and not heard of that yet.
+      // After this frame, the list has compensated for the heights but not received the scroll
+      // event.
       await new Promise((resolve) => setTimeout(resolve));
       const listTop = log().getBoundingClientRect().top;
       const watched = rows().find((at) => at.getBoundingClientRect().top > listTop + 150)!;
@@ -357,7 +364,7 @@ describe("the list stands", () => {
   it.each([
     ["above", "r:110:0"],
     ["below", "r:195:0"],
-  ])("where it is when late messages take their places %s", async (_, before) => {
+  ])("keeps its scroll position when late messages are inserted %s", async (_, before) => {
     const channel = new FakeChannel(200);
     channel.loadOlder = () => Promise.resolve();
     channel.show(100, 200);
@@ -373,7 +380,7 @@ describe("the list stands", () => {
     expect(Math.abs(watched.getBoundingClientRect().top - topPx)).toBeLessThan(2);
   });
 
-  it("at the bottom for who was led to a message there, and had no way to go", async () => {
+  it("follows new messages after a jump to a message that was already visible at the bottom", async () => {
     const channel = new FakeChannel(100);
     show(channel);
     await still();
@@ -386,7 +393,7 @@ describe("the list stands", () => {
     expect(below()).toBeLessThanOrEqual(2);
   });
 
-  it("without a button to new messages while all of them are in view", async () => {
+  it("hides the new messages button while all of them are visible", async () => {
     const channel = new FakeChannel(2, 1);
     const frame = show(channel);
     frame.style.height = "900px";
@@ -398,7 +405,7 @@ describe("the list stands", () => {
     await expect.poll(() => frame.querySelector(".log-jump button")).toBeNull();
   });
 
-  it("at the bottom under a dialog, for who has left the first unread message behind", async () => {
+  it("follows new messages behind a dialog once the user has scrolled past the first unread one", async () => {
     attention.set(true);
     const channel = new FakeChannel(200, 160);
     show(channel);
@@ -412,7 +419,7 @@ describe("the list stands", () => {
     expect(below()).toBeLessThanOrEqual(2);
   });
 
-  it("not for ever before newer ones where older ones cannot be had yet", async () => {
+  it("loads newer messages even when older ones are not available yet", async () => {
     const channel = new FakeChannel(2_000);
     channel.show(1_000, 1_030);
     channel.loadOlder = () => Promise.resolve();
@@ -422,7 +429,7 @@ describe("the list stands", () => {
     await expect.poll(() => channel.messages.get().length).toBeGreaterThan(30);
   });
 
-  it("at the bottom when something arrives there, and says so when the reader is elsewhere", async () => {
+  it("follows new messages at the bottom, and shows an indicator when scrolled up", async () => {
     const channel = new FakeChannel(100);
     const frame = show(channel);
     await still();
@@ -441,7 +448,7 @@ describe("the list stands", () => {
     await expect.poll(below).toBeLessThanOrEqual(2);
   });
 
-  it("without a word of new messages when the newest one goes", async () => {
+  it("shows no new messages indicator when the newest message is removed", async () => {
     const channel = new FakeChannel(100);
     const frame = show(channel);
     await still();
@@ -452,7 +459,7 @@ describe("the list stands", () => {
     expect(frame.textContent).not.toMatch(/\d new/u);
   });
 
-  it("at the bottom also when more arrives there than is kept", async () => {
+  it("stays at the bottom when more messages arrive than it keeps loaded", async () => {
     attention.set(true);
     const channel = new FakeChannel(200);
     show(channel);
@@ -462,7 +469,7 @@ describe("the list stands", () => {
     await expect.poll(below).toBeLessThanOrEqual(2);
   });
 
-  it("at the bottom when earlier messages push the last one out of the loaded range", async () => {
+  it("stays at the bottom when earlier messages push the last one out of the loaded range", async () => {
     attention.set(true);
     const channel = new FakeChannel(20);
     show(channel);
@@ -474,7 +481,7 @@ describe("the list stands", () => {
     await expect.poll(below).toBeLessThanOrEqual(2);
   });
 
-  it("at the bottom when the loaded range overflows again while the newest are read", async () => {
+  it("stays at the bottom when the loaded range overflows again while the newest messages load", async () => {
     attention.set(true);
     const channel = new FakeChannel(20);
     show(channel);
@@ -491,10 +498,10 @@ describe("the list stands", () => {
     await expect.poll(below).toBeLessThanOrEqual(2);
   });
 
-  it("at the bottom when that moves before the list has heard of its own scrolling", async () => {
+  it("stays at the bottom when it is resized before its own scroll event arrives", async () => {
     const frame = show(new FakeChannel(100));
     await still();
-    // The list follows at the end of one frame, and is told of that in the next.
+    // The list scrolls at the end of one frame, and receives the scroll event in the next.
     const between = () => (frame.style.height = "200px");
     frame.addEventListener("scroll", between, { capture: true, once: true });
     frame.style.height = "400px";
@@ -502,7 +509,7 @@ describe("the list stands", () => {
     await expect.poll(below).toBeLessThanOrEqual(2);
   });
 
-  it("at the bottom after sending, with the rows above the view still mounted", async () => {
+  it("stays at the bottom after sending, with the rows above the viewport still mounted", async () => {
     attention.set(true);
     const channel = new FakeChannel(50);
     show(channel);
@@ -521,7 +528,7 @@ describe("the list stands", () => {
     }
   });
 
-  it("at the bottom when the room for it shrinks", async () => {
+  it("stays at the bottom when its container shrinks", async () => {
     const frame = show(new FakeChannel(100));
     await still();
     frame.style.height = "300px";
@@ -530,14 +537,14 @@ describe("the list stands", () => {
   });
 });
 
-describe("below the beginning of a channel", () => {
-  /** On a narrow screen its words take several lines. */
+describe("below a channel's introduction", () => {
+  /** On a narrow screen, the introduction wraps to several lines. */
   async function showNarrow(channel: OpenChannel): Promise<void> {
     show(channel).style.width = "240px";
     await still();
   }
 
-  it("there is no hole where messages belong", async () => {
+  it("the list renders messages without a blank gap", async () => {
     await showNarrow(new FakeChannel(40));
     const beginningPx = document.querySelector(".log-beginning")!.clientHeight;
     log().scrollTop = 0;
@@ -550,7 +557,7 @@ describe("below the beginning of a channel", () => {
     }
   });
 
-  it("the keyboard leads to messages that are in view", async () => {
+  it("keyboard navigation keeps the focused message in view", async () => {
     await showNarrow(new FakeChannel(40));
     row("r:39:0")?.focus();
     await userEvent.keyboard("{Home}");
@@ -563,8 +570,8 @@ describe("below the beginning of a channel", () => {
   });
 });
 
-describe("a message counts as read", () => {
-  it("only while somebody looks, only if it is in view, and never one's own", async () => {
+describe("read detection", () => {
+  it("marks only other members' visible messages as read, and only while the user is active", async () => {
     const channel = new FakeChannel(200);
     show(channel);
     await still();
@@ -580,14 +587,14 @@ describe("a message counts as read", () => {
     expect(channel.read.length).toBeLessThan(30);
   });
 
-  it("also one of many screens, which somebody scrolls into", async () => {
+  it("marks a message several screens tall as read when the user scrolls into it", async () => {
     const channel = new FakeChannel(50);
     const long = { ...message(10), text: Array.from({ length: 200 }, () => "line").join("\n") };
     channel.messages.set(channel.messages.get().with(10, long));
     attention.set(true);
     show(channel);
     await still();
-    // By the one below it, which stands still while the long one is measured.
+    // Uses the next row's position, which is stable while the tall row is measured.
     const endPx = () => row("r:11:0")?.getBoundingClientRect().top ?? Number.NEGATIVE_INFINITY;
     while (endPx() < log().getBoundingClientRect().bottom - 100) {
       log().scrollTop -= 100;
@@ -597,8 +604,8 @@ describe("a message counts as read", () => {
   });
 });
 
-describe("the keyboard", () => {
-  it("leads from message to message, to both ends, and to message info", async () => {
+describe("keyboard navigation", () => {
+  it("moves between messages, jumps to either end, and opens message info", async () => {
     show(new FakeChannel(60));
     await still();
     const focused = () => (document.activeElement as HTMLElement | null)?.dataset["message"];
@@ -613,7 +620,7 @@ describe("the keyboard", () => {
     await expect.poll(focused).toBe("r:59:0");
   });
 
-  it("goes by pages, and on from there", async () => {
+  it("moves by a page, and continues from the new position", async () => {
     show(new FakeChannel(50));
     await still();
     row("r:49:0")!.focus();
@@ -631,7 +638,7 @@ describe("the keyboard", () => {
     expect(Math.abs(log().scrollTop - place)).toBeLessThan(200);
   });
 
-  it("enters the list at the first unread message, which says so", async () => {
+  it("enters the list at the first unread message, which is labelled as such", async () => {
     show(new FakeChannel(200, 160));
     await still();
     await userEvent.tab();
@@ -639,7 +646,7 @@ describe("the keyboard", () => {
     expect(document.activeElement?.ariaLabel).toMatch(/^First unread\. ana, /);
   });
 
-  it("goes on from the message before when the one that it is at disappears", async () => {
+  it("continues from the previous message when the focused one disappears", async () => {
     const channel = new FakeChannel(200);
     show(channel);
     await still();
@@ -649,7 +656,7 @@ describe("the keyboard", () => {
     await expect.poll(() => document.activeElement).toBe(row("r:196:0"));
   });
 
-  it("goes by where keys lie on a layout without Latin letters, and leaves Ctrl+Shift+V alone", async () => {
+  it("uses physical key positions on a non-Latin layout, and ignores Ctrl+Shift+V", async () => {
     show(new FakeChannel(200));
     await still();
     const press = (more: KeyboardEventInit) => {
@@ -660,7 +667,7 @@ describe("the keyboard", () => {
     expect([press({ key: "V", ctrlKey: true }), press({ key: "М" })]).toEqual([0, 1]);
   });
 
-  it("is at the newest message after the button that leads there, which goes", async () => {
+  it("focuses the newest message after the jump button is pressed and disappears", async () => {
     const channel = new FakeChannel(2_000);
     channel.show(650, 750);
     show(channel);
@@ -673,7 +680,7 @@ describe("the keyboard", () => {
   });
 });
 
-it("where messages disappear, an answer says that its question may have", async () => {
+it("with disappearing messages on, a reply says that its missing parent may have expired", async () => {
   const channel = new FakeChannel(5);
   channels = [{ id: channel.id, stays: { days: 1, setBy: "ana" as MemberId, setMs: startMs } }];
   const answers = { message: "gone", state: "not here", authorName: "", text: "" } as const;

@@ -2,11 +2,11 @@ import { expect, it } from "vitest";
 import type { Message } from "../../runtime/api/chat.ts";
 import { excerpt, textOrFileNames } from "./message-quote.tsx";
 
-it("a file that stands for its message cannot read as another name", () => {
+it("a quoted file name has its bidirectional override characters removed", () => {
   const files = [{ name: "bees\u202Egpj.exe" }] as unknown as Message["files"];
   expect(textOrFileNames({ text: "", files })).toBe("beesgpj.exe");
 });
 
-it("a link with a long address is quoted by its words", () => {
+it("a quote shows a link's text instead of its long URL", () => {
   expect(excerpt(`See [the plan](https://a.example/${"b".repeat(400)})`)).toBe("See the plan");
 });

@@ -19,7 +19,7 @@ function newChannel() {
   return { close, channel: { id, close } as unknown as OpenChannel };
 }
 
-it("the channel that the address names is there for the first who shows it, and for nobody else", async () => {
+it("the channel preloaded from the URL is handed only to the first caller that asks for it", async () => {
   const { channel, close } = newChannel();
   await openAhead(appThatOpens(Promise.resolve(channel)), path);
   expect(takeAhead("00" as DocumentId)).toBeUndefined();
@@ -28,7 +28,7 @@ it("the channel that the address names is there for the first who shows it, and 
   expect(close).not.toHaveBeenCalled();
 });
 
-it("a channel that takes long is not waited for, and closed when it comes", async () => {
+it("stops waiting for a slow channel preload, and closes the channel when it opens", async () => {
   const opening = Promise.withResolvers<OpenChannel>();
   const ahead = openAhead(appThatOpens(opening.promise), path);
   await vi.advanceTimersByTimeAsync(1_000);
@@ -40,7 +40,7 @@ it("a channel that takes long is not waited for, and closed when it comes", asyn
   expect(close).toHaveBeenCalledOnce();
 });
 
-it("a channel that cannot be opened, or none, keeps nobody from the rest of the app", async () => {
+it("a failed or absent channel preload does not block the app", async () => {
   await openAhead(appThatOpens(Promise.reject(new Error("no disk"))), path);
   await openAhead(appThatOpens(new Promise(() => {})), `/s/${space}`);
   expect(takeAhead(id)).toBeUndefined();

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { ReadTimer } from "./read-timer.ts";
 
-describe("a message", () => {
-  it("is read after a second in view, once", () => {
+describe("the read timer", () => {
+  it("marks a message as read once, after it has been visible for a second", () => {
     const timer = new ReadTimer(true);
     timer.appear("a", 0);
     timer.appear("b", 500);
@@ -16,7 +16,7 @@ describe("a message", () => {
     expect(timer.nextAtMs()).toBeUndefined();
   });
 
-  it("that scrolls past is not", () => {
+  it("does not mark a message that scrolls past as read", () => {
     const timer = new ReadTimer(true);
     timer.appear("a", 0);
     timer.disappear("a");
@@ -25,7 +25,7 @@ describe("a message", () => {
     expect(timer.take(1_900)).toEqual(["a"]);
   });
 
-  it("needs the second without a break of looking", () => {
+  it("requires a full second of uninterrupted attention", () => {
     const timer = new ReadTimer(true);
     timer.appear("a", 0);
     timer.look(false, 900);
@@ -36,7 +36,7 @@ describe("a message", () => {
     expect(timer.take(7_000)).toEqual(["a"]);
   });
 
-  it("that appears while nobody looks waits for a look", () => {
+  it("waits for the user to return if a message appears while they are away", () => {
     const timer = new ReadTimer(false);
     timer.appear("a", 0);
     expect(timer.take(10_000)).toEqual([]);
@@ -45,7 +45,7 @@ describe("a message", () => {
     expect(timer.take(11_000)).toEqual(["a"]);
   });
 
-  it("goes on when somebody says twice that they look", () => {
+  it("keeps running when the user is reported as active twice", () => {
     const timer = new ReadTimer(true);
     timer.appear("a", 0);
     timer.look(true, 800);

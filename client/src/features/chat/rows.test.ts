@@ -26,7 +26,10 @@ function message(key: string, author: string, atMs: number): Message {
   };
 }
 
-/** Rows as a drawing: `|` day, `*` unread, `~` how long messages stay, a capital where a run opens. */
+/**
+ * Rows as a string: `|` day divider, `*` unread divider, `~` retention notice. A capital letter
+ * starts a message group.
+ */
 function drawn(rows: readonly Row[]): string {
   return rows
     .map((row) => {
@@ -39,18 +42,18 @@ function drawn(rows: readonly Row[]): string {
 }
 
 describe("the rows of a channel", () => {
-  it("are none without messages", () => {
+  it("are empty when there are no messages", () => {
     expect(rowsOf([], undefined)).toEqual([]);
   });
 
-  it("keep what disappears in runs of its own, which a message that is being saved does not break", () => {
+  it("group disappearing messages separately, without splitting a group at an unsaved message", () => {
     const going = (key: string) => ({ ...message(key, "ana", noon), expiresMs: noon + minute });
     const saving = { ...message("d", "ana", noon), pending: true };
     const messages = [message("a", "ana", noon), going("b"), going("c"), saving, going("e")];
     expect(drawn(rowsOf([...messages, message("f", "ana", noon)], undefined))).toBe("|ABcdeF");
   });
 
-  it("group what one author wrote without a pause", () => {
+  it("group consecutive messages that one author wrote without a pause", () => {
     const messages = [
       message("a", "ana", noon),
       message("b", "ana", noon + minute),
@@ -62,7 +65,7 @@ describe("the rows of a channel", () => {
     expect(drawn(rowsOf(messages, undefined))).toBe("|AbCDeF");
   });
 
-  it("separate days and open a run after each", () => {
+  it("separate days and start a new message group on each", () => {
     const messages = [
       message("a", "ana", new Date(2026, 10, 17, 23, 59).getTime()),
       message("b", "ana", new Date(2026, 10, 18, 0, 0).getTime()),
@@ -71,14 +74,14 @@ describe("the rows of a channel", () => {
     expect(drawn(rowsOf(messages, undefined))).toBe("|A|Bc");
   });
 
-  it("put a line before the first unread one, after its day", () => {
+  it("put the unread divider before the first unread message, after the day divider", () => {
     const messages = [message("a", "ana", noon), message("b", "ana", noon)];
     expect(drawn(rowsOf(messages, "b"))).toBe("|A*B");
     expect(drawn(rowsOf(messages, "a"))).toBe("|*Ab");
     expect(drawn(rowsOf(messages, "elsewhere"))).toBe("|Ab");
   });
 
-  it("say how long messages stay where that was set, if that is among them", () => {
+  it("show a retention notice at the time of the change, if that is in the loaded range", () => {
     const messages = ["a", "b", "c"].map((key, at) => message(key, "ana", noon + at * minute));
     const rows = (atMs: number, more = {}) =>
       drawn(rowsOf(messages, "c", { atMs, hasOlder: false, hasNewer: false, ...more }));
@@ -89,12 +92,12 @@ describe("the rows of a channel", () => {
     expect(rows(noon + 5 * minute, { hasNewer: true })).toBe("|Ab*C");
   });
 
-  it("do not say it above what was said before, for one clock that is ahead", () => {
+  it("do not put the retention notice above earlier messages when one clock is ahead", () => {
     const times = [noon, new Date(2036, 10, 18).getTime(), noon + minute, noon + 3 * minute];
     const messages = ["a", "b", "c", "d"].map((key, at) => message(key, "ana", times[at] ?? 0));
     const set = { atMs: noon + 2 * minute, hasOlder: false, hasNewer: false };
     expect(drawn(rowsOf(messages, undefined, set))).toBe("|A|B|C~D");
-    // That they stay from now on is rather said too early.
+    // A notice that messages are now kept forever is safer too early than too late.
     expect(drawn(rowsOf(messages, undefined, { ...set, isForEver: true }))).toBe("|A|~B|Cd");
   });
 
@@ -107,13 +110,13 @@ describe("the rows of a channel", () => {
     expect(drawn(rowsOf(messages, undefined))).toBe("|A|B|C");
   });
 
-  it("do not group people of one name, nor unknown authors with known ones", () => {
+  it("do not group different authors with the same name, or unknown authors with known ones", () => {
     const other = { ...message("b", "ben", noon), authorName: "ana" };
     const unknown = { ...message("c", "ana", noon), author: undefined };
     expect(drawn(rowsOf([message("a", "ana", noon), other, unknown], undefined))).toBe("|ABC");
   });
 
-  it("have keys that stay when older messages are loaded", () => {
+  it("keep their keys when older messages are loaded", () => {
     const messages = [message("a", "ana", noon), message("b", "ben", noon)];
     const older = message("o", "ana", noon - minute);
     const before = rowsOf(messages, undefined).map((row) => row.key);

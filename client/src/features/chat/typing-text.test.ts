@@ -7,6 +7,6 @@ it.each([
   [["Ana", "Ben"], "Ana and Ben are typing"],
   [["Ana", "Ben", "Cleo"], "Ana, Ben and Cleo are typing"],
   [["Ana", "Ben", "Cleo", "Dai"], "Several people are typing"],
-])("of %j says %j", (names, words) => {
+])("the typing indicator for %j reads %j", (names, words) => {
   expect(typingText(names)).toBe(words);
 });

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { page, userEvent } from "vitest/browser";
 import { CommentField, type CommentFieldProps } from "./comment-field.tsx";
 
-it("Enter sends; on a touch screen it breaks the line, and Control with it sends", async () => {
+it("Enter sends a comment, except on a touch screen, where it adds a line and Ctrl+Enter sends", async () => {
   const onSend = vi.fn<CommentFieldProps["onSend"]>(() => Promise.reject(new Error("it stays")));
   const root = createRoot(document.body.appendChild(document.createElement("div")));
   onTestFinished(() => {

@@ -15,7 +15,7 @@ const resolved = (text: string) => ({
   messages: [{ key: text, text, authorName: "Ben", atMs: 0, earlier: [] }],
 });
 
-it("a resolved comment that is unread is shown, and stays when it has been read", async () => {
+it("an unread resolved comment is shown, and stays visible after it is read", async () => {
   const news = new Cell([{ note, first: "Twice?", mentions: [{ message: "Once, @Ana" }] }]);
   const comments = {
     note,

@@ -9,7 +9,7 @@ const rules: SteadyRules<string> = {
   holdMs: 2_000,
 };
 
-/** Time that passes when it is told to. */
+/** A manually advanced clock. */
 class Time implements Timer {
   #nowMs = 0;
   #due: { readonly atMs: number; readonly run: () => void }[] = [];
@@ -38,7 +38,7 @@ class Time implements Timer {
   }
 }
 
-it("changes by itself when the wait is over, and tells once", () => {
+it("updates the debounced value when the delay ends, and notifies once", () => {
   const time = new Time();
   const source = new Cell("sun");
   const held = heldSteady(source, rules, time);
@@ -53,7 +53,7 @@ it("changes by itself when the wait is over, and tells once", () => {
   expect([held.get(), told]).toEqual(["fire", 2]);
 });
 
-it("keeps no time and no past while nobody watches", () => {
+it("keeps no timer or previous state while there are no subscribers", () => {
   const time = new Time();
   const source = new Cell("sun");
   const held = heldSteady(source, rules, time);

@@ -17,7 +17,7 @@ function start(stored: Map<string, string>, { isInstalled = false, permission = 
   return { page, askToPersist };
 }
 
-it("asks after installation, and again after notifications are allowed", () => {
+it("requests persistent storage after installation, and again after notifications are allowed", () => {
   const { page, askToPersist } = start(new Map());
   expect(askToPersist).not.toHaveBeenCalled();
   page.dispatchEvent(new Event("appinstalled"));
@@ -27,7 +27,7 @@ it("asks after installation, and again after notifications are allowed", () => {
 });
 
 it.each([{ isInstalled: true }, { permission: "granted" }])(
-  "asks only at the first start with %o",
+  "requests persistent storage only at the first start with %o",
   (state) => {
     const stored = new Map<string, string>();
     expect(start(stored, state).askToPersist).toHaveBeenCalledOnce();

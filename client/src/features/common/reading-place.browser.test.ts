@@ -9,7 +9,7 @@ afterEach(() => {
   document.body.replaceChildren();
 });
 
-/** Answers with how it is left. */
+/** Shows the channel, and returns a function that leaves it. */
 function shown(): () => void {
   const scroller = document.body.appendChild(document.createElement("div"));
   const row = scroller.appendChild(document.createElement("p"));
@@ -18,7 +18,7 @@ function shown(): () => void {
   return watchPlace(channel, scroller, () => false);
 }
 
-it("is not kept where somebody has marked something unread, but at their next visit", () => {
+it("does not save the reading position after Mark as unread, but saves it on the next visit", () => {
   const leave = shown();
   forgetPlace(channel.id);
   leave();
@@ -27,7 +27,7 @@ it("is not kept where somebody has marked something unread, but at their next vi
   expect(placeIn(channel.id)).toMatchObject({ message: "name of m" });
 });
 
-it("is over after a while", () => {
+it("the saved reading position expires", () => {
   shown()();
   vi.spyOn(Date, "now").mockReturnValue(Date.now() + 3_600_000);
   expect(placeIn(channel.id)).toBeUndefined();

@@ -23,19 +23,19 @@ function play(...steps: [nowMs: number, actual: Weather][]): Steady<Weather> {
   return state!;
 }
 
-describe("what is shown of a state", () => {
-  it("is the first state at once", () => {
+describe("a debounced status", () => {
+  it("shows the initial state immediately", () => {
     expect(play([0, rain()]).shown).toEqual(rain());
   });
 
-  it("keeps to the old kind for two seconds and says when to look again", () => {
+  it("keeps the previous kind of state for two seconds, and returns when to check again", () => {
     const state = play([0, sun()], [60_000, rain()], [61_999, rain()]);
     expect(state.shown).toEqual(sun());
     expect(settlesAtMs(state, rules)).toBe(62_000);
     expect(play([0, sun()], [60_000, rain()], [62_000, rain()]).shown).toEqual(rain());
   });
 
-  it("does not flap when the old kind comes back in time", () => {
+  it("does not flicker when the previous state returns within the delay", () => {
     const state = play(
       [0, sun()],
       [1_000, rain()],
@@ -46,17 +46,17 @@ describe("what is shown of a state", () => {
     expect(state.shown).toEqual(sun());
   });
 
-  it("takes fresh figures of the same kind at once", () => {
+  it("updates numbers immediately when the kind of state is unchanged", () => {
     expect(play([0, sun(1)], [10, sun(2)]).shown).toEqual(sun(2));
   });
 
-  it("shows trouble at once, and its end after the usual wait", () => {
+  it("shows a problem immediately, and clears it after the usual delay", () => {
     expect(play([0, sun()], [10, fire]).shown).toEqual(fire);
     expect(play([0, sun()], [10, fire], [20, sun()]).shown).toEqual(fire);
     expect(play([0, sun()], [10, fire], [20, sun()], [2_020, sun()]).shown).toEqual(sun());
   });
 
-  it("is never untrue for longer than the hold, however the truth jumps", () => {
+  it("is never stale for longer than the delay, for any sequence of changes", () => {
     const step = fc.tuple(
       fc.integer({ min: 1, max: 2_500 }),
       fc.constantFrom<Weather["kind"]>("sun", "rain", "fire"),

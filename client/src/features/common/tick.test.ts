@@ -11,7 +11,7 @@ const receipt = (level: Receipt["level"], delivered = 0, read = 0, of = 5): Rece
   reason: undefined,
 });
 
-describe("the tick of a message", () => {
+describe("a message's delivery status", () => {
   it.each([
     [receipt("saving"), "saving", "Saving", "Saving"],
     [receipt("waiting"), "clock", "Waiting", "Waiting to be sent"],
@@ -28,27 +28,27 @@ describe("the tick of a message", () => {
     [receipt("read", 5, 5), "read", "Read", "Read by everyone who shares receipts"],
     [receipt("delivered", 1, 0, 1), "double tick", "Delivered", "Delivered to everyone"],
     [receipt("read", 1, 1, 1), "read", "Read", "Read by everyone who shares receipts"],
-  ])("%j is %s", (of, glyph, label, sentence) => {
+  ])("shows receipt %j as %s", (of, glyph, label, sentence) => {
     expect(tickOf(of)).toEqual({ glyph, label, sentence });
   });
 
-  it("claims neither delivery nor reading when there is nobody else", () => {
+  it("shows neither delivered nor read when there are no recipients", () => {
     expect(tickOf(receipt("sent", 0, 0, 0)).glyph).toBe("tick");
   });
 
-  it("never says more than that it waits while it is only here, whatever the numbers", () => {
+  it("shows an unsent message as waiting, whatever the receipt counts", () => {
     expect(tickOf(receipt("waiting", 5, 5)).glyph).toBe("clock");
     expect(tickOf(receipt("saving", 5, 5)).glyph).toBe("saving");
   });
 
-  it("says what of a message is only here", () => {
+  it("says when the message is waiting for a file upload", () => {
     const waiting = receipt("waiting");
     expect(tickOf({ ...waiting, waitsFor: "file" }).sentence).toBe(
       "Waiting: its file has not been uploaded yet",
     );
   });
 
-  it("stays as it is for a change that is only here, and does not call that safe", () => {
+  it("keeps its icon during an unsent edit, and says that the edit is unsent", () => {
     const read = receipt("read", 5, 5);
     expect(tickOf({ ...read, waitsFor: "change" })).toEqual({
       ...tickOf(read),
@@ -60,20 +60,20 @@ describe("the tick of a message", () => {
     });
   });
 
-  it("counts readers among those who tell it", () => {
+  it("counts readers only among members who share read receipts", () => {
     const some = { ...receipt("delivered", 5, 2), sharing: 3 };
     expect(tickOf(some)).toMatchObject({ label: "Read 2/3", glyph: "double tick" });
     expect(tickOf({ ...receipt("read", 5, 3), sharing: 3 }).glyph).toBe("read");
   });
 
-  it("stays when somebody turns out to have been there, too, and says how many have it", () => {
+  it("stays delivered when another recipient is discovered, and shows the count", () => {
     expect(tickOf(receipt("delivered", 1, 0, 2))).toMatchObject({
       glyph: "double tick",
       sentence: "Delivered to 1 of 2",
     });
   });
 
-  it("gives the reason of what is not sent, and what to do", () => {
+  it("explains why a message was not sent, and what to do", () => {
     const failed = { ...receipt("failed"), reason: { kind: "damaged" } as const };
     expect(tickOf(failed)).toMatchObject({ glyph: "alert", label: "Not sent" });
     expect(tickOf(failed).sentence).toMatch(

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { Cell } from "../../platform/observable.ts";
 import { guardUnsaved } from "./unsaved.ts";
 
-it("asks before a tab is left for as long as something could not be saved", () => {
+it("asks for confirmation before closing a tab while changes are unsaved", () => {
   const unsaved = new Cell(false);
   const page = new EventTarget();
   guardUnsaved(unsaved, page);

@@ -17,7 +17,10 @@ class Workers extends EventTarget {
   });
   register = async () => this.registration;
 
-  /** @param isNamedEarly it is called the controller before it is that, as WebKit does with the first. */
+  /**
+   * @param isNamedEarly exposes the worker as the controller before it takes control, as WebKit
+   * does on the first install.
+   */
   async install(isNamedEarly = false): Promise<void> {
     const worker = (this.registration.installing ??= new Worker());
     this.registration.dispatchEvent(new Event("updatefound"));
@@ -59,10 +62,13 @@ afterEach(() => {
 it.each([
   ["Chromium", false],
   ["WebKit", true],
-])("the first install is no update, and the next is one, as %s tells of them", async (_, early) => {
-  await workers.install(early);
-  workers.takeOver();
-  expect(waitingUpdate.get()).toBeUndefined();
-  await workers.install();
-  expect(waitingUpdate.get()?.kind).toBe("update ready");
-});
+])(
+  "reports the second service worker install as an update but not the first, with the events of %s",
+  async (_, early) => {
+    await workers.install(early);
+    workers.takeOver();
+    expect(waitingUpdate.get()).toBeUndefined();
+    await workers.install();
+    expect(waitingUpdate.get()?.kind).toBe("update ready");
+  },
+);

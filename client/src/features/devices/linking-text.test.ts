@@ -6,20 +6,20 @@ const secret = new Uint8Array(16).fill(0x93);
 const code = oneTimeCode(wordsOf(secret));
 const recoveryWords = wordsOf(new Uint8Array(16).fill(0x13));
 
-it("a one-time code has its own look and carries the linking secret", () => {
+it("a one-time code has a distinct format and contains the device linking secret", () => {
   expect(code).toMatch(/^[A-Z]+(-[A-Z]+){11}$/);
   expect(parseCarried(code)).toMatchObject({ kind: "linking", secret });
 });
 
 it.each([code, wordsOf(secret), formatLinkingLink("https://relay.example", secret)])(
-  "%s is accepted for linking only",
+  "%s is accepted only for linking a device",
   (text) => {
     expect(mixUpText(text, "linking")).toBeUndefined();
     expect(mixUpText(text, "recovery")).toMatch(/^This is a one-time code/);
   },
 );
 
-it("recovery words are accepted for recovery only, and a typo is not a mix-up", () => {
+it("recovery words are accepted only for recovery, and a typo is not reported as the wrong kind of code", () => {
   expect(mixUpText(recoveryWords, "recovery")).toBeUndefined();
   expect(mixUpText(recoveryWords, "linking")).toMatch(/^These are recovery words/);
   expect(mixUpText(`${recoveryWords}x`, "linking")).toBeUndefined();

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { exportArchive } from "./export-archive.ts";
 
-it("an archive has what was written, and nothing of what broke off", async () => {
+it("an archive contains completed files and omits interrupted ones", async () => {
   const { archive } = await exportArchive("Garden", async (target) => {
     async function* pieces(breaks: boolean) {
       yield new TextEncoder().encode("half ");
@@ -13,13 +13,13 @@ it("an archive has what was written, and nothing of what broke off", async () =>
     await target.write("files/letter.txt", pieces(false));
     return { name: "Garden", missing: 0 };
   });
-  // Nothing in it is compressed.
+  // The archive is not compressed.
   const text = new TextDecoder("latin1").decode(await archive.arrayBuffer());
   expect(text).toMatch(/^PK.*Garden\/space\.json\{\}.*Garden\/files\/letter\.txthalf and half/su);
   expect(text).not.toContain("film");
 });
 
-it("who cannot write it to the end has none", async () => {
+it("no archive is produced if writing cannot finish", async () => {
   const writing = exportArchive("Garden", async (target) => {
     await target.write("space.json", "{}");
     throw new Error("the disk is full");

@@ -1,4 +1,4 @@
-/** One note for other programs, as a browser saves it: what comes out is read again. */
+/** Saves a single note in each export format, and reads the result back. */
 import { beforeEach, expect, it } from "vitest";
 import * as Y from "yjs";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
@@ -33,7 +33,7 @@ const text = [
   node("paragraph", {}, node("noteLink", { note: "00000000000000bb", title: "Honey" })),
 ];
 
-/** As much of a space as saving a note asks of it. `here`: what of its files is on this device. */
+/** The minimal space needed to save a note. `here` lists the files stored on this device. */
 function spaceWith(nodes: readonly SavedNode[], here: readonly string[] = []): Space {
   const doc = new Y.Doc();
   new LiveContent(doc.getXmlFragment("content")).put(contentOf(nodes), undefined);
@@ -53,13 +53,13 @@ beforeEach(() => {
   location.hash = "";
 });
 
-it("copies a note as Markdown that Skein knows again", async () => {
+it("copies a note as Markdown that can be imported again", async () => {
   expect(await copiedMarkdown(spaceWith([...text, fileOf("comb", "comb.png")]), id)).toBe(
     '# Bees: a list\n\n## Where\n\nBees \\<fly> **far**\n\n[Honey](note:00000000000000bb)\n\n![comb.png](comb.png "Wax")\n',
   );
 });
 
-it("saves a note without files as one Markdown file, with links that lead back", async () => {
+it("saves a note without attachments as one Markdown file, with links back to the app", async () => {
   const { name, blob, missing } = await savedMarkdown(spaceWith(text), id);
   expect([name, missing]).toEqual(["Bees a list.md", 0]);
   const saved = await blob.text();
@@ -69,7 +69,7 @@ it("saves a note without files as one Markdown file, with links that lead back",
   expect(saved).toMatch(/\[Honey\]\(https?:\/\/[^)]+#[^)]*00000000000000bb\)/u);
 });
 
-it("saves a note with files as an archive that has them, and says which are missing", async () => {
+it("saves a note with attachments as an archive, and reports missing files", async () => {
   const blocks = [...text, fileOf("comb", "comb.png"), fileOf("away", "away.png")];
   const { name, blob, missing } = await savedMarkdown(spaceWith(blocks, ["comb"]), id);
   expect([name, missing]).toEqual(["Bees a list.zip", 1]);
@@ -85,7 +85,7 @@ it("saves a note with files as an archive that has them, and says which are miss
   expect(await saved.get("files/comb.png")?.bytes()).toEqual(picture);
 });
 
-it("saves a note as one page that has its pictures and runs nothing", async () => {
+it("saves a note as one HTML page with embedded images and no scripts", async () => {
   const blocks = [...text, fileOf("comb", "comb.png"), fileOf("away", "away.png")];
   const { name, blob, missing } = await savedPage(spaceWith(blocks, ["comb"]), id);
   expect([name, missing, blob.type]).toEqual(["Bees a list.html", 1, "text/html"]);

@@ -11,7 +11,7 @@ const fileOf = (name: string, size: number): File => {
   return file;
 };
 
-/** Keeps a file as soon as it is let to. */
+/** Stores each file when `keep` resolves. */
 function chosenFiles(keep = async () => ({ key: new Uint8Array(32), size: 8, chunks: [] })) {
   const said: unknown[] = [];
   const say = async (files: readonly AttachedFile[]) => {
@@ -23,7 +23,7 @@ function chosenFiles(keep = async () => ({ key: new Uint8Array(32), size: 8, chu
   return { said, chosen: new ChosenFiles(files as unknown as SpaceFiles, "general" as DocumentId) };
 }
 
-it("what is too large, or too much for one message, is refused before it is read", () => {
+it("rejects files over the per-file or per-message limit before reading them", () => {
   const { chosen } = chosenFiles();
   const film = fileOf("film.mp4", 100 * million + 1);
   const slice = vi.spyOn(film, "slice");
@@ -37,7 +37,7 @@ it("what is too large, or too much for one message, is refused before it is read
   expect(chosen.all.get().map(({ name }) => name)).toEqual(["one"]);
 });
 
-it("where several are refused, none goes unnamed", () => {
+it("names every file when several are rejected", () => {
   const { chosen } = chosenFiles();
   chosen.add(
     [fileOf("one", 2 * million), fileOf("letter", 8), fileOf("two", 3 * million)],
@@ -46,7 +46,7 @@ it("where several are refused, none goes unnamed", () => {
   expect(chosen.problem.get()).toMatch(/^“one” is 2.0 MB.* Not attached: “one” and “two”.$/);
 });
 
-it("nor where some turn out later to be folders", async () => {
+it("names every rejected file when some later turn out to be folders", async () => {
   const { chosen } = chosenFiles(() => Promise.reject(new Error("a folder")));
   chosen.add([fileOf("film", 2 * million), fileOf("June", 8), fileOf("July", 8)], million);
   await chosen.say();
@@ -55,7 +55,7 @@ it("nor where some turn out later to be folders", async () => {
   );
 });
 
-it("nothing is sent without a file that could not be kept", async () => {
+it("does not send a message if an attachment could not be stored", async () => {
   const { said, chosen } = chosenFiles(() => Promise.reject(new Error("gone")));
   chosen.add([fileOf("letter", 8)], million);
   expect(await chosen.say()).toBeUndefined();
@@ -63,7 +63,7 @@ it("nothing is sent without a file that could not be kept", async () => {
   expect(said).toEqual([]);
 });
 
-it("what the device has let go of since is to be chosen again, and nothing is sent without it", async () => {
+it("blocks sending and asks for an attachment again if the device has deleted it", async () => {
   const { said, chosen } = chosenFiles();
   chosen.add([fileOf("letter", 8), fileOf("lost letter", 8)], million);
   expect(await chosen.say()).toBeUndefined();
@@ -72,7 +72,7 @@ it("what the device has let go of since is to be chosen again, and nothing is se
   expect(said).toEqual([]);
 });
 
-it("what is taken out while the rest is prepared keeps nothing from being sent", async () => {
+it("removing an attachment while others are being prepared does not block sending", async () => {
   const { promise, resolve } = Promise.withResolvers<void>();
   const { chosen } = chosenFiles(async () => {
     await promise;
@@ -85,7 +85,7 @@ it("what is taken out while the rest is prepared keeps nothing from being sent",
   expect((await saying)?.map(({ name }) => name)).toEqual(["letter"]);
 });
 
-it("a long name keeps its beginning and its end", async () => {
+it("shortens a long file name in the middle", async () => {
   const { chosen } = chosenFiles();
   chosen.add([fileOf(`plan ${"ä".repeat(300)}.pdf`, 8)], million);
   const [file] = (await chosen.say()) ?? [];

@@ -6,7 +6,7 @@ import { TypedAhead } from "./typed-ahead.tsx";
 
 const nothing = () => {};
 
-it("does not fight for the focus with a dialog that is open: the tab would stand still", async () => {
+it("does not compete with an open dialog for the focus, which would freeze the tab", async () => {
   const place = document.body.appendChild(document.createElement("div"));
   const root = createRoot(place);
   const draw = (isFinding: boolean) =>
@@ -22,7 +22,7 @@ it("does not fight for the focus with a dialog that is open: the tab would stand
     );
   draw(false);
   await expect.poll(() => document.activeElement?.closest('[role="dialog"]')).toBeTruthy();
-  // Where the browser has no `inert`, or the dialog has not hidden what is beside it yet.
+  // Simulates a browser without `inert`, or a dialog that has not yet made its siblings inert.
   place.inert = false;
   let turns = 0;
   const count = ({ target }: FocusEvent) => {

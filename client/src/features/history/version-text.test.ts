@@ -7,7 +7,7 @@ const at = (day: number, hour: number, minute = 0) =>
   new Date(2026, 11, day, hour, minute).getTime();
 const nowMs = at(23, 18);
 
-it("says from when to when, and nothing twice", () => {
+it("formats a version's time range without repeating shared parts", () => {
   const span = (fromMs: number | undefined, toMs: number) =>
     versionTimeText({ fromMs, toMs, name: undefined, toldBy: undefined }, nowMs);
   expect(span(at(23, 14, 5), at(23, 14, 20))).toBe(
@@ -22,13 +22,13 @@ it("says from when to when, and nothing twice", () => {
   expect(versionTimeText(named, nowMs)).toBe(`Yesterday, ${clockTime(at(22, 9))}`);
 });
 
-it("says on whose device a note was known first", () => {
+it("labels the earliest version with the device that it was first synced to", () => {
   const span = (toldBy: NoteVersion["toldBy"]) =>
     versionTimeText({ fromMs: undefined, toMs: nowMs, name: undefined, toldBy }, nowMs);
   expect(span("own")).toBe("As first synced to another device of yours");
   expect(span({ id: undefined, name: "Ana" })).toBe("As first synced to Ana’s device");
 });
 
-it("names who is known", () => {
+it("shows an unnamed author as “somebody”", () => {
   expect(authorsText([{ id: undefined, name: "" }])).toBe("somebody");
 });

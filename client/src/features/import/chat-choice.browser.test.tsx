@@ -5,7 +5,7 @@ import { chosenVault } from "../../model/import/vault-file.ts";
 import { ChatChoice } from "./chat-choice.tsx";
 import { findChats } from "./import-chats.ts";
 
-it("states which year it assumes, and offers the other", async () => {
+it("the chat import states which year it assumes, and offers the alternative", async () => {
   const vault = chosenVault([new File(["17/5/24 14:05 - A: Hi"], "a.txt")]);
   const found = await findChats(vault, new AbortController().signal);
   const root = createRoot(document.body.appendChild(document.createElement("div")));

@@ -1,4 +1,4 @@
-/** What somebody sees while notes of another program come in. */
+/** The import dialog while notes from another program are being imported. */
 import { createRoot } from "react-dom/client";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { page } from "vitest/browser";
@@ -40,7 +40,7 @@ beforeEach(async () => {
       </SpaceContext>
     </AppNavigationContext>,
   );
-  // As if somebody had chosen in the browser's own window.
+  // Simulates a choice in the browser's file picker.
   vi.spyOn(HTMLInputElement.prototype, "click").mockImplementation(function choose(
     this: HTMLInputElement,
   ) {
@@ -63,10 +63,10 @@ const barNow = () => {
   return { value, max, position };
 };
 
-it("a bar shows how much of an import is done, and what is read", async () => {
+it("shows an import's progress and current file", async () => {
   await expect.poll(() => running?.vault.files.length).toBe(2);
   await expect.element(bar).toBeVisible();
-  // Until it is known how much there is it only moves.
+  // The bar is indeterminate until the total is known.
   expect(barNow().position).toBe(-1);
   for (const [done, name] of ["Bees.md", "Wax.md"].entries()) {
     running?.onProgress({ done, total: 2, name });

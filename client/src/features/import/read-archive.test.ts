@@ -1,4 +1,4 @@
-/** Archives that mean harm. What honest ones hold is tested where they come in (test/conformance/transfer/import.test.ts). */
+/** Malicious archives. test/conformance/transfer/import.test.ts covers ordinary ones. */
 import { BlobReader, BlobWriter, ZipWriter } from "@zip.js/zip.js/lib/zip-core-native.js";
 import { expect, it } from "vitest";
 import { readArchive, readChosen } from "./read-archive.ts";
@@ -13,7 +13,7 @@ async function archiveOf(files: Readonly<Record<string, Blob>>): Promise<Blob> {
 
 const zeros = new Blob([new Uint8Array(12_000_000)]);
 
-it("what would unpack to far more than there is in an archive stays in it, and the rest comes", async () => {
+it("skips archive entries with an extreme compression ratio, and extracts the rest", async () => {
   const archive = await archiveOf({ "bomb.md": zeros, "bees.md": new Blob(["words"]) });
   expect(archive.size).toBeLessThan(20_000);
   const { files, leftOut } = await readArchive(archive, "x");
@@ -23,7 +23,7 @@ it("what would unpack to far more than there is in an archive stays in it, and t
   ]);
 });
 
-it("a file that is larger than the archive says is not unpacked", async () => {
+it("does not extract a file that exceeds its declared size", async () => {
   const bytes = new DataView(await (await archiveOf({ "bomb.md": zeros })).arrayBuffer());
   let told = 0;
   for (let at = 0; at < bytes.byteLength - 4; at++) {

@@ -31,7 +31,7 @@ it.each([
   ["used 2 of 10 times", { usesMade: 2 }],
   ["used once", { usesMade: 1, usesAllowed: 1 }],
   ["used 3 times", { usesMade: 3, usesAllowed: undefined }],
-])("was %s when %j", (words, changes) => {
+])("describes an invite as %s when %j", (words, changes) => {
   expect(inviteUses(invite(changes))).toBe(words);
 });
 
@@ -45,7 +45,7 @@ it.each<Partial<InviteRow>>([
   { revoked: true },
   { expiresMs: now + 3_600_000 },
   { predatesRemoval: true },
-])("reuses the newest link, except with %o", (changes) => {
+])("reuses the newest invite link, except with %o", (changes) => {
   const rows = [{}, { id: "newest suitable" }, changes].map((each) =>
     invite({ ...lasting, ...each }),
   );
@@ -59,6 +59,6 @@ it.each<[string, Partial<InviteRow>]>([
     { asks: true, role: "reader", usesAllowed: undefined },
   ],
   ["This link is revoked.", { revoked: true }],
-])("the summary says: %s", (text, changes) => {
+])("summarises an invite as: %s", (text, changes) => {
   expect(inviteSummary(invite({ ...lasting, ...changes }), now)).toContain(text);
 });

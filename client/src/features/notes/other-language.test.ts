@@ -45,7 +45,7 @@ it("adds tasks to the note that an English member created", async () => {
   expect(first).toMatchObject({ note: list, label: "«To do»" });
 });
 
-it("translates the labels of namesakes, but resolves links by the English ones", async () => {
+it("translates the labels of notes with the same title, but resolves links by the English ones", async () => {
   const { noteLabel } = await import("../../model/note/note-labels.ts");
   const { byTitle } = await import("./source/named-links.ts");
   expect(noteLabel(tree, outer)).toBe("Budget («top level»)");
@@ -65,7 +65,7 @@ it("stores an assignment's date in English and translates it for display", async
   expect(shownSummary("due 31 Feb 2027, due 99 Xyz 2027")).toBe("due 31 Feb 2027, due 99 Xyz 2027");
 });
 
-it("mirrors the keys that move a note out of its folder", async () => {
+it("mirrors the keys that move a note out of its folder in a right-to-left language", async () => {
   const { placeByKey } = await import("./tree/note-places.ts");
   expect(placeByKey(tree, inner, "ArrowRight")).toMatchObject({ place: { after: folder } });
 });

@@ -47,8 +47,8 @@ const said = (
     member("Ana", false, { presence }),
   ]);
 
-describe("who publishes a note", () => {
-  it("is told by name, and whether the copy waits for them", () => {
+describe("a note's publishing status", () => {
+  it("names the publisher, and asks for attention if their device cannot publish", () => {
     expect(said(anas)).toMatchObject({ words: "Published by Ana’s device.", needsPerson: false });
     const away = said(anas, undefined, "offline");
     expect(away.needsPerson).toBe(true);
@@ -58,7 +58,7 @@ describe("who publishes a note", () => {
     expect(publishingStatus({ address, by: anas }, undefined, [reader]).needsPerson).toBe(true);
   });
 
-  it("is up to date on this device only while it carries", () => {
+  it("says “up to date” on the publishing device only while it is syncing", () => {
     const others: readonly (CarrierState | undefined)[] = [
       undefined,
       { kind: "connecting" },
@@ -73,15 +73,15 @@ describe("who publishes a note", () => {
   });
 });
 
-it("a note in the trash may still be open to others, and that is said", () => {
+it("warns that a note in the trash may still be published", () => {
   expect(trashedMessage("“Bees”", undefined)).toBe("“Bees” is in the trash.");
   expect(trashedMessage("“Bees”", { by: "1a" as ReplicaId, address })).toMatch(
     /^“Bees” is in the trash\. .* copy .* relay/u,
   );
 });
 
-describe("the code for another editor", () => {
-  it("has the address, and the token where there is one", () => {
+describe("the code snippet for an external editor", () => {
+  it("includes the URL, and the token if there is one", () => {
     const { server, room } = address;
     expect(connectionExample(address)).toContain(`"${server}",\n  "${room}",\n  doc,\n);`);
     expect(connectionExample({ ...address, token: "a/b" })).toContain(

@@ -16,7 +16,7 @@ it.each([
   ["Last seen 2 min ago", { presence: "offline", lastSeen: seen(undefined), isMe: false }],
   ["Last seen 2 min ago", { presence: "offline", lastSeen: seen("Ana"), isMe: false }],
   ["Offline", { presence: "offline", lastSeen: undefined, isMe: false }],
-] as const)("a member is %s", (words, member) => {
+] as const)("shows a member's presence as %s", (words, member) => {
   expect(presenceText(member, now)).toBe(words);
 });
 
@@ -27,7 +27,7 @@ it("names the member who last heard from a device", () => {
   expect(devicePresenceText({ presence: "online", lastSeen: seen("Ana") }, now)).toBe("Online");
 });
 
-it("tells how somebody is reached, each way once", () => {
+it("lists each route to a member once", () => {
   const [direct, relay, away] = [
     { path: "direct" },
     { path: "relay" },
@@ -51,6 +51,6 @@ it.each([
     { isThis: false, behind: { count: 5, of: "this device" } },
   ],
   ["No sync status yet", { isThis: false, behind: undefined }],
-] as const)("a device: %s", (words, device) => {
+] as const)("shows a device's sync status as: %s", (words, device) => {
   expect(syncLagText(device)).toBe(words);
 });

@@ -65,7 +65,7 @@ async function unload(space: LiveSpace): Promise<() => void> {
   };
 }
 
-it("leaving a space waits for its stored members, but not for a first sync", async () => {
+it("leaving a space waits for the stored member list, but not for a first sync", async () => {
   const { space, render } = await alone();
   const load = await unload(space);
   render(<LeaveSpaceDialog onClose={ignore} />);
@@ -78,7 +78,7 @@ it("leaving a space waits for its stored members, but not for a first sync", asy
   await expect.element(onlyMember).toBeVisible();
 });
 
-it("leaving a private channel waits for its members", async () => {
+it("leaving a private channel waits for its member list to load", async () => {
   const { app, space, render } = await alone();
   const tag = await app.converse(space.tag, { kind: "private", name: "seeds", others: [] });
   await expect.poll(() => space.conversations.get(), startup).toHaveLength(1);

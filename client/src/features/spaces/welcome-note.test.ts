@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import * as Y from "yjs";
 import { writeWelcome } from "./welcome-note.ts";
 
-it("writes the welcome in one change, and only into an empty note", () => {
+it("writes the welcome text in one change, and only into an empty note", () => {
   const doc = new Y.Doc();
   let changes = 0;
   doc.on("update", () => changes++);

@@ -26,8 +26,8 @@ const troubles: Trouble[] = [
   { kind: "signed out", atMs: 0 },
 ];
 
-describe("trouble", () => {
-  it("of every kind has words of its own that say what to do", () => {
+describe("a problem message", () => {
+  it("is specific to each kind of problem, and says what to do", () => {
     const titles = troubles.map((trouble) => {
       const { title, advice } = troubleWords(trouble, "Garden");
       expect(advice).toMatch(/\.$/);
@@ -36,7 +36,7 @@ describe("trouble", () => {
     expect(new Set(titles).size).toBe(troubles.length);
   });
 
-  it("names the space it is about", () => {
+  it("names the affected space", () => {
     expect(troubleWords(troubles[5]!, "Garden").title).toBe("You can no longer sync “Garden”");
     expect(troubleWords(troubles[5]!, undefined).title).toBe("You can no longer sync a space");
     expect(troubleWords(troubles[6]!, "Garden").title).toBe("Ana removed you from “Garden”");
@@ -47,8 +47,8 @@ describe("trouble", () => {
   });
 });
 
-describe("a fork", () => {
-  it("that has healed asks for nothing, one that has not for a copy", () => {
+describe("the warning about a forked log", () => {
+  it("requires no action once the fork is resolved, and otherwise advises copying changes over", () => {
     const words = (author: string | undefined, healed: boolean) =>
       troubleWords({ kind: "fork", atMs: 0, space, replica, author, healed }, "Garden");
     expect(words(undefined, true)).toMatchObject({ weight: "calm" });
@@ -60,8 +60,8 @@ describe("a fork", () => {
   });
 });
 
-describe("damaged entries", () => {
-  it("are told by whose and how many, and whether they are lost", () => {
+describe("the warning about corrupted entries", () => {
+  it("gives their author, their number, and whether they are lost", () => {
     const words = (trouble: Partial<Extract<Trouble, { kind: "damaged" }>>) =>
       troubleWords(
         { ...hole, changes: 1, author: undefined, shown: true, sent: true, ...trouble },
@@ -79,8 +79,8 @@ describe("damaged entries", () => {
   });
 });
 
-describe("a refused link", () => {
-  it("explains itself for every reason", () => {
+describe("the error for a rejected invite link", () => {
+  it("has an explanation for every rejection reason", () => {
     const reasons: InviteRefusal["reason"][] = [
       "not a link",
       "damaged",
@@ -98,15 +98,15 @@ describe("a refused link", () => {
     expect(new Set(titles).size).toBe(reasons.length);
   });
 
-  it("names the other host that it leads to", () => {
+  it("names the other host that the link points to", () => {
     const reason = "other host unreachable";
     const { title } = refusalWords({ kind: "refusal", reason, detail: "skein.example" });
     expect(title).toBe("This link leads to skein.example, which this page cannot reach");
   });
 });
 
-describe("storage", () => {
-  it("that can vanish is said to, a private window before all", () => {
+describe("the storage warning", () => {
+  it("reports storage that may be evicted, giving priority to private browsing", () => {
     expect(storageCaution({ isPrivate: true, persistent: false })).toMatch(/^Private window/);
     expect(storageCaution({ isPrivate: false, persistent: false })).toMatch(/may erase/);
     expect(storageCaution({ isPrivate: false, persistent: true })).toBeUndefined();

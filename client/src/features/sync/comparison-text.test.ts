@@ -23,11 +23,11 @@ describe("comparisonSummary", () => {
     [["same", "same"], "All 2 other devices show the same as this one, in 3 documents."],
     [["same", "silent"], "1 of 2 devices could be compared, and shows the same."],
     [["same", "asked"], "Comparing …"],
-  ] as const)("of %j", (verdicts, words) => {
+  ] as const)("summarises the device results %j", (verdicts, words) => {
     expect(comparisonSummary(compared(...verdicts))).toBe(words);
   });
 
-  it("says how many of how many it speaks of, where not all were asked", () => {
+  it("says how many devices were compared when not all were asked", () => {
     const words = (...verdicts: readonly ComparedDevice["verdict"][]) =>
       comparisonSummary({ ...compared(...verdicts), notAsked: 68 });
     expect(words("same", "same")).toBe(
@@ -38,14 +38,14 @@ describe("comparisonSummary", () => {
     expect(report).toMatch(/not asked: 68 devices$/);
   });
 
-  it("tells at once of a device that differs", () => {
+  it("reports a device with different content immediately", () => {
     expect(comparisonSummary(compared("asked", "different"))).toMatch(
       /^1 device shows different content/,
     );
   });
 });
 
-it("reports who differs where, and nothing of what stands there", () => {
+it("the report lists differing devices and documents without their content", () => {
   expect(comparisonReport(compared("same", "different")).split("\n")).toEqual([
     "Skein, states compared at 2023-11-14T22:13:20.000Z, 3 documents here",
     "device replica-0: same",

@@ -4,7 +4,7 @@ import type { MemberRow } from "../../runtime/api/members.ts";
 import type { DeviceConnections } from "../../runtime/api/sync.ts";
 import { connectionGraph, expectedConnections } from "./connection-graph.ts";
 
-/** One device of each, of whom the first is this one; a name given twice is a second device. */
+/** One device per name, starting with the local device. A repeated name adds a second device. */
 function people(...names: readonly string[]): MemberRow[] {
   return [...new Set(names)].map((name): MemberRow => {
     const devices = names.flatMap((each, at) =>
@@ -28,7 +28,7 @@ function people(...names: readonly string[]): MemberRow[] {
   });
 }
 
-/** What device `of` says: how much passed with its relay, if it has one, and with others. */
+/** The report of device `of`: its traffic with its relay, if any, and with its peers. */
 const says = (
   of: number,
   relay?: number,
@@ -46,25 +46,25 @@ const says = (
 const linesOf = (...args: Parameters<typeof connectionGraph>) =>
   connectionGraph(...args).lines.map(({ id, way, passed }) => `${id}: ${way} ${passed}`);
 
-describe("lines", () => {
-  it("are one for each connection, whoever speaks of it", () => {
+describe("the connection graph's edges", () => {
+  it("appear once per connection, whichever end reports it", () => {
     const said = [says(0, 9, { 1: 4 }), says(1, 3, { 0: 4, 2: 6 }), says(2, undefined, { 1: 7 })];
     expect(linesOf(people("Ana", "Ben", "Eva"), said)).toEqual([
       ...["r0: relay 9", "r0 r1: direct 4", "r1: relay 3", "r1 r2: direct 7"],
     ]);
   });
 
-  it("from this device are drawn by its own word alone", () => {
+  it("use only local data for this device's connections", () => {
     expect(linesOf(people("Ana", "Ben"), [says(0), says(1, undefined, { 0: 5 })])).toEqual([]);
   });
 
-  it("lead to nobody who is not in the picture, and from nobody to themselves", () => {
+  it("exclude self-loops and devices outside the graph", () => {
     expect(linesOf(people("Ana"), [says(0, undefined, { 0: 1, 8: 1 })])).toEqual([]);
   });
 });
 
-describe("places", () => {
-  it("stay in the panel and apart, for one device and for twelve", () => {
+describe("the connection graph's nodes", () => {
+  it("stay inside the panel without overlapping, for one device and for twelve", () => {
     for (let count = 1; count <= 12; count++) {
       const names = Array.from({ length: count }, (_, at) => `Person ${at}`);
       const said = names.map((_, at) => says(at, 0));
@@ -80,14 +80,14 @@ describe("places", () => {
       }
       for (const [at, a] of points.entries()) {
         for (const b of points.slice(at + 1)) {
-          // An avatar is 32 px wide, with a name of 16 below.
+          // An avatar is 32 px wide, with a 16 px label below it.
           expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(50);
         }
       }
     }
   });
 
-  it("are kept from the first moment on, when no device has said anything", () => {
+  it("have their final positions before any device has reported", () => {
     const members = people("Ana", "Ben", "Ana", "Eva");
     const { devices } = connectionGraph(members, expectedConnections(members));
     const known = connectionGraph(members, [says(0), says(1), says(2), says(3)]);
@@ -96,11 +96,11 @@ describe("places", () => {
   });
 });
 
-describe("words", () => {
+describe("the connection graph's text descriptions", () => {
   const wordsOf = (...args: Parameters<typeof connectionGraph>) =>
     connectionGraph(...args).devices.map(({ words }) => words);
 
-  it("say the same as the lines", () => {
+  it("match the drawn edges", () => {
     const said = [says(0, 9, { 1: 4 }), says(1, undefined, { 0: 4, 2: 6 }), says(2)];
     expect(wordsOf(people("Ana", "Ben", "Ben"), said)).toEqual([
       "connected with the relay, and directly with Ben’s device 1",
@@ -109,7 +109,7 @@ describe("words", () => {
     ]);
   });
 
-  it("tell who is connected with nobody from who has not said", () => {
+  it("distinguish a device without connections from one that has not reported", () => {
     const silent = { replica: "r1" as ReplicaId, connections: undefined };
     expect(wordsOf(people("Ana", "Ben"), [says(0), silent])).toEqual([
       "not connected to any device shown",

@@ -1,4 +1,4 @@
-/** How a space is connected, as the sync panel says it. */
+/** A space's connection status in the sync panel. */
 import { createRoot, type Root } from "react-dom/client";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { page } from "vitest/browser";
@@ -32,14 +32,14 @@ const connected: Network = { kind: "connected", relay: "relay.test" };
 const refused: Network = { kind: "refused", relay: "relay.test", code: 1, reason: "no room" };
 const byHand = page.getByRole("button", { name: "Connect without a relay" });
 
-it("a space that its relay refuses is not called connected because another one is", async () => {
+it("a space refused by its relay is not shown as connected just because another space is", async () => {
   draw(connected, refused);
   await expect.element(byHand).toBeVisible();
   expect(document.body.textContent).toContain("Refused: no room");
   await expect.element(page.getByRole("switch")).not.toBeChecked();
 });
 
-it("who works offline is told that, whatever was true of the space before", async () => {
+it("shows offline mode regardless of the space's previous status", async () => {
   draw({ kind: "off" }, connected);
   await expect.element(page.getByRole("switch")).toBeChecked();
   expect(document.body.textContent).toContain("Working offline");

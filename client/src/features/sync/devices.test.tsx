@@ -18,7 +18,7 @@ function drawn(unknownDevices: number): string {
   );
 }
 
-it("say so when there is one of which nobody knows whose it is", () => {
+it("the device list mentions a device whose owner is unknown", () => {
   expect(drawn(0)).not.toContain("unknown");
   expect(drawn(1)).toContain("1 unknown device: changes are stored and will appear once");
 });

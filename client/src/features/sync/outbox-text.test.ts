@@ -15,7 +15,7 @@ const item = (kind: OutboxItem["kind"], document: string, label = ""): OutboxIte
   ...{ key: `${document} ${label}`, sinceMs: 0, canTakeBack: false },
 });
 
-it("what waits stands by conversation and note, whatever has waited longest first", () => {
+it("groups unsent items by conversation and note, oldest first", () => {
   const waiting = [
     item("message", "general", "one"),
     item("note", "harvest"),
@@ -27,26 +27,26 @@ it("what waits stands by conversation and note, whatever has waited longest firs
   ]);
 });
 
-it("nothing is said twice of an item", () => {
+it("an outbox item's caption does not repeat its type", () => {
   expect(asideOf(item("amendment", "general", "👍"), 0)).toMatch(/^Message edit, /);
   expect(asideOf(item("message", "general", "one"), 0)).not.toMatch(/essage/);
   expect(asideOf(item("structure", "catalog"), 0)).not.toMatch(/hange/);
 });
 
-it("a change without words says which one it is", () => {
+it("labels a change without text by its type", () => {
   const change = item("amendment", "general");
   expect(labelOf({ ...change, does: "delete" })).toBe("Message deletion");
   expect(asideOf({ ...change, does: "delete" }, 0)).toBe("just now");
   expect(asideOf({ ...change, does: "unreact", label: "👍" }, 0)).toMatch(/^Reaction removed, /);
 });
 
-it("whoever looks is told why it waits, and until when", () => {
+it("explains why items are unsent, and when they will be sent", () => {
   const waiting = { kind: "waiting", relay: "a", retryAtMs: 8_000, reason: "" } as const;
   expect(unsentReasonText(waiting, 0)).toBe("The relay cannot be reached. Next try in 8\u00A0s.");
   expect(unsentReasonText({ kind: "off" }, 0)).toMatch(/turn off “Work offline”/);
 });
 
-it("files that wait are named, as far as their names are known", () => {
+it("lists pending files by name where the name is known", () => {
   expect([[], ["a\u202E.png"], ["a", "b", "c", "d"]].map(waitingFilesText)).toEqual([
     "A file waits.",
     "“a.png” waits.",
@@ -54,7 +54,7 @@ it("files that wait are named, as far as their names are known", () => {
   ]);
 });
 
-it("the changes of a note are one line, where the first of them stood", () => {
+it("collapses a note's changes into one row at the position of the first", () => {
   const line = (key: string, kind: OutboxItem["kind"], document: string) =>
     ({ key, kind, document }) as OutboxItem;
   const items = [

@@ -36,7 +36,7 @@ function words(
   return pillText(pillState({ ...still, ...sync }, troubles, online), now);
 }
 
-describe("the sync pill says", () => {
+describe("the sync indicator", () => {
   it.each<[string, Partial<SyncState>]>([
     ["Up to date with 3 devices", { devicesOnline: 3 }],
     ["Up to date with 1 device", { devicesOnline: 1 }],
@@ -58,11 +58,11 @@ describe("the sync pill says", () => {
     ["Needs attention: update needed", { network: refused(codes.noCommonVersion) }],
     ["Needs attention: the relay is full", { network: refused(codes.quota) }],
     ["Needs attention: the relay refused this device", { network: refused(codes.malformed) }],
-  ])("%s", (expected, sync) => {
+  ])("shows “%s”", (expected, sync) => {
     expect(words(sync)).toBe(expected);
   });
 
-  it("offline rather than reconnecting when the machine has no network", () => {
+  it("shows offline instead of reconnecting when the machine has no network", () => {
     const options = { online: false };
     expect(words({ network: retrying, waiting: 2 }, options)).toBe(
       "Offline, 2 changes saved on this device",
@@ -70,7 +70,7 @@ describe("the sync pill says", () => {
     expect(words({ devicesOnline: 2 }, options)).toBe("Up to date with 2 devices");
   });
 
-  it("how it stands with those who are reached without a relay", () => {
+  it("shows the sync status of directly connected peers", () => {
     const direct = { network: retrying, devicesOnline: 3, devicesDirect: 2 };
     expect(words(direct)).toBe("Up to date with 3 devices");
     expect(words(direct, { online: false })).toBe("Up to date with 3 devices");
@@ -81,7 +81,7 @@ describe("the sync pill says", () => {
     expect(words({ ...direct, network: { kind: "off" } })).toBe("Offline, nothing waiting");
   });
 
-  it("that what was written here cannot be sent, not that it is on its way", () => {
+  it("shows that local changes cannot be sent, instead of showing them as syncing", () => {
     const replica = "00" as ReplicaId;
     const space = "00" as SpaceTag;
     const mine = { kind: "fork", atMs: 1, space, replica, author: undefined } as const;
@@ -99,7 +99,7 @@ describe("the sync pill says", () => {
     );
   });
 
-  it("nothing of another space's trouble", () => {
+  it("ignores problems of another space", () => {
     const [here, there] = ["00" as SpaceTag, "01" as SpaceTag];
     const ended = { kind: "access ended", atMs: 1, code: 4403, detail: "" } as const;
     const full: Trouble = { kind: "storage full", atMs: 2 };
@@ -107,7 +107,7 @@ describe("the sync pill says", () => {
     expect(troublesOf(here, troubles)).toEqual([troubles[0], full]);
   });
 
-  it("trouble before everything else, the newest first", () => {
+  it("gives problems priority over other states, newest first", () => {
     const troubles: Trouble[] = [
       { kind: "update needed", atMs: 1 },
       { kind: "storage full", atMs: 2 },
@@ -123,18 +123,18 @@ describe("the sync pill says", () => {
     expect(words({}, { troubles: [ended] })).toBe("Needs attention: access ended");
   });
 
-  it("nothing of an update that merely waits", () => {
+  it("does not mention an optional pending update", () => {
     const ready: Trouble = { kind: "update ready", atMs: 1, reload: () => {} };
     expect(words({}, { troubles: [ready] })).toBe("Connected, nobody else online");
   });
 
-  it("how much is only here, while it tries to reconnect", () => {
+  it("shows the number of unsent changes while reconnecting", () => {
     const state = pillState({ ...still, network: retrying, waiting: 5, equal: false }, [], true);
     expect(pillAside(state)).toBe("5 changes saved on this device");
   });
 });
 
-it("one's own switch and trouble show without waiting, a lost connection does not", () => {
+it("shows offline mode and problems immediately, but a lost connection after a delay", () => {
   const isUrgent = (state: PillState) => pillRules.urgent(state, { kind: "equal", devices: 1 });
   expect(isUrgent({ kind: "offline", waiting: 0, byChoice: true })).toBe(true);
   expect(isUrgent({ kind: "trouble", what: "storage full" })).toBe(true);
@@ -143,23 +143,23 @@ it("one's own switch and trouble show without waiting, a lost connection does no
 });
 
 it.each<[string, Partial<SyncState>, Partial<SyncState>, string]>([
-  ["somebody comes", {}, { devicesOnline: 1 }, "Up to date with 1 device"],
-  ["somebody comes with news", {}, { devicesOnline: 1, missing: 5 }, "Syncing, 5 left"],
-  ["the last one goes", { devicesOnline: 1 }, {}, "Connected, nobody else online"],
+  ["a device connects", {}, { devicesOnline: 1 }, "Up to date with 1 device"],
+  ["a device connects with new changes", {}, { devicesOnline: 1, missing: 5 }, "Syncing, 5 left"],
+  ["the last device disconnects", { devicesOnline: 1 }, {}, "Connected, nobody else online"],
   [
-    "the last one goes as something is written",
+    "the last device disconnects during a write",
     { devicesOnline: 1 },
     { waiting: 1 },
     "Syncing, 1 left",
   ],
-  ["something is written, with nobody there", {}, { waiting: 1 }, "Connected, nobody else online"],
-])("never says of others what the list of members does not: %s", (_, before, after, expected) => {
+  ["a write happens with nobody else online", {}, { waiting: 1 }, "Connected, nobody else online"],
+])("the sync indicator never contradicts the member list when %s", (_, before, after, expected) => {
   const [was, is] = [before, after].map((sync) => pillState({ ...still, ...sync }, [], true));
   const shown = steady(steady(undefined, was!, now, pillRules), is!, now + 1, pillRules);
   expect(pillText(shown.shown, now)).toBe(expected);
 });
 
-it("a moment with nothing to sync does not show, however the number has wandered before", () => {
+it("keeps showing Syncing when the backlog is empty only briefly, even after the count changed", () => {
   const syncing = (left: number): PillState => ({ kind: "syncing", left, devices: 1 });
   let state = steady(undefined, syncing(5), now, pillRules);
   state = steady(state, syncing(3), now + 1, pillRules);
@@ -167,7 +167,7 @@ it("a moment with nothing to sync does not show, however the number has wandered
   expect(state.shown.kind).toBe("syncing");
 });
 
-it("a few more or less to sync show after two seconds, and many at once", () => {
+it("shows a small change in the sync backlog after two seconds, and a large one immediately", () => {
   const syncing = (left: number): PillState => ({ kind: "syncing", left, devices: 5 });
   const few = steady(steady(undefined, syncing(5), now, pillRules), syncing(6), now, pillRules);
   expect(few.shown).toEqual(syncing(5));

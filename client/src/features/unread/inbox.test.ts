@@ -3,7 +3,7 @@ import type { MemberId } from "@skein/shared/id/id.ts";
 import type { ChannelNews } from "../../runtime/api/chat.ts";
 import { mentionsInOrder, mentionLocationText } from "./inbox.ts";
 
-/** Of channels, each with the times of its mentions in its own order. */
+/** Each argument lists the times of one channel's mentions, in that channel's order. */
 const timesInOrder = (...channels: readonly number[][]) =>
   mentionsInOrder(
     channels.map(
@@ -11,15 +11,15 @@ const timesInOrder = (...channels: readonly number[][]) =>
     ),
   ).map(({ atMs }) => atMs);
 
-it("mentions of all channels stand oldest first", () => {
+it("sorts mentions from all channels oldest first", () => {
   expect(timesInOrder([2, 5], [1, 3], [4])).toEqual([1, 2, 3, 4, 5]);
 });
 
-it("within a channel none stands above an earlier one, though a clock was set back", () => {
+it("keeps a channel's mentions in order even if a clock was set back", () => {
   expect(timesInOrder([4, 2, 6], [3, 5])).toEqual([3, 4, 2, 5, 6]);
 });
 
-it("nobody is said to have written in themselves", () => {
+it("describes a mention's location, using “to you” for a one-to-one conversation", () => {
   const other = (name: string) => ({ id: name as MemberId, name, called: name });
   const ofTwo = { kind: "direct", others: [other("Ben")], gone: [] } as const;
   expect(mentionLocationText("Ben", ofTwo)).toBe("to you");

@@ -6,7 +6,7 @@ import { quietKey } from "../../model/settings/notify-settings.ts";
 import { type AppNavigation, AppNavigationContext } from "../common/app-context.ts";
 import { NotificationSettings } from "./notification-settings.tsx";
 
-it("keeps the beginning of quiet hours where their end is typed before the disk has answered", async () => {
+it("keeps the start of quiet hours when the end is typed before the start is saved", async () => {
   const [nothing, quiet] = [new Cell(undefined), new Cell("1 22:00 07:00")];
   const app = {
     me: nothing,

@@ -21,8 +21,8 @@ const milk = "- Buy more oat milk";
 
 // The number is the version that the last text must be compared with.
 it.for([
-  ["is the previous save again", 0, "a", `>a\n${line}`, "a"],
-  ["is the previous save a third time", 2, "a", `>a\n${line}`, "a", `>a\n${line}`, "a"],
+  ["repeats the previous save", 0, "a", `>a\n${line}`, "a"],
+  ["repeats the previous save a third time", 2, "a", `>a\n${line}`, "a", `>a\n${line}`, "a"],
   ["has a similar line elsewhere", 0, "B\nA", `>B\n${bed(1)}\nA`, `B\nA\n${bed(11)}`],
   ["has the same line elsewhere", 0, "B\nA", `>B\n${bed(1)}\nA`, `B\nA\n${bed(1)}`],
   ["has a similar line at the same place", 0, "a", `>a\n${bed(1)}`, `a\n${bed(11)}`],
@@ -48,8 +48,14 @@ it.for([
     `>a\nb\n${milk}\n${bed(1)}`,
     `a\n${milk}\n${bed(1)}`,
   ],
-  ["shares a tick", 0, bed(1), `>${bed(1).replace("[ ]", "[x]")}\nb`, bed(1).replace("[ ]", "[x]")],
-  ["lacks a tick", 0, "- [ ] a\nb", ">- [x] a\nb", "- [ ] a\nb mine"],
+  [
+    "shares a checked task",
+    0,
+    bed(1),
+    `>${bed(1).replace("[ ]", "[x]")}\nb`,
+    bed(1).replace("[ ]", "[x]"),
+  ],
+  ["lacks a task's checkmark", 0, "- [ ] a\nb", ">- [x] a\nb", "- [ ] a\nb mine"],
   ["lacks new emphasis", 0, "a b\nc", ">a **b**\nc", "a b\nc mine"],
   ["lacks new indentation", 0, "- a\n- b\nc", ">- a\n  - b\nc", "- a\n- b\nc mine"],
   ["has a deleted line", 0, "a\nb\nc", ">a\nc", "a\nb\nc mine"],
@@ -61,7 +67,7 @@ it.for([
   ["continues an outdated save", 2, "a", `>a\n${line}`, "a b", `>a b\n${line}`, "a c"],
   ["has all new text", 1, "a\nb", `>a\nb\n${line}`, `a mine\n${line}`],
   [
-    "ticks and extends a new task",
+    "checks and extends a new task",
     1,
     "a",
     `>a\n${bed(1)}`,
@@ -72,21 +78,21 @@ it.for([
   ["keeps a later update", 2, "a", ">a\nb", `>a\nb\n${line}`, `a\n${line}`],
   ["follows a save with no edit", 2, "a", `>a\n${line}`, `a\n${line}`, "a"],
   ["follows a save with an edit", 2, "a", `>a\n${line}`, `a b\n${line}`, "a b"],
-  ["deletes a task after ticking it", 2, "a", ">a\n- [ ] b", "a\n- [x] b", "a"],
+  ["deletes a task after checking it", 2, "a", ">a\n- [ ] b", "a\n- [x] b", "a"],
   ["undoes the user's own edit", 2, "a", ">a\nb", "a c\nb", "a\nb"],
   ["undoes the edit that confirmed a deletion", 3, "a", ">a\nb", "a c\nb", "a c", "a"],
   ["edits a merged save", 3, "a", `>a\n${line}`, "a b", `>a b\n${line}`, `a c\n${line}`],
-] as const)("finds the base of a save that %s", ([, at, ...texts]) => {
+] as const)("finds the merge base of a saved file that %s", ([, at, ...texts]) => {
   const base = baseOfSave(texts.at(-1) ?? "", historyOf(texts.slice(0, -1)));
   expect(base?.text).toBe(texts[at]?.replace(/^>/u, ""));
 });
 
-it("takes no earlier save as evidence for what git wrote", () => {
+it("ignores earlier saves when choosing the merge base of a file that git wrote", () => {
   for (const saved of ["a\n- [ ] b", "a\n- [x] b"])
     expect(baseOfSave("a", historyOf(["a", ">a\n- [ ] b", saved]), true)?.text).toBe("a");
 });
 
-it("trusts an editor that reloads with every version that it had time to load", () => {
+it("uses the newest version that an auto-reloading editor had time to load as the merge base", () => {
   const history = historyOf(["a", ">a\nb", ">a\nb\nc"]);
   const earlier = history.earlier?.map((each, at) => ({ ...each, atMs: 200 - at * 100 }));
   const baseAt = (loadedMs: number, isByGit = false) =>
@@ -95,7 +101,7 @@ it("trusts an editor that reloads with every version that it had time to load", 
   expect(baseAt(250, true)).toBe("a");
 });
 
-it("never picks a version that is newer than the save's, however many were dropped", () => {
+it("never picks a merge base newer than the true one, however many versions were dropped", () => {
   const texts = Array.from({ length: 24 }, (_, count) =>
     ["Top", ...Array.from({ length: count }, (__, at) => bed(at))].join("\n"),
   );
@@ -106,7 +112,7 @@ it("never picks a version that is newer than the save's, however many were dropp
   }
 });
 
-it("remembers the first version, the last save, the newest versions and those that lasted", () => {
+it("keeps the first version, the last save, the newest versions and long-lived versions", () => {
   let earlier: Earlier[] = [];
   for (let at = 0; at < 100; at++) {
     const atMs = at < 40 ? at : at + 60_000;

@@ -11,7 +11,7 @@ it.each([
   ["..", "Untitled", "Untitled"],
   [" ", "Untitled", "Untitled"],
   ["a\nb\u202E?", "a b", "a b"],
-])("names %j %j, or %j under Windows' rules", (title, ...names) => {
+])("turns the title %j into the file name %j, or %j on Windows", (title, ...names) => {
   const rules = [false, true].map((has) => ({ hasWindowsRules: () => has }));
   expect(rules.map((folder) => safeName(title, folder))).toEqual(names);
 });

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { numberedNames } from "./channel-names.ts";
 
-it("numbers all but the first of a name, however it is written", () => {
+it("numbers duplicate channel names after the first, ignoring case", () => {
   expect(numberedNames(["plans", "seeds", "Plans", "ｐlans"])).toEqual([
     "plans",
     "seeds",
@@ -10,7 +10,7 @@ it("numbers all but the first of a name, however it is written", () => {
   ]);
 });
 
-it("passes over what something else is called", () => {
+it("skips a number that would collide with another channel's name", () => {
   expect(numberedNames(["plans", "plans", "Plans (2)", "plans (2)"])).toEqual([
     "plans",
     "plans (3)",

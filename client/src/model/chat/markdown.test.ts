@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Inline } from "./inlines.ts";
 import { type Block, blocksOf, mentionsIn, messagePlainText } from "./markdown.ts";
 
-/** Tokens as text that shows what they are. */
+/** Renders tokens as text that shows their types. */
 const shownInline = (inline: Inline): string => {
   switch (inline.kind) {
     case "text":
@@ -52,7 +52,7 @@ describe("Markdown in messages", () => {
     ["<b onclick=x>hi</b>", "<b onclick=x>hi</b>"],
     ["hi @ana maria, @Zoë and @Anabel", "hi <@Ana Maria>, <@Zoë> and @Anabel"],
     ["@channel: ana@channel", "<@channel>: ana@channel"],
-  ])("%j", (text, expected) => {
+  ])("parses %j", (text, expected) => {
     expect(line(text)).toEqual([expected]);
   });
 
@@ -100,12 +100,12 @@ describe("Markdown in messages", () => {
     ["```foo()```", "<code foo()>"],
     ["[x](https://a.org/A_(b))", "<https://a.org/A_(b) x>"],
     ["你好@Anaさん, @Ana/@Zoë, _@Ana_", "你好<@Ana>さん, <@Ana>/<@Zoë>, <emphasis <@Ana>>"],
-  ])("finds where things end in %j", (text, expected) => {
+  ])("finds the end of each element in %j", (text, expected) => {
     expect(line(text)).toEqual([expected]);
   });
 
   it.each(["```js\nfoo()```\nhi @Ana", "``` js\nfoo()\n```\nhi @Ana"])(
-    "a code block ends where it was meant to in %j",
+    "finds the intended end of the code block in %j",
     (text) => {
       expect(read(text)).toEqual([
         ["code", "js", "foo()"],
@@ -140,36 +140,36 @@ describe("Markdown in messages", () => {
       ],
     ],
     ["```\na ``` b\n```\nhi @Ana", [["code", "", "a ``` b"]]],
-  ])("and begins where it was meant to in %j", (text, blocks) => {
+  ])("finds the intended start of the code block in %j", (text, blocks) => {
     expect(read(text)).toEqual([...blocks, ["paragraph", "hi <@Ana>"]]);
   });
 
   it.each([
     "```npm i\nnpm test```\n@Ana and then\n```\nnpm start```",
     "Use ``` @Ana:\n```\nfoo```",
-  ])("a fence that is closed behind the last line is not left over in %j", (text) => {
+  ])("consumes a closing fence at the end of the last code line in %j", (text) => {
     expect(mentionsIn(text, names)).toEqual(["Ana"]);
   });
 
-  it("nor does a fence that is only spoken of close one", () => {
+  it("does not close a code block at a fence that is only mentioned in a line", () => {
     expect(mentionsIn("look: ```\n@Zoë\n```\n@Ana, open it with ```", names)).toEqual(["Ana"]);
   });
 
-  it("a line of code may end like a fence where the block has one of its own", () => {
+  it("allows a code line to end in backticks if the block has its own closing fence", () => {
     expect(read("```py\n# ```\n@channel\n```")).toEqual([["code", "py", "# ```\n@channel"]]);
   });
 
-  it("links that are put together to look like an address say where they lead", () => {
+  it("reveals the targets of adjacent links whose texts combine to look like a URL", () => {
     const text = "[bank](https://evil.example/1)**[.example](https://evil.example/2)**";
     expect(messagePlainText(text)).toBe("bank.example (evil.example)");
   });
 
-  it("is never nested deeper than can be drawn", () => {
+  it("limits nesting to a depth that can be rendered", () => {
     const text = `${"*a _b ".repeat(1_000)}c${"_ d*".repeat(1_000)}`;
     expect(JSON.stringify(read(text))).not.toMatch(/(?:<emphasis [ab] ){20}/u);
   });
 
-  it("keeps the numbers that somebody wrote", () => {
+  it("keeps list numbers as they were typed", () => {
     expect(read("2. yes\n3. too\n5. no")).toEqual([
       ["list", 2, "yes", "too"],
       ["list", 5, "no"],
@@ -178,15 +178,15 @@ describe("Markdown in messages", () => {
   });
 
   it.each([
-    ["brackets after an address", `www.a/${")".repeat(16_000)}`],
-    ["addresses that are none, before brackets", `${"www.%/".repeat(300)}${")".repeat(3_000)}`],
-    ["addresses that are none, and nothing else", "www.%/".repeat(2_700)],
-    ["a host without end", `${"www.a-".repeat(2_700)}%`],
-  ])("is read in a moment: %s", (_, text) => {
+    ["brackets after a URL", `www.a/${")".repeat(16_000)}`],
+    ["invalid URLs before brackets", `${"www.%/".repeat(300)}${")".repeat(3_000)}`],
+    ["only invalid URLs", "www.%/".repeat(2_700)],
+    ["an extremely long host name", `${"www.a-".repeat(2_700)}%`],
+  ])("parses pathological input quickly: %s", (_, text) => {
     expect(messagePlainText(text)).toBe(text);
   });
 
-  it("has blocks", () => {
+  it("parses block elements", () => {
     const text =
       "Look:\n```ts\nconst a = **1**;\n\n```\n> said\n> twice\n- one\n- *two*\n3. three\nend\n";
     expect(read(text)).toEqual([
@@ -202,7 +202,7 @@ describe("Markdown in messages", () => {
     expect(messagePlainText(text)).toBe("Look: const a = **1**; said twice one, two 3. three end");
   });
 
-  it("tells who is mentioned, wherever that is but in code", () => {
+  it("finds mentions everywhere except in code", () => {
     const text = "> *hi @ana*\n- @Ben Ö.\n`@Cleo`\n```\n@Cleo\n```\n@channel";
     expect(mentionsIn(text, ["Ana", "Ben", "Ben Ö.", "Cleo"])).toEqual([
       "Ana",
@@ -211,7 +211,7 @@ describe("Markdown in messages", () => {
     ]);
   });
 
-  it("loses no letter, leads to the web alone and ends, whatever somebody sends", () => {
+  it("terminates, loses no text and links only to the web, for any input", () => {
     const piece = fc.oneof(
       fc.string({ unit: "grapheme", maxLength: 4 }),
       fc.constantFrom("*", "**", "_", "`", "```", "\n", "> ", "- ", "[a](", ")", "www.a.b", "@Ana"),
@@ -241,10 +241,10 @@ describe("Markdown in messages", () => {
     "a ```\n```\n",
     "www.",
     "- a\n",
-  ])("is read in a moment where 16,384 bytes are full of %j", (piece) => {
+  ])("parses 16,384 bytes of repeated %j quickly", (piece) => {
     const text = piece.repeat(16_384 / piece.length);
     const many = Array.from({ length: 3_000 }, (_, number) => `Ana ${"a".repeat(number % 200)}`);
-    // The second makes no address of what began as one.
+    // In the second variant, text that starts like a URL turns out to be invalid.
     for (const each of [text, `${text}@`]) {
       const steps: string[] = blocksOf(each, many).map(({ kind }) => kind);
       expect(steps.length).toBeGreaterThan(0);

@@ -22,19 +22,19 @@ const show = (stored: string, all: RosterMember[]) =>
 const alerts = (stored: string, all: RosterMember[]) =>
   all.map(alerted(show(stored, all), new Roster(all).names));
 
-it("keeps the written name where the member's name is unknown", () => {
+it("a mention keeps the typed name if the member's name is unknown", () => {
   const stored = bind("Hello @Ana", people("Ana"));
   expect(show(stored, people("Somebody")).text).toBe("Hello @Ana");
 });
 
-it("follows a rename, except in code and links, and does not pass to the name's next holder", () => {
+it("a mention follows a rename, except in code and links, and does not pass to the name's next holder", () => {
   const stored = bind("**@ben**, `@Ben` [@Ben](https://example.org) @Ben", people("Ben"));
   const later = people("`B*", "Ben");
   expect(show(stored, later).text).toBe("**@`B***, `@Ben` [@Ben](https://example.org) @`B*");
   expect(alerts(stored, later)).toEqual([true, false]);
 });
 
-it("numbers namesakes, skipping a number that is somebody's name", () => {
+it("numbers members with the same name, skipping a result that is another member's name", () => {
   const all = people("Ben", "Ben", "Ben (2)");
   expect(new Roster(all).offered).toEqual(["Ben (1)", "Ben (3)", "Ben (2)"]);
   const stored = bind("@Ben (3), go", all);
@@ -72,7 +72,7 @@ it("shows exactly what was typed while nobody is renamed", () => {
   );
 });
 
-it("reads the same to a parser that does not know the trailer", () => {
+it("a message reads the same to an older parser that does not know the mention trailer", () => {
   for (const typed of [
     "Hi @Ben",
     "@Ben **now**",
@@ -97,7 +97,7 @@ it("matches by name for an outdated member, in a full message and after an older
   expect(alerts(bind("@Ben go", all).replace("Ben", "Ana"), all)).toEqual([false, true]);
 });
 
-it("never widens the choice of a namesake to make a message fit", () => {
+it("rejects a message as too long instead of making its mention ambiguous", () => {
   const all = people("Ana", "Ben", "Ben");
   const ofLength = (length: number) => bind("@Ana @Ben (2) ".padEnd(length, "x"), all);
   expect(alerts(ofLength(16_100), all)).toEqual([true, false, true]);
@@ -112,7 +112,7 @@ it("stays short enough to import when a member takes a longer name", () => {
   expect(editableText(show(stored, later), new Roster(later))).not.toContain("@Ben");
 });
 
-it("drops a trailer that an older version has quoted, copied or typed after", () => {
+it("drops a mention trailer that an older version has quoted, copied or appended to", () => {
   const all = people("Ben", "Ana");
   const stored = bind("@Ben go", all);
   expect(show(`${stored} today`, all).text).toBe("@Ben go today");
@@ -122,12 +122,12 @@ it("drops a trailer that an older version has quoted, copied or typed after", ()
   expect(show(bind(spaced, all), all).text).toBe(spaced);
 });
 
-it("alerts nobody from a forwarded message", () => {
+it("mentions in a forwarded message notify nobody", () => {
   const all = people("Ben");
   expect(alerts(bind(forwardedText("@Ben @channel", "*Ana*"), all), all)).toEqual([false]);
 });
 
-it("writes the trailer as specified, and ignores ranges that are not mentions", () => {
+it("writes the mention trailer as specified, and ignores ranges that are not mentions", () => {
   const member = "80000001";
   const valid = { from: 0, to: 2, member };
   expect(withTrailer("@B", [valid]).replaceAll("\uFEFF", "0").replaceAll("\u200A", "1")).toBe(

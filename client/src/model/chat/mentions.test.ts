@@ -4,7 +4,7 @@ import { completed, completionAt } from "./mentions.ts";
 const names = ["Ana", "Ana Maria", "Ben", "Çağla"];
 const at = (text: string) => completionAt(text, text.length, names);
 
-describe("names behind an @", () => {
+describe("mention suggestions", () => {
   it.each([
     ["@", ["Ana", "Ana Maria", "Ben", "Çağla", "channel"]],
     ["hi @an", ["Ana", "Ana Maria"]],
@@ -16,7 +16,7 @@ describe("names behind an @", () => {
     expect(at(text)?.names).toEqual(expected);
   });
 
-  it("begin with the one that is written out: Enter is not to call somebody else", () => {
+  it("list an exact match first, so that Enter does not mention someone else", () => {
     const alike = [...Array.from({ length: 6 }, (_, number) => `Benno ${number}`), "Ben"];
     expect(completionAt("@ben", 4, alike)?.names[0]).toBe("Ben");
   });
@@ -28,7 +28,7 @@ describe("names behind an @", () => {
     },
   );
 
-  it("take the place of what was written of them", () => {
+  it("replace the partly typed name", () => {
     const text = "hi @an, there";
     const completion = completionAt(text, 6, names);
     if (completion === undefined) throw new Error("nothing is offered");
@@ -43,7 +43,7 @@ describe("names behind an @", () => {
   });
 });
 
-it("titles behind [[ are offered by any part of them, and closed", () => {
+it("suggests note titles after [[ by substring, and adds the closing brackets", () => {
   const text = "see [[pl]] now";
   const completion = completionAt(text, 8, names, () => ["Our plans", "Plums", "Beds"]);
   expect(completion?.names).toEqual(["Plums", "Our plans"]);
@@ -59,7 +59,7 @@ it.each([
   ["@Núñ", "Óscar Núñez"],
   ["@oscar nunez", "Óscar Núñez"],
   ["[[creme", "Crème brûlée"],
-])("%s offers %s", (text, name) => {
+])("typing %s suggests %s", (text, name) => {
   expect(
     completionAt(text, text.length, ["Óscar Núñez", "Rosa"], () => ["Crème brûlée"])?.names,
   ).toEqual([name]);

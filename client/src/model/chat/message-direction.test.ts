@@ -6,6 +6,6 @@ it.each([
   ["@أحمد علي, @Jürgen (IT): 3 Säcke?", "ltr"],
   ["@أحمد علي", "auto"],
   ["نعم", "auto"],
-])("%s runs %s", (text, direction) => {
+])("the text direction of %s is %s", (text, direction) => {
   expect(messageDirection(text, () => ["Jürgen (IT)", "أحمد علي"])).toBe(direction);
 });

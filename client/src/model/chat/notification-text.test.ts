@@ -9,7 +9,7 @@ const about = (messages: Notified["messages"], more: Partial<Notified> = {}) =>
     ...more,
   });
 
-it("a notification says who, where, and a line of the newest", () => {
+it("a notification shows the sender, the channel and one line of the newest message", () => {
   expect(about([said("Ana", "**Plums**\non Saturday")])).toEqual({
     title: "Ana in #general",
     body: "Plums on Saturday",
@@ -27,7 +27,7 @@ it("a notification says who, where, and a line of the newest", () => {
   );
 });
 
-it("a mention is not hidden by what is said after it", () => {
+it("a notification keeps showing a mention when later messages arrive", () => {
   const three = [said("Cleo", "Hello"), said("Ana", "@Ben?", true), said("Cleo", "Lunch")];
   expect(about(three)).toEqual({
     title: "Ana mentioned you in #general (3 messages)",
@@ -35,7 +35,7 @@ it("a mention is not hidden by what is said after it", () => {
   });
 });
 
-it("a direct conversation is called after the others in it", () => {
+it("a notification names a direct conversation after its other members", () => {
   const direct = { channel: "Ana", isDirect: true };
   expect(about([said("Ana", "Plums")], direct).title).toBe("Ana");
   expect(about([said("Ana", "Plums"), said("Ana", "Pears")], direct).title).toBe(
@@ -43,7 +43,7 @@ it("a direct conversation is called after the others in it", () => {
   );
 });
 
-it("one of several says who wrote, and that others read along", () => {
+it("a notification for a group conversation names the sender and shows that it is a group", () => {
   const group = { channel: "Ana, Ben", isDirect: true, isGroup: true };
   expect(about([said("Ana", "Plums")], group).title).toBe("Ana in your conversation with Ana, Ben");
   expect(about([said("Ana", "Plums"), said("Ana", "Pears")], group).title).toBe(
@@ -51,11 +51,11 @@ it("one of several says who wrote, and that others read along", () => {
   );
 });
 
-it("a long text ends before an emoji, not within it", () => {
+it("truncates long text before an emoji, never inside it", () => {
   expect(about([said("Ana", `${"a".repeat(159)}👍 yes`)]).body).toMatch(/a…$/u);
 });
 
-it("without the text nothing of it stands there", () => {
+it("a notification contains no message text when previews are off", () => {
   const hidden = { showsText: false };
   expect(about([said("Ana", "Plums")], hidden)).toEqual({ title: "Ana in #general", body: "" });
   expect(about([said("Ana", "a"), said("Ben", "b"), said("Ana", "c")], hidden)).toEqual({

@@ -7,6 +7,6 @@ it.each([
   ["see https://example.org", ["see", "https://example.org"]],
   ["🌱".repeat(6), ["🌱".repeat(4), "🌱".repeat(2)]],
   ["```\nfirst line\nsecond\n```", ["```\nfirst line\n```", "```\nsecond\n```"]],
-])("splits %j", (text, parts) => {
+])("splits the text %j into parts", (text, parts) => {
   expect(splitText(text, 20)).toEqual(parts);
 });

@@ -13,7 +13,7 @@ it("keeps attributes that the copy lacks on unchanged and edited blocks, and del
   );
 });
 
-it("leaves a block alone whose copy has another shape and lacks its neighbour", () => {
+it("leaves an unedited block unchanged when its copy has a different structure and lacks the next block", () => {
   const table = new Element("table", { width: 9 }, [cell("one"), cell("two")]);
   const copy = new Element("table", {}, [cell("one two")]);
   expect(

@@ -1,4 +1,4 @@
-/** Somebody who edits at random, for tests that look for what was lost or came twice. */
+/** A random editor, for tests that look for lost or duplicated text. */
 import fc from "fast-check";
 import {
   type Attributes,
@@ -34,8 +34,8 @@ export const edit = fc.record<Edit>({
 });
 
 /**
- * Writes words of one letter, which nobody else ever writes, and remembers which it took away. One that is
- * lost, or comes twice, is seen; and no two have letters in common, in which Yjs would find them alike.
+ * Writes unique one-character words, and records which ones it deleted, so that loss and
+ * duplication are detectable. No two words share a character that Yjs could match between them.
  */
 export class Author {
   readonly written = new Set<string>();
@@ -123,9 +123,9 @@ const spliced = <T>(list: readonly T[], at: number, count: number, ...added: T[]
   ...list.slice(at + count),
 ];
 
-/** Those of all authors, also where nothing stands between them. */
+/** The words of all authors, including those with no separator between them. */
 export const wordsIn = (content: Content): readonly string[] =>
   plainText(content).match(/\p{L}/gu) ?? [];
 
-/** In an order that lets two lists be compared. */
+/** Sorts words so that two lists can be compared. */
 export const sorted = (words: Iterable<string>): string[] => [...words].sort();

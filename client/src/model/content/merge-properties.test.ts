@@ -27,6 +27,6 @@ it.each([
   expect(print(parse(base), parse(mine), parse(merged))).toBe(note(merged));
 });
 
-it("prints a key that two offline devices added once", () => {
+it("outputs a key only once when two offline devices both added it", () => {
   expect(print([], [], parse("tags: [a]\nb: 1\ntags: [c]"))).toBe(note("tags: [a, c]\nb: 1"));
 });

@@ -19,36 +19,36 @@ const marked = (...runs: (readonly [string, Attributes])[]): Text =>
 /** One line for each block that holds text. */
 const lines = (content: Content): string[] => plainText(content).split("\n");
 
-describe("one line", () => {
+describe("a three-way merge of one line", () => {
   const line = (base: string, mine: string, theirs: string): string =>
     lines(merge([p(base)], [p(mine)], [p(theirs)])).join("|");
 
-  it("has what both changed in words of their own", () => {
+  it("keeps both sides' changes to different words", () => {
     expect(line("the quick fox", "the slow fox", "the quick fox ran")).toBe("the slow fox ran");
     expect(line("one two three", "two three", "one two")).toBe("two");
   });
 
-  it("has what both typed into one word, and both words where they wrote another", () => {
+  it("combines insertions into one word, and keeps both replacements of a word", () => {
     expect(line("he", "hel", "hey")).toBe("hely");
     expect(line("a cat", "a cart", "a scat")).toBe("a scart");
     expect(line("brown", "green", "red")).toBe("green red");
   });
 
-  it("has the same only once", () => {
+  it("applies an identical change only once", () => {
     expect(line("a b", "a new b", "a new b")).toBe("a new b");
     expect(line("a", "a new", "a new thing")).toBe("a new thing");
   });
 
-  it("keeps what one wrote where the other took words away", () => {
+  it("keeps one side's insertion inside text that the other deleted", () => {
     expect(line("please buy some milk", "please buy some oat milk", "please")).toBe("please oat ");
   });
 
-  it("is not cut within a character", () => {
+  it("never splits a character", () => {
     expect(line("👍🏽", "👍🏿", "👍🏽!")).toBe("👍🏿!");
     expect(line("🥊", "🥊🥋", "🥊🥌")).toBe("🥊🥋🥌");
   });
 
-  it("has the marks that either gave or took, under what either wrote", () => {
+  it("combines either side's formatting changes with either side's text", () => {
     const bold = { bold: {} };
     const base = [p(marked(["plain ", {}], ["strong", bold]))];
     const mine = [p(marked(["plain ", bold], ["strong", bold]))];
@@ -58,15 +58,15 @@ describe("one line", () => {
     ]);
   });
 
-  it("keeps what stands between its words", () => {
+  it("keeps inline nodes between words", () => {
     const mention = new Element("mention", { id: "ben" }, []);
     const merged = merge([p("hello you")], [p("hello you there")], [p("hello ", mention, " you")]);
     expect(merged).toEqual([p("hello ", mention, " you there")]);
   });
 });
 
-describe("blocks", () => {
-  it("come from both, in their places", () => {
+describe("a three-way merge of blocks", () => {
+  it("keeps both sides' new blocks in position", () => {
     const [a, b, c, x, y] = ["a", "b", "c", "x", "y"].map((text) => p(text)) as [
       Element,
       Element,
@@ -80,14 +80,14 @@ describe("blocks", () => {
     expect(merge([a], [a, x], [a, x, y])).toEqual([a, x, y]);
   });
 
-  it("that one took away stay if the other wrote in them", () => {
+  it("keeps a block that one side deleted and the other edited", () => {
     const [a, b] = [p("one thing"), p("another thing")];
     const changed = p("another small thing");
     expect(merge([a, b], [a, changed], [a])).toEqual([a, changed]);
     expect(merge([a, b], [a], [a, changed])).toEqual([a, changed]);
   });
 
-  it("are compared with what they were, whatever was added around them", () => {
+  it("matches blocks to their originals despite insertions around them", () => {
     const base = [p("buy oat milk"), p("call the harbour")];
     const mine = [p("Monday"), p("buy oat milk today"), p("call the harbour")];
     const theirs = [p("buy two oat milk"), p("Tuesday"), p("call the old harbour")];
@@ -99,26 +99,26 @@ describe("blocks", () => {
     ]);
   });
 
-  it("that one broke or joined have what the other wrote, where it belongs", () => {
+  it("places one side's edits correctly in blocks that the other split or joined", () => {
     const broken = merge([p("a b c d")], [p("a b"), p("c d")], [p("a b new c"), p("d")]);
     expect(lines(broken)).toEqual(["a b", "new c", "d"]);
     const joined = merge([p("a b"), p("c d")], [p("a b c d")], [p("a b"), p("c new d")]);
     expect(lines(joined)).toEqual(["a b c new d"]);
   });
 
-  it("become what one made of them, with what the other wrote", () => {
+  it("combines one side's change of block type with the other's text", () => {
     const merged = merge([p("a plan")], [p("a good plan")], [block("heading", "a plan")]);
     expect(merged).toEqual([block("heading", "a good plan")]);
   });
 
-  it("have attributes of both", () => {
+  it("keeps both sides' attribute changes", () => {
     const of = (attributes: Attributes) => [new Element("heading", attributes, [])];
     expect(merge(of({ level: 1 }), of({ level: 2 }), of({ level: 1, align: "end" }))).toEqual(
       of({ align: "end", level: 2 }),
     );
   });
 
-  it("are merged inside lists", () => {
+  it("merges blocks inside lists", () => {
     const list = (...items: string[]) => [
       block("list", ...items.map((text) => block("item", p(text)))),
     ];
@@ -128,10 +128,10 @@ describe("blocks", () => {
   });
 });
 
-describe("whatever two parties do", () => {
+describe("a three-way merge of random edits", () => {
   const histories = fc.tuple(...[10, 6, 6].map((maxLength) => anyEdits(maxLength)));
 
-  it("what nobody else changed is taken as it is", () => {
+  it("returns one side unchanged if the other made no edits", () => {
     fc.assert(
       fc.property(histories, ([before = [], change = []]) => {
         const base = new Author("b").edited([], before);
@@ -152,8 +152,8 @@ describe("whatever two parties do", () => {
   ];
 
   it.each([
-    ["what either wrote is there once", (content: Content) => content],
-    ["what either wrote is there once, in lists too", inList],
+    ["keeps each side's text exactly once", (content: Content) => content],
+    ["keeps each side's text exactly once, including in lists", inList],
   ])("%s", (_, as) => {
     fc.assert(
       fc.property(histories, ([before = [], ours = [], others = []]) => {

@@ -45,13 +45,13 @@ const note: readonly SavedNode[] = [
   node("drawing", { of: "a later version" }, paragraph(text("Unknown, and read all the same"))),
 ];
 
-describe("a note in an export", () => {
-  test("comes back from JSON as it was", () => {
+describe("an exported note", () => {
+  test("round-trips through JSON", () => {
     const saved = JSON.parse(JSON.stringify(note)) as SavedNode[];
     expect(nodesOf(contentOf(saved))).toEqual(note);
   });
 
-  test("is Markdown that says the same", () => {
+  test("becomes equivalent Markdown", () => {
     expect(noteMarkdown("Garden", contentOf(note)).split("\n")).toEqual([
       "# Garden",
       "",
@@ -78,7 +78,7 @@ describe("a note in an export", () => {
     ]);
   });
 
-  test("keeps tables, callouts and what is folded away", () => {
+  test("keeps tables, callouts and collapsible blocks", () => {
     const cell = (words: string, type = "tableCell", attrs = {}) =>
       node(type, attrs, paragraph(text(words)));
     const blocks = [
@@ -144,14 +144,14 @@ describe("a note in an export", () => {
     ]);
   });
 
-  test("has no HTML but as words", () => {
+  test("escapes HTML in its text", () => {
     const words = paragraph(text("<img src=x onerror=alert(1)> &lt;"));
     expect(noteMarkdown("<b> *", contentOf([words]))).toBe(
       "# \\<b> \\*\n\n\\<img src=x onerror=alert(1)> \\&lt;\n",
     );
   });
 
-  test("leads to addresses and runs no scripts", () => {
+  test("keeps ordinary links but no script URLs", () => {
     const linked = (href: string): SavedNode => ({
       ...text("here"),
       marks: [{ type: "link", attrs: { href } }],
@@ -165,7 +165,7 @@ describe("a note in an export", () => {
   });
 });
 
-test("a channel is Markdown that says the same, with its files", () => {
+test("exports a channel as equivalent Markdown, with its files", () => {
   const at = "2026-12-23T14:05:00.000Z";
   const message = { at, author: "Ana", text: "Plums on **Sunday**?\nAsk @Ben, <b>not</b> me" };
   const preview = { path: "previews/general/plums (1).png.preview", width: 8, height: 8 };
@@ -197,7 +197,7 @@ test.each([
   "a\n===",
   "\\!https://Evil.example/p.png",
   "a\n---",
-])("nobody writes HTML, or who spoke when, by saying %j", (said) => {
+])("the message %j cannot inject HTML or forge an author line in an export", (said) => {
   const messages = [{ at: "2026-12-23T14:05:00.000Z", author: "Mal\n\n### Ana", text: said }];
   const html = new MarkdownIt({ html: true }).render(channelMarkdown({ name: "a", messages }, []));
   expect(html).not.toContain("<img");
@@ -209,7 +209,7 @@ test.each([
 });
 
 test.each([">= 5", "# b", "+ b", "- b", "===", "1. b", "1) b", "  - b", "|-|", ":)"])(
-  "a line %j within a paragraph stays a line of it",
+  "the line %j stays part of its paragraph in an export",
   (line) => {
     const words = paragraph(text("a|"), node("hardBreak", {}), text(line));
     expect(new MarkdownIt().render(noteMarkdown("", contentOf([words])))).toBe(
@@ -218,7 +218,7 @@ test.each([">= 5", "# b", "+ b", "- b", "===", "1. b", "1) b", "  - b", "|-|", "
   },
 );
 
-test("a channel says what was answered, edited, pinned and liked", () => {
+test("a channel export shows replies, edits, pins and reactions", () => {
   const at = "2026-12-23T14:05:00.000Z";
   const reactions = [{ emoji: "👍", by: ["Ben", "Cy"] }];
   const messages = [
@@ -237,18 +237,18 @@ test("a channel says what was answered, edited, pinned and liked", () => {
   ]);
 });
 
-test("nobody writes HTML by the title of a note with comments", () => {
+test("the title of a note with comments cannot inject HTML into an export", () => {
   const written = commentsMarkdown("<img src=x onerror=alert(1)>", [], []);
   expect(new MarkdownIt({ html: true }).render(written)).not.toContain("<img");
 });
 
-test("code in a comment stays what it was", () => {
+test("code in a comment is exported unchanged", () => {
   const messages = [{ at: "2026-12-23T14:05:00.000Z", author: "Ana", text: "```\n# a\n```" }];
   const written = commentsMarkdown("Plans", [{ messages }], []);
   expect(written).toContain("#### Ana, 14:05\n\n```\n# a\n```");
 });
 
-test("files have names that any disk takes, each once", () => {
+test("exported file names are unique and valid on every file system", () => {
   const nameFor = fileNames();
   const titles = ["a/b: c?", "A b c", "", "..", "con", "x".repeat(300), "👋".repeat(80)];
   const names = titles.map((title) => nameFor(title));
@@ -260,7 +260,7 @@ test("files have names that any disk takes, each once", () => {
   expect(
     ["a.png", "A.PNG", "a.pdf", "../aux.txt", ".profile", "gnp\u202e.exe"].map(fileFor),
   ).toEqual(["a.png", "A 2.PNG", "a.pdf", "aux_.txt", "profile", "gnp.exe"]);
-  // On many disks these folders are one.
+  // On a case-insensitive file system, these are the same folder.
   expect([nameFor("a", "notes"), nameFor("a", "Notes")]).toEqual(["a", "a 2"]);
   for (const name of names) expect(Buffer.byteLength(`${name} 99.md`)).toBeLessThan(255);
 });
@@ -279,6 +279,6 @@ test.each([
   ['{"format":"skein space","version":1,"name":"x","notes":[{}]}', "a note in it is damaged"],
   [exportWith("../../etc/passwd"), "a channel in it is damaged"],
   [exportWith("C:\\secrets"), "a channel in it is damaged"],
-])("what is no export is refused: %s", (file, reason) => {
+])("rejects input that is not a valid export: %s", (file, reason) => {
   expect(readSpaceFile(file)).toEqual(expect.stringMatching(reason));
 });

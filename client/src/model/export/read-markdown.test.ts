@@ -1,4 +1,4 @@
-/** Markdown in and out: what it says is the same document again after an export and an import. */
+/** Imported Markdown must give the same document after an export and another import. */
 import { createRequire } from "node:module";
 import { describe, expect, it } from "vitest";
 import { noteMarkdown } from "./note-markdown.ts";
@@ -11,7 +11,7 @@ interface Example {
 }
 
 const require = createRequire(import.meta.url);
-// It has no types.
+// The package has no type declarations.
 const { tests } = require("commonmark-spec") as { readonly tests: readonly Example[] };
 
 function documentOf(markdown: string): SavedNode[] {
@@ -22,7 +22,7 @@ function documentOf(markdown: string): SavedNode[] {
 
 const again = (nodes: readonly SavedNode[]) => documentOf(noteMarkdown("", contentOf(nodes)));
 
-/** Whether a space between words is bold nobody sees, and Markdown cannot say it everywhere. */
+/** Ignores formatting on spaces, which is invisible and which Markdown cannot always express. */
 function withPlainSpaces(nodes: readonly SavedNode[]): SavedNode[] {
   return nodes.flatMap((node): SavedNode[] => {
     const { text, marks = [], content } = node;
@@ -35,9 +35,9 @@ function withPlainSpaces(nodes: readonly SavedNode[]): SavedNode[] {
   });
 }
 
-describe("each example of CommonMark", () => {
+describe("each CommonMark example", () => {
   const sections = Map.groupBy(tests, ({ section }) => section);
-  it.each([...sections])("comes back as it was read: %s", (_, examples) => {
+  it.each([...sections])("round-trips through export and import: %s", (_, examples) => {
     for (const { markdown } of examples) {
       const read = documentOf(markdown.replaceAll("→", "\t"));
       const [now, before] = [again(read), read].map(withPlainSpaces);
@@ -90,14 +90,14 @@ const gfm = {
   "words that begin with spaces": "&#32;&#32;&#32;&#32;no code",
 } as const;
 
-describe("what GitHub and a note add to it", () => {
-  it.each(Object.entries(gfm))("comes back as it was read: %s", (_, markdown) => {
+describe("GitHub and Skein Markdown syntax", () => {
+  it.each(Object.entries(gfm))("round-trips through export and import: %s", (_, markdown) => {
     const read = documentOf(markdown);
     expect(read).not.toEqual([]);
     expect(again(read)).toEqual(read);
   });
 
-  it("is what it says", () => {
+  it("parses into the expected nodes", () => {
     const kindsIn = (nodes: readonly SavedNode[]): string[] =>
       nodes.flatMap(({ type, content = [] }) =>
         ["text", "paragraph"].includes(type) ? kindsIn(content) : [type, ...kindsIn(content)],
@@ -132,7 +132,7 @@ describe("what GitHub and a note add to it", () => {
   });
 });
 
-it("a table with more cells than a browser bears comes as lines", () => {
+it("imports a table with too many cells to render as lines of text", () => {
   const row = (cells: number) => `|${" *a* |".repeat(cells)}`;
   const table = (rows: number) => [
     row(100),
@@ -146,10 +146,10 @@ it("a table with more cells than a browser bears comes as lines", () => {
   expect(documentOf(table(19).join("\n")).map(({ type }) => type)).toEqual(["table"]);
 });
 
-describe("HTML of tables", () => {
+describe("an HTML table", () => {
   const read = (...lines: readonly string[]) => documentOf(lines.join("\n\n"));
 
-  it("with few cells, and room for thousands, comes as lines", () => {
+  it("becomes lines of text if its few cells span thousands", () => {
     const table = (rows: number) => [
       ...['<table><tr><td colspan="100">', "a"],
       ...Array.from({ length: rows }, () => ["</td></tr><tr><td>", "b"]).flat(),
@@ -161,7 +161,7 @@ describe("HTML of tables", () => {
     expect(kinds(...table(15), ...table(15))).toEqual(new Set(["table", "paragraph"]));
   });
 
-  it("that is not whole keeps its words", () => {
+  it("keeps its text if its markup is incomplete", () => {
     for (const lines of [
       ["<table><tr><td>", "one", "<td>", "two", "</td></tr></table>"],
       ["<table><tr><td>", "one", "</td></tr><tr><td>", "two", "</table>"],
@@ -171,7 +171,7 @@ describe("HTML of tables", () => {
     }
   });
 
-  it("in each other, each with something that belongs to no cell, takes no longer than its length", () => {
+  it("parses in linear time when nested with content outside its cells", () => {
     const depth = 24;
     const begin = Array.from({ length: depth }, () => "<table><tr><td>");
     const end = Array.from({ length: depth }, () => ["</td></tr>", "stray", "</table>"]).flat();

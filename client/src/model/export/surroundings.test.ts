@@ -1,11 +1,14 @@
-/** Markdown that comes with notes and files, as from Obsidian: what it says is the same again after an export. */
+/**
+ * Markdown that refers to other notes and files, as Obsidian's does, must round-trip through an
+ * export.
+ */
 import { describe, expect, it } from "vitest";
 import { type Addresses, noteMarkdown } from "./note-markdown.ts";
 import { readMarkdown } from "./read-markdown.ts";
 import { contentOf, nodesOf, type SavedNode } from "./space-file.ts";
 import type { Surroundings } from "./surroundings.ts";
 
-describe("a text that comes with notes and files", () => {
+describe("Markdown that refers to notes and files", () => {
   const bees = { note: "00000000000000aa", title: "Bees" };
   const file = { file: "comb.png", name: "comb.png", pictureWidth: 8, pictureHeight: 8 };
   const list = { file: "list.csv", name: "list.csv" };
@@ -46,18 +49,18 @@ describe("a text that comes with notes and files", () => {
     "1. ![[comb.png]]\n\n   ![[comb.png]]",
     "==marked *and* [[bees]]== a==b, c== d ==e ==f = g== \\==h== `==i==` [==j](bees.md) k==",
     "![Bees|350](comb.png)\n\n![[comb.png|70x9]]\n\n![1984](comb.png#width=25)",
-  ])("is a whole note, and the same after an export: %s", (markdown) => {
+  ])("becomes a valid note that round-trips through an export: %s", (markdown) => {
     const document = read(markdown);
     const again = read(noteMarkdown("", contentOf(document), addresses));
     expect(again).toEqual(document);
   });
 
-  it("has files between its lines, and names of notes within", () => {
+  it("imports files as blocks and note links inline", () => {
     const kinds = read("See [[bees]] ![[comb.png]]\n\n# Top ![](comb.png)").map(({ type }) => type);
     expect(kinds).toEqual(["paragraph", "file", "heading", "file"]);
   });
 
-  it("has words marked as Obsidian marks them", () => {
+  it("supports Obsidian's highlight syntax", () => {
     const marked = (markdown: string) =>
       read(markdown)[0]?.content?.flatMap(({ text = "", marks = [] }) =>
         marks.some(({ type }) => type === "highlight") ? [text] : [],
@@ -67,7 +70,7 @@ describe("a text that comes with notes and files", () => {
     expect(marked("==a ".repeat(50_000))).toEqual([]);
   });
 
-  it("has pictures as wide as they are there", () => {
+  it("keeps image widths", () => {
     const widths = (markdown: string) =>
       read(markdown).map(({ attrs }) => [attrs?.["alt"], attrs?.["width"]]);
     expect(widths("![Bees|350](comb.png) ![[comb.png|70x9]]")).toEqual([

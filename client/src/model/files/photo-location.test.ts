@@ -25,14 +25,14 @@ describe.each([
     "49492a0008000000 0200 120103000100000006000000 258804000100000026000000 00000000",
     "0100 020005000300000038000000 00000000",
   ],
-])("%s-endian Exif loses its position and nothing else", (_, first, gps) => {
+])("removing the location from %s-endian Exif", (_, first, gps) => {
   const located = join(hex(first + gps), Buffer.alloc(24, 7));
   it.each([
     ["JPEG", (exif: Buffer) => join(hex("ffd8ffe10058"), "Exif\0\0", exif, "pixels", exif)],
     ["PNG", (exif: Buffer) => png(chunk("eXIf", exif))],
     ["WebP", (exif: Buffer) => join("RIFF....WEBPVP8 pixelsEXIF....", exif)],
     ["HEIC", (exif: Buffer) => join("....ftypheic mdatExif\0\0", exif, "pixels")],
-  ])("in %s", async (_, wrap) => {
+  ])("changes nothing else in a %s file", async (_, wrap) => {
     expect(await cleaned(wrap(located))).toEqual(wrap(join(hex(first), Buffer.alloc(42))));
     for (let size = 0; size < wrap(located).length; size++) {
       expect(await cleaned(wrap(located).subarray(0, size))).toHaveLength(size);

@@ -9,7 +9,7 @@ const bytes = (...parts: (string | readonly number[])[]) =>
   );
 const png = (width: readonly number[], height: readonly number[]) =>
   bytes("\u0089PNG\r\n\u001a\n", [0, 0, 0, 13], "IHDR", width, height);
-/** With two colours, and a comment before its first frame. */
+/** A GIF with two colours, and a comment before its first frame. */
 const gif = (screen: readonly number[], frame: readonly number[]) =>
   bytes(
     "GIF89a",
@@ -23,7 +23,7 @@ const gif = (screen: readonly number[], frame: readonly number[]) =>
 const pictures = {
   png: png([0, 0, 1, 0], [0, 0, 0, 9]),
   gif: gif([0, 1, 9, 0], [0, 1, 9, 0]),
-  // An EXIF segment of 4 bytes stands before the frame.
+  // A 4-byte EXIF segment precedes the frame.
   jpeg: bytes([0xff, 0xd8, 0xff, 0xe1, 0, 4, 1, 2, 0xff, 0xff, 0xc2, 0, 11, 8, 0, 9, 1, 0]),
   "webp, lossy": bytes(
     "RIFF",
@@ -41,8 +41,8 @@ const pictures = {
   ),
 };
 
-describe("a picture is known by its bytes", () => {
-  it.each(Object.entries(pictures))("%s", (name, picture) => {
+describe("image type detection", () => {
+  it.each(Object.entries(pictures))("recognises %s from its bytes", (name, picture) => {
     const [kind = ""] = name.split(",");
     const size = { type: `image/${kind}`, width: 256, height: 9 };
     expect(pictureKind(picture)).toEqual(size);
@@ -51,20 +51,20 @@ describe("a picture is known by its bytes", () => {
     }
   });
 
-  it("and what only calls itself one is none", () => {
+  it("rejects a file that only claims to be an image", () => {
     for (const other of ["<svg xmlns='http://www.w3.org/2000/svg'/>", "<html>", "%PDF-1.7", "MZ"]) {
       expect(pictureKind(bytes(other.padEnd(40)))).toBeUndefined();
     }
   });
 
-  it("and never decoded if it would fill the memory", () => {
+  it("rejects an image that would exhaust memory when decoded", () => {
     expect(pictureKind(png([0, 0, 0xff, 0xff], [0, 0, 0xff, 0xff]))).toBeUndefined();
     expect(pictureKind(png([0xff, 0xff, 0xff, 0xff], [0, 0, 0, 1]))).toBeUndefined();
     expect(pictureKind(png([0, 0, 0, 0], [0, 0, 0, 1]))).toBeUndefined();
     expect(pictureKind(gif([1, 0, 1, 0], [0xff, 0xff, 0xff, 0xff]))).toBeUndefined();
     const large = png([0, 0, 0x10, 0], [0, 0, 0x10, 0]);
     expect(pictureKind(large)?.width).toBe(4_096);
-    // Ten of them, that nobody asked for, would take a gigabyte.
+    // Ten unsolicited images of this size would take a gigabyte.
     expect(pictureKind(large, previewPixelsMax)).toBeUndefined();
   });
 });

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { previewOf } from "./preview.ts";
 
-/** A red PNG, but for its last rows. */
+/** A red PNG whose last rows are transparent. */
 function picture(width: number, height: number, clearRows: number): Promise<Blob> {
   const canvas = new OffscreenCanvas(width, height);
   const context = canvas.getContext("2d");
@@ -25,21 +25,21 @@ async function seen(file: Blob) {
   };
 }
 
-it("a large picture becomes a small JPEG, and says how large it was", async () => {
+it("the preview of a large image is a small JPEG that records the original size", async () => {
   expect(await seen(await picture(1_280, 961, 0))).toEqual({
     ...{ of: [1_280, 961], size: [640, 481], type: "image/jpeg" },
     last: [expect.any(Number), expect.any(Number), expect.any(Number), 255],
   });
 });
 
-it("what shines through a picture shines through its preview", async () => {
+it("a preview keeps the image's transparency", async () => {
   expect(await seen(await picture(100, 50, 10))).toMatchObject({
     size: [100, 50],
     last: [0, 0, 0, 0],
   });
 });
 
-it("is white there where the browser writes no WebP, as Safari", async () => {
+it("transparent areas become white in a browser that cannot encode WebP, such as Safari", async () => {
   const file = await picture(100, 64, 32);
   const { prototype } = OffscreenCanvas;
   // oxlint-disable-next-line typescript/unbound-method -- called with its canvas below
@@ -54,7 +54,7 @@ it("is white there where the browser writes no WebP, as Safari", async () => {
   expect(await seen(file)).toMatchObject({ type: "image/jpeg", last: [255, 255, 255, 255] });
 });
 
-it("what only begins like a picture has none", async () => {
+it("a file with only a valid image header gets no preview", async () => {
   const whole = await picture(100, 50, 0);
   expect(await previewOf(whole.slice(0, 40))).toBeUndefined();
   expect(await previewOf(new Blob(["words"]))).toBeUndefined();

@@ -16,7 +16,7 @@ it.each([
   expect(pictureKind(bytes)).toBeUndefined();
 });
 
-it("keeps the length within the range of a preview's width", () => {
+it("keeps a recording's duration within the range of the preview's width field", () => {
   expect([0.2, 61.6, 1e6].map((seconds) => voicePreview([], seconds).width)).toEqual([
     1, 62, 65_535,
   ]);

@@ -37,7 +37,7 @@ class Writer {
   }
 }
 
-it("words that somebody else takes away and brings back stay those of who wrote them", () => {
+it("text that another user deletes and restores keeps its original author", () => {
   const [hers, his] = [new Writer(ana), new Writer(ben)];
   const line = new Y.XmlElement("paragraph");
   his.content.insert(0, [line]);
@@ -53,7 +53,7 @@ it("words that somebody else takes away and brings back stay those of who wrote 
   expect(hers.authors).toEqual([[22, ben]]);
   expect(his.authors).toEqual([[22, ben]]);
 
-  // A word that happens to be there twice is whose who typed it.
+  // A word that is repeated by coincidence belongs to the user who typed it.
   hers.line.delete(5, 5);
   his.hear(hers);
   hers.line.insert(5, "sleep");

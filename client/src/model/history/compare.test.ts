@@ -7,7 +7,7 @@ import { compare, isChanged, type Shown, withAuthors } from "./compare.ts";
 const line = (text: string, name = "paragraph"): Element =>
   new Element(name, {}, text === "" ? [] : [new Text([{ text, marks: {} }])]);
 
-/** Lines with [what is gone] and {what is new}. */
+/** Renders a diff with [deleted] and {inserted} text. */
 const drawn = (shown: readonly Shown<unknown>[]): string =>
   shown
     .map((each) => {
@@ -19,7 +19,7 @@ const drawn = (shown: readonly Shown<unknown>[]): string =>
     })
     .join("");
 
-it("shows words that came and went where they stood", () => {
+it("shows inserted and deleted words in place", () => {
   expect(drawn(compare([line("red and white roses")], [line("red and yellow roses")]))).toBe(
     "red and [white]{yellow} roses/",
   );
@@ -30,7 +30,7 @@ it("shows words that came and went where they stood", () => {
   expect(drawn(compare([], [line("one")]))).toBe("{one}/");
 });
 
-it("tells what only became something else", () => {
+it("marks a block as changed when only its type differs", () => {
   const shown = compare([line("Roses")], [line("Roses", "heading")]);
   expect(drawn(shown)).toBe("*Roses/");
   expect(shown.every(isChanged)).toBe(true);
@@ -46,7 +46,7 @@ const without = (shown: readonly Shown[], change: "gone" | "added"): Content =>
     }),
   );
 
-it("has all of either text, whatever was done to it", () => {
+it("a diff contains all of both texts, for any edits", () => {
   fc.assert(
     fc.property(anyEdits(12), anyEdits(12), (first, second) => {
       const author = new Author("a");
@@ -59,7 +59,7 @@ it("has all of either text, whatever was done to it", () => {
   );
 });
 
-it("gives each letter its author, over all lines", () => {
+it("attributes each character to its author across lines", () => {
   const shown = withAuthors(
     [line("abcd"), line("ef")],
     [

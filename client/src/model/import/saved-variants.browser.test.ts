@@ -23,21 +23,24 @@ it.each([
     '<en-export version="1">\n <note><content><![CDATA[<div><en-todo checked="true"/>Dig it</div>]]></content></note>\n</en-export>',
     "- [x] Dig it",
   ],
-])("reads %s the same however it was saved", async (path, text, expected) => {
-  const read = async (saved: string | Uint8Array<ArrayBuffer>) => {
-    const { first, remarks } = await readNotes({ [path]: saved, [`Seeds ${id}.csv`]: "" });
-    // Spaces within prose stay as they are.
-    return [first?.text.replaceAll("\u00A0", " "), remarks];
-  };
-  const clean = await read(text);
-  expect(clean[0]).toContain(expected);
-  for (const saved of [
-    `\uFEFF${text.replaceAll("\n", "\r\n")}`,
-    new Uint8Array(Uint16Array.from(`\uFEFF${text}`, (each) => each.charCodeAt(0)).buffer),
-    text.replaceAll(" ", "\u00A0"),
-  ])
-    expect(await read(saved)).toEqual(clean);
-});
+])(
+  "imports %s identically with any encoding, line endings and spaces",
+  async (path, text, expected) => {
+    const read = async (saved: string | Uint8Array<ArrayBuffer>) => {
+      const { first, remarks } = await readNotes({ [path]: saved, [`Seeds ${id}.csv`]: "" });
+      // Spaces within prose stay as they are.
+      return [first?.text.replaceAll("\u00A0", " "), remarks];
+    };
+    const clean = await read(text);
+    expect(clean[0]).toContain(expected);
+    for (const saved of [
+      `\uFEFF${text.replaceAll("\n", "\r\n")}`,
+      new Uint8Array(Uint16Array.from(`\uFEFF${text}`, (each) => each.charCodeAt(0)).buffer),
+      text.replaceAll(" ", "\u00A0"),
+    ])
+      expect(await read(saved)).toEqual(clean);
+  },
+);
 
 it("keeps non-breaking spaces in prose and code", async () => {
   const text = "- 5\u00A0kg\n\n```\n-\u00A0a\n```";

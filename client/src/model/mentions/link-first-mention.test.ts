@@ -19,7 +19,7 @@ const linked = (content: Content) => {
   return linkFirstMention(content, said, link);
 };
 
-it("links the first words that name the note, where a link can stand", () => {
+it("links the first occurrence of a note's title where a link is allowed", () => {
   const before = [
     block("codeBlock", text("bee keeping")),
     block("paragraph", text(["bee keeping", "code"], " and ", ["bee keeping", "link"])),
@@ -34,7 +34,7 @@ it("links the first words that name the note, where a link can stand", () => {
   expect(linked(linked(after))).toEqual(linked(after));
 });
 
-it("leaves a text as it is where nothing names it", () => {
+it("leaves text unchanged if it does not contain the note's title", () => {
   const content = [block("paragraph", text("Bumblebee keeping"))];
   expect(linked(content)).toBe(content);
 });

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { noteKit } from "./note-kit.ts";
 import { makeSchemaTolerant } from "../../features/notes/editor/tolerant-schema.ts";
 
-it("no document decides how the page looks, or where a link opens", () => {
+it("document attributes cannot set the page's styles or a link's target window", () => {
   const schema = getSchema(noteKit);
   const { attrs: plain } = schema.mark("link", { href: "https://a.example" });
   makeSchemaTolerant(schema, () => {});

@@ -11,14 +11,17 @@ it.each([
   ["title", ["Beds", "Wax", "note 9", "Note 10", "Old"]],
   ["created", ["Beds", "Wax", "Old", "note 9", "Note 10"]],
   ["changed", ["Beds", "Wax", "Note 10", "Old", "note 9"]],
-] as const satisfies readonly [NoteSort, readonly string[]][])("sorted by %s", (sort, titles) => {
-  const notes = [
-    note("Note 10", 1),
-    note("Wax", 9, "folder"),
-    note("note 9", 2),
-    note("Old", 3),
-    note("Beds", 1, "folder"),
-  ];
-  const changed = new Map([["Note 10" as DocumentId, 7]]);
-  expect(sorted(notes, sort, changed).map(({ title }) => title)).toEqual(titles);
-});
+] as const satisfies readonly [NoteSort, readonly string[]][])(
+  "sorts notes by %s",
+  (sort, titles) => {
+    const notes = [
+      note("Note 10", 1),
+      note("Wax", 9, "folder"),
+      note("note 9", 2),
+      note("Old", 3),
+      note("Beds", 1, "folder"),
+    ];
+    const changed = new Map([["Note 10" as DocumentId, 7]]);
+    expect(sorted(notes, sort, changed).map(({ title }) => title)).toEqual(titles);
+  },
+);

@@ -24,7 +24,7 @@ describe("a large paste", () => {
     expect(pasteSlices("a\r\nb\n\nc")).toEqual([["a", "b", "", "c"]]);
   });
 
-  it("of a megabyte comes in slices that each fit an entry", () => {
+  it("splits a megabyte into chunks that each fit in a log entry", () => {
     for (const line of ["lorem ipsum dolor sit amet\n", "私は庭に豆を植えました\n"]) {
       const slices = pasteSlices(line.repeat(1_000_000 / line.length));
       expect(slices.length).toBeGreaterThan(20);
@@ -32,13 +32,13 @@ describe("a large paste", () => {
     }
   });
 
-  it("breaks a line that never ends at spaces", () => {
+  it("breaks a very long line at spaces", () => {
     const paragraphs = pasteSlices("lorem ".repeat(5_000)).flat();
     expect(paragraphs.length).toBeGreaterThan(3);
     for (const paragraph of paragraphs) expect(paragraph).toMatch(/^lorem .*lorem $|^$/);
   });
 
-  it("loses not a letter, and cuts no character in two", () => {
+  it("loses no text and never splits a character", () => {
     const text = fc.array(
       fc.tuple(fc.string({ unit: "grapheme" }), fc.integer({ min: 1, max: 9_000 })),
       { maxLength: 6 },
@@ -49,7 +49,7 @@ describe("a large paste", () => {
         const slices = pasteSlices(whole);
         const letters = (value: string) => value.replace(/[\r\n]/gu, "");
         expect(letters(slices.flat().join("")) === letters(whole)).toBe(true);
-        // A whole that was well-formed stays so in its parts.
+        // Well-formed Unicode stays well-formed in every chunk.
         const broken = slices.flat().filter((paragraph) => !paragraph.isWellFormed());
         expect(whole.isWellFormed() ? broken : []).toEqual([]);
       }),

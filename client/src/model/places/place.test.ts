@@ -5,7 +5,7 @@ import { isInvite, pathOf, placeOf, takeInvite, type Place } from "./place.ts";
 const space = "0123456789abcdef0123456789abcdef" as SpaceTag;
 const document = "0123456789abcdef" as DocumentId;
 
-describe("a place", () => {
+describe("a route", () => {
   it.each<Place>([
     { kind: "start" },
     { kind: "space", space, list: undefined },
@@ -16,7 +16,7 @@ describe("a place", () => {
     { kind: "note", space, note: document, message: `17@${space}:4:0` },
     { kind: "channel", space, channel: document },
     { kind: "channel", space, channel: document, message: `17@${space}:4:0` },
-  ])("survives the way into the address and back: %j", (place) => {
+  ])("round-trips through the URL: %j", (place) => {
     expect(placeOf(pathOf(place))).toEqual(place);
   });
 
@@ -28,12 +28,12 @@ describe("a place", () => {
     `/s/${space}/nothing`,
     "/join/a.b",
     "/s/../..",
-  ])("that is not ours is the start: %j", (path) => {
+  ])("falls back to the start page if it is unknown: %j", (path) => {
     expect(placeOf(path)).toEqual({ kind: "start" });
   });
 });
 
-describe("an opened invite", () => {
+describe("an opened invite link", () => {
   const open = (hash: string) => {
     const replaceState = vi.fn<History["replaceState"]>();
     const href = `https://relay.example/?replica=b${hash}`;
@@ -42,7 +42,7 @@ describe("an opened invite", () => {
   };
 
   it.each(["#/join/AAAAAAAAAAA.BBBBBBBBBBBBBBBBBBBBBB", "#/join/damaged", "#/join/", "#join/x.y"])(
-    "leaves the address bar: %s",
+    "is removed from the address bar: %s",
     (hash) => {
       const { link, replaceState } = open(hash);
       expect(link).toBe(`https://relay.example/?replica=b${hash}`);
@@ -50,7 +50,7 @@ describe("an opened invite", () => {
     },
   );
 
-  it("is nothing else", () => {
+  it("is not detected in other URLs", () => {
     const { link, replaceState } = open(`#/s/${space}`);
     expect(link).toBeUndefined();
     expect(replaceState).not.toHaveBeenCalled();

@@ -10,39 +10,39 @@ const entries = [
 ];
 const found = (typed: string) => findIn(entries, typed).map(({ label }) => label);
 
-it("everything, in order, when nothing is typed", () => {
+it("lists every item in order for an empty query", () => {
   expect(found(" ")).toEqual(entries.map(({ label }) => label));
 });
 
-it("beginnings before words before what is inside", () => {
+it("ranks prefix matches first, then word matches, then substring matches", () => {
   expect(found("plan")).toEqual(["Plan of the house", "Garden plan", "Explanations"]);
 });
 
-it("without regard to case and accents", () => {
+it("matches regardless of case and accents", () => {
   expect(found("CAFE")).toEqual(["Café"]);
 });
 
-it("by words in another order, with # or @, and without strokes", () => {
+it("matches reordered words, a leading # or @, and letters typed without their strokes", () => {
   expect(found("plan garden")).toEqual(["Garden plan"]);
   for (const typed of ["#lodz", "@Łódź"])
     expect(findIn([{ label: "Łódź" }], typed)).toHaveLength(1);
   expect(findIn([{ label: "one" }, { label: "#1" }], "#")).toEqual([{ label: "#1" }]);
 });
 
-it("by letters in order", () => {
+it("matches a subsequence of an item's letters", () => {
   expect(found("gdpl")).toEqual(["Garden plan"]);
 });
 
-it("by other words it answers to", () => {
+it("matches an item's alternative keywords", () => {
   expect(found("dark")).toEqual(["Open settings"]);
 });
 
-it("letters in order are told apart, and not looked for in those other words", () => {
+it("lists subsequence matches separately, and does not apply them to keywords", () => {
   expect(found("teak")).toEqual([]);
   const { close, loose } = foundApart(entries, "pan");
   expect([close.length, loose.length]).toEqual([0, 3]);
 });
 
-it("nothing that does not match", () => {
+it("returns no items that do not match the query", () => {
   expect(found("zebra")).toEqual([]);
 });

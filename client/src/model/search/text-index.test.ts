@@ -29,7 +29,7 @@ interface Said {
 
 const [anas, others] = ["a".repeat(32) as ReplicaId, "b".repeat(32) as ReplicaId];
 
-/** As one stretch, oldest first. A message is written at ten times its Lamport time. */
+/** Indexes messages as one range, oldest first. Each timestamp is ten times the Lamport time. */
 function put(into: TextIndex, said: readonly Said[], channel = document): void {
   const words = into.wordsOf(
     said.map(({ lamport, text, isAnas = false, files }) => {
@@ -41,7 +41,7 @@ function put(into: TextIndex, said: readonly Said[], channel = document): void {
   into.putStretch({ channel, to: said.at(-1)?.lamport ?? 0, words, members });
 }
 
-/** Notes by their ids, messages by their Lamport times. */
+/** Identifies matching notes by id, and matching messages by Lamport time. */
 const found = (within: TextIndex, ...asked: Parameters<typeof query>) =>
   within.find(query(...asked)).map((id) => {
     const [note, key] = id.split(" ");
@@ -54,11 +54,11 @@ put(index, [{ lamport: 1, isAnas: true, text: "Plums on Saturday" }]);
 put(index, [{ lamport: 2, text: "No plums, but pears" }]);
 index.putNotes([{ id: note, text: "How to dry plums: https://plums.test" }]);
 
-it("notes before messages, and of those the newest first", () => {
+it("ranks notes before messages, and messages newest first", () => {
   expect(found(index, "plums")).toEqual([note, 2, 1]);
 });
 
-it("a word in parts also by who types it as one", () => {
+it("finds a hyphenated word when the query is one word", () => {
   const text = "Don’t e-mail the Wi-Fi key to 1,000 people";
   const parted = new TextIndex();
   put(parted, [{ lamport: 1, text }]);
@@ -70,7 +70,7 @@ it("a word in parts also by who types it as one", () => {
   expect(found(parted, "wi-fi-key")).toEqual([note, 1]);
 });
 
-it("and a word in one by who types it in parts", () => {
+it("finds a single word when the query is hyphenated", () => {
   const whole = new TextIndex();
   const texts = ["Dont email the WiFi key", "The Wi-Fi is down", "WiFi for 1000 people", "A wig"];
   put(
@@ -86,12 +86,12 @@ it("and a word in one by who types it in parts", () => {
   expect(found(whole, "e-mail pears")).toEqual([]);
 });
 
-it("only what has all words, the last one perhaps begun", () => {
+it("requires every query word, and matches the last as a prefix", () => {
   expect(found(index, "plums sat")).toEqual([1]);
   expect(found(index, "plums sunday")).toEqual([]);
 });
 
-it("no message by the words of its neighbours, also of those that have none", () => {
+it("does not match a message, even an empty one, by the text of its neighbours", () => {
   const some = new TextIndex();
   const texts = ["plums", "", "pears\nplums", "…", "", "pears", ""];
   put(
@@ -103,18 +103,18 @@ it("no message by the words of its neighbours, also of those that have none", ()
   expect(found(some, "", { in: [document] })).toEqual([6, 5, 4, 3, 2, 1, 0]);
 });
 
-it("of notes alone those that say a title", () => {
+it("finds only the notes that contain a given title", () => {
   expect(index.notesNaming("dry plums")).toEqual([note]);
   expect(index.notesNaming("Plum")).toEqual([]);
   expect(index.notesNaming("plums, dry")).toEqual([]);
   expect(index.notesNaming(" ")).toEqual([]);
 });
 
-it("nothing for nothing", () => {
+it("returns no results for an empty query", () => {
   expect(index.find(query(" "))).toEqual([]);
 });
 
-it("what filters leave, also without words", () => {
+it("applies filters, even without search terms", () => {
   expect(found(index, "plums", { from: [ana] })).toEqual([1]);
   expect(found(index, "", { in: [document] })).toEqual([2, 1]);
   expect(found(index, "", { beforeMs: 20 })).toEqual([1]);
@@ -122,7 +122,7 @@ it("what filters leave, also without words", () => {
   expect(found(index, "plums", { from: [] })).toEqual([]);
 });
 
-it("what a text says now, and no longer what it said", () => {
+it("matches an edited text by its new content only", () => {
   put(index, [{ lamport: 1, text: "Cherries on Saturday" }]);
   expect(found(index, "cherries")).toEqual([1]);
   expect(found(index, "plums")).toEqual([note, 2]);
@@ -130,16 +130,16 @@ it("what a text says now, and no longer what it said", () => {
   expect(found(index, "plums")).toEqual([2]);
 });
 
-it("nothing of what was dropped", () => {
+it("does not find items that were removed from the index", () => {
   index.dropStretch(document, 1);
   index.dropStretch(document, 99);
   expect(found(index, "saturday")).toEqual([]);
 });
 
-it("of many messages the fifty newest of all channels, in whatever order they came", () => {
+it("returns the 50 newest matching messages across channels, whatever the indexing order", () => {
   const many = new TextIndex();
   for (let turn = 0; turn < 50; turn++) {
-    // Two channels take turns within each forty.
+    // Two channels alternate within each 40 messages.
     const stretch = (turn * 17) % 50;
     const first = 40 * Math.floor(stretch / 2) + (stretch % 2);
     const said = Array.from({ length: 20 }, (_, at) => ({
@@ -153,7 +153,7 @@ it("of many messages the fifty newest of all channels, in whatever order they ca
   expect(found(many, "lu")).toEqual([]);
 });
 
-it("messages by their files, links and tags, which nobody can feign with words", () => {
+it("filters messages by files, links and tags, which plain text cannot imitate", () => {
   const some = new TextIndex();
   put(some, [
     { lamport: 1, text: "see", files: "Größe.pdf" },

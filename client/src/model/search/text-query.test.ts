@@ -25,11 +25,11 @@ const nothing = {
 };
 const query = (typed: string) => textQuery(typed, names);
 
-it("words alone are words", () => {
+it("parses a query without filters as search terms", () => {
   expect(query(" ripe plums ")).toEqual({ ...nothing, words: "ripe plums" });
 });
 
-it("filters stand anywhere, with names that are begun, quoted or one's own", () => {
+it("accepts filters in any position, with partial names, quoted names or “me”", () => {
   expect(query("ripe from:be in:#gen plums")).toEqual({
     ...nothing,
     words: "ripe plums",
@@ -40,7 +40,7 @@ it("filters stand anywhere, with names that are begun, quoted or one's own", () 
   expect(query("from:me")).toEqual({ ...nothing, from: [ana] });
 });
 
-it("me is oneself, and not whoever is called like it", () => {
+it("“me” means the current user, not a member with a similar name", () => {
   const members = [
     { id: ana, name: "Ana", isMe: true },
     { id: "mehmet" as typeof ana, name: "Mehmet", isMe: false },
@@ -48,13 +48,13 @@ it("me is oneself, and not whoever is called like it", () => {
   expect(textQuery("from:me", { members, documents: [] }).from).toEqual([ana]);
 });
 
-it("a whole name leaves out those that only begin like it", () => {
+it("an exact name match excludes prefix matches", () => {
   const members = [...names.members, { id: "benno" as MemberId, name: "Benno", isMe: false }];
   expect(textQuery("from:ben", { ...names, members }).from).toEqual([ben]);
   expect(textQuery("from:be", { ...names, members }).from).toEqual([ben, "benno"]);
 });
 
-it("a space may stand behind the colon, where what follows makes sense there", () => {
+it("allows a space after a filter's colon if a valid value follows", () => {
   expect(query("hi from: Me in: general has: link")).toEqual({
     ...nothing,
     ...{ words: "hi", from: [ana], in: [general], hasLink: true },
@@ -67,16 +67,16 @@ it("a space may stand behind the colon, where what follows makes sense there", (
   expect(query("from: in:garden")).toEqual({ ...nothing, in: [garden] });
 });
 
-it("a name that nobody has leaves nobody", () => {
+it("a filter with an unknown name matches no member", () => {
   expect(query("from:zoe")).toEqual({ ...nothing, from: [] });
 });
 
-it("dates are days, months or years, by this device's clock", () => {
+it("date filters accept a day, month or year in local time", () => {
   expect(query("before:2026-12-24").beforeMs).toBe(new Date(2026, 11, 24).getTime());
   expect(query("before:2026").beforeMs).toBe(new Date(2026, 0, 1).getTime());
 });
 
-it("what makes no sense stays among the words, and what is not typed yet does nothing", () => {
+it("treats an invalid filter as search terms, and ignores an incomplete one", () => {
   expect(query("before:lunch has:cake login:x")).toEqual({
     ...nothing,
     words: "before:lunch has:cake login:x",
@@ -86,7 +86,7 @@ it("what makes no sense stays among the words, and what is not typed yet does no
   expect(query("has:file plan")).toEqual({ ...nothing, words: "plan", hasFile: true });
 });
 
-it("tags are those of a note, and those that stand in texts", () => {
+it("tag filters match both a note's tags and inline tags", () => {
   expect(query("tag:Bees honey tag:#wax")).toEqual({
     ...nothing,
     words: "honey",

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { deviceNotifiesOf, isQuietAt, levelOf, quietHoursOf } from "./notify-settings.ts";
 
-it("quiet hours end in the next morning, or cover the day", () => {
+it("quiet hours can span midnight or cover the whole day", () => {
   const night = quietHoursOf("1 22:00 07:00");
   expect(["21:59", "22:00", "03:00", "06:59", "07:00"].map((now) => isQuietAt(night, now))).toEqual(
     [false, true, true, true, false],
@@ -17,7 +17,7 @@ it("quiet hours end in the next morning, or cover the day", () => {
   expect(isQuietAt(undefined, "03:00")).toBe(false);
 });
 
-it("what a newer version has set counts as not set", () => {
+it("treats unknown settings from a newer version as unset", () => {
   expect(quietHoursOf("2 22:00 07:00")).toBeUndefined();
   expect(quietHoursOf("1 24:00 07:00")).toBeUndefined();
   expect(["2 none", "1 quietly", "1 left", "1 none", undefined].map(levelOf)).toEqual([

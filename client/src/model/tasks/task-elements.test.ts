@@ -121,7 +121,7 @@ it.each([
   ["Rent ⏳ 2027-01-01 📅 2027-01-05 ^rent", "Rent ⏳ 2027-01-01 📅 2027-04-01 ^rent"],
   ["It was due 2026-12-20 📅 2027-01-20", "It was due 2026-12-20 📅 2027-04-01"],
   ["Seed ~~📅 2026-11-01~~", "Seed ~~📅 2026-11-01~~ 📅 2027-04-01"],
-])("changes only the date that counts in %j", (before, after) => {
+])("changes only the effective due date in %j", (before, after) => {
   const { setDue, markdown, tasks } = note(`- [ ] ${before}`);
   setDue("2027-04-01");
   expect(unescaped(markdown())).toBe(`- [ ] ${after}`);
@@ -191,19 +191,22 @@ it.each([
   ["🔁 every week ⏳ 2027-01-03 📅 2027-01-05", "🔁 every week ⏳ 2027-01-10 📅 2027-01-12"],
   ["🔁 every day 🆔 a1 ➕ 2026-01-01 🛫 2027-01-05 ^rent", "🔁 every day 🛫 2027-01-06"],
   ["**now** 🔁 every 2 days", "**now** 🔁 every 2 days 📅 2027-01-09"],
-])("follows %j with %j, and takes it back with the tick", (first, next) => {
-  const { tick, markdown } = note(`- [ ] Rent ${first}\n  - [ ] Ask\n- [ ] Sow`);
-  const before = markdown();
-  for (let times = 0; times < 2; times++) {
-    tick();
-    tick();
-    expect(unescaped(markdown())).toBe(
-      `- [x] Rent ${first}\n  - [ ] Ask\n- [ ] Rent ${next}\n- [ ] Sow`,
-    );
-    tick(0, false, "2027-01-20");
-    expect(markdown()).toBe(before);
-  }
-});
+])(
+  "completing the recurring task %j adds %j, and unchecking it removes that again",
+  (first, next) => {
+    const { tick, markdown } = note(`- [ ] Rent ${first}\n  - [ ] Ask\n- [ ] Sow`);
+    const before = markdown();
+    for (let times = 0; times < 2; times++) {
+      tick();
+      tick();
+      expect(unescaped(markdown())).toBe(
+        `- [x] Rent ${first}\n  - [ ] Ask\n- [ ] Rent ${next}\n- [ ] Sow`,
+      );
+      tick(0, false, "2027-01-20");
+      expect(markdown()).toBe(before);
+    }
+  },
+);
 
 it.each([
   "🔁 every full moon 📅 2027-01-05",
@@ -214,14 +217,14 @@ it.each([
   "🔁 every week 📅 2027-02-30",
   "🔁 every year 📅 9999-01-05",
   "DEADLINE: <2027-01-05 Tue +2h>",
-])("flags %j, and does not repeat it", (rule) => {
+])("flags the unsupported recurrence %j, and does not repeat the task", (rule) => {
   const { tick, markdown, hasUnknownRule } = note(`- [ ] Bins ${rule}`);
   expect(hasUnknownRule()).toBe(true);
   tick();
   expect(unescaped(markdown())).toBe(`- [x] Bins ${rule}`);
 });
 
-it("keeps a next occurrence that is done or was changed when the tick is taken back", () => {
+it("unchecking a recurring task keeps a next occurrence that is done or was edited", () => {
   const line = "Bins 🔁 every day 📅 2027-01-0";
   for (const next of [`- [x] ${line}2`, `- [ ] ${line}5`, `- [ ] ${line}2\n  - [ ] Glass`]) {
     const { tick, markdown } = note(`- [x] ${line}1\n${next}`);
@@ -230,7 +233,7 @@ it("keeps a next occurrence that is done or was changed when the tick is taken b
   }
 });
 
-it("continues as one series after two members tick at once", () => {
+it("a recurring task stays one series when two members complete it concurrently", () => {
   const line = "Bins 🔁 every day 📅 2027-01-0";
   const ana = note(`- [ ] ${line}1`);
   const ben = note(ana.doc);

@@ -5,7 +5,7 @@ import { safeAddress, segmentsOf, linkLabel } from "./linkify.ts";
 const links = (text: string) =>
   segmentsOf(text).flatMap(({ text: words, href }) => (href === undefined ? [] : [[words, href]]));
 
-describe("addresses in a text", () => {
+describe("URLs in text", () => {
   it.each([
     ["see https://example.org/a?b=c#d now", "https://example.org/a?b=c#d"],
     ["(https://example.org/a)", "https://example.org/a"],
@@ -33,7 +33,7 @@ describe("addresses in a text", () => {
     ["https://www.한국.kr", "https://www.한국.kr"],
     ["https://例え.jp/", "https://例え.jp/"],
     ["write to mailto:ana@example.org!", "mailto:ana@example.org"],
-  ])("of %j", (text, address) => {
+  ])("are detected in %j", (text, address) => {
     expect(links(text).map(([words]) => words)).toEqual([address]);
   });
 
@@ -55,11 +55,11 @@ describe("addresses in a text", () => {
     expect(links(text)).toEqual([]);
   });
 
-  it("may be several", () => {
+  it("are all found when there are several", () => {
     expect(links("https://a.example https://b.example")).toHaveLength(2);
   });
 
-  it("leave the text as it was, and lead nowhere but to the web and to mail", () => {
+  it("are linked without changing the text, and only with web or mail schemes", () => {
     const piece = fc.oneof(
       fc.string({ unit: "grapheme" }),
       fc.constantFrom(
@@ -85,7 +85,7 @@ describe("addresses in a text", () => {
   });
 });
 
-describe("a safe address", () => {
+describe("the URL safety check", () => {
   it.each([
     "javascript:alert(1)",
     "JAVASCRIPT:alert(1)",
@@ -93,7 +93,7 @@ describe("a safe address", () => {
     "vbscript:x",
     "file:///etc",
     "x",
-  ])("is not %j", (address) => {
+  ])("rejects %j", (address) => {
     expect(safeAddress(address)).toBeUndefined();
   });
 });
@@ -120,6 +120,6 @@ it.each([
     "https://b\u0430nk.com/ (xn--bnk-6cd.com)",
   ],
   ["https://a.example/#\u202Eknab", "https://a.example/", "https://a.example/#knab"],
-])("a link that says %j and leads to %s does not pass for another", (text, href, shown) => {
+])("a link with the text %j cannot disguise its target %s", (text, href, shown) => {
   expect(linkLabel(text, href)).toBe(shown);
 });

@@ -1,35 +1,35 @@
 import { describe, expect, it } from "vitest";
 import { excerptAround, indexedTermsOf, marked, titlePattern, termsOf } from "./words.ts";
 
-describe("the words of a text", () => {
-  it("are without case, accents and punctuation", () => {
+describe("search tokens", () => {
+  it("ignore case, accents and punctuation", () => {
     expect(termsOf("Café, CRÈME! 2nd")).toEqual(["cafe", "creme", "2nd"]);
   });
 
-  it("are the same whether or not the text has other letters than those of ASCII", () => {
+  it("are the same whether or not the text contains non-ASCII characters", () => {
     const text = `It's #A_1, x-y ${"Long".repeat(20)}`;
     expect([...termsOf(text), "e"]).toEqual(termsOf(`${text} é`));
   });
 
-  it("and so are those by which it is found", () => {
+  it("are indexed the same whether or not the text contains non-ASCII characters", () => {
     const text = `It's a-B--c 1,000.5, 2. x.y z- ${"Long-".repeat(20)}`;
     expect(["e", ...indexedTermsOf(text)]).toEqual(indexedTermsOf(`é ${text}`));
   });
 
-  it("are letters where no spaces stand between words", () => {
+  it("are single characters in scripts without spaces between words", () => {
     expect(termsOf("明日はtea")).toEqual(["明", "日", "は", "tea"]);
   });
 
-  it("begin behind a Japanese word that ends on a long vowel", () => {
+  it("start after a Japanese word that ends in a long vowel", () => {
     expect(termsOf("エラー404")).toEqual(["エ", "ラ", "ー", "404"]);
   });
 
-  it("are also without strokes and dots that are part of a letter", () => {
+  it("ignore strokes and dots that are part of a letter", () => {
     const terms = ["isik", "isik", "lodz", "soren", "duc", "strasse", "κοσ"];
     expect(termsOf("Işık ışık Łódź Søren Đức Straße ΚΟΣ")).toEqual(terms);
   });
 
-  it("keep the marks that make another word of them", () => {
+  it("keep combining marks that change a word's meaning", () => {
     expect(new Set(termsOf("काम कम दिल दाल")).size).toBe(4);
     expect(termsOf("パ")).not.toEqual(termsOf("バ"));
     for (const written of ["ﾊﾟｽ", "パス".normalize("NFD")]) {
@@ -38,12 +38,12 @@ describe("the words of a text", () => {
     expect(termsOf("كَتَبَ שָׁלוֹם ज़रा")).toEqual(termsOf("كتب שלום जरा"));
   });
 
-  it("are found in whatever somebody sends", () => {
+  it("can be extracted from arbitrary input", () => {
     expect(termsOf(`\uD800 ${"\u0301".repeat(3)} a`)).toEqual(["a"]);
   });
 });
 
-it("words that begin with what was typed are marked, as they were written", () => {
+it("highlights words that start with the query, in their original spelling", () => {
   expect(marked("Two Cafés, one café au lait", "cafe")).toEqual([
     { text: "Two ", isMatch: false },
     { text: "Cafés", isMatch: true },
@@ -53,14 +53,14 @@ it("words that begin with what was typed are marked, as they were written", () =
   ]);
 });
 
-it("a word in parts is marked whole for who has typed it as one", () => {
+it("highlights a whole hyphenated word when the query is one word", () => {
   expect(marked("the Wi-Fi, fine", "wifi").filter(({ isMatch }) => isMatch)).toEqual([
     { text: "Wi-Fi", isMatch: true },
   ]);
   expect(marked("Wi-Fi", "wi").map(({ text }) => text)).toEqual(["Wi", "-Fi"]);
 });
 
-it("a title is named by its words in one line, and by no part of a word", () => {
+it("a title matches only whole words within one line", () => {
   const found = (text: string, title: string) =>
     Array.from(text.matchAll(titlePattern(title) ?? /nothing/gu), ({ 0: match }) => match);
   const text = "Bee keeping, bee  KEEPING; bee\nkeeping, bee keepings, bumblebee keeping.";
@@ -75,7 +75,7 @@ it("a title is named by its words in one line, and by no part of a word", () => 
   ]);
 });
 
-it("an excerpt has the match near its beginning, in one line", () => {
+it("an excerpt is one line with the match near its start", () => {
   const text = `${"far away ".repeat(50)}\nthe plums\nare ripe ${"and so on ".repeat(50)}`;
   expect(excerptAround(text, "plum")).toMatch(/^… .{0,40}the plums are ripe and .* …$/);
   expect(excerptAround(`The ${text}`, "the plums")).toContain("plums");
@@ -83,7 +83,7 @@ it("an excerpt has the match near its beginning, in one line", () => {
   expect(excerptAround("Plums", "plum")).toBe("Plums");
 });
 
-it("a word in one is shown and marked for who typed it in parts", () => {
+it("shows and highlights a single word when the query is hyphenated", () => {
   const text = `Everybody: ${"we walk and talk. ".repeat(20)}Send an email each evening`;
   expect(excerptAround(text, "e-mail")).toContain("email");
   const matches = marked(text, "e-mail").filter(({ isMatch }) => isMatch);

@@ -37,33 +37,33 @@ it.each([
   ["[`](https://a.b) [[Old]] `", "[`](https://a.b) [Old](note:4444444444444444) `"],
   ["> *[[Old]] `[[Old]]`*", "> *[Old](note:4444444444444444) `[[Old]]`*"],
   ["[[Nothing]] and [[", "[[Nothing]] and [["],
-])("%j says %j", (text, said) => {
+])("stores the note links in %j as %j", (text, said) => {
   expect(toStoredNoteLinks(text, notes)).toBe(said);
 });
 
-it("who edits sees links in code as they were written", () => {
+it("editing a message shows links in code as they were typed", () => {
   const link = "[Old](note:4444444444444444)";
   expect(toTypedNoteLinks(`- \`${link}\` \`\n- ${link} \``, notes)).toBe(
     `- \`${link}\` \`\n- [[Old]] \``,
   );
 });
 
-it("who edits sees titles again, as they are now", () => {
+it("editing a message shows note links with their current titles", () => {
   const text = "[Beds](note:2222222222222222) [gone](note:9999999999999999)";
   expect(toTypedNoteLinks(text, notes)).toBe("[[Beds new]] [gone](note:9999999999999999)");
-  // It would lead to the other one.
+  // The title alone would link to the other note.
   const second = "[Plans](note:3333333333333333)";
   expect(toTypedNoteLinks(second, notes)).toBe(second);
 });
 
-it("words can stand without their links, and links lead to where notes have moved", () => {
+it("note links can be reduced to their text, or remapped to moved notes", () => {
   const text = "[A](note:1111111111111111), [B](note:2222222222222222)";
   expect(withoutNoteLinks(text)).toBe("A, B");
   const ids = new Map([["1".repeat(16), "3".repeat(16) as DocumentId]]);
   expect(remapNoteLinks(text, ids)).toBe("[A](note:3333333333333333), [B](note:2222222222222222)");
 });
 
-it("offers titles once, and none of the bin", () => {
+it("suggests each title once, and omits trashed notes", () => {
   expect(titlesOf(notes)).toEqual(["Plans", "Beds new"]);
 });
 
@@ -110,7 +110,7 @@ it("a drafted link still works after the other note with its title is gone", () 
   );
 });
 
-it("an address leads to a note of its own space alone", () => {
+it("a URL resolves only to a note in the same space", () => {
   const tag = "a".repeat(32);
   const address = `https://host/?replica=b#/s/${tag}/n/${"1".repeat(16)}`;
   expect(noteAt(address, { tag } as Space)).toBe("1".repeat(16));

@@ -21,10 +21,10 @@ import {
 import { LiveContent } from "../../model/content/live-content.ts";
 import { contentOf } from "./room.ts";
 
-/** Two documents that hear of each other after a while, each in the order in which the other spoke. */
+/** Connects two documents with delayed, in-order delivery in each direction. */
 class Line {
   readonly #ways: readonly { readonly to: Y.Doc; readonly updates: Uint8Array[] }[];
-  /** Is told what `b` is about to take in. */
+  /** Called with each update before `b` applies it. */
   readonly #hears: (update: Uint8Array) => void;
 
   constructor(a: Y.Doc, b: Y.Doc, hears: (update: Uint8Array) => void = () => {}) {
@@ -40,7 +40,7 @@ class Line {
     return { to, updates };
   }
 
-  /** One update one way; false if none is on its way. */
+  /** Delivers one update in one direction. Returns false if none is queued. */
   pass(way: 0 | 1): boolean {
     const queue = this.#ways[way];
     const update = queue?.updates.shift();
@@ -51,7 +51,7 @@ class Line {
   }
 }
 
-/** An editor of somebody, with whatever schema. */
+/** A user's editor, with any schema. */
 class Editor {
   readonly author: Author;
   readonly live: LiveContent;
@@ -68,7 +68,7 @@ class Editor {
   }
 }
 
-/** Ana writes in a note, Fred in the room to which her device carries it. */
+/** Ana edits a note, and Fred edits the Yjs room that her device syncs it with. */
 class World {
   readonly editors: readonly Editor[];
   readonly bridge: Bridge;
@@ -89,12 +89,12 @@ class World {
     else this.#line.pass(who === 4 ? 0 : 1);
   }
 
-  /** Ana answers that what is gone is meant to be gone. */
+  /** If asked, Ana confirms that deletions were intended. */
   join(): void {
     if (this.bridge.join() !== "joined") this.bridge.settle("take out");
   }
 
-  /** Everything arrives, and is joined, until nothing changes any more. */
+  /** Delivers and merges all updates until nothing changes. */
   settle(): void {
     for (let round = 0; round < 10; round++) {
       this.join();
@@ -126,7 +126,7 @@ const stepsWithout = (...excluded: readonly Edit["what"][]) =>
     { maxLength: 60 },
   );
 
-/** Plays a history to its end: what is there then, and what nobody has taken away of all that was written. */
+/** Runs the steps. Returns the final content, and the words that were written and never deleted. */
 function outcomeOf(history: readonly Step[]) {
   const world = new World();
   for (const step of history) world.step(step);
@@ -142,10 +142,10 @@ function outcomeOf(history: readonly Step[]) {
   };
 }
 
-describe("a note and a room that people write in at once", () => {
+describe("a note and its published Yjs room, edited concurrently,", () => {
   const runs = { numRuns: 200 };
 
-  it("end alike, with every word once", () => {
+  it("converge with every word exactly once", () => {
     fc.assert(
       fc.property(stepsWithout("turn", "drop", "join"), (history) => {
         const { found, anas, freds } = outcomeOf(history);
@@ -156,8 +156,8 @@ describe("a note and a room that people write in at once", () => {
     );
   });
 
-  // As in any Yjs document, what Fred writes in a line goes with it, if it goes before he is heard.
-  it("end alike when lines go, with every word of the note once", () => {
+  // As in any Yjs document, Fred's text is lost if its line is deleted concurrently.
+  it("converge when lines are deleted, with every word of the note exactly once", () => {
     fc.assert(
       fc.property(stepsWithout("turn"), (history) => {
         const { found, anas } = outcomeOf(history);
@@ -167,8 +167,8 @@ describe("a note and a room that people write in at once", () => {
     );
   });
 
-  // As in any Yjs document, a line that two make another kind of line at once is there twice.
-  it("end alike when paragraphs become headings, with every word of the note", () => {
+  // As in any Yjs document, a line is duplicated if two users change its type concurrently.
+  it("converge when paragraphs become headings, with every word of the note", () => {
     fc.assert(
       fc.property(stepsWithout(), (history) => {
         const { found, anas } = outcomeOf(history);
@@ -188,7 +188,7 @@ const block = (name: string, attributes: Attributes, ...children: (Piece | strin
     children.map((child) => (typeof child === "string" ? text(child) : child)),
   );
 
-/** As a document has it: runs that stand side by side are one text. */
+/** Merges adjacent text runs, as a document does. */
 const joined = (piece: Element): Element =>
   new Element(piece.name, piece.attributes, normalized(piece.children));
 
@@ -204,8 +204,8 @@ function pair(...content: Piece[]) {
   return { note, room, inNote, inRoom, bridge };
 }
 
-describe("what a note cannot hold", () => {
-  it("stays in the room, whatever happens around it, and never enters the note", () => {
+describe("content that the note schema does not support", () => {
+  it("stays in the Yjs room through nearby edits, and never enters the note", () => {
     const { inNote, inRoom, bridge } = pair(p("one"), p("two"));
     const table = block("table", { width: 3 }, block("row", {}, p("a cell")));
     const [image, mention] = [block("image", { src: "x" }), block("mention", { id: "ben" })];
@@ -224,7 +224,7 @@ describe("what a note cannot hold", () => {
     ]);
   });
 
-  it("takes nothing out of the note that still stands in it", () => {
+  it("does not remove text from the note by wrapping it in the Yjs room", () => {
     const list = (...items: Element[]) =>
       block("bulletList", {}, ...items.map((item) => block("listItem", {}, item)));
     const { inNote, inRoom, bridge } = pair(p("one"), p("two"), list(p("milk"), p("bread")));
@@ -242,7 +242,7 @@ describe("what a note cannot hold", () => {
     expect(inRoom.content[0]).toEqual(block("title", {}, "one more"));
   });
 
-  it("is also what decides how the page looks", () => {
+  it("includes a link's class and target attributes", () => {
     const { inNote, inRoom, bridge } = pair(p("one"));
     const link = (attributes: Attributes) => p(text("here", { link: attributes }));
     const href = "https://a.example";
@@ -251,7 +251,7 @@ describe("what a note cannot hold", () => {
     expect(inNote.content).toEqual([link({ href })]);
   });
 
-  it("goes from neither if it stood in the note before", () => {
+  it("is kept on both sides if it was already in the note", () => {
     const newer = block("whiteboard", { form: 2 });
     const { inNote, inRoom, bridge } = pair(p("one"), newer, block("bulletList", {}));
     inRoom.put([p("one, changed"), ...inRoom.content.slice(1)], "typed");
@@ -260,7 +260,7 @@ describe("what a note cannot hold", () => {
   });
 });
 
-it("tables stand in both as Tiptap's own extension has them, and cells are merged one by one", () => {
+it("tables use Tiptap's format in the note and the Yjs room, and merge cell by cell", () => {
   const cell = (words: string) => block("tableCell", { colspan: 1, rowspan: 1 }, p(words));
   const table = (...rows: Element[][]) =>
     block("table", {}, ...rows.map((cells) => block("tableRow", {}, ...cells)));
@@ -276,7 +276,7 @@ it("tables stand in both as Tiptap's own extension has them, and cells are merge
   expect(inRoom.content).toEqual(inNote.content);
 });
 
-it("what merging makes of two changes is nothing that an editor throws away", () => {
+it("merging two changes never produces content that an editor would discard", () => {
   const { room, inNote, inRoom, bridge } = pair(p("let x"), p("end"));
   inNote.put([block("codeBlock", {}, "let x"), p("end")], "typed");
   inRoom.put([joined(p("let ", text("x", { bold: {} }))), p("end")], "typed");
@@ -287,7 +287,7 @@ it("what merging makes of two changes is nothing that an editor throws away", ()
   expect(inRoom.content).toEqual(inNote.content);
 });
 
-it("what merging leaves of a list's item is made whole, with its text", () => {
+it("a list item left invalid by a merge is repaired, and keeps its text", () => {
   const item = (...children: Element[]) => block("listItem", {}, ...children);
   const list = (...items: Element[]) => block("bulletList", {}, ...items);
   const inner = list(item(p("bread")), item(p("eggs")));
@@ -301,18 +301,21 @@ it("what merging leaves of a list's item is made whole, with its text", () => {
   expect(inRoom.content).toEqual(inNote.content);
 });
 
-describe("what is gone from the room at once", () => {
+describe("a bulk deletion in the Yjs room", () => {
   const tasks = block("taskList", {}, block("taskItem", { checked: false }, p("feed the cat")));
 
-  it.each(["table", "details", "callout"])("is asked about where an editor lacks %s", (name) => {
-    const { inRoom, bridge } = pair(p("today"), block(name, {}, p("in it")), p("end"));
-    inRoom.put([p("today"), p("end")], "typed");
-    expect(bridge.join()).toBe("great loss");
-  });
+  it.each(["table", "details", "callout"])(
+    "needs confirmation when an external editor lacks %s",
+    (name) => {
+      const { inRoom, bridge } = pair(p("today"), block(name, {}, p("in it")), p("end"));
+      inRoom.put([p("today"), p("end")], "typed");
+      expect(bridge.join()).toBe("great loss");
+    },
+  );
 
-  it("waits for a person, and is put back with what was written meanwhile", () => {
+  it("waits for the user, and can be reverted without losing later edits", () => {
     const { inNote, inRoom, bridge } = pair(p("today"), tasks, p("end"));
-    // As an editor does that does not know tasks.
+    // Simulates an editor that does not support tasks.
     inRoom.put([p("today"), p("end"), p("from Fred")], "typed");
     expect(bridge.join()).toBe("great loss");
     inNote.put([p("today, Monday"), tasks, p("end")], "typed");
@@ -328,7 +331,7 @@ describe("what is gone from the room at once", () => {
   it.each([
     ["tasks", getSchema([StarterKit])],
     ["links", getSchema([StarterKit.configure({ link: false }), TaskList, TaskItem])],
-  ])("may be all that an editor deletes by opening it, which knows no %s", (_, schema) => {
+  ])("is detected when an editor without %s deletes content on opening the room", (_, schema) => {
     const linked = (words: string) =>
       p(`${words} `, text("here", { link: { href: "https://a.a" } }));
     const content = [linked("one"), tasks, linked("two"), block("heading", { level: 1 }, "end")];
@@ -341,7 +344,7 @@ describe("what is gone from the room at once", () => {
     expect(inRoom.content).toEqual(inNote.content);
   });
 
-  it("may be a line that an editor deletes for a colour in it", () => {
+  it("is detected when an editor deletes a line because of an unsupported colour", () => {
     const line = p("not ", text("today", { highlight: { color: "yellow" } }), text("!"));
     const content = [p("one"), joined(line), p("end")];
     const { room, inNote, inRoom, bridge } = pair(...content);
@@ -355,7 +358,7 @@ describe("what is gone from the room at once", () => {
     expect(inRoom.content).toEqual(content);
   });
 
-  it("goes from the note, too, if that is meant", () => {
+  it("is applied to the note once the user confirms it", () => {
     const { inNote, inRoom, bridge } = pair(p("a long text ".repeat(20)), tasks);
     inRoom.put([], "typed");
     expect(bridge.join()).toBe("great loss");
@@ -364,7 +367,7 @@ describe("what is gone from the room at once", () => {
     expect(bridge.join()).toBe("joined");
   });
 
-  it("is still asked about by whoever carries on", () => {
+  it("still needs confirmation after another device takes over syncing", () => {
     const { note, room, inRoom, inNote, bridge } = pair(p("today"), tasks);
     inRoom.put([p("today")], "typed");
     bridge.join();
@@ -376,7 +379,7 @@ describe("what is gone from the room at once", () => {
   });
 });
 
-it("what the bridge writes is in nobody's history of undoing", () => {
+it("changes synced between a note and its Yjs room stay out of the undo history", () => {
   const { note, inNote, inRoom, bridge } = pair(p("one"));
   const undo = new Y.UndoManager(note.getXmlFragment("content"), {
     trackedOrigins: new Set([ySyncPluginKey, "typed"]),
@@ -390,14 +393,14 @@ it("what the bridge writes is in nobody's history of undoing", () => {
   expect(undo.canUndo()).toBe(false);
 });
 
-it("what would be a burden to everybody stays in the room", () => {
+it("oversized content in the Yjs room is not copied to the note", () => {
   const { inNote, inRoom, bridge } = pair(p("one"));
   inRoom.put([p("one"), p("x".repeat(5_000_000))], "typed");
   expect(bridge.join()).toBe("too large");
   expect(inNote.content).toEqual([p("one")]);
 });
 
-it("what is changed in several places of a line leaves alone what others write between them", () => {
+it("changes at several positions in a line preserve concurrent edits between them", () => {
   const { room, inNote, inRoom, bridge } = pair(p("the cat sat"));
   const [freds, mark] = [new Y.Doc(), Y.encodeStateVector(room)];
   Y.applyUpdate(freds, Y.encodeStateAsUpdate(room));
@@ -408,7 +411,7 @@ it("what is changed in several places of a line leaves alone what others write b
   expect(inRoom.content).toEqual([p("now the old cat sat down")]);
 });
 
-it("what somebody deleted unread comes back from several places of a line", () => {
+it("restores text at several positions in a line that was deleted by a user who had not seen it", () => {
   const { room, inNote, bridge } = pair(p("the cat sat"));
   const [freds, mark] = [new Y.Doc(), Y.encodeStateVector(room)];
   Y.applyUpdate(freds, Y.encodeStateAsUpdate(room));
@@ -422,7 +425,7 @@ it("what somebody deleted unread comes back from several places of a line", () =
   expect(plainText(inNote.content)).toMatch(/now .* down/u);
 });
 
-it("much that somebody deleted unread comes back as fast as little", () => {
+it("restoring concurrently deleted text stays fast for large amounts", () => {
   const items = (name: string, count: number) =>
     Array.from({ length: count }, (_, at) =>
       block(
@@ -445,7 +448,7 @@ it("much that somebody deleted unread comes back as fast as little", () => {
   expect(plainText(inNote.content)).toContain(plainText(unread));
 });
 
-it("a very long line that both write in is merged like others", () => {
+it("merges concurrent edits to a very long line", () => {
   const long = Array.from({ length: 20_000 }, (_, at) => `w${at}`).join(" ");
   const { inNote, inRoom, bridge } = pair(p(long));
   inNote.put([p(`from Ana ${long}`)], "typed");
@@ -454,7 +457,7 @@ it("a very long line that both write in is merged like others", () => {
   expect(plainText(inNote.content)).toBe(`from Ana ${long} from Fred`);
 });
 
-it("a paste of a megabyte reaches the other side", () => {
+it("a one-megabyte paste syncs between a note and its Yjs room", () => {
   const { inNote, inRoom, bridge } = pair(p("one"));
   const pasted = Array.from({ length: 1_000 }, (_, at) => p(`${at} ${"words ".repeat(160)}`));
   inNote.put([p("one"), ...pasted], "typed");

@@ -1,6 +1,6 @@
 /**
- * "Any Yjs editor", taken at its word: Tiptap with its own collaboration, as its guide has it, and
- * ProseMirror with y-prosemirror, in rooms of a real relay. Nothing of ours is between them.
+ * Tests unmodified Yjs editors against a real relay: Tiptap set up as its collaboration guide
+ * describes, and ProseMirror with y-prosemirror. No Skein client code is involved.
  */
 import { Editor, Extension } from "@tiptap/core";
 import Collaboration from "@tiptap/extension-collaboration";
@@ -63,11 +63,11 @@ async function enter(room: string, name: string): Promise<Person> {
   return person;
 }
 
-/** In the end both show the same. */
+/** Waits until both editors show the same content. */
 const agree = ({ editor: one }: Person, { editor: other }: Person) =>
   expect.poll(() => one.getHTML() === other.getHTML()).toBe(true);
 
-test("two people write one document with it, each with their own undo", async () => {
+test("two Tiptap users edit one document, each with their own undo history", async () => {
   const room = newRoom();
   const ana = await enter(room, "Ana");
   ana.editor.commands.setContent("<h1>Bees</h1><p>In the <strong>shed</strong></p>");
@@ -75,7 +75,7 @@ test("two people write one document with it, each with their own undo", async ()
   await agree(ana, ben);
   expect(ben.editor.getHTML()).toContain("<h1>Bees</h1><p>In the <strong>shed</strong></p>");
 
-  // Both at once: one in the midst of what the other formats.
+  // Concurrently, one user types inside the range that the other formats.
   ana.editor.chain().setTextSelection({ from: 7, to: 13 }).toggleItalic().run();
   ben.editor.commands.insertContentAt(10, "old ");
   ben.editor.commands.insertContentAt(1, "<ul><li><p>twelve frames</p></li></ul>");
@@ -93,7 +93,7 @@ test("two people write one document with it, each with their own undo", async ()
   expect(ben.editor.getText().length).toBeLessThan(before.length + "mistakeno mistake".length);
 });
 
-test("they see each other's cursors, and write on while one is away", async () => {
+test("Tiptap users see each other's cursors, and keep editing while one is disconnected", async () => {
   const room = newRoom();
   const [ana, ben] = [await enter(room, "Ana"), await enter(room, "Ben")];
   ana.editor.commands.setContent("<p>both know this</p>");
@@ -114,7 +114,7 @@ test("they see each other's cursors, and write on while one is away", async () =
   expect(ben.editor.getText()).toBe("Ben was away: both know this, and Ana went on");
 });
 
-test("whoever comes after all have left finds the document as it was", async () => {
+test("the relay keeps a document after all its clients disconnect", async () => {
   const room = newRoom();
   const ana = await enter(room, "Ana");
   ana.editor.commands.setContent(
@@ -122,14 +122,14 @@ test("whoever comes after all have left finds the document as it was", async () 
   );
   ana.editor.commands.insertContentAt(3, "well ");
   const left = ana.editor.getJSON();
-  // Entering in between shows that it has arrived.
+  // A second client confirms that the relay has received the edit.
   await agree(ana, await enter(room, "Ben"));
   for (const { provider } of people) provider.disconnect();
   const cem = await enter(room, "Cem");
   await expect.poll(() => cem.editor.getJSON()).toEqual(left);
 });
 
-test("somebody with ProseMirror and y-prosemirror writes along", async () => {
+test("a ProseMirror client with y-prosemirror edits the same document", async () => {
   const room = newRoom();
   const { editor: ana } = await enter(room, "Ana");
   ana.commands.setContent("<p>from <em>Tiptap</em></p>");

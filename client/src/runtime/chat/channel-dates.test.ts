@@ -9,10 +9,10 @@ import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { messageSince } from "./channel-dates.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 
-it("a moment is found among a thousand messages that share a Lamport time", async () => {
+it("finds a timestamp among a thousand messages that share a Lamport time", async () => {
   const [tag, channel] = ["00" as SpaceTag, "01" as DocumentId];
   const beginMs = Date.UTC(2024, 0, 1);
-  // Four people, apart from each other, with three entries of 250 each.
+  // Four disconnected authors, each with three entries of 250 messages.
   const messages = Array.from({ length: 3_000 }, (_, at) => {
     const lamport = Math.floor(at / 1_000) + 1;
     const replica = String(Math.floor(at / 250) % 4).repeat(32) as ReplicaId;
@@ -29,7 +29,7 @@ it("a moment is found among a thousand messages that share a Lamport time", asyn
   }
   expect((await messageSince(core, channel, beginMs + 5_000))?.text).toBe("2999");
 
-  // All but the last thousand are still on their way.
+  // Only the last thousand messages have been downloaded.
   const [first, before] = [timeKey(1), timeKey(3)] as [OrderKey, OrderKey];
   const stored = {
     digest: new Uint8Array(),
@@ -46,9 +46,9 @@ it("a moment is found among a thousand messages that share a Lamport time", asyn
 
 it.each([
   ["were written a month later, offline", 30],
-  ["are by a clock that is ten years ahead", 3_650],
-  ["are by one that is ten years behind", -3_650],
-])("a day is found beside six messages in a row that %s", async (_, offDays) => {
+  ["come from a clock that is ten years ahead", 3_650],
+  ["come from a clock that is ten years behind", -3_650],
+])("finds a date next to six consecutive messages that %s", async (_, offDays) => {
   const [tag, channel, beginMs, dayMs] = [
     "00" as SpaceTag,
     "01" as DocumentId,
@@ -78,7 +78,7 @@ it.each([
 });
 
 it.each([4_000, 8_000, 10_000])(
-  "and where a slow clock writes last, at Lamport time %i",
+  "finds a date when a device with a slow clock writes last, at Lamport time %i",
   async (lamport) => {
     const [tag, channel, beginMs] = ["00" as SpaceTag, "01" as DocumentId, Date.UTC(2024, 0, 1)];
     const messages = Array.from({ length: 2_000 }, (_, at) => {

@@ -10,7 +10,10 @@ const message = (lamport: number): Message => ({
   ...{ lamport, timeMs: lamport, text: `m${lamport}` },
 });
 
-/** A window with m5. The database has m2 and m4 before it and m6 and m8 behind; `meanwhile` follows its answer. */
+/**
+ * A window containing m5. The database has m2 and m4 before it, and m6 and m8 after it. `meanwhile`
+ * runs after each database read.
+ */
 function paging(meanwhile: (window: ChannelWindow, reads: ChannelReads) => void) {
   const [window, reads] = [new ChannelWindow(), new ChannelReads()];
   window.prepend({ messages: [message(5), message(6)], hasMore: true });
@@ -27,7 +30,7 @@ function paging(meanwhile: (window: ChannelWindow, reads: ChannelReads) => void)
   return { pages, texts: () => window.rows.map(({ text }) => text) };
 }
 
-it("what comes late to a place that is just being read is there afterwards", async () => {
+it("includes a late message that arrives in a range while that range is loading", async () => {
   const { pages, texts } = paging((window) => window.add(message(3)));
   await pages.older();
   expect(texts()).toEqual(["m2", "m3", "m4", "m5"]);
@@ -37,15 +40,18 @@ it.each([
   ["older", ["m4", "m5"]],
   ["newer", ["m5", "m8"]],
   ["newest", ["m4"]],
-] as const)("what has gone while %s messages were read is left out", async (way, left) => {
-  const { pages, texts } = paging((_, reads) => {
-    for (const time of [2, 6]) reads.remove(message(time).id);
-  });
-  await pages[way]();
-  expect(texts()).toEqual(left);
-});
+] as const)(
+  "omits a message that was removed while %s messages were loading",
+  async (way, left) => {
+    const { pages, texts } = paging((_, reads) => {
+      for (const time of [2, 6]) reads.remove(message(time).id);
+    });
+    await pages[way]();
+    expect(texts()).toEqual(left);
+  },
+);
 
-it("an id that has gone may be applied again at once, and is read again later", async () => {
+it("a removed message id can be applied again immediately, and loaded again later", async () => {
   let isFirst = true;
   const { pages, texts } = paging((window, reads) => {
     if (!isFirst) return;

@@ -19,8 +19,8 @@ const page = (first: number, last: number, hasMore: boolean) => ({
 });
 const texts = (window: ChannelWindow) => window.rows.map(({ text }) => text);
 
-describe("a channel's window", () => {
-  it("holds a message once, however it came (1)", () => {
+describe("a channel's window of loaded messages", () => {
+  it("contains each message once, however it arrived (1)", () => {
     const window = new ChannelWindow();
     window.add(message(3));
     window.prepend(page(2, 3, true));
@@ -30,7 +30,7 @@ describe("a channel's window", () => {
     expect(texts(window)).toEqual(["m1", "m2", "m3", "m4"]);
   });
 
-  it("ends before a gap that nobody has told of, whatever was added behind that (2)", () => {
+  it("ends before a newly discovered gap, dropping messages added after the gap (2)", () => {
     const after = (newest: ReturnType<typeof page>, holeTo?: OrderKey) => {
       const window = new ChannelWindow();
       window.prepend(page(1, 2, false));
@@ -40,13 +40,13 @@ describe("a channel's window", () => {
     const behind = (lamport: number) => `${orderKey(message(lamport))}\0` as OrderKey;
     expect(after(page(7, 9, true))).toEqual([true, "m1", "m2"]);
     expect(after(page(9, 9, true), behind(8))).toEqual([true, "m1", "m2"]);
-    // What is still to come ends where the window goes on.
+    // The range still to be downloaded ends inside the window, so there is no gap.
     expect(after(page(9, 9, true), behind(2))).toEqual([false, "m1", "m2", "m9"]);
     expect(after(page(2, 9, true), orderKey(message(2)))).toEqual([false, "m1", "m2", "m9"]);
     expect(after(page(2, 9, true))).toEqual([false, "m1", "m2", "m9"]);
   });
 
-  it("leaves out what lies before its oldest message until it is read (2)", () => {
+  it("omits messages older than its first until their page is loaded (2)", () => {
     const window = new ChannelWindow();
     window.prepend(page(5, 6, true));
     expect(window.add(message(2))).toBe(false);
@@ -57,7 +57,7 @@ describe("a channel's window", () => {
     expect(texts(window)).toEqual(["m1", "m2", "m3", "m4", "m5", "m6"]);
   });
 
-  it("stops growing with what arrives, which is read when somebody comes to it (2)", () => {
+  it("stops growing with incoming messages, which load on demand instead (2)", () => {
     const window = new ChannelWindow();
     window.prepend(page(1, 1_999, false));
     window.add(message(2_000));
@@ -67,7 +67,7 @@ describe("a channel's window", () => {
     expect(window.hasNewer).toBe(true);
   });
 
-  it("shows own messages at once, in order, at the end (5)", () => {
+  it("shows the user's own messages immediately, in order, at the end (5)", () => {
     const window = new ChannelWindow();
     window.prepend(page(1, 1, false));
     window.write("x", "one", 10);
@@ -81,7 +81,7 @@ describe("a channel's window", () => {
   it.each([
     ["reported before it is applied", ["commit", "add"]],
     ["applied before it is reported", ["add", "commit"]],
-  ])("keeps the key of a message written here, %s (1, 3)", (_, order) => {
+  ])("keeps the key of a local message that is %s (1, 3)", (_, order) => {
     const window = new ChannelWindow();
     window.prepend(page(1, 1, false));
     window.write("x", "hi", 10);
@@ -95,7 +95,7 @@ describe("a channel's window", () => {
     expect(window.isPending("x")).toBe(false);
   });
 
-  it("begins anew with what is applied anew, under other ids (4)", () => {
+  it("resets when messages are reapplied under different ids (4)", () => {
     const window = new ChannelWindow();
     window.prepend(page(1, 3, true));
     window.write("x", "mine", 10);
@@ -110,7 +110,7 @@ describe("a channel's window", () => {
     expect(window.hasOlder).toBe(false);
   });
 
-  it("takes nothing for one of the newest that stands above many own messages on their way (5)", () => {
+  it("counts pending local messages when deciding whether a message is among the newest (5)", () => {
     const window = new ChannelWindow();
     window.prepend(page(1, 5, false));
     const amongThree = () => [3, 4, 5].filter((time) => window.isAmongNewest(message(time), 3));
@@ -121,7 +121,7 @@ describe("a channel's window", () => {
     expect(amongThree()).toEqual([]);
   });
 
-  it("keeps the newest of a long channel that is applied anew", () => {
+  it("keeps the newest messages when a long channel is reapplied", () => {
     const window = new ChannelWindow();
     window.beginAnew();
     for (let seq = 1; seq <= 2_500; seq++) window.add(message(seq));

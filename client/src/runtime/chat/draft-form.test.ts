@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import { decodeDraft, encodeDraft } from "./draft-form.ts";
 
-it("words that answer nothing stand there as they are", () => {
+it("stores a draft without a reply target as plain text", () => {
   expect(decodeDraft("half a sen")).toEqual({ text: "half a sen" });
   expect(encodeDraft({ text: "Yes", answers: undefined, edit: undefined })).toBe("Yes");
 });
 
-it("what is answered comes back with the words, and an edit beside both", () => {
+it("a draft round-trips with its text, reply target and pending edit", () => {
   const draft = { text: "Yes", answers: "7@ab:1:0", edit: { message: "3@ab:2:0", text: "Plums!" } };
   const kept =
     '\0{"form":1,"text":"Yes","answers":"7@ab:1:0","edit":{"message":"3@ab:2:0","text":"Plums!"}}';
@@ -14,11 +14,11 @@ it("what is answered comes back with the words, and an edit beside both", () => 
   expect(decodeDraft(kept)).toEqual(draft);
 });
 
-it("words may begin with any letter", () => {
+it("a draft's text may begin with any character", () => {
   expect(decodeDraft("\0abc").text).toBe("\0abc");
   expect(decodeDraft(encodeDraft({ text: '\0{"form":1}' })).text).toBe('\0{"form":1}');
 });
 
-it("what a later version keeps is not taken for words", () => {
+it("does not treat a draft in a newer format as text", () => {
   expect(decodeDraft('\0{"form":2,"words":[]}')).toEqual({ text: "" });
 });

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { Removals } from "./removals.ts";
 
-describe("a message that somebody deletes", () => {
+describe("a deleted message", () => {
   beforeEach(() => void vi.useFakeTimers());
   afterEach(() => void vi.useRealTimers());
 
@@ -11,7 +11,7 @@ describe("a message that somebody deletes", () => {
     return { removals, remove, undo: removals.begin("m", remove) };
   };
 
-  it("is hidden at once, and deleted once the notice has gone", async () => {
+  it("is hidden immediately, and deleted when the undo notice closes", async () => {
     const { removals, remove } = begun();
     expect(removals.hidden.get()).toEqual(new Set(["m"]));
     await vi.advanceTimersByTimeAsync(8_000);
@@ -21,7 +21,7 @@ describe("a message that somebody deletes", () => {
     expect(removals.hidden.get()).toEqual(new Set());
   });
 
-  it("is there again when that is taken back, and nobody hears of it", async () => {
+  it("reappears on undo, and no deletion is sent", async () => {
     const { removals, remove, undo } = begun();
     expect(undo()).toBe(true);
     expect(removals.hidden.get()).toEqual(new Set());
@@ -30,7 +30,7 @@ describe("a message that somebody deletes", () => {
     expect(remove).not.toHaveBeenCalled();
   });
 
-  it("is deleted at once when the page goes away, and then there is nothing to take back", async () => {
+  it("is deleted immediately when the page closes, and can no longer be restored", async () => {
     const { removals, remove, undo } = begun();
     removals.finish();
     expect(undo()).toBe(false);

@@ -4,7 +4,7 @@ import { Cell } from "../../platform/observable.ts";
 import { CommentDrafts } from "./comment-drafts.ts";
 import { draftName } from "../api/comments.ts";
 
-it("what another tab has begun or sent in one field stays so when somebody writes in another", () => {
+it("typing one comment draft preserves another tab's changes to other drafts", () => {
   const draft = new Cell<Draft>({ text: "" });
   const channel = {
     draft,

@@ -3,7 +3,7 @@ import { type DocumentId, documentId, type ReplicaId } from "@skein/shared/id/id
 import type { ShownContent } from "@skein/shared/gossip/whisper-content.ts";
 import { StateComparison } from "./state-comparison.ts";
 
-it("a tab that comes to lead in the middle of it asks everybody again", () => {
+it("a tab that becomes leader during a state comparison queries all devices again", () => {
   const asked: ReplicaId[] = [];
   const ben = "ben" as ReplicaId;
   const comparison = new StateComparison({
@@ -20,7 +20,7 @@ it("a tab that comes to lead in the middle of it asks everybody again", () => {
   expect(comparison.facts?.isOver).toBe(false);
 });
 
-it("judges each answer by what came with it, also where another comes before it has", async () => {
+it("checks each response against its own version vector, even if another arrives meanwhile", async () => {
   const ben = "ben" as ReplicaId;
   const document: DocumentId = documentId(new Uint8Array(8).fill(7));
   const digest = new Uint8Array(16).fill(9);
@@ -45,7 +45,7 @@ it("judges each answer by what came with it, also where another comes before it 
   expect(comparison.facts?.devices).toEqual([{ replica: ben, verdict: "same", different: [] }]);
 });
 
-describe("in a large space", () => {
+describe("a state comparison in a large space", () => {
   const replicas = Array.from({ length: 100 }, (_, index) => `replica-${index}` as ReplicaId);
   const digest = new Uint8Array(16);
   const documents = new Map(
@@ -70,7 +70,7 @@ describe("in a large space", () => {
     });
   };
 
-  it("says how many it has not asked, and asks them the next time", () => {
+  it("reports how many devices it skipped, and queries them the next time", () => {
     const comparison = begin();
     const asked = () => new Set(whispered.map(({ to }) => to)).size;
     comparison.compare(true);
@@ -82,7 +82,7 @@ describe("in a large space", () => {
     }
   });
 
-  it("tells one who asks all that there is, and then little more, whichever part they ask for", async () => {
+  it("serves a device every page once, then rate-limits its further requests", async () => {
     const comparison = begin();
     const [ben] = replicas as [ReplicaId];
     let heard = 0;

@@ -56,7 +56,7 @@ it("freezing does not move a write behind one that is already committing", async
   expect(await stored()).toBe("last");
 });
 
-it("a cached page is blank, and holds no transaction or lock even after it returns", async () => {
+it("a page in the back/forward cache is blank, and holds no transaction or lock even after it returns", async () => {
   const { platform, name, append, stored } = await setUp();
   await new Promise((held) => void platform.locks.request(name, () => new Promise(() => held(0))));
   void platform.locks.request(name, () => new Promise(() => {}));

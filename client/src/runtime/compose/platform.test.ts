@@ -5,14 +5,14 @@ import { StorageWatch } from "../core/storage-state.ts";
 
 afterEach(() => vi.useRealTimers());
 
-it("goes on with its time while a person sets their clock back", () => {
+it("the platform clock keeps advancing when the system clock is set back", () => {
   const { clock } = realEnv(webcrypto as unknown as Crypto);
   const before = clock.now();
   vi.useFakeTimers({ toFake: ["Date"], now: before - 8 * 86_400_000 });
   expect(clock.now()).toBeGreaterThanOrEqual(before);
 });
 
-it("knows nothing of its room, and goes on, in a browser without `navigator.storage`", async () => {
+it("works without a storage estimate in a browser that lacks `navigator.storage`", async () => {
   const watch = new StorageWatch({ storage: browserStorage(undefined), marks: undefined }, "skein");
   expect(await watch.askToPersist()).toBe(false);
   expect(await watch.look()).toEqual({ persistent: false, isPrivate: false });

@@ -15,7 +15,9 @@ afterEach(() => {
 
 const mallory = "aa".repeat(16) as ReplicaId;
 
-/** A space in which somebody hands over one box after the other, none of them for this device. */
+/**
+ * A space in which a member keeps publishing encrypted key handovers, none of them for this device.
+ */
 function space(tag: string) {
   const handovers = new Map<ReplicaId, HeldHandovers>();
   const changes = new Cell(0);
@@ -50,7 +52,7 @@ function handing(cores: readonly SpaceCore[], agree: () => Promise<undefined>) {
   return new HandingOver(host);
 }
 
-it("who hands over something new all the time does not keep this device busy", async () => {
+it("throttles processing when a member keeps publishing new key handovers", async () => {
   const { core, handOver } = space("01");
   const agree = vi.fn<() => Promise<undefined>>(async () => undefined);
   const over = handing([core], agree);
@@ -59,14 +61,14 @@ it("who hands over something new all the time does not keep this device busy", a
     await vi.advanceTimersByTimeAsync(200);
   }
   expect(agree.mock.calls.length).toBeLessThan(30);
-  // The newest is looked at all the same.
+  // The newest handover is still checked.
   const before = agree.mock.calls.length;
   await vi.advanceTimersByTimeAsync(10_000);
   expect(agree.mock.calls.length).toBe(before + 1);
   over.close();
 });
 
-it("what changes while it looks is looked at afterwards", async () => {
+it("scans key handovers again if the membership changes during a scan", async () => {
   const [one, two] = [space("01"), space("02")];
   let release = () => {};
   const agree = () =>
@@ -82,7 +84,7 @@ it("what changes while it looks is looked at afterwards", async () => {
   await vi.advanceTimersByTimeAsync(300);
   release();
   await vi.advanceTimersByTimeAsync(300);
-  // All that it asked the first time, and the rest of that.
+  // The second scan repeats at least every lookup of the first.
   expect(one.looked.mock.calls.length).toBeGreaterThanOrEqual(looks * 2);
   over.close();
 });

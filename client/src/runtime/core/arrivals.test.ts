@@ -15,7 +15,7 @@ const entry = (replica: ReplicaId, seq: number, said = 0): ReadyEntry => ({
   ...{ document: documentId(new Uint8Array(8)), nonces: new Map(), openedAt: 1, appliedAtMs: 0 },
 });
 
-/** What has resolved by now. */
+/** Which of the promises have resolved so far. */
 async function over(...promises: readonly (Promise<void> | undefined)[]) {
   const done = promises.map(() => false);
   promises.forEach((promise, at) => void promise?.then(() => (done[at] = true)));
@@ -23,7 +23,7 @@ async function over(...promises: readonly (Promise<void> | undefined)[]) {
   return done;
 }
 
-it("a read mark waits for its own message, and words for all that was seen", async () => {
+it("a read marker waits until its message is stored, and a new message until all displayed ones are", async () => {
   const arrivals = new Arrivals(() => {});
   expect(arrivals.untilSeen()).toBeUndefined();
   arrivals.came(entry(ana, 5));
@@ -47,13 +47,13 @@ it("a read mark waits for its own message, and words for all that was seen", asy
   expect(await over(...waiting)).toEqual([true, true, true]);
 });
 
-it("words wait for what was seen by then, a second at most; read marks go on waiting", async () => {
+it("a new message waits at most a second for displayed ones to be stored, but a read marker keeps waiting", async () => {
   let late = 0;
   const arrivals = new Arrivals(() => late++);
   arrivals.came(entry(ana, 5));
   const waiting = [arrivals.untilSeen(), arrivals.untilKept({ replica: ana, seq: 5 })];
   await vi.advanceTimersByTimeAsync(999);
-  // Others go on talking.
+  // More messages keep arriving.
   arrivals.came(entry(ben, 7));
   expect(await over(...waiting)).toEqual([false, false]);
   await vi.advanceTimersByTimeAsync(1);
@@ -61,13 +61,13 @@ it("words wait for what was seen by then, a second at most; read marks go on wai
   expect([late, arrivals.lamport]).toEqual([1, 7]);
   const last = arrivals.untilSeen();
   expect(await over(last)).toEqual([false]);
-  // The tab may be gone in a moment.
+  // The tab may be about to close.
   arrivals.hurry();
   expect(await over(last)).toEqual([true]);
   expect(arrivals.untilSeen()).toBeUndefined();
 });
 
-it("what turned out to be another message, or not to count, is named to be taken back", () => {
+it("returns displayed entries for retraction when they turn out to be replaced or invalid", () => {
   const arrivals = new Arrivals(() => {});
   const [shown, other] = [entry(ana, 5, 1), entry(ana, 5, 2)];
   arrivals.came(shown);

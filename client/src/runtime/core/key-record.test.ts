@@ -28,8 +28,8 @@ const coming = (value: number) => ({
 });
 const values = (all: readonly Uint8Array[]) => all.map(([value]) => value);
 
-describe("keys that a relay has not asked for yet", () => {
-  it("are not shown there, however many there are", () => {
+describe("rotated keys that the relay has not accepted yet", () => {
+  it("are not used to authenticate to it, however many rotations are pending", () => {
     const one = withKeysAhead(founded, coming(1), true);
     const two = withKeysAhead(one, coming(2), false);
     for (const record of [one, two]) {
@@ -39,10 +39,10 @@ describe("keys that a relay has not asked for yet", () => {
     expect(shownKeys({ ...two, ahead: undefined }).seeds).toEqual(seeds(2));
   });
 
-  it("are shown as far as it has been told of them", () => {
+  it("are used up to the last rotation delivered to the relay", () => {
     const one = withKeysAhead(founded, coming(1), true);
     expect(withDelivered(one, 2, seeds(1))).toMatchObject({ ahead: undefined });
-    // Another change was made while the first was on its way.
+    // A second rotation happens while the first is in flight.
     const two = withKeysAhead(one, coming(2), true);
     const told = withDelivered(two, 2, seeds(1));
     expect(values(shownKeys(told).certificates)).toEqual([10, 11]);
@@ -50,7 +50,7 @@ describe("keys that a relay has not asked for yet", () => {
     expect(told.undelivered).toBe(1);
   });
 
-  it("make way for those that it has, and still open what was written", () => {
+  it("are superseded by the relay's keys, but kept for decryption", () => {
     const one = withKeysAhead(founded, coming(1), true);
     const other = withKeysOfRelay(one, 0, coming(5));
     expect(values(other.certificates)).toEqual([10, 15]);
@@ -60,13 +60,13 @@ describe("keys that a relay has not asked for yet", () => {
   });
 });
 
-it("the last content key is written under, and the first stays where it is", () => {
+it("moves the current encryption key to the end of the list, and keeps the first key in place", () => {
   const many = withContentKeys(founded, [bytes(1), bytes(2)]);
   expect(values(withContentKeys(many, [bytes(1)]).contentKeys)).toEqual([0, 2, 1]);
   expect(values(withContentKeys(many, [bytes(0), bytes(2)]).contentKeys)).toEqual([0, 1, 2]);
 });
 
-it("keys to read with change nothing about the one that is written under, though it is the first", () => {
+it("adding decryption-only keys does not change the encryption key, even if that is the first key", () => {
   const reading = withKeysToRead(withKeysToRead(founded, [bytes(7)]), [bytes(8), bytes(0)]);
   expect(values(keysToHand(reading).contentKeys)).toEqual([0, 7, 8, 0]);
   const changed = withContentKeys(reading, [bytes(1)]);
@@ -75,14 +75,14 @@ it("keys to read with change nothing about the one that is written under, though
   expect(values(withKeysToRead(founded, [bytes(0)]).contentKeys)).toEqual([0]);
 });
 
-it("a newcomer is given the first keys and the newest", () => {
+it("a new member receives the first and the newest keys", () => {
   const all = Array.from({ length: 120 }, (_, value) => bytes(value));
   const { certificates, contentKeys } = keysToHand({ certificates: all, contentKeys: all });
   expect(values(certificates)).toEqual([0, ...values(all.slice(-13))]);
   expect(values(contentKeys)).toEqual([0, ...values(all.slice(-89))]);
 });
 
-it("as many addresses of relays are handed on as fit, whatever somebody else has named", () => {
+it("shares only as many relay addresses as fit, whatever another member has supplied", () => {
   const few = Array.from({ length: 9 }, (_, at) => `https://${at}.test` as RelayOrigin);
   const long = `https://${"a".repeat(250)}` as RelayOrigin;
   expect(addressesToHand([long, ...few])).toEqual(few.slice(0, 8));

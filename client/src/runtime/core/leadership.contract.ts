@@ -1,4 +1,7 @@
-/** Leadership and the tabs' channel, over the locks and channels of whatever runs the tests. */
+/**
+ * Contract for leader election and messages between tabs, using the test environment's real locks
+ * and channels.
+ */
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { Leadership, type LeadershipOptions } from "./leadership.ts";
 import { Cell } from "../../platform/observable.ts";
@@ -43,7 +46,7 @@ function device() {
   return { tab, log, closeAll: () => closing.forEach((close) => close()) };
 }
 
-/** Lets locks and channels, which are other threads' work, come through. */
+/** Waits for lock and channel events, which other threads deliver. */
 async function quiet(): Promise<void> {
   const { port1, port2 } = new MessageChannel();
   for (let turn = 0; turn < 20; turn++) {
@@ -56,7 +59,7 @@ async function quiet(): Promise<void> {
 }
 
 export function leadershipContract(): void {
-  describe("leadership", () => {
+  describe("tab leadership", () => {
     afterEach(() => vi.useRealTimers());
 
     it("goes to one tab, and to the next when that one closes", async () => {
@@ -74,12 +77,12 @@ export function leadershipContract(): void {
       closeAll();
     });
 
-    it("is taken from a tab that gives no sign of life, which lets go when it wakes up", async () => {
+    it("is taken from an unresponsive tab, which steps down when it resumes", async () => {
       vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
       const { tab, log, closeAll } = device();
       const frozen = tab("frozen");
       await vi.waitFor(() => expect(frozen.leadership.isLeading).toBe(true));
-      // Its process is stopped: it hears nothing and says nothing.
+      // Simulates a suspended process, which neither receives nor sends.
       frozen.tabs.close();
       const b = tab("b");
       await quiet();
@@ -93,7 +96,7 @@ export function leadershipContract(): void {
       await vi.waitFor(() => expect(log).toContain("frozen follows"));
       expect(frozen.leadership.isLeading).toBe(false);
       b.close();
-      // It stands in line again.
+      // The old leader queues for leadership again.
       await vi.waitFor(() => expect(frozen.leadership.isLeading).toBe(true));
       expect(log.filter((line) => line.includes("leads"))).toEqual([
         "frozen leads as 1",
@@ -103,7 +106,7 @@ export function leadershipContract(): void {
       closeAll();
     });
 
-    it("stays with a tab that answers, however long others look", async () => {
+    it("stays with a responsive tab, however long other tabs monitor it", async () => {
       vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
       const { tab, log, closeAll } = device();
       const a = tab("a");
@@ -121,7 +124,7 @@ export function leadershipContract(): void {
       closeAll();
     });
 
-    it("is not taken by a tab that nobody sees", async () => {
+    it("is not taken over by a hidden tab", async () => {
       vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
       const { tab, closeAll } = device();
       const frozen = tab("frozen");
@@ -150,7 +153,7 @@ export function leadershipContract(): void {
       closeAll();
     });
 
-    it("waits for a database that refuses, and says so", async () => {
+    it("waits for a failing database, and reports the error", async () => {
       vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
       const { tab, log, closeAll } = device();
       let full = true;
@@ -169,7 +172,7 @@ export function leadershipContract(): void {
   });
 
   describe("tabs", () => {
-    it("hear others and not themselves, and notice a newer version", async () => {
+    it("receive other tabs' messages but not their own, and detect a newer version", async () => {
       const { tab, log, closeAll } = device();
       const [a, b] = [tab("a"), tab("b")];
       const heard: string[] = [];

@@ -1,4 +1,4 @@
-/** The log's lock, over the Web Locks of whatever runs the tests. */
+/** Contract for the log's lock, using the test environment's Web Locks. */
 import { expect, it, vi } from "vitest";
 import { logLock } from "./log-lock.ts";
 
@@ -7,7 +7,7 @@ let count = 0;
 const freshLock = () => logLock(navigator.locks, `log-lock-test-${count++}`);
 
 export function logLockContract(): void {
-  it("one after the other, each with its own result", async () => {
+  it("the lock runs tasks one at a time, and returns each one's result", async () => {
     const lock = freshLock();
     const steps: string[] = [];
     const task = (name: string) =>
@@ -21,7 +21,7 @@ export function logLockContract(): void {
     expect(steps).toEqual(["a begins", "a ends", "b begins", "b ends"]);
   });
 
-  it("a failure goes to who asked, and the next takes its turn", async () => {
+  it("a failed task rejects for its caller, and the next task gets the lock", async () => {
     const lock = freshLock();
     const broken = lock(() => Promise.reject(new Error("disk")));
     const next = lock(() => Promise.resolve(1));
@@ -29,7 +29,7 @@ export function logLockContract(): void {
     await expect(next).resolves.toBe(1);
   });
 
-  it("whoever holds it too long is robbed, and still gets its own result in the end", async () => {
+  it("a task that holds the lock too long loses it, but still returns its result", async () => {
     vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
     try {
       const lock = freshLock();

@@ -11,7 +11,7 @@ const setUp = () => {
   return { troubles, kinds: () => troubles.all.get().map(({ kind }) => kind) };
 };
 
-it("a disk that fails for several is one trouble, and over when it works for all", () => {
+it("storage failures in several components are one problem, which clears when all recover", () => {
   const { troubles, kinds } = setUp();
   const full = new KvFailure("quota", "full");
   troubles.storage("a", full);
@@ -26,12 +26,12 @@ it("a disk that fails for several is one trouble, and over when it works for all
   expect(kinds()).toEqual([]);
 });
 
-it("a record of a newer version asks for an update", () => {
+it("a record from a newer version prompts for an app update", () => {
   const { troubles } = setUp();
   expect(troubles.troubleOf(new NewerRecord("x"))?.kind).toBe("update needed");
 });
 
-it("what follows from a closed database hides neither why it was closed nor that words are unsaved", () => {
+it("errors from a closed database hide neither the reason for closing nor the unsaved state", () => {
   const { troubles, kinds } = setUp();
   const closed = new KvFailure("closed", "the database is closed");
   troubles.raise({ kind: "update needed", atMs: 1 });
@@ -42,7 +42,7 @@ it("what follows from a closed database hides neither why it was closed nor that
   expect(troubles.unsaved.get()).toBe(true);
 });
 
-it("words that found no room are unsaved until they found some", () => {
+it("changes count as unsaved from a quota error until a write succeeds", () => {
   const { troubles, kinds } = setUp();
   troubles.writing("log", new KvFailure("quota", "full"));
   troubles.writing("drafts", new KvFailure("quota", "full"));
@@ -53,7 +53,7 @@ it("words that found no room are unsaved until they found some", () => {
   expect(kinds()).toEqual([]);
 });
 
-it("damage is told as it is now, since when it was found", () => {
+it("a corruption report shows the current damage and the time of first detection", () => {
   const { troubles } = setUp();
   const replica = "cc".repeat(16) as ReplicaId;
   const damaged = {
@@ -70,7 +70,7 @@ it("damage is told as it is now, since when it was found", () => {
   expect(troubles.all.get()).toMatchObject([{ changes: 4, atMs: 1 }, { kind: "update needed" }]);
 });
 
-it("access ends for one space at a time", () => {
+it("loss of access is tracked per space", () => {
   const { troubles, kinds } = setUp();
   const ended = { kind: "access ended", atMs: 1, code: 4401, detail: "no" } as const;
   troubles.raise({ ...ended, space });

@@ -14,7 +14,7 @@ const refused = {
   reason: "",
 } as const;
 
-/** A relay that answers as it is told, and what this device keeps. */
+/** A scripted relay, and this device's stored settings. */
 function desk(kept: DeviceSettings = { offline: false }) {
   const world = { settings: kept, status: 204, shown: [] as string[], connects: 0, changes: 0 };
   const cores = [garden, orchard].map((tag) => ({
@@ -46,7 +46,7 @@ function desk(kept: DeviceSettings = { offline: false }) {
   return { world, tokens: new SpaceTokens(options as unknown as SpaceTokensOptions) };
 }
 
-it("a refusal is told as soon as it is known that no token is remembered", async () => {
+it("reports a relay's refusal as soon as it finds no stored token", async () => {
   const { world, tokens } = desk();
   expect(tokens.seen(garden, refused)).toEqual({ kind: "connecting", relay: "relay.example" });
   await vi.waitFor(() => expect(world.changes).toBe(1));
@@ -54,19 +54,19 @@ it("a refusal is told as soon as it is known that no token is remembered", async
   expect(world.shown).toEqual([]);
 });
 
-it("a token that was entered is remembered for its relay and helps the next space by itself", async () => {
+it("stores an entered token for its relay, and reuses it for the next space", async () => {
   const { world, tokens } = desk();
   expect(await tokens.enter(garden, "tea")).toEqual({ kind: "done", relay });
   expect([world.settings.spaceTokens, world.connects]).toEqual([{ [relay]: "tea" }, 1]);
   tokens.seen(orchard, refused);
   await vi.waitFor(() => expect(world.connects).toBe(2));
   expect(world.shown).toEqual(["Bearer tea", "Bearer tea"]);
-  // Should the relay refuse all the same, that is told, and it is not asked for ever.
+  // If the relay still refuses, the refusal is reported instead of being retried forever.
   expect(tokens.seen(orchard, refused)).toBe(refused);
   expect(world.shown).toHaveLength(2);
 });
 
-it("a wrong token is told and not kept", async () => {
+it("reports a wrong token and does not store it", async () => {
   const { world, tokens } = desk();
   for (const [status, code] of [
     [401, codes.unproven],
@@ -80,7 +80,7 @@ it("a wrong token is told and not kept", async () => {
   expect([world.settings.spaceTokens, world.connects]).toEqual([undefined, 0]);
 });
 
-it("a remembered token that no longer helps leads to the question, and is tried again with the network", async () => {
+it("prompts for a token when the stored one fails, and retries that one when the network returns", async () => {
   const { world, tokens } = desk({ offline: false, spaceTokens: { [relay]: "tea" } });
   world.status = 0;
   tokens.seen(garden, refused);
@@ -92,7 +92,7 @@ it("a remembered token that no longer helps leads to the question, and is tried 
   await vi.waitFor(() => expect(world.connects).toBe(1));
 });
 
-it("every other state is told as it is", () => {
+it("passes other connection states through unchanged", () => {
   const { tokens } = desk();
   const full = { ...refused, code: codes.quota };
   expect(tokens.seen(garden, full)).toBe(full);

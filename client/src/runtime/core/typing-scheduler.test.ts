@@ -4,11 +4,11 @@ import { TypingScheduler } from "./typing-scheduler.ts";
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it("nobody waits where nobody types", () => {
+it("does not delay work when the user is not typing", () => {
   expect(new TypingScheduler(Date).next()).toBeUndefined();
 });
 
-it("who waits while somebody types goes together", async () => {
+it("releases work that was delayed by typing in one batch", async () => {
   const turns = new TypingScheduler(Date);
   turns.typed();
   const gone: string[] = [];
@@ -24,7 +24,7 @@ it("who waits while somebody types goes together", async () => {
   expect(gone).not.toContain("third");
 });
 
-it("nobody waits a second after the last key", async () => {
+it("stops delaying work one second after the last keystroke", async () => {
   const turns = new TypingScheduler(Date);
   turns.typed();
   await vi.advanceTimersByTimeAsync(999);
@@ -33,7 +33,10 @@ it("nobody waits a second after the last key", async () => {
   expect(turns.next()).toBeUndefined();
 });
 
-/** When, after the first key, it is somebody's turn who waits while keys come `everyMs` for `forMs`. */
+/**
+ * The time from the first keystroke until `wait` resolves, with a keystroke every `everyMs` for
+ * `forMs`.
+ */
 async function waited(
   wait: (turns: TypingScheduler) => Promise<void> | undefined,
   everyMs: number,
@@ -49,12 +52,12 @@ async function waited(
   return tookMs;
 }
 
-it("while somebody types on, a turn comes right after a key, or without one that fails to come", async () => {
+it("during typing, runs work just after a keystroke, or after a timeout if none comes", async () => {
   expect(await waited((turns) => turns.next(), 120, 2_000)).toBe(3 * 120 + 16);
   expect(await waited((turns) => turns.next(), 120, 240)).toBe(400);
 });
 
-it("what can wait comes when somebody pauses, and in the end also if they never do", async () => {
+it("runs low-priority work when typing pauses, or at a deadline if it never does", async () => {
   expect(await waited((turns) => turns.shortPause(), 120, 240)).toBe(240 + 300);
   expect(await waited((turns) => turns.shortPause(), 120, 5_000)).toBe(1_000);
   expect(await waited((turns) => turns.longPause(), 2_000, 10_000)).toBe(13_000);

@@ -30,7 +30,7 @@ bulkContract("a worker in Chromium", async () => {
   const suite = await webSuite();
   const bulk = new BulkThread(suite, newWorker);
   await vi.waitUntil(() => bulk.check(placed, nobody) !== undefined);
-  // Whatever is asked of it has to come from the worker.
+  // The fallback throws, so every result must come from the worker.
   const failing = () => {
     throw new Error("it was not done in bulk");
   };
@@ -43,7 +43,7 @@ bulkContract("a worker in Chromium", async () => {
   };
 });
 
-test("a script that is not there leaves the work with who asks", async () => {
+test("falls back to the calling thread when the worker script is missing", async () => {
   const missing = () => new Worker("/no/such/script.js", { type: "module" });
   let failed = false;
   const bulk = new BulkThread(await webSuite(), () => {

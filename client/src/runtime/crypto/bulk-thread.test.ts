@@ -6,7 +6,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { BulkThread } from "./bulk-thread.ts";
 import { webSuite } from "./web-suite.ts";
 
-/** A worker that says and does what the test wants. */
+/** A worker that the test controls. */
 class FakeWorker extends EventTarget {
   readonly asked: unknown[] = [];
   terminated = false;
@@ -43,7 +43,7 @@ async function threadWith(worker: FakeWorker): Promise<BulkThread> {
 
 afterEach(() => vi.useRealTimers());
 
-test("a worker that nobody asks rests, and so does one that has answered all", async () => {
+test("terminates an idle worker, whether it is unused or has finished all requests", async () => {
   vi.useFakeTimers();
   const worker = new FakeWorker();
   const bulk = await threadWith(worker);
@@ -67,7 +67,7 @@ test("a worker that nobody asks rests, and so does one that has answered all", a
   bulk.close();
 });
 
-test("nobody waits for a worker that has not said that it is there", async () => {
+test("does not wait for a worker that has not reported ready", async () => {
   const worker = new FakeWorker();
   const bulk = await threadWith(worker);
   expect(bulk.check(placed, nobody)).toBeUndefined();
@@ -77,7 +77,7 @@ test("nobody waits for a worker that has not said that it is there", async () =>
   bulk.close();
 });
 
-test("a worker that may not be made is done without", async () => {
+test("falls back to the calling thread when creating a worker is not allowed", async () => {
   const bulk = new BulkThread(await webSuite(), () => {
     throw new DOMException("not here", "SecurityError");
   });
@@ -85,7 +85,7 @@ test("a worker that may not be made is done without", async () => {
 });
 
 test.each(["error", "messageerror"])(
-  "after its %s what was asked is done here, and nothing more is asked",
+  "after a worker's %s, runs pending requests locally and stops using the worker",
   async (failure) => {
     const worker = new FakeWorker();
     const suite = await webSuite();
@@ -102,7 +102,7 @@ test.each(["error", "messageerror"])(
   },
 );
 
-test("what it says it failed at is done here, and it is asked again", async () => {
+test("runs a request locally when the worker fails it, and keeps using the worker", async () => {
   const worker = new FakeWorker();
   const suite = await webSuite();
   const bulk = new BulkThread(suite, () => worker as unknown as Worker);

@@ -1,6 +1,6 @@
 /**
- * The browser's suite against the contract of all suites, where the platform has both curves, none,
- * or one of them. Runs in Node, whose WebCrypto stands on OpenSSL, and in Chromium (BoringSSL).
+ * Runs the crypto suite contract on the browser's suite, with native support for both curves, one
+ * or neither. Runs in Node, whose WebCrypto uses OpenSSL, and in Chromium (BoringSSL).
  */
 import { describe, expect, test } from "vitest";
 import { bulkContract } from "@skein/shared/crypto/bulk.contract.ts";
@@ -16,7 +16,7 @@ export function webSuiteContract(platformName: string): void {
     suiteContract(name, open);
     suite1Contract(name, open);
 
-    describe(`${name} besides:`, () => {
+    describe(`${name}: key storage`, () => {
       test("keeps signing keys through a structured clone", async () => {
         const suite = await open();
         const { publicKey, secret } = await suite.newSigningPair();
@@ -36,7 +36,7 @@ export function webSuiteContract(platformName: string): void {
         expect(await suite.agree(key, ben.publicKey)).toEqual(shared);
       });
 
-      test("says whether it keeps secrets to itself, and does", async () => {
+      test("reports accurately whether its private keys are non-extractable", async () => {
         const suite = await open();
         expect(suite.keepsSecrets).toBe(missing.length === 0);
         const signing = suite.storable((await suite.newSigningPair()).secret);
@@ -56,14 +56,14 @@ export function webSuiteContract(platformName: string): void {
   bulkContract(`web suite on ${platformName}`, () => webSuite());
 
   describe(`web suite on ${platformName}`, () => {
-    test("signs with a seed that begins with a zero, also where the browser refuses those", async () => {
+    test("signs with a seed that starts with a zero byte, even if the browser rejects such seeds", async () => {
       const suite = await webSuite(refusing(isSeedWithZero, "DataError"));
       const { publicKey, secret } = await suite.signingPairFromSeed(seed);
       const signature = await suite.sign(secret, "skein/test/1", seed);
       expect(await suite.verify(publicKey, "skein/test/1", seed, signature)).toBe(true);
     });
 
-    test("takes over seeds that were stored before the browser learnt the curves", async () => {
+    test("accepts seeds that were stored before the browser supported the curves", async () => {
       const old = await webSuite(without(["Ed25519", "X25519"]));
       const signing = await old.newSigningPair();
       const agreement = await old.newAgreementPair();
@@ -84,7 +84,7 @@ const seed = Uint8Array.from({ length: 32 }, (_, index) => index);
 
 const isExtractable = (key: StorableKey) => key instanceof Uint8Array || key.extractable;
 
-/** The platform's own `crypto`, as it was before it had these curves. */
+/** The platform's `crypto`, without support for these curves. */
 function without(curves: readonly string[]): Crypto {
   const lacks = (algorithm: unknown) => typeof algorithm === "string" && curves.includes(algorithm);
   return refusing((args) => args.some(lacks), "NotSupportedError");

@@ -18,6 +18,6 @@ it.each([
     `${mozilla} (Windows NT 10.0; Win64; x64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/140.0.0.0 Safari/537.36 Edg/140.0.0.0`,
   ],
   ["A device", "a test"],
-])("a device is called %s until somebody calls it something else", (name, userAgent) => {
+])("a device's default name is %s", (name, userAgent) => {
   expect(nameOfBrowser(userAgent)).toBe(name);
 });

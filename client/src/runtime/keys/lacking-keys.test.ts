@@ -1,4 +1,4 @@
-/** Who is given keys of before, and how long a device waits for those that it lacks. */
+/** Which devices are given earlier keys, and how long a device waits for missing ones. */
 import { beforeEach, expect, it } from "vitest";
 import { concatBytes } from "@skein/shared/bytes/bytes.ts";
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
@@ -49,13 +49,15 @@ const changed = () =>
 const newest = ({ certificates }: Awaited<ReturnType<typeof changed>>) =>
   certificates.at(-1) ?? new Uint8Array();
 
-/** Who has written the entry that is set aside, and whom it removes. */
+/** The author of the ignored entry, and the member that it removes. */
 interface Removal {
   readonly by: "owner" | "editor";
   readonly of: MemberId;
 }
 
-/** Dan lacks keys that ana has, which were made in an entry that she sets aside, and what follows them. */
+/**
+ * Dan lacks keys that Ana has: those created in an entry that she ignores, and their successors.
+ */
 async function givenOfAside(
   hadByRelays: boolean,
   isLevel: boolean,
@@ -106,7 +108,7 @@ async function givenOfAside(
   return { keys, before: before.contentKey, aside: aside.contentKey };
 }
 
-it("gives no keys from entries that it sets aside to whom an owner removes there", async () => {
+it("withholds keys from an ignored entry in which an owner removes the requester", async () => {
   for (const [hadByRelays, isLevel] of [
     [false, true],
     [true, false],
@@ -116,7 +118,7 @@ it("gives no keys from entries that it sets aside to whom an owner removes there
   }
 });
 
-it("gives them to all others once it has read all there is: they open what is said of members", async () => {
+it("shares an ignored entry's keys with other members once in sync, so that they can decrypt membership changes", async () => {
   for (const removal of [
     { by: "owner", of: cleos },
     { by: "editor", of: dans },
@@ -128,12 +130,12 @@ it("gives them to all others once it has read all there is: they open what is sa
   }
 });
 
-it("gives those that relays have had once it has read all there is: others wrote under them", async () => {
+it("shares keys that a relay has used once in sync, because others encrypted with them", async () => {
   const { keys, before, aside } = await givenOfAside(true, true);
   expect(keys).toEqual(concatBytes(before, aside));
 });
 
-it("waits for no more than a minute, though somebody seals each entry under another key", async () => {
+it("waits at most a minute for missing keys, even if every entry uses a different key", async () => {
   let nowMs = 0;
   const record = { get: () => ({ certificates: [], contentKeys: [] }) };
   const env = { clock: { now: () => nowMs }, random: dice };
@@ -150,7 +152,7 @@ it("waits for no more than a minute, though somebody seals each entry under anot
   expect(lacking.isOver).toBe(true);
 });
 
-it("waits for each log, also where another one has been locked for long", async () => {
+it("waits for each log's key separately, even if another log has long been undecryptable", async () => {
   let nowMs = 0;
   const record = { get: () => ({ certificates: [], contentKeys: [] }) };
   const core = {
@@ -168,7 +170,7 @@ it("waits for each log, also where another one has been locked for long", async 
   locked.set(ana, epochIdOf(suite, Uint8Array.of(2)));
   expect(lacking.isOver).toBe(false);
   expect(lacking.wakeAtMs()).toBe(nowMs);
-  // It is asked for three times.
+  // The key is requested three times.
   for (; nowMs <= 114_000; nowMs += 1_000) {
     expect(lacking.isOver).toBe(false);
     await lacking.tick(undefined);
@@ -176,7 +178,7 @@ it("waits for each log, also where another one has been locked for long", async 
   expect(lacking.isOver).toBe(true);
 });
 
-it("asks for each log in turn, however many there are that nobody opens", async () => {
+it("requests keys for each log in turn, however many logs nobody can decrypt", async () => {
   let nowMs = 0;
   const record = { get: () => ({ certificates: [], contentKeys: [] }) };
   const core = {
@@ -189,7 +191,7 @@ it("asks for each log in turn, however many there are that nobody opens", async 
   const whisper = (_to: ReplicaId | undefined, content: KeyContent) => {
     if (content.kind !== "lack") throw new Error("no question");
     expect(content.logs.length).toBeLessThanOrEqual(64);
-    // The first time only authors answer.
+    // Only authors answer the first request.
     if (content.attempt > 1) for (const { replica } of content.logs) asked.add(replica);
   };
   const lacking = new LackingKeys({
@@ -200,7 +202,7 @@ it("asks for each log in turn, however many there are that nobody opens", async 
   expect(asked.size).toBe(150);
 });
 
-it("goes on under the first key when it is given one that opens somebody's entry", async () => {
+it("keeps encrypting with the first key after receiving a key for another device's entry", async () => {
   const agreement = await suite.newAgreementPair();
   const own = dice.bytes(32);
   let record = { contentKeys: [space.contentKey] } as unknown as SpaceRecord;
@@ -219,7 +221,7 @@ it("goes on under the first key when it is given one that opens somebody's entry
   expect(record.contentKeys.at(-1)).toEqual(space.contentKey);
 });
 
-it("opens what an owner hands out, however much somebody else invents", async () => {
+it("decrypts the keys that an owner grants, however many bogus grants another member writes", async () => {
   const own = { device, agreement: await suite.newAgreementPair(), firstKey: space.contentKey };
   const recipients = [{ device, agreement: own.agreement.publicKey, role: "editor" } as const];
   const keys = await changed();

@@ -8,7 +8,7 @@ it.each([
   { role: "editor", granted: undefined, hasLeft: false, expected: [] },
   { role: "editor", granted: "editor", hasLeft: true, expected: [] },
 ])(
-  "recovery words get no more than the role and the log allow: %o",
+  "recovery words grant only the keys that the member's role and the log allow: %o",
   ({ role, granted, hasLeft, expected }) => {
     const member = { id: "ana", keys: {}, role, hasLeft, replicas: [{ device: "phone" }] };
     const recipients = recoveryRecipients(

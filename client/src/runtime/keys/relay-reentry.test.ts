@@ -6,7 +6,7 @@ vi.mock("./key-requests.ts", () => ({
   encryptKeyRequest: () => Promise.resolve(Uint8Array.of(1)),
 }));
 
-it("asks again when newer keys are refused while it waits to retry the older ones", async () => {
+it("requests keys again when the relay refuses newer keys during the retry delay for older ones", async () => {
   const refusal = { kind: "refused", relay: "", code: codes.unproven, reason: "keys have changed" };
   let now = 0;
   const onAccess = vi.fn<() => void>();

@@ -62,7 +62,7 @@ async function isReleased({
   return releasedKeys(core, new Epochs(suite), eve, [withheld.contentKey]).length > 0;
 }
 
-it("releases a key that blocks a later membership entry", async () => {
+it("shares a key whose absence blocks a later membership entry", async () => {
   expect(await isReleased({})).toBe(true);
 });
 
@@ -72,6 +72,6 @@ it.each([
   ["the removal has not been evaluated", { evaluated: false }],
   ["no other rotation has replaced it", { rival: "none" }],
   ["the other rotation has not reached the relay", { rival: "undelivered" }],
-])("withholds it when %s", async (_, options) => {
+])("withholds the key when %s", async (_, options) => {
   expect(await isReleased(options)).toBe(false);
 });

@@ -10,7 +10,7 @@ const takenBy = (members: readonly Member[], now: Readonly<Record<string, string
     ...namesakes(members, (id) => now[id] ?? members.find((each) => each.id === id)?.name ?? ""),
   ].map(([id, other]) => [id, other.id]);
 
-it("whoever comes under a name that somebody had before is told apart from them", () => {
+it("flags a new member who uses a name that another member had before", () => {
   const members = [
     member("a", "Ana"),
     member("b", "Ben"),
@@ -20,10 +20,10 @@ it("whoever comes under a name that somebody had before is told apart from them"
   expect(takenBy(members)).toEqual([["c", "b"]]);
 });
 
-it("who takes somebody's name is not them, though they came before them", () => {
+it("flags a member who renames to another's name, even if they joined first", () => {
   expect(takenBy([member("a", "Mallory"), member("b", "Ben")], { a: "Ben" })).toEqual([["a", "b"]]);
 });
 
-it("whose name nobody knows is like nobody", () => {
+it("does not treat members with unknown names as having the same name", () => {
   expect(takenBy([member("a", ""), member("b", "")])).toEqual([]);
 });

@@ -27,7 +27,7 @@ function filesOf(seq: number, count: number): PlacedFile[] {
   });
 }
 
-it("files are forgotten with the messages that are not shown any more", () => {
+it("drops attachment records when their messages are no longer shown", () => {
   const core = { ...unrestricted, signerOf: (log: ReplicaId) => log } as unknown as SpaceCore;
   const amendments = new ChannelAmendments(core, "00000000000000c1" as DocumentId);
   amendments.addFiles([...filesOf(1, 1), ...filesOf(9, 1)]);
@@ -37,7 +37,7 @@ it("files are forgotten with the messages that are not shown any more", () => {
   expect(counts).toEqual([0, 1]);
 });
 
-it("files go with their entry, and another one under the same id has its own", () => {
+it("attachments are removed with their entry, and a new entry with the same id has its own", () => {
   const amendments = new ChannelAmendments({} as SpaceCore, "00000000000000c1" as DocumentId);
   amendments.addFiles(filesOf(1, 1));
   amendments.remove(replica, 1);
@@ -45,13 +45,13 @@ it("files go with their entry, and another one under the same id has its own", (
   expect(amendments.filesOf({ id: idOf(1), lamport: 1 })).toHaveLength(2);
 });
 
-it("a message has no more files than anybody may send with it", () => {
+it("caps a received message's attachments at the sending limit", () => {
   const amendments = new ChannelAmendments({} as SpaceCore, "00000000000000c1" as DocumentId);
   amendments.addFiles(filesOf(1, 200));
   expect(amendments.filesOf({ id: idOf(1), lamport: 1 })).toHaveLength(10);
 });
 
-it("pins of messages that never were cost so much and no more, and one that comes late is found", async () => {
+it("bounds the cost of pins for nonexistent messages, and finds a pinned message that arrives late", async () => {
   let reads = 0;
   const core = {
     ...unrestricted,

@@ -22,22 +22,22 @@ const told = (presence: readonly PresenceFact[]) => {
   return [readers.size, cursorAddresses(readers, presence)] as const;
 };
 
-describe("a cursor", () => {
-  it("goes to everybody where few are here, in one whisper", () => {
+describe("a cursor update", () => {
+  it("is broadcast in one message when few devices are online", () => {
     expect(told([...crowd(20, 2), fact(99, { presence: "offline" })])).toEqual([20, [undefined]]);
   });
 
-  it("goes to nobody where nobody is", () => {
+  it("is not sent when no other device is online", () => {
     expect(told([fact(1, { presence: "offline", where: note })])).toEqual([0, []]);
   });
 
-  it("goes to those who are in the note where many are here", () => {
+  it("goes only to devices with the note open when many are online", () => {
     const presence = crowd(500, 2);
     expect(told(presence)).toEqual([2, presence.slice(0, 2).map(({ replica }) => replica)]);
     expect(told(crowd(500, 0))).toEqual([0, []]);
   });
 
-  it("goes to all again where many are in the note", () => {
+  it("is broadcast when many devices have the note open", () => {
     expect(told(crowd(500, 9))).toEqual([9, [undefined]]);
   });
 });

@@ -5,7 +5,7 @@ import { Cursors } from "./cursors.ts";
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it("tells where a cursor is once others can know the words behind which it stands", () => {
+it("sends a cursor position only after the text before it is saved", () => {
   let sent = 0;
   let isSaved = true;
   const cursors = new Cursors(
@@ -26,7 +26,7 @@ it("tells where a cursor is once others can know the words behind which it stand
   isSaved = true;
   cursors.saved();
   expect(sent).toBe(2);
-  // Nothing new.
+  // The cursor has not changed.
   cursors.saved();
   expect(sent).toBe(2);
   move(4);

@@ -36,7 +36,7 @@ const space = spaceTag(new Uint8Array(16).fill(1));
 const note = documentId(new Uint8Array(8).fill(2));
 const suite = nobleSuite({ bytes: (length) => new Uint8Array(length), fraction: () => 0 });
 
-/** A device that holds one note, and people who write in it. */
+/** A device that stores one note, and the users who edit it. */
 class Desk {
   nowMs = 1_800_000_000_000;
   readonly kv = new MemoryDisk(deviceStores).open();
@@ -63,7 +63,7 @@ class Desk {
     for (const person of this.people) person.hear(updates);
   }
 
-  /** As the tab that leads does it, where there are many updates. */
+  /** Compacts as the leader tab does when there are many updates. */
   async compact(): Promise<void> {
     await storeNoteHistory(this.core, note, new Map());
     const { upTo } = await this.models.document(space, note);
@@ -160,7 +160,7 @@ function line(words: string): Y.XmlElement {
 const textAt = (content: Y.XmlFragment, at: number): Y.XmlText =>
   (content.get(at) as Y.XmlElement).get(0) as Y.XmlText;
 
-it("goes on with the sitting in which a compaction came", async () => {
+it("continues an editing session across a compaction", async () => {
   const desk = new Desk();
   const ana = await Writer.at(desk, 1);
   await ana.edit((content) => content.push([line("Carrots")]));
@@ -177,7 +177,7 @@ it("goes on with the sitting in which a compaction came", async () => {
   expect(kept[0] && plainText(await desk.contentOf(kept[0]))).toBe("Carrots\nBeans");
 });
 
-it("keeps fewer versions the older they are, with all who had a part in them", async () => {
+it("keeps fewer versions as they age, and preserves all their authors", async () => {
   const desk = new Desk();
   const [ana, ben] = [await Writer.at(desk, 1), await Writer.at(desk, 2)];
   await ana.edit((content) => content.push([line("0")]));
@@ -200,7 +200,7 @@ it("keeps fewer versions the older they are, with all who had a part in them", a
   ]);
 });
 
-it("begins with what the note said when the device came to know it", async () => {
+it("starts a note's history with the content that the device first received", async () => {
   const desk = new Desk();
   const [ana, ben] = [await Writer.at(desk, 1), await Writer.at(desk, 2)];
   await ana.edit((content) => content.push([line("Carrots")]));
@@ -223,18 +223,18 @@ it("begins with what the note said when the device came to know it", async () =>
   expect(second && plainText(await desk.contentOf(second))).toBe("Carrots!!\nBeans");
 });
 
-/** As if a snapshot had brought it all, and not the way there. */
+/** Simulates receiving the note from a snapshot, without its history. */
 const forgetVersions = (desk: Desk): Promise<void> =>
   desk.kv.write([stores.versions], "relaxed", async (tx) => {
     tx.deleteRange(stores.versions, [space], [`${space}\0`]);
   });
 
-it("is told by another device what the note said before, and who wrote it", async () => {
+it("receives a note's earlier versions and authors from another device", async () => {
   const desk = new Desk();
   const [ana, ben] = [await Writer.at(desk, 1), await Writer.at(desk, 2)];
   await ana.edit((content) => content.push([line("Carrots and beans")]));
   desk.nowMs += 10 * minuteMs;
-  // Enter in the middle: the second half is put anew, and stays Ana's.
+  // Enter in the middle of a line reinserts the second half, which stays attributed to Ana.
   await ben.edit((content) => {
     textAt(content, 0).delete(7, 10);
     content.push([line(" and beans")]);
@@ -253,7 +253,7 @@ it("is told by another device what the note said before, and who wrote it", asyn
 
   await forgetVersions(desk);
   expect(await texts()).toEqual(told.slice(-1));
-  // It has written on before anybody told it.
+  // The note is edited further before the shared history arrives.
   desk.nowMs += 10 * minuteMs;
   await ana.edit((content) => content.push([line("Peas")]));
   await desk.compact();
@@ -275,7 +275,7 @@ it("is told by another device what the note said before, and who wrote it", asyn
   expect(await mergeSharedHistory(desk.core, handed, by)).toBe(false);
 });
 
-it("takes nothing for its past that no editor would have written", async () => {
+it("rejects shared history that no editor could have produced", async () => {
   const desk = new Desk();
   const ana = await Writer.at(desk, 1);
   await ana.edit((content) => content.push([line("Carrots")]));
@@ -292,7 +292,7 @@ it("takes nothing for its past that no editor would have written", async () => {
   expect(await mergeSharedHistory(desk.core, { ...handed, versions }, by)).toBe(false);
 });
 
-it("keeps what is written later, whatever others tell, and believes who knows more of a gap", async () => {
+it("shared history never replaces later local versions, and the fuller account of a gap wins", async () => {
   const desk = new Desk();
   const [ana, ben] = [await Writer.at(desk, 1), await Writer.at(desk, 2)];
   for (const words of ["Carrots", "Beans", "Kale"]) {
@@ -307,7 +307,8 @@ it("keeps what is written later, whatever others tell, and believes who knows mo
   const told = async () =>
     (await readNoteHistory(desk.core, note, undefined)).versions.map(({ version }) => version.from);
 
-  // A device that came late itself knows little, and one that lies would end the history here.
+  // A device that joined late has little history, and a dishonest one could cut the history off
+  // here.
   const by = (writer: Writer) => ({ replica: writer.replica, isOwn: false });
   const everything = new Map([[ana.replica, Number.MAX_SAFE_INTEGER]]);
   const lie = { ...first, vector: everything };
@@ -325,7 +326,7 @@ it("keeps what is written later, whatever others tell, and believes who knows mo
   expect(last && plainText(await desk.contentOf(last))).toBe("Carrots\nBeans\nKale\nPeas");
 });
 
-/** Ana has written three lines at three times; the device was given the note, and knows none of that. */
+/** Ana wrote three lines at different times. The device received the note without that history. */
 async function givenNote() {
   const desk = new Desk();
   const people = await Promise.all([1, 2, 3].map((id) => Writer.at(desk, id)));
@@ -342,7 +343,7 @@ async function givenNote() {
   const [hers, his] = [ana, ben].map(({ session }) => session.doc.clientID) as [number, number];
   return {
     ...{ desk, ana, ben, own, handed },
-    /** All that Ana ever writes is said to be Ben's. */
+    /** Falsely attributes all of Ana's past and future text to Ben. */
     lie: [{ client: hers, clock: 0, length: 2 ** 40, from: his }],
     tell: ({ replica }: Writer, what: Partial<SharedNoteHistory>) =>
       mergeSharedHistory(
@@ -354,7 +355,7 @@ async function givenNote() {
       (await readNoteHistory(desk.core, note, undefined)).versions.map(
         ({ version }) => version.from,
       ),
-    /** Of the letters that it has after Ana has written one more line. */
+    /** The authors of the note's characters after Ana writes one more line. */
     authors: async () => {
       await ana.edit((content) => content.push([line("Peas")]));
       const { text } = (await readNoteHistory(desk.core, note, undefined)).versions.at(-1) ?? {};
@@ -363,7 +364,7 @@ async function givenNote() {
   };
 }
 
-it("believes nobody in who wrote letters that came after what it was given", async () => {
+it("ignores shared authorship claims about text written after the device received the note", async () => {
   const { desk, ana, ben, lie, tell, authors } = await givenNote();
   await ana.edit((content) => content.push([line("Leeks")]));
   await desk.compact();
@@ -375,7 +376,7 @@ it("believes nobody in who wrote letters that came after what it was given", asy
 });
 
 it.each(["before", "after"])(
-  "believes its person's own device, which tells %s a member with more versions",
+  "prefers history from the user's own device when it arrives %s another member's longer history",
   async (when) => {
     const { ana, ben, own, handed, lie, tell, toldBy, authors } = await givenNote();
     const versions = handed.versions.flatMap((each) => [each, each]);
@@ -389,7 +390,7 @@ it.each(["before", "after"])(
 );
 
 it.each(["before", "after"])(
-  "is told by a member what came before all that its person's own device knows, which tells %s them",
+  "fills in older history from another member when the user's own device responds %s them",
   async (when) => {
     const { ben, own, handed, tell, toldBy } = await givenNote();
     const versions = handed.versions

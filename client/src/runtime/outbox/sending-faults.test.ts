@@ -23,7 +23,7 @@ function faultsWith(network: Network, holes: readonly HoleFact[] = []) {
 const relay = "tea.local";
 const connected: Network = { kind: "connected", relay };
 
-it("trouble with the network is no fault: it passes", () => {
+it("a temporary network error is not a send failure", () => {
   const waiting: Network = { kind: "waiting", relay, retryAtMs: 1, reason: "away" };
   const networks: readonly Network[] = [connected, waiting, { kind: "off" }];
   for (const network of networks) {
@@ -31,13 +31,13 @@ it("trouble with the network is no fault: it passes", () => {
   }
 });
 
-it("a refusal is one, and so is an own entry that is spoilt before anybody had it, with all after it", () => {
+it("a relay refusal is a send failure, as are a corrupted unsent entry and all entries after it", () => {
   const refusal: Network = { kind: "refused", relay, code: 4403, reason: "" };
   expect(faultsWith(refusal).refused).toEqual({ kind: "refused", code: 4403, relay });
   const hole = { first: 7, last: 8, applied: true };
   expect(faultsWith(connected, [{ replica: log, ...hole }]).damagedFrom).toBe(7);
   expect(faultsWith(connected, [{ replica: bens, ...hole }]).damagedFrom).toBe(Infinity);
-  // Others have it, and bring it back.
+  // Other devices have these entries and can restore them.
   const known = { replica: log, first: 4, last: 5, applied: true };
   expect(faultsWith(connected, [known]).damagedFrom).toBe(Infinity);
 });

@@ -14,11 +14,11 @@ const comparison = (atMs: number, isOver: boolean): Comparison => ({
   notAsked: 0,
 });
 
-it("goes on until the comparison that it began is over, not the one before", () => {
+it("keeps running until its own state comparison finishes, ignoring the previous one", () => {
   const shown = new Cell<Comparison | undefined>(comparison(1, true));
   const asked: boolean[] = [];
   driveComparison(shown, true, (isNew) => asked.push(isNew));
-  // Whatever else the leader tells has the old one still with it.
+  // Unrelated updates from the leader still include the previous comparison.
   shown.set(comparison(1, true));
   vi.advanceTimersByTime(1_000);
   shown.set(comparison(2, false));
@@ -30,7 +30,7 @@ it("goes on until the comparison that it began is over, not the one before", () 
   expect(asked).toHaveLength(3);
 });
 
-it("goes on with one that another tab has left", () => {
+it("resumes a state comparison that another tab abandoned", () => {
   const shown = new Cell<Comparison | undefined>(comparison(1, false));
   const asked: boolean[] = [];
   driveComparison(shown, false, (isNew) => asked.push(isNew));

@@ -30,12 +30,12 @@ beforeEach(() => {
 const own = { relay: 7, peers: [{ replica: ben, passed: 2 }] };
 const theirs = { relay: undefined, peers: [{ replica: self, passed: 2 }] };
 
-it("asks nobody and tells nothing before somebody looks", () => {
+it("neither requests nor reports connections until a tab watches them", () => {
   expect(watch.facts()).toEqual([]);
   expect(said).toEqual([]);
 });
 
-it("tells its own connections at once, and others' once they have answered", () => {
+it("reports local connections immediately, and other devices' when they respond", () => {
   watch.watch();
   expect(said).toEqual([ben, eva].map((to) => ({ to, content: { kind: "inquiry" } })));
   watch.hear(ben, { kind: "connections", connections: theirs });
@@ -46,7 +46,7 @@ it("tells its own connections at once, and others' once they have answered", () 
   ]);
 });
 
-it("asks once for all tabs that look", () => {
+it("sends one request for all watching tabs", () => {
   watch.watch();
   nowMs += 100;
   watch.watch();
@@ -56,7 +56,7 @@ it("asks once for all tabs that look", () => {
   expect(said).toHaveLength(4);
 });
 
-it("forgets it all when nobody looks any more, and what a device said when it says no more", () => {
+it("clears all reports when no tab is watching, and a device's report when it stops responding", () => {
   watch.watch();
   watch.hear(ben, { kind: "connections", connections: theirs });
   nowMs += 9_000;
@@ -67,13 +67,13 @@ it("forgets it all when nobody looks any more, and what a device said when it sa
   expect(watch.facts()).toEqual([]);
 });
 
-it("takes no word from who was not asked", () => {
+it("ignores unsolicited connection reports", () => {
   watch.watch();
   watch.hear(late, { kind: "connections", connections: theirs });
   expect(watch.facts().map((each) => each.replica)).toEqual([self, ben, eva]);
 });
 
-it("answers each who asks, at most once a second", () => {
+it("responds to each requesting device at most once a second", () => {
   for (const from of [ben, ben, eva]) watch.hear(from, { kind: "inquiry" });
   const content = { kind: "connections", connections: own };
   expect(said).toEqual([ben, eva].map((to) => ({ to, content })));
@@ -82,7 +82,7 @@ it("answers each who asks, at most once a second", () => {
   expect(said).toHaveLength(3);
 });
 
-it("asks eleven of many: neighbours, then those whose ids follow", () => {
+it("queries at most eleven devices: direct peers first, then the next ones by id", () => {
   const all = Array.from({ length: 40 }, (_, at) => replica(at + 100));
   const asked = devicesToAsk(replica(130), all, new Set([replica(105), replica(138)]));
   const rest = [131, 132, 133, 134, 135, 136, 137, 139, 100];

@@ -7,7 +7,7 @@ const relay = "https://relay.test";
 const connected: Network = { kind: "connected", relay };
 const connecting: Network = { kind: "connecting", relay };
 
-/** A relay that answers with what is left of `answers`; undefined: it is out of reach. */
+/** A relay that returns each of `answers` in turn. `undefined` means that it is unreachable. */
 function asking(answers: (Response | undefined)[]) {
   const time = { now: 0 };
   const asked: string[] = [];
@@ -27,7 +27,7 @@ function asking(answers: (Response | undefined)[]) {
   return { stun, look, asked, time };
 }
 
-it("asks nobody while people work offline", async () => {
+it("does not request STUN servers in offline mode", async () => {
   const { look, asked, stun } = asking([Response.json(["stun:a.test", "turn:b.test", 7])]);
   expect(await look({ kind: "off" })).toBe(0);
   expect(await look(connecting)).toBe(1);
@@ -36,7 +36,7 @@ it("asks nobody while people work offline", async () => {
   expect(await look(connected)).toBe(1);
 });
 
-it("asks again when there is a connection, and after a while if it fails then", async () => {
+it("requests STUN servers again on connecting, and retries after a delay if that fails", async () => {
   const busy = new Response("", { status: 503 });
   const { look, stun, time } = asking([undefined, busy, Response.json(["stun:a.test"])]);
   expect(await look(connecting)).toBe(1);

@@ -10,7 +10,7 @@ const newWorker = () =>
 const plums = textQuery("plums", { members: [], documents: [] });
 const text = (id: string) => ({ id: id as DocumentId, text: "Plums" });
 
-it("indexes share a worker and nothing else, and it ends with the last of them", async () => {
+it("search indexes share a worker but no data, and closing the last one terminates it", async () => {
   const said = vi.spyOn(Worker.prototype, "postMessage");
   const ended = vi.spyOn(Worker.prototype, "terminate");
   const [ours, theirs] = [openIndex(newWorker), openIndex(newWorker)];

@@ -13,7 +13,7 @@ const branches = [log, { ...log, replica: branch, branch: left }];
 const forked = () => true;
 const healed = () => false;
 
-test("a fork that heals is told at once, one that does not after a while", () => {
+test("reports a resolved log fork immediately, and an unresolved one after a delay", () => {
   const watch = new ForkWatch();
   watch.saw(ana, 1_000);
   expect(watch.facts([log], forked, 1_000)).toEqual([]);
@@ -25,14 +25,14 @@ test("a fork that heals is told at once, one that does not after a while", () =>
   expect(watch.facts(branches, healed, 501_000)).toEqual([{ replica: ana, healed: true }]);
 });
 
-test("who loses the connection before a fork has healed does not wait for longer", () => {
+test("losing the connection does not extend the delay before an unresolved log fork is reported", () => {
   const watch = new ForkWatch();
   watch.saw(ana, 1_000);
   expect(watch.facts([log], healed, 60_000)).toEqual([]);
   expect(watch.facts([log], forked, 121_000)).toEqual([{ replica: ana, healed: false }]);
 });
 
-test("a fork after one that has healed has as long to heal as the first", () => {
+test("a new log fork after a resolved one gets the full grace period", () => {
   const watch = new ForkWatch();
   watch.saw(ana, 1_000);
   expect(watch.facts(branches, healed, 2_000)).toEqual([{ replica: ana, healed: true }]);
@@ -43,14 +43,14 @@ test("a fork after one that has healed has as long to heal as the first", () => 
   expect(watch.facts(branches, forked, 620_000)).toEqual([{ replica: ana, healed: false }]);
 });
 
-test("a second fork of a log is none that has healed", () => {
+test("does not report a log's second fork as resolved because the first was", () => {
   const watch = new ForkWatch();
   watch.saw(ana, 1_000);
   expect(watch.facts(branches, forked, 2_000)).toEqual([]);
   expect(watch.facts(branches, forked, 200_000)).toEqual([{ replica: ana, healed: false }]);
 });
 
-test("a suspicion that nobody bears out is nothing to tell, nor is a branch of long ago", () => {
+test("reports neither an unconfirmed log fork nor an old branch", () => {
   const watch = new ForkWatch();
   watch.saw(ana, 1_000);
   expect(watch.facts([log], healed, 9_000_000)).toEqual([]);

@@ -14,7 +14,7 @@ const holes = new Map([
 ]);
 const applied = new Map([[ana, 8]]);
 
-test("holes that last are told once, with whether what they said is shown all the same", () => {
+test("reports persistent log gaps once, and whether their content is still displayed", () => {
   const watch = new HoleWatch();
   watch.saw(ana, true, 1_000);
   watch.saw(ana, true, 2_000);
@@ -32,7 +32,7 @@ test("holes that last are told once, with whether what they said is shown all th
   expect(watch.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
 });
 
-test("a log that was mended and is damaged again has its time anew", () => {
+test("restarts the grace period when a repaired log is corrupted again", () => {
   const watch = new HoleWatch();
   watch.saw(ana, true, 1_000);
   watch.tick(4_000);

@@ -12,7 +12,7 @@ const message = (seq: number): Message => ({
   ...{ lamport: seq, timeMs: seq, text: "" },
 });
 
-it("new messages begin below a line again when the last one was read, wherever that stands by now", () => {
+it("starts a new unread divider once the last message was read, even if that message has moved", () => {
   const read = new Map([[ben, 0]]);
   const core = {
     ...{ me: "ana", memberOf: () => "ben" },

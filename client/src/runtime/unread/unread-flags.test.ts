@@ -18,8 +18,8 @@ function open() {
   return { kept, setSetting, onChange, flags };
 }
 
-describe("a flag on a message", () => {
-  it("is a setting in the form that the protocol names, and unset again", async () => {
+describe("a message's unread flag", () => {
+  it("is stored as a setting in the protocol's format, and can be cleared", async () => {
     const { setSetting, onChange, flags } = open();
     expect(flags.of(channel)).toBeUndefined();
     await flags.set(channel, message);
@@ -35,7 +35,7 @@ describe("a flag on a message", () => {
     expect(onChange).toHaveBeenCalledTimes(2);
   });
 
-  it("of another version counts as none", () => {
+  it("is ignored if it has another format version", () => {
     const { kept, flags } = open();
     kept.set(`2 ${message}`);
     expect(flags.of(channel)).toBeUndefined();

@@ -75,7 +75,7 @@ it("applies and merges later updates, whichever byte of an earlier one is change
   }
 });
 
-it("saves a key without reading or repeating the rest of the document", () => {
+it("saves a keystroke without reading or rewriting the rest of the document", () => {
   const { doc, text, take } = bound(1);
   text.insert(0, "x".repeat(4_000));
   for (let at = 0; at < 2_000; at++) text.delete(at, 1);
@@ -94,7 +94,7 @@ it("saves a key without reading or repeating the rest of the document", () => {
   expect(reads).toBeLessThan(400);
 });
 
-it("finds no edit in the deletions that follow from concurrent updates", () => {
+it("does not treat deletions caused by concurrent updates as local edits", () => {
   const [a, b, reader] = [bound(1), bound(2), bound(3)];
   a.doc.getMap("map").set("list", new Y.Array());
   const shared = a.take();

@@ -19,7 +19,7 @@ const doc = getSchema(noteKit).nodeFromJSON({
 const ana = { id: "a1" as MemberId, name: "Ana" };
 const ben = { id: "b2" as MemberId, name: "Ben" };
 
-it("finds where everybody's letters stand, whatever marks and other things are between them", () => {
+it("finds each author's text ranges across formatting marks and non-text nodes", () => {
   const passages = passagesOf(doc, [
     [9, ana],
     [6, ben],
@@ -39,7 +39,7 @@ it("finds where everybody's letters stand, whatever marks and other things are b
   ]);
 });
 
-it("paints nothing while the editor shows another text", () => {
+it("highlights no authors while the editor's text differs from the attributed text", () => {
   expect(passagesOf(doc, [[21, ana]])).toBeUndefined();
   expect(passagesOf(doc, [[23, ana]])).toBeUndefined();
 });

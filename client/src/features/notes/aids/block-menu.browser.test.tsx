@@ -1,4 +1,4 @@
-/** Blocks of a note as a whole: by the grip beside them, and by a menu above the note where fingers find no grip. */
+/** Actions on whole blocks, through the drag handle or, on touch screens, a menu above the note. */
 import { Editor } from "@tiptap/core";
 import { createRoot } from "react-dom/client";
 import { expect, it, onTestFinished } from "vitest";
@@ -8,7 +8,7 @@ import { BlockHandle, BlockMenu } from "./block-handle.tsx";
 import { SelectionTools } from "./selection-tools.tsx";
 import "./aids.css";
 
-/** A note with what stands beside it. */
+/** Renders a note editor with the component that `beside` returns. */
 function open(content: string, beside: (editor: Editor) => React.ReactNode) {
   document.body.innerHTML =
     '<div class="note-scroll editor" style="padding:40px"><div id="here" style="position:relative"></div><div id="note"></div></div>';
@@ -27,7 +27,7 @@ function open(content: string, beside: (editor: Editor) => React.ReactNode) {
 
 const lines = ["one", "two", "three"].map((line) => `<p>${line}</p>`).join("");
 
-it("moves, copies, changes and deletes the block with the caret, which stays in it", async () => {
+it("moves, duplicates, converts and deletes the current block, keeping the caret in it", async () => {
   const { editor, said } = open(lines, (made) => <BlockMenu editor={made} />);
   editor.commands.setTextSelection(2);
   const choose = async (name: string) => {
@@ -44,9 +44,9 @@ it("moves, copies, changes and deletes the block with the caret, which stays in 
   await expect.poll(() => document.activeElement).toBe(editor.view.dom);
 });
 
-// WebDriver begins no drag in Firefox.
+// WebDriver cannot start a drag in Firefox.
 it.skipIf(server.browser === "firefox")(
-  "a block is dragged by the grip beside it, and so is an item of a list",
+  "blocks and list items can be dragged by their handle",
   async () => {
     const list = "<ul><li><p>four</p></li><li><p>five</p></li></ul>";
     const { editor, said } = open(lines + list, (made) => <BlockHandle editor={made} />);
@@ -68,7 +68,7 @@ it.skipIf(server.browser === "firefox")(
   },
 );
 
-it("selected words have their tools also where the text took the focus just as these were loaded", async () => {
+it("the selection toolbar appears even if the editor gained the focus while the toolbar loaded", async () => {
   const { editor } = open(lines, (made) => (
     <div ref={() => void (made.isDestroyed || made.view.focus())}>
       <SelectionTools editor={made} onLink={() => {}} onComment={() => {}} />
@@ -79,7 +79,7 @@ it("selected words have their tools also where the text took the focus just as t
   await expect.element(page.getByRole("toolbar", { name: "Selected text" })).toBeVisible();
 });
 
-it("Escape leads from a menu of these tools back to the words, which are still selected", async () => {
+it("Escape in a toolbar menu returns to the editor and keeps the selection", async () => {
   const { editor } = open(lines, (made) => (
     <SelectionTools editor={made} onLink={() => {}} onComment={() => {}} />
   ));

@@ -8,7 +8,7 @@ function bench() {
   const text = new EventTarget();
   let isHeld = false;
   const end = holdWhileComposing(text, { hold: (now) => void (isHeld = now) });
-  /** Whether others' changes wait so long after this. */
+  /** Whether remote changes are still deferred `ms` after the event. */
   const after = (event: "update" | "end", ms: number, data = "word") => {
     text.dispatchEvent(Object.assign(new Event(`composition${event}`), { data }));
     vi.advanceTimersByTime(ms);
@@ -17,7 +17,7 @@ function bench() {
   return { after, end, isHeld: () => isHeld };
 }
 
-it("others' changes wait until a word is composed, also between its syllables", () => {
+it("defers remote changes until IME composition ends, including between syllables", () => {
   const { after } = bench();
   const held = [after("update", 4_000), after("end", 1), after("update", 4_000), after("end", 50)];
   expect(held).toEqual([true, true, true, false]);
@@ -27,19 +27,19 @@ it.each([
   ["Linux", "かいぎ"],
   ["Linux", "huiyi"],
   ["Android", "かいぎ"],
-])("on %s they wait through any pause in %s", (userAgent, data) => {
+])("on %s, defers remote changes through any pause while composing %s", (userAgent, data) => {
   vi.stubGlobal("navigator", { userAgent });
   const { after } = bench();
   expect([after("update", 3_600_000, data), after("end", 50)]).toEqual([true, false]);
 });
 
-it("on Android they do not wait for somebody who rests in a word, until that one writes on", () => {
+it("on Android, stops deferring remote changes during a pause in a word, until typing resumes", () => {
   vi.stubGlobal("navigator", { userAgent: "Android" });
   const { after } = bench();
   expect([after("update", 5_000), after("update", 100)]).toEqual([false, true]);
 });
 
-it("nor for an editor that is gone", () => {
+it("stops deferring remote changes when the editor is destroyed", () => {
   const { after, end, isHeld } = bench();
   after("update", 100);
   end();

@@ -1,6 +1,6 @@
 /**
- * Three who cut lines, type, undo, and put right what comes of it, none of whom knows that the others are there. Their
- * documents are edited as an editor would; with real editors it is in test/fuzz/editors.
+ * Three writers, unaware of each other, split lines, type, undo and repair the merged result. These
+ * tests edit the documents as an editor would; test/fuzz/editors uses real editors.
  */
 import type { Editor } from "@tiptap/core";
 import { expect, it } from "vitest";
@@ -17,7 +17,7 @@ type Delta = { readonly insert: string }[];
 
 interface Update {
   readonly bytes: Uint8Array;
-  /** How many of each its author had heard. */
+  /** How many updates from each writer the author had received. */
   readonly after: ReadonlyMap<Writer, number>;
 }
 
@@ -39,12 +39,12 @@ class Writer {
     doc.on("update", (bytes, _origin, _doc, { local }) => {
       if (local) edited.push(bytes);
     });
-    // As `YjsDocument.take` has it: nothing leaves before the document is at rest.
+    // As in `YjsDocument.take`, no update is sent until all transactions have finished.
     doc.on("afterAllTransactions", () => {
       if (edited.length === 0) return;
       this.updates.push({ bytes: Y.mergeUpdates(edited.splice(0)), after: new Map(this.heard) });
     });
-    // With words selected there is no caret to keep.
+    // With a non-empty selection, there is no caret to preserve.
     const editor = { isDestroyed: false, state: { selection: { empty: false } } };
     const awareness = { getStates: () => new Map(), setLocalStateField() {} };
     followCuts(editor as unknown as Editor, {
@@ -87,7 +87,10 @@ class Writer {
     while (this.undoing.undo());
   }
 
-  /** So many updates of the other, with all that they build on, at once. False if none was new. */
+  /**
+   * Applies `count` of the other writer's updates and their dependencies together. Returns false if
+   * none was new.
+   */
   async hear(other: Writer, count = other.updates.length): Promise<boolean> {
     const coming: Uint8Array[] = [];
     const want = (author: Writer, upTo: number): void => {
@@ -101,7 +104,7 @@ class Writer {
     want(other, count);
     const apply = () => coming.forEach((bytes) => Y.applyUpdate(this.doc, bytes));
     if (coming.length > 0) Y.transact(this.doc, apply, null, false);
-    // It is put right a moment later.
+    // The repair runs in a microtask.
     await Promise.resolve();
     return coming.length > 0;
   }
@@ -139,7 +142,7 @@ function three(words: string, [p, q, r]: readonly number[] = [1, 2, 3]): Three {
   return [new Writer(p ?? 1, begun), new Writer(q ?? 2, begun), new Writer(r ?? 3, begun)];
 }
 
-/** All send at once, then all hear. False if nobody had anything to say. */
+/** All writers send, then all receive. Returns false if there were no updates. */
 async function round(all: Three): Promise<boolean> {
   const sent = all.map((author) => [author, author.updates.length] as const);
   let isAnyNew = false;
@@ -149,7 +152,7 @@ async function round(all: Three): Promise<boolean> {
   return isAnyNew;
 }
 
-/** The lines that all have, once nobody has anything to say. */
+/** Syncs until no updates remain, and returns the converged lines. */
 async function atRest(all: Three): Promise<string[]> {
   for (let rounds = 0; await round(all); rounds++) {
     if (rounds > 25) throw new Error("they never end putting it right");
@@ -159,7 +162,7 @@ async function atRest(all: Three): Promise<string[]> {
   return lines;
 }
 
-it("words that are undone while others move them stay away, and come back when done again", async () => {
+it("text undone while another writer moves it stays deleted, and redo restores it", async () => {
   const all = three("aa bb cc ");
   const [p, q] = all;
   p.type(0, 6, "p1 ");
@@ -173,7 +176,7 @@ it("words that are undone while others move them stay away, and come back when d
   expect(await atRest(all)).toEqual(["aa ", "bb cc "]);
 });
 
-it("a line whose cut is undone does not stay behind empty when words are moved out of it", async () => {
+it("undoing a line split leaves no empty line when text is moved out of it", async () => {
   const all = three("aa bb cc ");
   const [p, q] = all;
   q.cut(0, 3);
@@ -184,7 +187,7 @@ it("a line whose cut is undone does not stay behind empty when words are moved o
   expect(await atRest(all)).toEqual(["aa bb p1 cc "]);
 });
 
-it("a half that two have cut off stays when one undoes it, for whose sake the other took theirs away", async () => {
+it("no text is lost when two writers make the same split, one removes the duplicate and the other undoes", async () => {
   const all = three("aa bb cc ", [2, 1, 3]);
   const [p, q] = all;
   p.cut(0, 3);
@@ -195,7 +198,7 @@ it("a half that two have cut off stays when one undoes it, for whose sake the ot
   expect((await atRest(all)).join("")).toBe("aa bb cc ");
 });
 
-it("a cut that is undone and done again leaves what another has cut off since", async () => {
+it("undoing and redoing a line split keeps another writer's later split", async () => {
   const all = three("aa bb cc ");
   const [p, q] = all;
   p.cut(0, 3);
@@ -208,7 +211,7 @@ it("a cut that is undone and done again leaves what another has cut off since", 
   expect(await atRest(all)).toEqual(["aa ", "bb ", "cc "]);
 });
 
-it("something without a key among the cuts keeps nobody from hearing of the others", async () => {
+it("a malformed split record without a key does not block the other records", async () => {
   const all = three("aa bb cc ");
   const [p, q, r] = all;
   p.cut(0, 3);
@@ -226,7 +229,7 @@ it("something without a key among the cuts keeps nobody from hearing of the othe
   expect((await atRest(all)).join("")).toBe("aa bb cc ");
 });
 
-it("nobody can say of another's letters that they stand for some, and have them taken away so", async () => {
+it("a forged split record cannot get another writer's text deleted as a duplicate", async () => {
   const all = three("aa bb cc ");
   const [p, q] = all;
   p.type(0, 0, "aa bb cc ");
@@ -244,9 +247,11 @@ const clients = [
   [2, 3, 1],
   [2, 1, 3],
 ];
-/** Beyond these seeds people also undo before they have heard of each other, and their ids may be above the first one's. */
+/**
+ * Above this seed, writers also undo before syncing, and their ids may exceed the first writer's.
+ */
 const plainSeeds = 2_000;
-/** Beyond these they also undo some steps and do them again. */
+/** Above this seed, writers also undo and redo some steps. */
 const seedsWithoutRedo = 10_000;
 
 /** Returns the words that were typed, each of which begins with the letter of its author. */
@@ -256,7 +261,7 @@ async function story(all: Three, seed: number): Promise<readonly string[]> {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
     return Math.floor((state / 2 ** 32) * sides);
   };
-  // Bold, cut, type, hear, undo, redo.
+  // Bold, cut (split a line), type, hear (receive updates), undo, redo.
   const acts = [
     seed % 2 === 1 ? "bbcctttttth" : "bbcctttthhhh",
     seed > plainSeeds ? "chu" : "",
@@ -267,7 +272,7 @@ async function story(all: Three, seed: number): Promise<readonly string[]> {
     const [act, who, a, b, c] = [acts[dice(acts.length)], dice(3), dice(999), dice(999), dice(999)];
     const writer = all[who] ?? all[0];
     const other = all[(who + 1 + (a % 2)) % 3] ?? all[0];
-    // Some of what they do is one step to undo.
+    // Some consecutive actions form a single undo step.
     writer.undoing.captureTimeout = c % 3 > 0 && seed % 3 > 0 ? Infinity : 0;
     const { lines } = writer;
     const line = a % lines.length;
@@ -302,9 +307,10 @@ async function story(all: Three, seed: number): Promise<readonly string[]> {
 }
 
 /**
- * 1059: all copies of some letters were taken away. 1064: typed, moved and cut within one step to undo. 1591: Enter
- * deleted other letters than those behind the caret. 2104: an undone cut lost its half. 2379: two words changed
- * places for ever. 10672: a word that was done again gave way to a copy that others had taken away.
+ * Regression seeds. 1059: every copy of some characters was deleted. 1064: typing, a move and a
+ * split in one undo step. 1591: Enter deleted characters other than those after the caret. 2104: an
+ * undone split lost half its line. 2379: two words swapped places endlessly. 10672: a redone word
+ * was dropped in favour of a copy that others had deleted.
  */
 const seeds = [
   1_059,
@@ -318,26 +324,29 @@ const seeds = [
   ).flat(),
 ];
 
-it.each(seeds)("each word is there once until its author undoes it (seed %i)", async (seed) => {
-  const above = seed > plainSeeds && seed % 7 < 3 ? 100 : 0;
-  const all = three(
-    begun,
-    clients[seed % clients.length]?.map((client) => client + above),
-  );
-  let said = await story(all, seed);
-  const check = async () => {
-    const text = (await atRest(all)).join("");
-    expect((text.match(written) ?? []).toSorted()).toEqual(said.toSorted());
-    expect(text.replace(written, "").split("").toSorted()).toEqual(begun.split("").toSorted());
-  };
-  await check();
-  for (const [who, writer] of all.entries()) {
-    // Others may hear of every single step.
-    while (seed % 5 === 0 && writer.undoing.undo()) {
-      for (const other of all) await other.hear(writer);
-    }
-    writer.undoAll();
-    said = said.filter((word) => word[0] !== "pqr"[who]);
+it.each(seeds)(
+  "each typed word appears exactly once until its author undoes it (seed %i)",
+  async (seed) => {
+    const above = seed > plainSeeds && seed % 7 < 3 ? 100 : 0;
+    const all = three(
+      begun,
+      clients[seed % clients.length]?.map((client) => client + above),
+    );
+    let said = await story(all, seed);
+    const check = async () => {
+      const text = (await atRest(all)).join("");
+      expect((text.match(written) ?? []).toSorted()).toEqual(said.toSorted());
+      expect(text.replace(written, "").split("").toSorted()).toEqual(begun.split("").toSorted());
+    };
     await check();
-  }
-});
+    for (const [who, writer] of all.entries()) {
+      // Other writers may receive each undo step separately.
+      while (seed % 5 === 0 && writer.undoing.undo()) {
+        for (const other of all) await other.hear(writer);
+      }
+      writer.undoAll();
+      said = said.filter((word) => word[0] !== "pqr"[who]);
+      await check();
+    }
+  },
+);

@@ -6,7 +6,7 @@ const piece = (from: number, clock: number, to: number, copy: number, length = 3
   copy: { client: to, clock: copy },
 });
 
-it("is read as it was said, and nonsense says nothing", () => {
+it("line split records round-trip, and malformed ones are ignored", () => {
   const cut = [piece(1, 10, 7, 0), piece(2, 5, 7, 3, 1)];
   const many = Array.from({ length: 2_500 }, (_, at) =>
     piece(1, 20 * at, 7, 30 * at, 1 + (at % 29)),
@@ -26,7 +26,7 @@ it("is read as it was said, and nonsense says nothing", () => {
   }
 });
 
-it("knows all that ever stood for a letter, also where somebody says that it goes round", () => {
+it("finds every copy of a character, even if the records form a cycle", () => {
   const copies = new Copies();
   copies.learn([piece(1, 10, 7, 0), piece(7, 0, 8, 20), piece(1, 11, 9, 0)]);
   copies.begin();
@@ -42,7 +42,7 @@ it("knows all that ever stood for a letter, also where somebody says that it goe
   ]);
   copies.learn([piece(8, 20, 1, 10)]);
   expect(copies.of({ client: 8, clock: 21 }).length).toBeLessThanOrEqual(4);
-  // Others may say as much as they like: the page goes on.
+  // A huge number of remote records must not freeze the page.
   copies.learn(Array.from({ length: 50_000 }, (_, at) => piece(3, 0, 3, at, 20_000)));
   for (const [letter] of charPairsIn(piece(3, 0, 4, 0, 2_000))) {
     expect(copies.of(letter)).not.toEqual([]);

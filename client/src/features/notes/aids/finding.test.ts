@@ -8,7 +8,7 @@ const text = (words: string) => ({ type: "text", text: words });
 const paragraph = (...content: readonly object[]) => ({ type: "paragraph", content });
 const note = (...content: readonly object[]) => schema.nodeFromJSON({ type: "doc", content });
 
-it("finds words also behind what is no text, in whatever they stand", () => {
+it("finds text after non-text nodes and in any kind of block", () => {
   const link = { type: "noteLink", attrs: { note: "00000000000000aa", title: "Bees" } };
   const doc = note(paragraph(text("Bees (all) and "), link, text(" bees")), {
     type: "callout",
@@ -25,7 +25,7 @@ it("finds words also behind what is no text, in whatever they stand", () => {
   expect(findIn(many, "a", false, Infinity)).toHaveLength(5_000);
 });
 
-it("counts words as people do", () => {
+it("counts the words in a note as a reader would", () => {
   expect(countWords("Twelve frames, two of them new: 3.5 kg.")).toBe(8);
   expect(countWords("")).toBe(0);
 });

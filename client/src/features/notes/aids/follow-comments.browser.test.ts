@@ -82,7 +82,7 @@ function expectMarked(at: ReturnType<typeof open>, marked: string | undefined) {
 const [leeks, beets] = ["Leeks are ready to lift", "Beets are ready to lift"];
 const beans = "In May we sow five rows of beans outside";
 
-it.each(["before", "after"])("never moves to equal text written %s the comment", (when) => {
+it.each(["before", "after"])("a comment never moves to identical text inserted %s it", (when) => {
   const at = typed(leeks, "Check on Friday", when === "before" ? beets : "");
   at.comment("ready to lift");
   if (when === "after") at.append(beets);
@@ -98,7 +98,7 @@ it.each(["before", "after"])("never moves to equal text written %s the comment",
   expectMarked(at, undefined);
 });
 
-it("stays deleted when a writer that does not know the comment deletes its text", () => {
+it("a comment stays detached when a writer that is unaware of it deletes its text", () => {
   const at = typed(leeks, beets);
   const other = open(at.doc);
   at.comment("ready to lift");
@@ -107,42 +107,48 @@ it("stays deleted when a writer that does not know the comment deletes its text"
   expectMarked(at, undefined);
 });
 
-it.each(["cut and pasted", "dragged"])("follows text that is %s past its twin", (how) => {
-  const at = typed(leeks, beets, "");
-  at.comment("ready to lift");
-  if (how === "dragged") {
-    const { tr, doc } = at.editor.state;
-    at.editor.view.dispatch(
-      tr.insertText(leeks, doc.content.size - 1).delete(1, at.find(leeks).to),
-    );
-  } else {
-    at.replace(leeks, "");
-    at.append(leeks);
-  }
-  at.replace(beets, "");
-  at.replace("to", "for us to");
-  expectMarked(at, "Leeks are [ready for us to lift]");
-});
+it.each(["cut and pasted", "dragged"])(
+  "a comment follows text that is %s past identical text",
+  (how) => {
+    const at = typed(leeks, beets, "");
+    at.comment("ready to lift");
+    if (how === "dragged") {
+      const { tr, doc } = at.editor.state;
+      at.editor.view.dispatch(
+        tr.insertText(leeks, doc.content.size - 1).delete(1, at.find(leeks).to),
+      );
+    } else {
+      at.replace(leeks, "");
+      at.append(leeks);
+    }
+    at.replace(beets, "");
+    at.replace("to", "for us to");
+    expectMarked(at, "Leeks are [ready for us to lift]");
+  },
+);
 
 it.each([
   ["sow", "[sow eight rows of beans]"],
   ["rows", "In May we [sow eight \nrows of beans]"],
   ["outside", "In May we [sow eight rows of beans]"],
-])("follows edits after a split before “%s”, also a concurrent one", (word, marked) => {
-  const at = typed(beans);
-  const other = open(at.doc);
-  at.comment("sow five rows of beans");
-  const reader = open(at.doc);
-  for (const each of [at, other]) {
-    each.splitBefore(word);
-    each.replace("five", "eight");
-  }
-  expectMarked(at, marked);
-  send(other.doc, reader.doc);
-  expectMarked(reader, marked);
-});
+])(
+  "a comment follows edits after a line split before “%s”, including a concurrent one",
+  (word, marked) => {
+    const at = typed(beans);
+    const other = open(at.doc);
+    at.comment("sow five rows of beans");
+    const reader = open(at.doc);
+    for (const each of [at, other]) {
+      each.splitBefore(word);
+      each.replace("five", "eight");
+    }
+    expectMarked(at, marked);
+    send(other.doc, reader.doc);
+    expectMarked(reader, marked);
+  },
+);
 
-it("follows a split after its first and last words were deleted", () => {
+it("a comment follows a line split after its first and last words were deleted", () => {
   const at = typed(beans);
   at.comment("sow five rows of beans");
   at.replace("sow ", "");
@@ -152,7 +158,7 @@ it("follows a split after its first and last words were deleted", () => {
   expectMarked(at, "we [five long rows]");
 });
 
-it("does not attach a short quote to an unrelated paste", () => {
+it("a comment on a short text does not attach to an unrelated paste", () => {
   const at = typed(beans, "");
   at.comment("sow");
   at.replace("sow", "");

@@ -1,4 +1,4 @@
-/** Pages that are pasted with their pictures. */
+/** Pasting HTML that contains images. */
 import type { Editor, JSONContent } from "@tiptap/core";
 import { expect, it, onTestFinished } from "vitest";
 import { Awareness } from "y-protocols/awareness";
@@ -21,7 +21,7 @@ async function pictureAddress(): Promise<string> {
   return `data:image/png;base64,${btoa(String.fromCharCode(...bytes))}`;
 }
 
-/** The note after somebody has pasted, or dropped it there, and what they were told. */
+/** Pastes or drops the HTML, and returns the note's content and the notices shown. */
 async function pasted(
   html: string,
   way: "paste" | "drop" = "paste",
@@ -80,29 +80,34 @@ async function pasted(
   return { blocks: content ?? [], attached, words, editor: made.editor };
 }
 
-it.each(["paste", "drop"] as const)("pictures in a page become files (%s)", async (way) => {
-  const picture = `<img alt="a &quot;comb&quot;" src="${await pictureAddress()}">`;
-  const html = `<p>before</p><p><span>${picture}</span></p><p>one ${picture} two</p><ul><li>three ${picture}</li><li>${picture}</li></ul>`;
-  const { blocks, attached, words } = await pasted(html, way);
-  const kinds = (all: readonly JSONContent[]): unknown[] =>
-    all.map(({ type, text, content }) => text ?? (content ? [type, ...kinds(content)] : type));
-  expect(kinds(blocks)).toEqual([
-    ["paragraph", "before"],
-    "file",
-    ["paragraph", "one"],
-    "file",
-    ["paragraph", "two"],
-    [
-      ...["bulletList", ["listItem", ["paragraph", "three"], "file"]],
-      ["listItem", "paragraph", "file"],
-    ],
-  ]);
-  expect(blocks[1]?.attrs).toMatchObject({ name: "picture.png", alt: 'a "comb"', width: 100 });
-  expect(attached.map(({ name }) => name)).toEqual(Array.from({ length: 4 }, () => "picture.png"));
-  expect(words).toBeUndefined();
-});
+it.each(["paste", "drop"] as const)(
+  "images embedded in HTML become attachments (%s)",
+  async (way) => {
+    const picture = `<img alt="a &quot;comb&quot;" src="${await pictureAddress()}">`;
+    const html = `<p>before</p><p><span>${picture}</span></p><p>one ${picture} two</p><ul><li>three ${picture}</li><li>${picture}</li></ul>`;
+    const { blocks, attached, words } = await pasted(html, way);
+    const kinds = (all: readonly JSONContent[]): unknown[] =>
+      all.map(({ type, text, content }) => text ?? (content ? [type, ...kinds(content)] : type));
+    expect(kinds(blocks)).toEqual([
+      ["paragraph", "before"],
+      "file",
+      ["paragraph", "one"],
+      "file",
+      ["paragraph", "two"],
+      [
+        ...["bulletList", ["listItem", ["paragraph", "three"], "file"]],
+        ["listItem", "paragraph", "file"],
+      ],
+    ]);
+    expect(blocks[1]?.attrs).toMatchObject({ name: "picture.png", alt: 'a "comb"', width: 100 });
+    expect(attached.map(({ name }) => name)).toEqual(
+      Array.from({ length: 4 }, () => "picture.png"),
+    );
+    expect(words).toBeUndefined();
+  },
+);
 
-it("of a page's other pictures the address stays, or the words, and nothing is fetched", async () => {
+it("external images in pasted HTML become their URL or alt text, and are not fetched", async () => {
   const { blocks, attached, words } = await pasted(
     [
       '<p>See <img src="https://example.org/a/comb.png?a=1&amp;b=2"> and <img src="https://example.org/b" alt="Wax"></p>',
@@ -132,12 +137,12 @@ it("of a page's other pictures the address stays, or the words, and nothing is f
   expect(fetched.filter((name) => name.includes("example.org"))).toEqual([]);
 });
 
-it("tags that never end hold up nothing", async () => {
+it("unterminated HTML tags do not hang a paste", async () => {
   const { blocks } = await pasted(`<p>words</p>${"<img ".repeat(50_000)}`);
   expect(blocks[0]?.content?.[0]?.text).toBe("words");
 });
 
-it("a page comes where it was pasted, and leaves alone what is selected while its pictures are read", async () => {
+it("HTML is inserted where it was pasted, even if the selection changes while its images load", async () => {
   const { blocks, editor } = await pasted(
     `<p>new</p><img src="${await pictureAddress()}">`,
     "paste",
@@ -160,12 +165,12 @@ it("a page comes where it was pasted, and leaves alone what is selected while it
   expect(editor.state.doc.textBetween(from, to)).toBe("stays");
 });
 
-it("words that only look like a picture count as words", async () => {
+it("text that only resembles an image's data URL is treated as text", async () => {
   const { blocks } = await pasted(`<img alt="🐝"> "data:${"bees ".repeat(100_000)}"`);
   expect(blocks.map(({ content }) => content?.[0]?.text)).toEqual(["words"]);
 });
 
-it("nor does it replace what somebody has typed there meanwhile", async () => {
+it("a delayed paste does not replace text typed there meanwhile", async () => {
   const { editor } = await pasted('<p>new<img alt="🐝"></p>', "paste", {
     before: (made) =>
       made.chain().setContent("<p>the old</p>").setTextSelection({ from: 5, to: 8 }).run(),

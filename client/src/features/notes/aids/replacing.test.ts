@@ -12,30 +12,38 @@ const text = (words: string, ...marks: readonly string[]) => ({
 });
 const paragraph = (...content: readonly object[]) => ({ type: "paragraph", content });
 
-it.each(["pears", "", "a plum and a plum"])("words are replaced as one by one: “%s”", (instead) => {
-  const item = { type: "listItem", content: [paragraph(text("plums")), paragraph(text("none"))] };
-  const doc = schema.nodeFromJSON({
-    type: "doc",
-    content: [
-      paragraph(text("Plum, "), text("plums and pl", "bold"), text("ums", "italic"), text("plum")),
-      paragraph(),
-      { type: "bulletList", content: [item, item] },
-      paragraph(text("the end")),
-    ],
-  });
-  const { tr } = EditorState.create({ doc });
-  const found = findIn(doc, "plums", false);
-  for (const { from, to } of found.toReversed()) {
-    if (instead === "") tr.delete(from, to);
-    else tr.insertText(instead, from, to);
-  }
-  const step = new ReplaceWords(found, instead);
-  const now = step.apply(doc).doc;
-  expect(now?.toJSON()).toEqual(tr.doc.toJSON());
-  now?.check();
-  expect(now?.lastChild).toBe(doc.lastChild);
-  for (const at of [0, 4, 20, doc.content.size]) {
-    expect(step.getMap().map(at)).toBe(tr.mapping.map(at));
-  }
-  expect(now && step.invert(doc).apply(now).doc?.eq(doc)).toBe(true);
-});
+it.each(["pears", "", "a plum and a plum"])(
+  "Replace all gives the same result as replacing each match with “%s”",
+  (instead) => {
+    const item = { type: "listItem", content: [paragraph(text("plums")), paragraph(text("none"))] };
+    const doc = schema.nodeFromJSON({
+      type: "doc",
+      content: [
+        paragraph(
+          text("Plum, "),
+          text("plums and pl", "bold"),
+          text("ums", "italic"),
+          text("plum"),
+        ),
+        paragraph(),
+        { type: "bulletList", content: [item, item] },
+        paragraph(text("the end")),
+      ],
+    });
+    const { tr } = EditorState.create({ doc });
+    const found = findIn(doc, "plums", false);
+    for (const { from, to } of found.toReversed()) {
+      if (instead === "") tr.delete(from, to);
+      else tr.insertText(instead, from, to);
+    }
+    const step = new ReplaceWords(found, instead);
+    const now = step.apply(doc).doc;
+    expect(now?.toJSON()).toEqual(tr.doc.toJSON());
+    now?.check();
+    expect(now?.lastChild).toBe(doc.lastChild);
+    for (const at of [0, 4, 20, doc.content.size]) {
+      expect(step.getMap().map(at)).toBe(tr.mapping.map(at));
+    }
+    expect(now && step.invert(doc).apply(now).doc?.eq(doc)).toBe(true);
+  },
+);

@@ -44,7 +44,7 @@ function withTask(text: string) {
   return { editor, doc, root };
 }
 
-it("adds the next occurrence on a click or a key, and takes it back on another or on undo", async () => {
+it("completing a recurring task adds its next occurrence, and unchecking or undo removes it", async () => {
   const { editor, doc } = withTask("Bins 🔁 every week 📅 2026-12-30");
   repeatTasks(editor, noteContent(doc));
   const tasks = () =>
@@ -119,7 +119,7 @@ it.each([
   ["{Enter}@Benno dig{Tab} deep", ["Benno: @Benno dig deep"]],
   ["{Enter}Dig @Ben{Backspace}", []],
   ["{Enter}{Enter}Thanks @Benno", []],
-])("reports the assignments of typing %j", async (keys, expected) => {
+])("reports the task assignments made by typing %j", async (keys, expected) => {
   expect(await assignedBy(() => userEvent.keyboard(keys))).toEqual(expected);
 });
 
@@ -139,7 +139,7 @@ it("reports no assignment for a moved task, a pasted document or a remote edit",
   expect(reported).toEqual([]);
 });
 
-it("draws a task's dates until the caret reaches them, and keeps their text", () => {
+it("renders a task's dates until the caret reaches them, and keeps their source text", () => {
   const text = "Sow 📅 2027-01-01 ⏳ 2026-12-24 🛫 2027-02-30";
   const { editor } = withTask(text);
   showPreviews(editor);

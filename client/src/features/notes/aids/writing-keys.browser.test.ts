@@ -1,4 +1,4 @@
-/** What keys do in a note, and what is copied from it as plain text. */
+/** Keyboard behaviour in a note, and copying from it as plain text. */
 import { Editor } from "@tiptap/core";
 import { CellSelection } from "@tiptap/pm/tables";
 import { expect, it, onTestFinished } from "vitest";
@@ -23,7 +23,7 @@ function open(content: string) {
       const index = node.isText ? (node.text ?? "").indexOf(words) : -1;
       if (index >= 0) editor.commands.setTextSelection(from + index + offset);
     });
-    // Tiptap's own `focus` waits for a frame, and a key may be sooner.
+    // Tiptap's `focus` waits for a frame, and a key could arrive before that.
     editor.view.focus();
   };
   const said = () =>
@@ -31,7 +31,7 @@ function open(content: string) {
   return { editor, at, said, ups: () => ups };
 }
 
-it("tasks are ticked by Ctrl+Enter", async () => {
+it("Ctrl+Enter checks a task", async () => {
   const { editor, at } = open(
     '<ul data-type="taskList"><li data-type="taskItem"><p>milk</p></li></ul>',
   );
@@ -43,13 +43,13 @@ it("tasks are ticked by Ctrl+Enter", async () => {
   expect(isDone()).toBe(false);
 });
 
-it("code is not checked for its spelling", () => {
+it("code is not spell-checked", () => {
   const { editor } = open("<pre><code>const</code></pre><p>or <code>let</code></p>");
   const isChecked = [...editor.view.dom.querySelectorAll("code")].map((code) => code.spellcheck);
   expect(isChecked).toEqual([false, false]);
 });
 
-it("Tab indents code, and leaves it there", async () => {
+it("Tab and Shift+Tab change the indentation in a code block", async () => {
   const { editor, at } = open("<pre><code>peas</code></pre>");
   at("peas", 0);
   await userEvent.keyboard("{Tab}x");
@@ -66,7 +66,7 @@ it("Tab indents code, and leaves it there", async () => {
   expect(editor.getText()).toBe("xpeas\ny");
 });
 
-it("Backspace makes text of a heading before it joins it to the line above", async () => {
+it("Backspace turns a heading into a paragraph before joining it to the previous line", async () => {
   const { at, said } = open("<p>one</p><h1>two</h1>");
   at("two", 0);
   await userEvent.keyboard("{Backspace}");
@@ -75,7 +75,7 @@ it("Backspace makes text of a heading before it joins it to the line above", asy
   expect(said()).toEqual(["paragraph onetwo"]);
 });
 
-it("Enter goes from the first line of what can be folded into the empty one below it", async () => {
+it("Enter in a collapsible block's summary moves to the empty line below it", async () => {
   const parts = "<summary>Last year</summary><div data-type='detailsContent'><p></p></div>";
   const { editor, at } = open(`<details>${parts}</details>`);
   at("Last year");
@@ -84,7 +84,7 @@ it("Enter goes from the first line of what can be folded into the empty one belo
   expect(content?.children.map(({ textContent }) => textContent)).toEqual(["leeks"]);
 });
 
-it("the caret goes up to the title from the first line, and only from there", async () => {
+it("the caret moves up to the title only from the first line", async () => {
   const { at, ups } = open("<p>one</p><p>two</p>");
   at("two");
   await userEvent.keyboard("{ArrowUp}");
@@ -103,7 +103,7 @@ it("a click below the text puts the caret at its end", async () => {
   expect(editor.getText()).toBe("one\n\ntwo!");
 });
 
-it("what is copied as plain text still shows lists, tasks, quotes and tables", () => {
+it("copying as plain text preserves lists, tasks, quotes and tables", () => {
   const { editor } = open(
     [
       "<h1>Beds</h1><ul><li><p>peas</p><ul><li><p>early</p></li></ul></li><li><p>leeks</p></li></ul>",
@@ -133,7 +133,7 @@ it("what is copied as plain text still shows lists, tasks, quotes and tables", (
 
 a\tb
 c\td`);
-  // Words from one line are these words.
+  // A selection within one line is copied without markers.
   editor.commands.setTextSelection({ from: 9, to: 13 });
   expect(copied()).toBe("peas");
 });

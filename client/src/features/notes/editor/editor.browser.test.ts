@@ -1,4 +1,7 @@
-/** The editor in a real browser: what it shows, and above all what it does not write. */
+/**
+ * Tests the editor in a real browser: what it renders and, above all, that it makes no unintended
+ * writes.
+ */
 import { createElement } from "react";
 import { createRoot } from "react-dom/client";
 import { afterEach, describe, expect, it, vi } from "vitest";
@@ -30,7 +33,7 @@ interface Bench {
   readonly content: Y.XmlFragment;
   readonly awareness: Awareness;
   readonly element: HTMLElement;
-  /** Updates made by this editor since the last look. */
+  /** The updates that this editor has made since the previous call. */
   written(): Uint8Array[];
   readonly strangers: () => number;
   readonly unbindable: () => number;
@@ -118,7 +121,7 @@ function node(name: string, attributes: Record<string, unknown>, ...inside: Insi
 const text = (words: string) => new Y.XmlText(words);
 const paragraph = (words: string) => node("paragraph", {}, text(words));
 
-/** A change that came from somebody else. */
+/** Applies a change as if it came from another device. */
 function remotely(doc: Y.Doc, change: (content: Y.XmlFragment) => void): void {
   const other = new Y.Doc();
   Y.applyUpdate(other, Y.encodeStateAsUpdate(doc));
@@ -127,7 +130,7 @@ function remotely(doc: Y.Doc, change: (content: Y.XmlFragment) => void): void {
   other.destroy();
 }
 
-/** Everything that looking at a note can set off. */
+/** Triggers every event that merely viewing a note can cause. */
 async function lookAround(at: Bench): Promise<void> {
   await userEvent.click(prose(at));
   await userEvent.keyboard("{ArrowDown}{ArrowUp}{End}{Home}");
@@ -136,8 +139,8 @@ async function lookAround(at: Bench): Promise<void> {
   await userEvent.keyboard("{ArrowUp}");
 }
 
-describe("looking at a note writes nothing", () => {
-  it("when it is empty", async () => {
+describe("viewing a note", () => {
+  it("writes nothing to an empty note", async () => {
     const at = bench();
     await userEvent.click(prose(at));
     await userEvent.keyboard("{ArrowDown}");
@@ -145,7 +148,7 @@ describe("looking at a note writes nothing", () => {
     expect(at.content.length).toBe(0);
   });
 
-  it("when somebody else took everything out", async () => {
+  it("writes nothing when another user has deleted all content", async () => {
     const at = bench((content) => content.push([paragraph("one"), paragraph("two")]));
     await userEvent.click(prose(at));
     remotely(at.doc, (content) => content.delete(0, content.length));
@@ -155,14 +158,14 @@ describe("looking at a note writes nothing", () => {
     expect(at.content.length).toBe(0);
   });
 
-  it("when two people's texts stand side by side in a paragraph", async () => {
+  it("writes nothing when a paragraph has adjacent text nodes from two users", async () => {
     const at = bench((content) => content.push([node("paragraph", {}, text("one"), text("two"))]));
     await lookAround(at);
     expect(at.written()).toEqual([]);
     expect(prose(at).textContent).toContain("onetwo");
   });
 
-  it("when concurrent changes left a list item and a list empty", async () => {
+  it("writes nothing when concurrent changes left a list item and a list empty", async () => {
     const at = bench((content) => {
       content.push([
         paragraph("before"),
@@ -176,7 +179,7 @@ describe("looking at a note writes nothing", () => {
     expect(prose(at).textContent).toContain("kept");
   });
 
-  it("when two people have made a table that is longer in one row than in the other", async () => {
+  it("writes nothing when concurrent changes left table rows of different lengths", async () => {
     const cell = (words: string) => node("tableCell", {}, paragraph(words));
     const row = (...words: string[]) => node("tableRow", {}, ...words.map(cell));
     const at = bench((content) => {
@@ -190,13 +193,13 @@ describe("looking at a note writes nothing", () => {
     await userEvent.keyboard("{ArrowDown}{ArrowRight}");
     expect(at.written()).toEqual([]);
     expect(prose(at).textContent).toContain("def");
-    // Who writes in it makes it whole.
+    // Typing in the table repairs it.
     await userEvent.keyboard("!");
     const cells = [...prose(at).querySelectorAll("tr")].map(({ children }) => children.length);
     expect(cells).toEqual([3, 3, 3]);
   });
 
-  it("when an address stands in what others type", async () => {
+  it("writes nothing when another user types a URL", async () => {
     const at = bench((content) => content.push([paragraph("see https://example.org/a ")]));
     await lookAround(at);
     remotely(at.doc, (content) => {
@@ -208,7 +211,7 @@ describe("looking at a note writes nothing", () => {
   });
 });
 
-describe("what a newer version wrote", () => {
+describe("unknown content from a newer version", () => {
   it.each<[string, (content: Y.XmlFragment) => void]>([
     [
       "a block",
@@ -238,7 +241,7 @@ describe("what a newer version wrote", () => {
         words.insertEmbed(2, { image: "x" });
       },
     ],
-  ])("is kept, noticed and never deleted: %s", async (_, fill) => {
+  ])("is detected and never deleted: %s", async (_, fill) => {
     const at = bench(fill);
     const before = Y.encodeStateAsUpdate(at.doc);
     await expect.poll(at.strangers).toBeGreaterThan(0);
@@ -248,7 +251,7 @@ describe("what a newer version wrote", () => {
     expect(Y.encodeStateAsUpdate(at.doc)).toEqual(before);
   });
 
-  it("is noticed when it arrives while the note is open", async () => {
+  it("is detected when it arrives while the note is open", async () => {
     const at = bench((content) => content.push([paragraph("known")]));
     expect(at.strangers()).toBe(0);
     remotely(at.doc, (content) => content.push([node("board", {})]));
@@ -258,19 +261,19 @@ describe("what a newer version wrote", () => {
   });
 });
 
-describe("what no editor can hold", () => {
+describe("content that the editor cannot represent", () => {
   it.each<[string, (content: Y.XmlFragment) => void]>([
     ["a map", (content) => content.push([node("paragraph", {}, new Y.Map() as never)])],
     ["a text between blocks", (content) => content.push([text("loose")])],
     [
-      "nesting without end",
+      "extremely deep nesting",
       (content) => {
         let inner = paragraph("deep");
         for (let depth = 0; depth < 200; depth++) inner = node("blockquote", {}, inner);
         content.push([inner]);
       },
     ],
-  ])("ends the editor and not the document: %s", (_, fill) => {
+  ])("closes the editor and leaves the document intact: %s", (_, fill) => {
     const at = bench((content) => content.push([paragraph("known")]));
     remotely(at.doc, fill);
     expect(at.unbindable()).toBe(1);
@@ -281,7 +284,7 @@ describe("what no editor can hold", () => {
   });
 });
 
-it("a table of others with room for a million cells is not drawn, and stays", async () => {
+it("a remote table that spans a million cells is kept but not rendered", async () => {
   const row = (cells: number, colspan: number) =>
     node(
       "tableRow",
@@ -300,15 +303,18 @@ it.each([
   ["a list", () => node("bulletList", {}, node("listItem", {}, paragraph("one")))],
   ["a quote", () => node("blockquote", {}, paragraph("one"))],
   ["a rule", () => node("horizontalRule", {})],
-])("in a note that begins with %s, Delete as the first key takes one letter", async (_, first) => {
-  const at = bench((content) => content.push([first(), paragraph("two")]));
-  const before = prose(at).textContent;
-  at.editor()!.editor.view.focus();
-  await userEvent.keyboard("{Delete}");
-  expect(prose(at).textContent).toBe(before.slice(1));
-});
+])(
+  "in a note that begins with %s, Delete as the first key removes one character",
+  async (_, first) => {
+    const at = bench((content) => content.push([first(), paragraph("two")]));
+    const before = prose(at).textContent;
+    at.editor()!.editor.view.focus();
+    await userEvent.keyboard("{Delete}");
+    expect(prose(at).textContent).toBe(before.slice(1));
+  },
+);
 
-it("keys that come later leave the note as it is drawn", () => {
+it("adding key bindings later does not re-render the note", () => {
   const at = bench((content) => content.push([paragraph("words")]));
   const { editor } = at.editor()!;
   const { doc } = editor.state;
@@ -322,7 +328,7 @@ it("keys that come later leave the note as it is drawn", () => {
 });
 
 describe("typing", () => {
-  it("becomes Markdown, and links as one writes them", async () => {
+  it("converts Markdown syntax and URLs as they are typed", async () => {
     const at = bench();
     await userEvent.click(prose(at));
     await userEvent.keyboard("# Head{Enter}see https://example.org/x. and **bold** too");
@@ -338,7 +344,7 @@ describe("typing", () => {
   });
 
   it.each(["see `code`", "**bold**", "www.example.org "])(
-    "keeps %j that comes at once, as from dictation, and all that stands behind it",
+    "keeps %j and the text after it when it is inserted in one event, as by dictation",
     async (words) => {
       const at = bench((content) => content.push([paragraph("all that was there before")]));
       await userEvent.click(prose(at));
@@ -350,7 +356,7 @@ describe("typing", () => {
     },
   );
 
-  it("has lines under words, a marker, and colours that show by their names alone", async () => {
+  it("supports underline and highlight, and renders only named colours", async () => {
     const at = bench((content) => {
       const words = text("red, odd.");
       content.push([node("paragraph", {}, words)]);
@@ -366,7 +372,7 @@ describe("typing", () => {
     expect(at.strangers()).toBe(0);
   });
 
-  it("is undone without what others wrote meanwhile", async () => {
+  it("is undone without reverting other users' concurrent edits", async () => {
     const at = bench((content) => content.push([paragraph("theirs")]));
     await userEvent.click(prose(at));
     await userEvent.keyboard("{End} mine");
@@ -376,7 +382,7 @@ describe("typing", () => {
     expect(prose(at).textContent).toBe("theirslater theirs");
   });
 
-  it("beside something hidden leaves it where it is", async () => {
+  it("next to a hidden empty list leaves the list in the document", async () => {
     const at = bench((content) => {
       content.push([paragraph("words"), node("bulletList", {}), paragraph("more")]);
     });
@@ -389,7 +395,7 @@ describe("typing", () => {
 });
 
 describe("blocks", () => {
-  it("come from Markdown as it is typed", async () => {
+  it("are created by typing Markdown syntax", async () => {
     const at = bench();
     await userEvent.click(prose(at));
     await userEvent.keyboard("| Bed | Metres |{Enter}Peas{Tab}3{Tab}Leeks");
@@ -408,7 +414,7 @@ describe("blocks", () => {
     expect(at.doc.getMap("meta").get("schema")).toBeUndefined();
   });
 
-  it("move, are copied and go as a whole, items of a list among themselves", () => {
+  it("are moved, duplicated and deleted whole, and list items move within their list", () => {
     const item = (words: string) => node("listItem", {}, paragraph(words));
     const at = bench((content) => {
       content.push([paragraph("one"), paragraph("two")]);
@@ -431,7 +437,7 @@ describe("blocks", () => {
     caretIn("bread");
     moveBlocks(editor, "up");
     expect(lines()).toEqual(["two", "one", "bread", "milk", "end"]);
-    // At the edge of the list all of it moves.
+    // At the edge of the list, the whole list moves.
     moveBlocks(editor, "up");
     expect(lines()).toEqual(["two", "bread", "milk", "one", "end"]);
     moveBlocks(editor, "duplicate");
@@ -445,7 +451,7 @@ describe("blocks", () => {
     expect(prose(at).querySelector("ul")).toBeNull();
   });
 
-  it("and names have their colours over the text, which nobody finds in the note", async () => {
+  it("highlight code and mentions without changing the document", async () => {
     const at = bench((content) => {
       content.push([paragraph("Ask @Ana Maria, not @Anatol or ana@example.org")]);
       content.push([node("codeBlock", { language: "ts" }, text('const ana = "@Ana"; // bees'))]);
@@ -466,7 +472,7 @@ describe("blocks", () => {
     expect(at.written()).toEqual([]);
   });
 
-  it("that are folded away open by keys, and the note knows nothing of it", async () => {
+  it("can be expanded with the keyboard without changing the document", async () => {
     const at = bench((content) => {
       const summary = node("detailsSummary", {}, text("Last year"));
       content.push([node("details", {}, summary, node("detailsContent", {}, paragraph("Leeks")))]);
@@ -481,7 +487,7 @@ describe("blocks", () => {
     expect(at.written()).toEqual([]);
   });
 
-  it("that are unfolded leave the caret to who goes elsewhere at once", async () => {
+  it("do not take the focus back if it moves elsewhere just after they are expanded", async () => {
     const at = bench((content) => {
       const summary = node("detailsSummary", {}, text("Last year"));
       content.push([node("details", {}, summary, node("detailsContent", {}, paragraph("Leeks")))]);
@@ -494,7 +500,7 @@ describe("blocks", () => {
   });
 });
 
-describe("what is put in by its first letters", () => {
+describe("autocomplete", () => {
   const notes = [
     { id: "00000000000000aa", title: "Bees", tags: ["garden/beds", "garden"], trashed: false },
   ] as unknown as NoteRow[];
@@ -512,7 +518,7 @@ describe("what is put in by its first letters", () => {
     return document.getElementById(id ?? "")?.textContent;
   };
 
-  it("is chosen by keys alone, from a list that says so", async () => {
+  it("offers an accessible list that works with only the keyboard", async () => {
     const at = bench();
     const shown = completing(at);
     await userEvent.click(prose(at));
@@ -528,7 +534,7 @@ describe("what is put in by its first letters", () => {
     expect(shown()).toEqual([]);
   });
 
-  it("may be another note, and one that is made for it", async () => {
+  it("links to an existing note, or creates a new one", async () => {
     const at = bench();
     const shown = completing(at);
     await userEvent.click(prose(at));
@@ -546,7 +552,7 @@ describe("what is put in by its first letters", () => {
     expect(shown()).toEqual([]);
   });
 
-  it("may be a tag of any note", async () => {
+  it("suggests tags from all notes", async () => {
     const at = bench();
     const shown = completing(at);
     await userEvent.click(prose(at));
@@ -557,7 +563,7 @@ describe("what is put in by its first letters", () => {
     expect(prose(at).textContent).toBe("In the #garden and ");
   });
 
-  it("stays what was typed after Escape, in code, and where others type", async () => {
+  it("leaves the text unchanged after Escape, in code, and for remote edits", async () => {
     const at = bench((content) => content.push([paragraph("")]));
     const shown = completing(at);
     await userEvent.click(prose(at));
@@ -572,8 +578,8 @@ describe("what is put in by its first letters", () => {
   });
 });
 
-describe("tags in a text", () => {
-  it("are painted, followed by a click, and given to the note by who writes them", async () => {
+describe("inline tags", () => {
+  it("are highlighted, open on a click, and are added to the note by the user who types them", async () => {
     const at = bench((content) => {
       content.push([paragraph("On #bees/wax, see #1"), node("codeBlock", {}, text("#code"))]);
     });
@@ -591,22 +597,22 @@ describe("tags in a text", () => {
     expect(painted).toEqual(["#bees/wax"]);
     await userEvent.click(prose(at).querySelector("p")!, { position: { x: 60, y: 8 } });
     expect(followed).toEqual(["bees/wax"]);
-    // Looking at it gives nothing.
+    // Viewing the note adds no tags.
     give()();
     vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
-    // The binding waits with more than this note's changes.
+    // The binding's timer is shared with other notes, so it must run before real timers return.
     open.unshift({ destroy: () => void vi.runAllTimers().useRealTimers() });
     const end = give();
     remotely(at.doc, (content) => content.push([paragraph("#theirs")]));
     editor.commands.insertContentAt(1, "#Plmus #honey ");
     vi.advanceTimersByTime(3_000);
     expect(changes).toEqual([{ add: ["plmus", "bees/wax"], remove: [] }]);
-    // Somebody else is in the middle of a word while a heading becomes a line again.
+    // Another user is in the middle of a word while a heading turns back into a paragraph.
     const { undoManager } = yUndoPluginKey.getState(editor.state) as { undoManager: Y.UndoManager };
     undoManager.stopCapturing();
     editor.chain().setTextSelection(1).setHeading({ level: 1 }).run();
     remotely(at.doc, (content) => {
-      // The letters stay where they were.
+      // The characters keep their positions.
       const line = (content.get(1) as Y.XmlElement).get(0) as Y.XmlText;
       line.insert(line.length, " #honeyc");
     });
@@ -641,7 +647,7 @@ describe("a comment", () => {
     return { at, editor, place, stands };
   }
 
-  it("stays with its words, whatever is written around them", async () => {
+  it("stays attached to its text through edits around it", async () => {
     const { at, editor, place, stands } = await commented();
     expect(place.quote).toBe("beans");
     remotely(at.doc, (content) => content.insert(0, [paragraph("Above")]));
@@ -649,12 +655,12 @@ describe("a comment", () => {
     editor.commands.insertContentAt(22, "green ");
     await stands(28);
     expect(CSS.highlights.get("comment")?.size).toBe(1);
-    // Enter before them: the binding puts them into a new line as new text.
+    // After Enter before the commented text, the binding recreates that text in a new paragraph.
     editor.chain().setTextSelection(22).splitBlock().run();
     await stands(30);
   });
 
-  it("says so when its words are gone, and is back with them", async () => {
+  it("reports when its text is deleted, and reattaches when the text is restored", async () => {
     const { editor, stands } = await commented();
     editor.commands.deleteRange({ from: 15, to: 20 });
     await stands(undefined);
@@ -664,13 +670,13 @@ describe("a comment", () => {
   });
 });
 
-it("a caret that was just moved stays there when others' words come at that moment", async () => {
+it("a caret that was just moved keeps its position when a remote edit arrives", async () => {
   const at = bench((content) => content.push([paragraph("middle")]));
   await userEvent.click(prose(at));
   await userEvent.keyboard("{Home}");
   const selection = getSelection();
   await expect.poll(() => selection?.focusOffset).toBe(0);
-  // As an arrow key does; the browser tells of it in a later task.
+  // Like an arrow key: the browser fires `selectionchange` in a later task.
   selection?.modify("move", "forward", "character");
   remotely(at.doc, (content) => (content.get(0) as Y.XmlElement).push([text(" of it")]));
   expect(at.editor()?.editor.state.selection.from).toBe(2);
@@ -707,8 +713,8 @@ it("Tab just after the caret left the last table cell adds no row", async () => 
   expect([prose(at).querySelectorAll("tr").length, current()]).toEqual([1, "two"]);
 });
 
-describe("a link with the caret", () => {
-  it("says where it leads, and can be opened, changed and taken away", async () => {
+describe("the link at the caret", () => {
+  it("shows its URL, and can be opened, edited and removed", async () => {
     const at = bench((content) => {
       const words = text("see the bees now");
       content.push([node("paragraph", {}, words)]);
@@ -738,8 +744,8 @@ describe("a link with the caret", () => {
   });
 });
 
-describe("links of others", () => {
-  it("lead nowhere but to the web and to mail", () => {
+describe("links from other users", () => {
+  it("open only web and mail URLs", () => {
     const at = bench((content) => {
       const words = text("a trap");
       content.push([node("paragraph", {}, words)]);
@@ -750,8 +756,8 @@ describe("links of others", () => {
   });
 });
 
-describe("others' carets", () => {
-  it("show their names, and nonsense shows nothing", async () => {
+describe("remote carets", () => {
+  it("show their user's name, and are hidden if malformed", async () => {
     const at = bench((content) => content.push([paragraph("words")]));
     const position = (index: number) => {
       const words = (at.content.get(0) as Y.XmlElement).get(0) as Y.XmlText;
@@ -778,7 +784,7 @@ describe("others' carets", () => {
     await expect.poll(names).toEqual(["Ana"]);
     remotely(at.doc, (content) => content.push([paragraph("more")]));
     expect(prose(at).textContent).toContain("more");
-    // Ana types on, and her words are still on their way.
+    // Ana keeps typing, and her caret arrives before her text.
     const coming = { item: { client: 1, clock: 100 }, assoc: -1 };
     states.set(1, {
       user: { member: "01", name: "Ana" },
@@ -795,12 +801,12 @@ describe("others' carets", () => {
   });
 });
 
-describe("words of others", () => {
+describe("remote edits", () => {
   const beds = (content: Y.XmlFragment) => content.push([paragraph("peas"), paragraph("leeks")]);
   const writeOn = (content: Y.XmlFragment) =>
     ((content.get(0) as Y.XmlElement).get(0) as Y.XmlText).insert(4, ", and beans");
 
-  it("have nothing drawn anew but the block that they are in", () => {
+  it("re-render only the changed block", () => {
     const at = bench(beds);
     const doc = () => at.editor()!.editor.state.doc;
     const [first, second] = doc().children;
@@ -810,7 +816,7 @@ describe("words of others", () => {
     expect(doc().child(1)).toBe(second);
   });
 
-  it("leave this caret behind its letter, and nobody is told anew where it is", async () => {
+  it("keep the local caret in place without broadcasting its position again", async () => {
     const at = bench(beds);
     await userEvent.click(prose(at).querySelector("p + p")!);
     await userEvent.keyboard("{End}");
@@ -835,7 +841,7 @@ describe("a large paste", () => {
 
   const done = (at: Bench) => () => at.news.at(-1)?.kind;
 
-  it("goes in slice by slice, whole and in order", async () => {
+  it("is inserted in chunks, completely and in order", async () => {
     const at = bench((content) => content.push([paragraph("before after")]));
     at.editor()?.editor.commands.setTextSelection(8);
     const lines = Array.from({ length: 6_000 }, (_, line) => `line ${line} of a long text`);
@@ -852,7 +858,7 @@ describe("a large paste", () => {
     ]);
   });
 
-  it("goes on where it was, whatever is selected meanwhile and wherever others write", async () => {
+  it("continues at its position despite selection changes and remote edits", async () => {
     const at = bench((content) => content.push(["first", "middle", "last"].map(paragraph)));
     const { editor } = at.editor()!;
     editor.commands.setTextSelection(11);
@@ -865,7 +871,7 @@ describe("a large paste", () => {
       });
     };
     paste(at, { "text/plain": lines.join("\n") });
-    // Before the first part, and right behind it.
+    // Inserts text before the first chunk and directly after it.
     disturb("above", "below");
     await new Promise((came) => editor.once("update", came));
     expect(at.news).toMatchObject([{ kind: "pasting" }]);
@@ -880,7 +886,7 @@ describe("a large paste", () => {
   it.each([
     ["a rule", "---", "HR"],
     ["a list", "- peas", "UL"],
-  ])("has its blocks side by side, also where a part ends with %s", async (_, block, tag) => {
+  ])("keeps its blocks as siblings when a chunk ends with %s", async (_, block, tag) => {
     const at = bench();
     const line = "bees ".repeat(3_000);
     paste(at, { "text/plain": ["# Beds", line, block, line, block, line].join("\n\n") });
@@ -889,7 +895,7 @@ describe("a large paste", () => {
     expect(tags).toEqual(["H1", "P", tag, "P", tag, "P"]);
   });
 
-  it("into code keeps its lines", async () => {
+  it("keeps its line breaks in a code block", async () => {
     const at = bench((content) => content.push([node("codeBlock", {}, text("()"))]));
     at.editor()?.editor.commands.setTextSelection(2);
     const code = Array.from({ length: 500 }, (_, line) => `${line}${" bees".repeat(20)}`).join(
@@ -902,7 +908,7 @@ describe("a large paste", () => {
     ]);
   });
 
-  it("of formatted text keeps its formatting and comes in parts too", async () => {
+  it("keeps its formatting when rich text is inserted in chunks", async () => {
     const at = bench();
     const html = "<p>some <b>rich</b> words</p>".repeat(2_000);
     paste(at, { "text/html": html, "text/plain": "some rich words\n".repeat(2_000) });
@@ -911,7 +917,7 @@ describe("a large paste", () => {
     expect(at.written().length).toBeGreaterThan(1);
   });
 
-  it("of Markdown becomes what it says, but in code", async () => {
+  it("is parsed as Markdown, except in a code block", async () => {
     const at = bench();
     const markdown = "## Beds\n\n- [x] peas\n- [ ] leeks\n\n| a | b |\n| - | - |\n| **c** | d |";
     paste(at, { "text/plain": markdown });
@@ -925,7 +931,7 @@ describe("a large paste", () => {
     expect(prose(code).querySelector("code")?.textContent).toBe("x# no heading");
   });
 
-  it("of a table that nobody could work with comes as lines of text", async () => {
+  it("turns an oversized table into lines of text", async () => {
     const at = bench();
     const html = `<table>${`<tr>${"<td>x</td>".repeat(100)}</tr>`.repeat(100)}</table>`;
     const rows = Array.from({ length: 100 }, () => "x\t".repeat(99) + "x");
@@ -943,7 +949,7 @@ describe("a large paste", () => {
       "columns around it",
       `<p data-pm-slice='0 0 ["table",null,"tableRow",null,"tableCell",{"colspan":50000}]'>a</p>`,
     ],
-  ])("of a cell that claims thousands of %s has one that claims none", (_, html) => {
+  ])("drops the span of a cell that spans thousands of %s", (_, html) => {
     const at = bench();
     paste(at, { "text/html": html, "text/plain": "a" });
     expect(prose(at).textContent).toBe("a");
@@ -951,7 +957,7 @@ describe("a large paste", () => {
     expect(at.content.toJSON()).not.toContain("50000");
   });
 
-  it("of a table with few cells, and room for thousands, comes as lines of text", () => {
+  it("turns a sparse table that spans thousands of cells into lines of text", () => {
     const at = bench();
     const html = `<table><tr><td colspan="100">a</td></tr>${"<tr><td>b</td></tr>".repeat(30)}</table>`;
     paste(at, { "text/html": html, "text/plain": "ab" });
@@ -959,7 +965,7 @@ describe("a large paste", () => {
     expect(prose(at).textContent).toBe(`a${"b".repeat(30)}`);
   });
 
-  it("of markup that pretends to be a picture comes as plain text", async () => {
+  it("falls back to plain text for markup disguised as an image", async () => {
     const at = bench();
     const html = `"data:${"<b>bees</b> and ".repeat(20_000)}"`;
     paste(at, { "text/html": html, "text/plain": "bees" });
@@ -968,16 +974,16 @@ describe("a large paste", () => {
     expect(prose(at).textContent).toBe("bees");
   });
 
-  it("of nothing but ends of lines holds up nothing", async () => {
+  it("does not hang on text that consists only of line separators", async () => {
     const at = bench();
-    // Nobody waits for them to be laid out.
+    // Hidden, to avoid waiting for layout.
     at.element.hidden = true;
     paste(at, { "text/plain": "\u2028".repeat(290_000) });
     await expect.poll(done(at), { timeout: 15_000 }).toBe("done");
     expect(prose(at).textContent).toHaveLength(290_000);
   });
 
-  it("that is nested without end keeps its lines", () => {
+  it("keeps the lines of extremely deeply nested content", () => {
     const at = bench();
     const html = `<h2>Beds</h2>${"<blockquote>".repeat(300)}<p>Peas</p><p>Leeks</p>`;
     paste(at, { "text/html": html, "text/plain": "Peas" });
@@ -991,7 +997,7 @@ describe("a large paste", () => {
     ]);
   });
 
-  it("of files hands them on, and nothing of theirs comes as an address", () => {
+  it("passes files to the file handler, and inserts no URL for them", () => {
     const at = bench((content) => content.push([paragraph("words")]));
     const clipboardData = new DataTransfer();
     clipboardData.setData("text/html", '<img src="data:image/png;base64,AAAA" onerror="x()">');
@@ -1004,7 +1010,7 @@ describe("a large paste", () => {
     expect(prose(at).innerHTML).not.toMatch(/data:|onerror|<img(?! class="ProseMirror)/);
   });
 
-  it("that no note should take is explained and changes nothing", () => {
+  it("is rejected with an explanation if it is too large for any note", () => {
     const at = bench();
     paste(at, { "text/plain": "x".repeat(3_100_000) });
     expect(at.news).toEqual([{ kind: "refused", chars: 3_100_000 }]);
@@ -1015,14 +1021,14 @@ describe("a large paste", () => {
     ["characters", 4_950_000, "y".repeat(100_000)],
     ["characters, as Markdown", 4_950_000, "# Title\n\nSome text\n\n".repeat(4_000)],
     ["paragraphs", 1, "\n".repeat(2_000_000)],
-  ])("past the note's limit of %s is refused whole", async (_, length, text) => {
+  ])("is rejected entirely if it exceeds the note's limit of %s", async (_, length, text) => {
     const at = hiddenNote(length);
     paste(at, { "text/plain": text });
     await expect.poll(() => at.news, { timeout: 20_000 }).toEqual([{ kind: "full" }]);
     expect(at.written()).toEqual([]);
   });
 
-  it("and a small one keeps what its style attributes say", () => {
+  it("keeps formatting from style attributes in a small paste", () => {
     const at = bench();
     const html =
       '<p onclick="x()"><span style="font-weight: 700">bold</span> <i>it</i></p><script>1</script>';
@@ -1031,7 +1037,7 @@ describe("a large paste", () => {
     expect(prose(at).innerHTML).not.toContain("onclick");
   });
 
-  it("of marked words leaves the colours of other pages there", () => {
+  it("keeps underlines and highlights, but drops the source page's colours", () => {
     const at = bench();
     const html = [
       '<p style="color:#eee;background:#000"><span style="text-decoration:underline">a</span>',
@@ -1063,8 +1069,8 @@ function hiddenNote(length: number): Bench {
   return at;
 }
 
-describe("a note that others have taken past the size limit", () => {
-  it("keeps their text, and can shrink but not grow", () => {
+describe("a note that remote edits have taken past the size limit", () => {
+  it("keeps the remote text, and can shrink but not grow", () => {
     const at = hiddenNote(5_000_100);
     const view = at.editor()?.editor.view;
     view?.dispatch(view.state.tr.insertText("y", 1));
@@ -1075,7 +1081,7 @@ describe("a note that others have taken past the size limit", () => {
     expect(at.written()).not.toEqual([]);
   });
 
-  it("opens only when asked to", async () => {
+  it("opens only after the user confirms", async () => {
     const note = { doc: hiddenNote(5_000_100).doc, fragment: "content", cover: () => () => {} };
     const host = document.body.appendChild(document.createElement("div"));
     const root = createRoot(host);

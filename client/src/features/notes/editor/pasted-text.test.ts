@@ -30,7 +30,7 @@ it.each([
     "- ![[Garden/Plots.md]]\n- `[[Plots]]`",
     'doc(bulletList(listItem(paragraph(noteLink)), listItem(paragraph(code("[[Plots]]")))))',
   ],
-])("reads %j as an import does", (text, shape) => {
+])("parses pasted %j as an import does", (text, shape) => {
   const imported = readMarkdown(text, {
     find: () => ({ kind: "note", note: plots.id, title: plots.title }),
   });
@@ -46,6 +46,6 @@ it("keeps the text around a link as it is", () => {
 });
 
 it.each(["x = [[1, 2]]", "if [[ -f Plots ]]; then", "[[Nowhere]]", "[[#Heading]]"])(
-  "leaves %j alone",
+  "leaves pasted %j unchanged",
   (text) => expect(pasted(text)).toBeUndefined(),
 );

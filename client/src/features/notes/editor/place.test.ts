@@ -10,9 +10,9 @@ const note = (...lines: readonly string[]) =>
     content: lines.map((text) => ({ type: "paragraph", content: [{ type: "text", text }] })),
   });
 
-it("a place stays where it was meant when others write before it, behind it or around it", () => {
+it("maps a position through remote edits before, after or around it", () => {
   const before = note("plums", "pears");
-  // Behind "pe".
+  // After "pe".
   const at = 10;
   expect(besideChange(before, note("ripe plums", "pears"), at)).toBe(at + 5);
   expect(besideChange(before, note("new", "plums", "pears"), at)).toBe(at + 5);

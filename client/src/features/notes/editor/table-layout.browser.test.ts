@@ -38,15 +38,15 @@ it.each([
   [200, true],
   [360, true],
   [900, false],
-])("keeps words and numbers whole in %i pixels", (width, scrolls) => {
+])("a table does not break words or numbers at a width of %i pixels", (width, scrolls) => {
   expect(show(orchard, width)).toMatchObject({ broken: [], scrolls });
 });
 
-it("keeps them whole in columns that were resized too narrow", () => {
+it("a table does not break words or numbers in columns resized too narrow", () => {
   expect(show(orchard.replaceAll(/<t[dh]/gu, '$& colwidth="64"'), 900).broken).toEqual([]);
 });
 
-it("wraps sentences and long addresses instead of scrolling", () => {
+it("a table wraps sentences and long URLs instead of scrolling", () => {
   const row = `<tr><td>${"x".repeat(300)}<td>${"sow beans ".repeat(40)}`;
   expect(show(row, 600).scrolls).toBe(false);
 });
@@ -66,7 +66,7 @@ it("lets the lower part of a merged cell be clicked", () => {
   expect(document.elementFromPoint(left + 20, bottom - 10)).toBe(cell);
 });
 
-it("is a tab stop only for readers, who have no caret to scroll it with", () => {
+it("a table is a tab stop only for read-only users, who have no caret to scroll it with", () => {
   const { editor, all } = show(orchard, 200);
   const state = () => all(".tableWrapper").map((box) => [box.tabIndex, box.isContentEditable]);
   editor.setEditable(false);

@@ -148,7 +148,7 @@ describe("input rules", () => {
     "---",
     "``` ",
     "[a](https://b.example)",
-  ])("give back %j on Backspace", async (text) => {
+  ])("restore the typed %j on Backspace", async (text) => {
     const note = open();
     note.type(text);
     expect(note.text()).not.toBe(text);
@@ -164,7 +164,7 @@ describe("input rules", () => {
     expect(note.tree()).toBe('p("see a __b__.py")');
   });
 
-  it("start a new paragraph on Enter after an address", async () => {
+  it("start a new paragraph on Enter after a URL", async () => {
     const note = open();
     note.type("https://b.example");
     await userEvent.keyboard("{Enter}x");
@@ -283,7 +283,7 @@ describe("a rich paste", () => {
   it.each([
     '<li><input type="checkbox" checked disabled> Oil</li><li><input type="checkbox" disabled> Fix</li>',
     '<li role="checkbox" aria-checked="true">Oil</li><li role="checkbox" aria-checked="false">Fix</li>',
-  ])("keeps the ticks of checklist %#", async (items) => {
+  ])("keeps the checked items of checklist %#", async (items) => {
     const note = open();
     await note.paste("x", `<ul>${items}</ul>`);
     expect(note.tree()).toBe('taskList(taskItem(p("Oil")), taskItem(p("Fix")))');
@@ -323,7 +323,7 @@ describe.each(["", "an "])("undo and redo, with %j typed remotely", (remote) => 
     ["oak plank", "{Control>}{Backspace}{/Control}", undo, "oak planks"],
     ["oak", " plank", `${undo}{Control>}y{/Control}`, "oak planks"],
     ["oak plank", "{Enter}x", undo, "oak planks"],
-  ])("put the caret back: %s, %s, %s", async (first, change, keys, text) => {
+  ])("restore the caret: %s, %s, %s", async (first, change, keys, text) => {
     const note = open();
     note.type(first);
     note.pause();

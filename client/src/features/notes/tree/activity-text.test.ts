@@ -21,7 +21,7 @@ const words = (...fields: readonly [string, ChangedField["before"], ChangedField
     tree,
   );
 
-it("what was done to a note has words", () => {
+it("describes each kind of note activity", () => {
   expect([
     words(["title", "Rows", "Beds"]),
     words(["order", "a0", "a1"], ["parent", undefined, garden]),

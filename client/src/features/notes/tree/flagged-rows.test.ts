@@ -7,7 +7,7 @@ import { flaggedRows } from "./flagged-rows.ts";
 const note = (title: string, fields: object = {}) =>
   noteOf(title.repeat(16) as DocumentId, { title, ...fields });
 
-it("shows what is archived in its folders, and what is in the trash only there", () => {
+it("shows archived notes in their folders, and trashed notes only in the trash", () => {
   const tree = new NoteTree([
     note("a", { archived: true }),
     note("b", { parent: "a".repeat(16) }),

@@ -6,7 +6,7 @@ import { placeBeside, placeByKey, placeOfNote } from "./note-places.ts";
 
 const idOf = (name: string) => name.repeat(16) as DocumentId;
 
-/** Folders `a` (in it `b` and the folder `c`) and `d`, and the page `e` behind them. */
+/** Folder `a` (containing `b` and folder `c`), folder `d`, and then note `e`. */
 const tree = new NoteTree(
   [
     { name: "a", kind: "folder" },
@@ -26,29 +26,29 @@ const [a, b, c, d, e] = ["a", "b", "c", "d", "e"].map(idOf) as [
   DocumentId,
 ];
 
-describe("a note that is dragged", () => {
-  it("goes before, into or behind another one", () => {
+describe("a dragged note", () => {
+  it("can be dropped before, into or after another", () => {
     expect(placeBeside(tree, e, "before", a)).toEqual({ parent: undefined, place: "first" });
     expect(placeBeside(tree, e, "before", c)).toEqual({ parent: a, place: { after: b } });
     expect(placeBeside(tree, e, "in", c)).toEqual({ parent: c, place: "last" });
     expect(placeBeside(tree, b, "after", a)).toEqual({ parent: undefined, place: { after: a } });
   });
 
-  it("goes neither into itself nor beside what is in it", () => {
+  it("cannot be dropped into itself or next to its descendants", () => {
     expect(placeBeside(tree, a, "in", c)).toBeUndefined();
     expect(placeBeside(tree, a, "after", b)).toBeUndefined();
   });
 });
 
-describe("a note that is moved by keys", () => {
-  it("goes past its neighbours, and not past those that nobody sees", () => {
+describe("a note moved with the keyboard", () => {
+  it("moves past its visible siblings, ignoring hidden ones", () => {
     expect(placeByKey(tree, c, "ArrowUp")).toEqual({ parent: a, place: "first" });
     expect(placeByKey(tree, b, "ArrowDown")).toEqual({ parent: a, place: { after: c } });
     expect(placeByKey(tree, e, "ArrowUp")).toEqual({ parent: undefined, place: "first" });
     expect(placeByKey(tree, e, "ArrowDown")).toBeUndefined();
   });
 
-  it("goes into the folder above it, and out of its own", () => {
+  it("moves into the folder above it, and out of its own folder", () => {
     expect(placeByKey(tree, e, "ArrowRight")).toEqual({ parent: a, place: "last" });
     expect(placeByKey(tree, b, "ArrowRight")).toBeUndefined();
     expect(placeByKey(tree, b, "ArrowLeft")).toEqual({ parent: undefined, place: { after: a } });
@@ -56,7 +56,7 @@ describe("a note that is moved by keys", () => {
   });
 });
 
-it("knows where a note stands, to bring it back", () => {
+it("records a note's position so that a move can be undone", () => {
   expect(placeOfNote(tree, c)).toEqual({ parent: a, place: { after: b } });
   expect(placeOfNote(tree, e)).toEqual({ parent: undefined, place: { after: d } });
 });

@@ -1,4 +1,4 @@
-/** Notes and folders are moved by keys and by the mouse, where they stand on the page. */
+/** Moving notes and folders in the rendered list, with the keyboard and the mouse. */
 import { createRoot } from "react-dom/client";
 import { expect, it, onTestFinished } from "vitest";
 import { page, server, userEvent } from "vitest/browser";
@@ -23,7 +23,7 @@ const noteOf = (title: string, kind: CatalogNote["kind"] = "page"): CatalogNote 
   ...{ tags: [], published: undefined },
 });
 
-/** A space that has notes alone, and puts them where it is told to. */
+/** A fake space that only lists and moves notes. */
 function spaceWith(notes: readonly CatalogNote[]): Space {
   const tree = new Cell(new NoteTree(notes));
   const moveNote = async (id: DocumentId, parent: DocumentId | undefined, place: Place) => {
@@ -48,7 +48,7 @@ function spaceWith(notes: readonly CatalogNote[]): Space {
   } as unknown as Space;
 }
 
-/** The list of these notes, as it is drawn. */
+/** Renders the list, and returns a function that reads its rows. */
 function show(notes: readonly CatalogNote[]): () => readonly (string | undefined)[] {
   document.body.innerHTML = '<div id="here"></div>';
   const root = createRoot(document.querySelector("#here") ?? document.body);
@@ -70,7 +70,7 @@ function show(notes: readonly CatalogNote[]): () => readonly (string | undefined
     });
 }
 
-it("Ctrl+Shift and an arrow move a note among others, into a folder and out of it, and say where it is", async () => {
+it("Ctrl+Shift+arrow keys reorder a note, move it into and out of a folder, and announce its position", async () => {
   const rows = show([noteOf("Beds", "folder"), noteOf("Bees"), noteOf("Wax")]);
   const wax = page.getByRole("link", { name: "Wax" });
   await expect.element(wax).toBeVisible();
@@ -80,7 +80,7 @@ it("Ctrl+Shift and an arrow move a note among others, into a folder and out of i
     await userEvent.keyboard(`{Control>}{Shift>}{${arrow}}{/Shift}{/Control}`);
   };
   (wax.element() as HTMLElement).focus();
-  // What moves them is loaded after the first paint.
+  // The code that moves notes loads after the first paint.
   await expect
     .poll(async () => {
       if (rows()[1] === "Bees") await press("ArrowUp");
@@ -98,15 +98,15 @@ it("Ctrl+Shift and an arrow move a note among others, into a folder and out of i
   await expect.poll(rows).toEqual(["Beds", "Bees", "Wax"]);
 });
 
-// WebDriver begins no drag in Firefox.
+// WebDriver cannot start a drag in Firefox.
 it.skipIf(server.browser === "firefox")(
-  "notes are dragged into a folder and to another place among others",
+  "dragging moves a note into a folder or reorders it",
   async () => {
     const rows = show([noteOf("Hives", "folder"), noteOf("Honey"), noteOf("Combs")]);
     const row = (name: string) => page.getByRole("link", { name });
     const folder = page.getByRole("button", { name: "Hives", exact: true });
     await expect.element(folder).toBeVisible();
-    // What moves them is loaded after the first paint.
+    // The code that moves notes loads after the first paint.
     await expect
       .poll(
         async () => {
@@ -122,7 +122,7 @@ it.skipIf(server.browser === "firefox")(
   },
 );
 
-it("Rename in the menu of a row leads into its name, and Enter and Escape lead back to the row", async () => {
+it("Rename in a row's menu focuses the name field, and Enter or Escape returns to the row", async () => {
   show([noteOf("Bees")]);
   const rename = async (keys: string) => {
     await page.getByRole("button", { name: "Options for Bees" }).click();

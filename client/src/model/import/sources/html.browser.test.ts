@@ -35,7 +35,7 @@ it.each([
     "```\nvalve.open()  // see the manual (https://garden.example.com/valve)\n\n```",
   ],
   ["<ol><li>a</li><li><ol><li>b</li></ol></li><li>c</li></ol>", "1. a\n   1. b\n2. c"],
-])("reads %s", async (html, body) => {
+])("imports HTML: %s", async (html, body) => {
   expect(await page(html)).toMatchObject({ body, remarks: [] });
 });
 
@@ -47,7 +47,7 @@ it("takes the title and the encoding that a page declares", async () => {
   expect({ ...first, remarks }).toMatchObject({ title: "Сад", body: "ok", remarks: [] });
 });
 
-it("leaves script addresses as text, and attaches a page that has scripts", async () => {
+it("leaves script URLs as text, and imports a page with scripts as an attachment", async () => {
   const { nodes, remarks } = await page('<a href="javascript:x()">go</a><script>x()</script>');
   expect(nodes).toMatchObject([
     { content: [{ text: "go (javascript:x())" }] },
@@ -91,7 +91,7 @@ it("reads an Evernote notebook", async () => {
   expect((await readNotes({ "Plot.enex": new Uint8Array(saved.buffer) })).notes).toEqual(notes);
 });
 
-it("reports a notebook that is cut off", async () => {
+it("reports a truncated notebook", async () => {
   const { notes, remarks } = await readNotes({ "Plot.enex": enex.slice(0, -100) });
   expect(notes).toHaveLength(2);
   expect(remarks.join()).toContain("is cut off");
@@ -171,7 +171,7 @@ it("reads Google Keep's formatted text", async () => {
   expect(first?.body).toBe("**Sow**");
 });
 
-it("links the addresses in Google Keep's formatted text", async () => {
+it("links the URLs in Google Keep's formatted text", async () => {
   const textContentHtml =
     '<p><b>At https://example.org/shed.</b> <a href="https://example.org/a">www.example.org</a></p>';
   const { first } = await readNotes({
