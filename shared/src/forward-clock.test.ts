@@ -15,19 +15,19 @@ function world() {
   return { time, pass };
 }
 
-test("it shows the wall clock's time", () => {
+test("the monotonic clock returns the wall clock's time", () => {
   const { pass } = world();
   expect([pass(0), pass(1_500)]).toEqual([1_000_000, 1_001_500]);
 });
 
-test("it follows a wall clock that jumps ahead", () => {
+test("the monotonic clock follows a wall clock that jumps ahead", () => {
   const { time, pass } = world();
   pass(0);
   time.wall += 9_000_000;
   expect([pass(0), pass(10)]).toEqual([10_000_000, 10_000_010]);
 });
 
-test("it goes on steadily when the wall clock jumps back", () => {
+test("the monotonic clock keeps advancing when the wall clock jumps back", () => {
   const { time, pass } = world();
   pass(0);
   time.wall -= 500_000;

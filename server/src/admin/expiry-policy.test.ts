@@ -5,7 +5,7 @@ test.each([
   ["a restart", 365, 1],
   ["turning it off", 0, 3],
   ["another limit", 900, 3],
-])("the notice period after %s", async (_, between, sinceMs) => {
+])("calculates the expiry notice period after %s", async (_, between, sinceMs) => {
   const rows = new Map<string, string>();
   const registry = {
     state: async (name: string) => rows.get(name),

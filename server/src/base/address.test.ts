@@ -11,6 +11,6 @@ test.each([
   ["::1", "0:0:0:0::/64"],
   ["fe80::1%eth0", "fe80:0:0:0::/64"],
   [undefined, "unknown"],
-])("%s is limited as %s", (address, key) => {
+])("rate-limits the address %s as %s", (address, key) => {
   expect(addressKey(address)).toBe(key);
 });

@@ -20,8 +20,8 @@ function warnings(environment: Record<string, string>): readonly string[] {
   return verdict.kind === "valid" ? verdict.warnings : [];
 }
 
-describe("without settings", () => {
-  test("a relay is for this machine alone and warns of nothing", () => {
+describe("the default configuration", () => {
+  test("listens on localhost only and gives no warnings", () => {
     expect(valid({})).toMatchObject({
       port: 8787,
       host: "127.0.0.1",
@@ -38,7 +38,7 @@ describe("without settings", () => {
     expect(warnings({ PATH: "/bin", SKEIN_TEST_RUN: "1" })).toEqual([]);
   });
 
-  test("empty ones count as unset", () => {
+  test("treats empty variables as unset", () => {
     expect(valid({ SKEIN_PORT: "", SKEIN_ORIGIN: " " })).toMatchObject({
       port: 8787,
       origins: undefined,
@@ -88,7 +88,7 @@ test.each([
   ["SKEIN_RETENTION_DAYS", "1", { retentionMs: 86_400_000 }],
   ["SKEIN_SPACE_BYTES", "500M", { spaceBytesMax: 524_288_000 }],
   ["SKEIN_SPACE_BYTES", "2 GiB", { spaceBytesMax: 2_147_483_648 }],
-])("%s=%s is understood", (name, value, expected) => {
+])("parses %s=%s", (name, value, expected) => {
   expect(valid({ [name]: value })).toMatchObject(expected);
 });
 
@@ -132,7 +132,7 @@ test.each([
   expect(found[0]).toMatch(new RegExp(`^${name}=.* For example ${name}=`));
 });
 
-test("only a Redis Cluster has several URLs, and they share a login", () => {
+test("accepts several Redis URLs only for a Redis Cluster with one login", () => {
   const environment = (urls: string, cluster: string) => ({
     SKEIN_DATABASE_URL: "postgresql://db/skein",
     SKEIN_REDIS_URL: urls,
@@ -152,7 +152,7 @@ test("only a Redis Cluster has several URLs, and they share a login", () => {
   }
 });
 
-test("Redis goes with a database that relays share, and is missed where they have one", () => {
+test("rejects Redis without a shared database, and warns of a shared database without Redis", () => {
   const databaseUrl = "postgres://db/skein";
   const environment = { SKEIN_DATABASE_URL: databaseUrl, SKEIN_REDIS_URL: "rediss://:x@redis/1" };
   expect(valid(environment)).toMatchObject({ databaseUrl, redisUrl: "rediss://:x@redis/1" });
@@ -165,7 +165,7 @@ test("Redis goes with a database that relays share, and is missed where they hav
   ]);
 });
 
-test("trusted proxies are addresses and ranges of both kinds", () => {
+test("accepts IPv4 and IPv6 addresses and ranges as trusted proxies", () => {
   const { proxies } = valid({ SKEIN_PROXIES: "10.1.0.0/16, 192.0.2.7,fd00::/8" });
   const isTrusted = (address: string) =>
     proxies?.check(address, address.includes(":") ? "ipv6" : "ipv4");
@@ -173,7 +173,7 @@ test("trusted proxies are addresses and ranges of both kinds", () => {
   expect(["10.2.0.1", "192.0.2.8", "fe80::1"].map(isTrusted)).toEqual([false, false, false]);
 });
 
-test("rate limits go off on this machine alone, and not without a word", () => {
+test("allows disabling rate limits only on localhost, with a warning", () => {
   expect(warnings({ SKEIN_LIMITS: "off" })).toEqual([expect.stringMatching(/LIMITS ARE OFF/)]);
   expect(valid({ SKEIN_LIMITS: "off", SKEIN_HOST: "::1" }).isUnlimited).toBe(true);
   expect(problems({ SKEIN_LIMITS: "off", SKEIN_HOST: "0.0.0.0" })).toEqual([
@@ -182,7 +182,7 @@ test("rate limits go off on this machine alone, and not without a word", () => {
   expect(problems({ SKEIN_LIMITS: "some" })).toEqual([expect.stringMatching(/neither on nor off/)]);
 });
 
-test("metrics are served nowhere, on the machine itself, or where it is said", () => {
+test("serves metrics on localhost or a given address, and only if configured", () => {
   expect(valid({ SKEIN_ADMIN_HOST: "10.0.0.5" }).admin).toBeUndefined();
   expect(valid({ SKEIN_ADMIN_PORT: "9187" }).admin).toEqual({ host: "127.0.0.1", port: 9187 });
   expect(valid({ SKEIN_ADMIN_PORT: "9187", SKEIN_ADMIN_HOST: "10.0.0.5" }).admin).toEqual({
@@ -194,7 +194,7 @@ test("metrics are served nowhere, on the machine itself, or where it is said", (
   ]);
 });
 
-test("every bad value is named at once", () => {
+test("reports all invalid values together", () => {
   expect(problems({ SKEIN_PORT: "x", SKEIN_LOG: "y", SKEIN_SESSIONS: "z" })).toHaveLength(3);
 });
 
@@ -208,13 +208,13 @@ describe("a secret", () => {
     return path;
   };
 
-  test("may stand in a file, which keeps it out of the environment", () => {
+  test("can be read from a file instead of the environment", () => {
     const path = fileWith("three-cups-of-tea\n");
     expect(valid({ SKEIN_SPACE_TOKEN_FILE: path }).spaceToken).toBe("three-cups-of-tea");
     expect(warnings({ SKEIN_SPACE_TOKEN_FILE: path })).toEqual([]);
   });
 
-  test("that was set in vain is complained of", () => {
+  test("is reported if its file is missing or empty, or if it is set twice", () => {
     const cases: [Record<string, string>, RegExp][] = [
       [{ SKEIN_SPACE_TOKEN_FILE: "/nowhere" }, /could not be loaded: \/nowhere cannot be read/],
       [{ SKEIN_SPACE_TOKEN_FILE: fileWith("\n") }, /could not be loaded: .* is empty/],
@@ -228,7 +228,7 @@ describe("a secret", () => {
     }
   });
 
-  test("is not repeated in what is said of it", () => {
+  test("does not appear in error messages", () => {
     for (const [name, secret, reason] of [
       ["SKEIN_SPACE_TOKEN", "hunter2", /must have at least 16/],
       ["SKEIN_SPACE_TOKEN", "hunter and his cups of tea", /may contain only letters/],
@@ -246,23 +246,26 @@ describe("a secret", () => {
 });
 
 describe("an unknown variable", () => {
-  test("is named together with the one that was meant", () => {
+  test("is reported with the closest known name", () => {
     expect(warnings({ SKEIN_PROT: "9000" })).toEqual([
       "SKEIN_PROT is not a known setting (did you mean SKEIN_PORT?)",
     ]);
     expect(warnings({ SKEIN_ORIGINS: "x" })[0]).toMatch(/did you mean SKEIN_ORIGIN\?/);
   });
 
-  test("that resembles none leads to the list of all", () => {
+  test("points to the list of settings if no name is similar", () => {
     expect(warnings({ SKEIN_MAGIC_CARPET: "1" })[0]).toMatch(/see --help/);
   });
 });
 
-test.each(["SKEIN_TLS_CERT", "SKEIN_TLS_KEY"])("%s alone asks for the other", (name) => {
-  expect(problems({ [name]: import.meta.filename })).toEqual([
-    expect.stringMatching(new RegExp(`^${name} is set without SKEIN_TLS_`)),
-  ]);
-});
+test.each(["SKEIN_TLS_CERT", "SKEIN_TLS_KEY"])(
+  "rejects %s without the other TLS setting",
+  (name) => {
+    expect(problems({ [name]: import.meta.filename })).toEqual([
+      expect.stringMatching(new RegExp(`^${name} is set without SKEIN_TLS_`)),
+    ]);
+  },
+);
 
 test("docs/configuration.md has the same table as --help", () => {
   const page = readFileSync(join(import.meta.dirname, "../../../docs/configuration.md"), "utf8");
@@ -272,7 +275,7 @@ test("docs/configuration.md has the same table as --help", () => {
   expect(told.map((row) => row.slice(1))).toEqual(printed.map((row) => row.slice(1)));
 });
 
-test("--help names every setting with its standard", () => {
+test("--help lists every setting with its default", () => {
   const text = help();
   for (const name of ["SKEIN_PORT", "SKEIN_TLS_KEY", "SKEIN_SPACE_BYTES"]) {
     expect(text).toContain(name);
@@ -280,7 +283,7 @@ test("--help names every setting with its standard", () => {
   expect(text).toMatch(/SKEIN_PORT +8787 +Port to listen on/);
 });
 
-describe("values as people type them", () => {
+describe("spellings of setting values", () => {
   test.each([
     ["SKEIN_LOG", "INFO", { logLevel: "info" }],
     ["SKEIN_LOG", "Warning", { logLevel: "warn" }],

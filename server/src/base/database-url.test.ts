@@ -9,7 +9,7 @@ test.each([
   ["postgresql://u@db.example?dbname=skein", "postgresql://u@db.example/skein?dbname=skein"],
   ["postgresql://u:a,b@[::1]:5433/db", "postgresql://u:a,b@[::1]:5433/db"],
   ["postgresql:///db", "postgresql:///db"],
-])("%s is accepted", (text, url) => {
+])("accepts the database URL %s", (text, url) => {
   expect(parseDatabaseUrl(text)).toBe(url);
 });
 
@@ -21,7 +21,7 @@ test.each([
   ["postgresql://u:secret@a", "database name"],
   ["host=a dbname=db password=secret", "postgresql://"],
   ["postgresql://u:secret,1/2@a/db", "in a password"],
-])("%s is refused with its reason", (text, reason) => {
+])("rejects the database URL %s with a reason", (text, reason) => {
   const result = JSON.stringify(parseDatabaseUrl(text));
   expect(result).toContain(reason);
   expect(result).not.toContain("secret");

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { type Job, Sweeper } from "./sweeper.ts";
 
-/** A sweeper whose time passes when the test says so. */
+/** A sweeper with a manual clock. */
 function sweeping(...jobs: Job[]) {
   const waiting = new Map<() => void, number>();
   const failures: string[] = [];
@@ -19,7 +19,7 @@ function sweeping(...jobs: Job[]) {
     sweeper,
     failures,
     waits: () => [...waiting.values()],
-    /** What waits is due, and what it does is done. */
+    /** Fires the pending timers and waits for their work to finish. */
     pass: async () => {
       for (const run of [...waiting.keys()]) {
         waiting.delete(run);
@@ -30,7 +30,7 @@ function sweeping(...jobs: Job[]) {
   };
 }
 
-/** A job with so much to do. */
+/** A job with the given amount of work. */
 function job(left: number, changes: Partial<Job> = {}) {
   const slices: number[] = [];
   const slice = async (countMax: number) => {
@@ -42,8 +42,8 @@ function job(left: number, changes: Partial<Job> = {}) {
   return { slices, name: "a job", everyMs: 1_000, countMax: 10, slice, ...changes };
 }
 
-describe("a sweeper", () => {
-  test("does a job in slices with pauses between them, and again when its time comes", async () => {
+describe("the cleanup scheduler", () => {
+  test("runs a job in batches with pauses, and repeats it after its interval", async () => {
     const some = job(25);
     const { waits, pass } = sweeping(some);
     expect(waits()).toEqual([7]);
@@ -56,7 +56,7 @@ describe("a sweeper", () => {
     expect(some.slices).toEqual([10, 10, 5, 0]);
   });
 
-  test("looks again after a slice that was exactly full", async () => {
+  test("runs another batch after one that was exactly full", async () => {
     const some = job(10);
     const { waits, pass } = sweeping(some);
     await pass();
@@ -66,7 +66,7 @@ describe("a sweeper", () => {
     expect(waits()).toEqual([1_000]);
   });
 
-  test("tells of a job that fails, tries it again in its time, and does the others", async () => {
+  test("reports a failed job, retries it on schedule, and runs the other jobs", async () => {
     let fails = true;
     const failing = job(0, {
       name: "the failing one",
@@ -87,7 +87,7 @@ describe("a sweeper", () => {
     expect(failures).toHaveLength(1);
   });
 
-  test("begins nothing after it was closed, and is closed when what it did has ended", async () => {
+  test("starts no job after close, and waits for the running one", async () => {
     let end = (): void => {};
     const slow = job(0, { slice: () => new Promise((resolve) => (end = () => resolve(10))) });
     const waitingOnly = job(5);

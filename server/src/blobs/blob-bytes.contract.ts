@@ -1,4 +1,4 @@
-/** What `blob-bytes.ts` promises, as tests that every place for bytes passes. */
+/** The contract of `blob-bytes.ts`, as tests that every blob backend must pass. */
 import { afterEach, describe, expect, test } from "vitest";
 import type { Env } from "@skein/shared/env.ts";
 import { blobId } from "@skein/shared/id/id.ts";
@@ -7,13 +7,13 @@ import { type BlobBytes, type CopyName, newCopyName } from "./blob-bytes.ts";
 
 export interface BytesUnderTest {
   readonly bytes: BlobBytes;
-  /** The same place as it would be found after a power cut. */
+  /** Reopens the backend as after a power cut. */
   readonly reopen: () => Promise<BlobBytes>;
   readonly dispose: () => Promise<void>;
 }
 
 export function blobBytesContract(name: string, open: () => Promise<BytesUnderTest>): void {
-  describe(`${name} as a place for the bytes of blobs`, () => {
+  describe(`${name} as a blob backend`, () => {
     const opened: BytesUnderTest[] = [];
     const fresh = async () => {
       const subject = await open();
@@ -24,7 +24,7 @@ export function blobBytesContract(name: string, open: () => Promise<BytesUnderTe
       for (const subject of opened.splice(0)) await subject.dispose();
     });
 
-    test("gives back what was put, also after a power cut", async () => {
+    test("returns stored bytes, even after a power cut", async () => {
       const { bytes, reopen } = await fresh();
       const [some, none, most] = [named(1), named(2), named(0xff)];
       expect(await bytes.get(some)).toBeUndefined();
@@ -38,7 +38,7 @@ export function blobBytesContract(name: string, open: () => Promise<BytesUnderTe
       }
     });
 
-    test("takes the same again, and many at a time", async () => {
+    test("accepts repeated and concurrent writes", async () => {
       const { bytes } = await fresh();
       const names = Array.from({ length: 20 }, (_, index) => named(index));
       const put = (name: CopyName, index: number) => bytes.put(name, filled(100, index));
@@ -48,7 +48,7 @@ export function blobBytesContract(name: string, open: () => Promise<BytesUnderTe
       expect(found.map(plain)).toEqual(names.map((_, index) => filled(100, index)));
     });
 
-    test("keeps two copies of one blob apart", async () => {
+    test("stores two copies of one blob separately", async () => {
       const { bytes } = await fresh();
       const [one, other] = [named(1), named(1)];
       for (const each of [one, other]) await bytes.put(each, filled(9, 1));
@@ -57,7 +57,7 @@ export function blobBytesContract(name: string, open: () => Promise<BytesUnderTe
       expect(plain(await bytes.get(other))).toEqual(filled(9, 1));
     });
 
-    test("deletes many at a time, and those that are gone once more", async () => {
+    test("deletes many blobs at once, including already deleted ones", async () => {
       const { bytes } = await fresh();
       const names = [named(1), named(2), named(3)];
       for (const each of names) await bytes.put(each, filled(9, 1));
@@ -67,7 +67,7 @@ export function blobBytesContract(name: string, open: () => Promise<BytesUnderTe
       for (const each of names) expect(await bytes.get(each)).toBeUndefined();
     });
 
-    test("lists what is there in the order of names, a few at a time", async () => {
+    test("lists blobs by name, in pages", async () => {
       const { bytes } = await fresh();
       expect(await bytes.list(5)).toEqual([]);
       const names = [3, 0xfe, 3, 0x10, 0, 3, 0x11].map(named);

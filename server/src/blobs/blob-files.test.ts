@@ -28,7 +28,7 @@ blobBytesContract("A folder", async () => {
   };
 });
 
-test("a folder of blobs forgets at the start what was never written to its end", async () => {
+test("a blob folder deletes partly written files at startup", async () => {
   const folder = newFolder();
   const before = new BlobFiles(folder);
   writeFileSync(join(folder, "new", "half"), "so far");
@@ -39,7 +39,7 @@ test("a folder of blobs forgets at the start what was never written to its end",
   expect(await after.list(9)).toEqual([]);
 });
 
-test("a folder of blobs leaves alone what others have put into it", async () => {
+test("a blob folder leaves unrelated files untouched", async () => {
   const folder = newFolder();
   const files = new BlobFiles(folder);
   for (const name of ["README", ".stfolder"]) writeFileSync(join(folder, name), "mine");

@@ -8,7 +8,7 @@ import { type CopyName, newCopyName } from "./blob-bytes.ts";
 import { BlobFiles } from "./blob-files.ts";
 import { MovingBytes } from "./moving-bytes.ts";
 
-/** A former place with three copies in it, and an empty new one. */
+/** An old backend with three blob copies, and an empty new one. */
 function move() {
   const names = [1, 2, 3].map((byte) =>
     newCopyName(blobId(new Uint8Array(32).fill(byte)), systemEnv),
@@ -32,7 +32,7 @@ function move() {
   };
 }
 
-test("bytes that move can be read all the time, and are in the new place in the end", async () => {
+test("blobs stay readable during a migration, and end up in the new backend", async () => {
   using house = move();
   const { moving, files, left, names, read } = house;
   expect(await read()).toEqual([0, 1, 2]);
@@ -45,7 +45,7 @@ test("bytes that move can be read all the time, and are in the new place in the 
   expect(await files.list(9)).toEqual(names);
 });
 
-test("bytes that are deleted while they move are gone from both places", async () => {
+test("a blob deleted during a migration is removed from both backends", async () => {
   using house = move();
   const { moving, names, read } = house;
   await moving.move(1);

@@ -1,4 +1,4 @@
-/** What `bus.ts` promises while nothing breaks, as tests that every bus passes. */
+/** The contract of `bus.ts` in the absence of failures, as tests that every bus must pass. */
 import { afterEach, describe, expect, test } from "vitest";
 import { spaceTag } from "@skein/shared/id/id.ts";
 import type { Bus } from "./bus.ts";
@@ -7,15 +7,15 @@ export interface BusUnderTest {
   /** One more relay on the same bus. */
   readonly connect: () => Promise<Bus>;
   /**
-   * Resolves when everything published so far has been received, and who has subscribed so far will
-   * receive what is published from now on.
+   * Resolves once everything published so far has been received and all subscriptions so far are
+   * active.
    */
   readonly settle: () => Promise<void>;
   readonly dispose: () => Promise<void>;
 }
 
 export function busContract(name: string, open: () => Promise<BusUnderTest>): void {
-  describe(`${name} as a bus`, () => {
+  describe(`${name} as a message bus`, () => {
     const opened: BusUnderTest[] = [];
     const fresh = async () => {
       const subject = await open();
@@ -26,7 +26,7 @@ export function busContract(name: string, open: () => Promise<BusUnderTest>): vo
       for (const subject of opened.splice(0)) await subject.dispose();
     });
 
-    test("tells every other relay, and not the one that speaks", async () => {
+    test("delivers a message to every relay except its sender", async () => {
       const { connect, settle } = await fresh();
       const relays = [await connect(), await connect(), await connect()] as const;
       const heard = relays.map((relay) => listen(relay, spaceA));
@@ -36,7 +36,7 @@ export function busContract(name: string, open: () => Promise<BusUnderTest>): vo
       expect(heard).toEqual([[], [1], [1]]);
     });
 
-    test("never calls back from within a publication", async () => {
+    test("never calls a subscriber synchronously during publish", async () => {
       const { connect, settle } = await fresh();
       const [speaker, hearer] = [await connect(), await connect()];
       const heard = listen(hearer, spaceA);
@@ -47,7 +47,7 @@ export function busContract(name: string, open: () => Promise<BusUnderTest>): vo
       expect(heard).toEqual([1]);
     });
 
-    test("keeps each relay's order", async () => {
+    test("preserves the order of each relay's messages", async () => {
       const { connect, settle } = await fresh();
       const [speaker, hearer] = [await connect(), await connect()];
       const heard = listen(hearer, spaceA);
@@ -58,7 +58,7 @@ export function busContract(name: string, open: () => Promise<BusUnderTest>): vo
       expect(heard).toEqual(numbers);
     });
 
-    test("keeps spaces apart", async () => {
+    test("delivers a message only to subscribers of its space", async () => {
       const { connect, settle } = await fresh();
       const [speaker, hearer] = [await connect(), await connect()];
       const heard = listen(hearer, spaceA);
@@ -69,7 +69,7 @@ export function busContract(name: string, open: () => Promise<BusUnderTest>): vo
       expect(heard).toEqual([2]);
     });
 
-    test("ends a subscription by its own undo, however often it is called", async () => {
+    test("ends only its own subscription when unsubscribe is called repeatedly", async () => {
       const { connect, settle } = await fresh();
       const [speaker, hearer] = [await connect(), await connect()];
       const heard: number[] = [];
@@ -84,7 +84,7 @@ export function busContract(name: string, open: () => Promise<BusUnderTest>): vo
       expect(heard).toEqual([7]);
     });
 
-    test("tells who comes back to a space of what is published from then on", async () => {
+    test("delivers new messages after resubscribing to a space", async () => {
       const { connect, settle } = await fresh();
       const [speaker, hearer] = [await connect(), await connect()];
       const heard: number[] = [];
@@ -100,7 +100,7 @@ export function busContract(name: string, open: () => Promise<BusUnderTest>): vo
       await settle();
       speaker.publish(spaceA, message(1));
       await settle();
-      // Leaving and coming back overlap: neither has been carried out when the next is asked for.
+      // Unsubscribing and resubscribing overlap: each starts before the previous one has finished.
       for (let time = 0; time < 3; time++) {
         subscription = join();
         subscription.end();
@@ -112,7 +112,7 @@ export function busContract(name: string, open: () => Promise<BusUnderTest>): vo
       expect(heard).toEqual([2]);
     });
 
-    test("hands over bytes that stay as they are, whoever copies them how", async () => {
+    test("delivers bytes that do not change afterwards", async () => {
       const { connect, settle } = await fresh();
       const [speaker, hearer] = [await connect(), await connect()];
       const heard: Uint8Array[] = [];
@@ -134,7 +134,7 @@ export function busContract(name: string, open: () => Promise<BusUnderTest>): vo
       expect(heard[2]?.subarray(10, 20)).toEqual(sent.subarray(10, 20));
     });
 
-    test("speaks of no loss while there is none", async () => {
+    test("reports no loss when no message is lost", async () => {
       const { connect, settle } = await fresh();
       const [speaker, other, hearer] = [await connect(), await connect(), await connect()];
       let losses = 0;
@@ -155,7 +155,7 @@ export function busContract(name: string, open: () => Promise<BusUnderTest>): vo
       expect(losses).toBe(0);
     });
 
-    test("is silent after close, both ways", async () => {
+    test("neither sends nor receives after close", async () => {
       const { connect, settle } = await fresh();
       const [a, b] = [await connect(), await connect()];
       const [heardByA, heardByB] = [listen(a, spaceA), listen(b, spaceA)];

@@ -11,7 +11,7 @@ import {
 
 const message = Uint8Array.of(1);
 
-describe("a packet", () => {
+describe("a bus packet", () => {
   const packet: Packet = {
     relay: 2 ** 48 - 2,
     before: 300,
@@ -20,14 +20,14 @@ describe("a packet", () => {
     messages: [Uint8Array.of(1, 2), new Uint8Array(0), new Uint8Array(1_000).fill(7)],
   };
 
-  test("is read back as it was", () => {
+  test("round-trips through its encoding", () => {
     expect(decodePacket(encodePacket(packet))).toEqual(packet);
     const repeated = { ...packet, isAfterLoss: false, messages: [] };
     expect(decodePacket(encodePacket(repeated))).toEqual(repeated);
     expect(encodePacket(repeated)).toHaveLength(2 + 8 + 2 + 2);
   });
 
-  test("is refused if it is cut short, or of a version or kind that is not known", () => {
+  test("is rejected if truncated or of an unknown version or kind", () => {
     const bytes = encodePacket(packet);
     const changed = (at: number) => bytes.map((byte, index) => (index === at ? 9 : byte));
     for (const wrong of [bytes.subarray(0, -1), changed(0), changed(1), new Uint8Array(0)]) {
@@ -36,11 +36,11 @@ describe("a packet", () => {
   });
 });
 
-describe("who hears a relay's packets", () => {
+describe("packet loss detection", () => {
   const all = (packets: readonly Packet[], hearing = new GapDetector(0), nowMs = 0) =>
     packets.map((packet) => hearing.isAfterGap(packet, nowMs));
 
-  test("misses none while all come", () => {
+  test("reports no loss when all packets arrive", () => {
     const telling = new PacketCounter(1);
     const packets = [[message], [message, message], [], [message], []].map((messages) =>
       telling.packet(messages, 0),
@@ -48,7 +48,7 @@ describe("who hears a relay's packets", () => {
     expect(all(packets)).toEqual([false, false, false, false, false]);
   });
 
-  test("notices a missing one by the next, and a missing last one by the count, once", () => {
+  test("reports a lost packet once, from the next packet or the repeated count", () => {
     const telling = new PacketCounter(1);
     const next = (messages = [message]) => telling.packet(messages, 0);
     const [one, _lost, three, _last, ...repeated] = [
@@ -61,16 +61,16 @@ describe("who hears a relay's packets", () => {
     ]);
   });
 
-  test("tells a relay that was never heard before from one that was not heard in time", () => {
+  test("reports a missed packet only if it was sent after listening began", () => {
     const telling = new PacketCounter(1);
     telling.packet([message], 0);
     const repeated = telling.packet([], 10_000);
     expect(all([repeated], new GapDetector(-60_000), 10_000)).toEqual([true]);
-    // It came after that message, and has read of it in the store.
+    // This receiver started after that message, and has read it from the store.
     expect(all([repeated], new GapDetector(5_000), 10_000)).toEqual([false]);
   });
 
-  test("believes a relay that says it has lost something, unless that was long before it listened", () => {
+  test("accepts a relay's own loss report unless the loss was long before listening began", () => {
     const telling = new PacketCounter(1);
     telling.dropped(0);
     expect(telling.owes).toBe(true);
@@ -83,14 +83,14 @@ describe("who hears a relay's packets", () => {
     expect(telling.packet([], 10_000).isAfterLoss).toBe(true);
   });
 
-  test("is not alarmed by a relay that has forgotten its count", () => {
+  test("reports no loss when a relay resets its counter", () => {
     const hearing = new GapDetector(0);
     const [old, young] = [new PacketCounter(1), new PacketCounter(1)];
     const packets = [old, old, young, young].map((telling) => telling.packet([message], 0));
     expect(all(packets, hearing)).toEqual([false, false, false, false]);
   });
 
-  test("is told of every loss and of nothing else, whatever comes through", () => {
+  test("reports exactly the real losses for any pattern of dropped packets", () => {
     const step = fc.record({
       relay: fc.integer({ min: 0, max: 2 }),
       comes: fc.boolean(),
@@ -116,7 +116,7 @@ describe("who hears a relay's packets", () => {
           else relay.misses ||= !isRepeated;
           nowMs += 1;
         }
-        // Each has said its last, and repeats its count when it has been quiet for a while.
+        // Each relay has sent its last packet, and repeats its count after an idle period.
         for (const relay of relays) hear(relay.telling.packet([], nowMs), relay);
       }),
     );

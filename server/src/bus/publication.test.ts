@@ -15,7 +15,7 @@ const head = (byte: number, from: number, to: number): LogHead => ({
   hash: new Uint8Array(32).fill(byte + 2),
 });
 
-test("logs that begin elsewhere are one publication, read back as they were", () => {
+test("round-trips the new start positions of several logs in one bus message", () => {
   const heads = [head(0x10, 5, 4), head(0x20, 300, 1_000)];
   const bytes = encodePublication({ kind: "began", heads });
   expect(decodePublication(space, bytes)).toEqual({ kind: "began", heads });
@@ -23,7 +23,7 @@ test("logs that begin elsewhere are one publication, read back as they were", ()
   expect(bytes.length).toBe(3 + 2 * (16 + 32 + 32) + (1 + 1) + (2 + 2));
 });
 
-test("more logs than a space may have, or rows cut short, are not read", () => {
+test("rejects a bus message with too many logs or truncated rows", () => {
   const bytes = encodePublication({ kind: "began", heads: [head(0x10, 5, 4)] });
   expect(isMalformed(decodePublication(space, bytes.subarray(0, -1)))).toBe(true);
   const tooMany = new Writer()
@@ -35,14 +35,14 @@ test("more logs than a space may have, or rows cut short, are not read", () => {
   expect(isMalformed(decodePublication(space, tooMany))).toBe(true);
 });
 
-test("the form that one log had is of no kind any more", () => {
+test("rejects the obsolete single-log message format", () => {
   const { replica, publicKey, from, to, hash } = head(0x10, 5, 4);
   const old = new Writer().u8(1).u8(4).raw(Buffer.from(replica, "hex")).raw(publicKey);
   const bytes = old.varint(from).varint(to).raw(hash).finish();
   expect(isMalformed(decodePublication(space, bytes))).toBe(true);
 });
 
-test("what a relay found in the store is two digests, read back as they were", () => {
+test("round-trips the two digests of a relay's store contents", () => {
   const opened = {
     kind: "opened",
     logs: new Uint8Array(16).fill(3),

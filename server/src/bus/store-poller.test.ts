@@ -15,7 +15,7 @@ const settle = async () => {
   for (let turn = 0; turn < 5; turn++) await new Promise((resolve) => setImmediate(resolve));
 };
 
-/** The same store, of which calls of that name wait until they are let go, once they have their answers. */
+/** Wraps the store so that calls of the named method hold their results until released. */
 function holding(store: MemoryRelayStore, name: "registers" | "hashes") {
   let letGo = (): void => {};
   const held = new Proxy(store, {
@@ -32,7 +32,7 @@ function holding(store: MemoryRelayStore, name: "registers" | "hashes") {
   return { held, letGo: () => letGo() };
 }
 
-/** A room's exchange without sessions, over what the store held when it was read. */
+/** An exchange without sessions, initialised from the store's current contents. */
 async function room(store: MemoryRelayStore, turn = turns(), lookedAt = store) {
   const failures: unknown[] = [];
   const host = new Proxy({} as ExchangeHost, {
@@ -76,8 +76,8 @@ async function room(store: MemoryRelayStore, turn = turns(), lookedAt = store) {
   return { exchange, heard, failures, catchingUp, look };
 }
 
-describe("a room that looks at the store", () => {
-  test("takes in what logs have grown by, as it was written", async () => {
+describe("polling the store", () => {
+  test("loads newly appended log entries unchanged", async () => {
     const store = new MemoryRelayStore();
     const [logA, logB] = [new TestLog(ana), new TestLog(ben)];
     await store.append(spaceA, [logA.run(2), logB.run(1)]);
@@ -96,7 +96,7 @@ describe("a room that looks at the store", () => {
     expect(failures).toEqual([]);
   });
 
-  test("takes in logs and registers of which it knew nothing", async () => {
+  test("loads previously unknown logs and registers", async () => {
     const store = new MemoryRelayStore();
     const { exchange, look } = await room(store);
     const log = new TestLog(ana);
@@ -110,7 +110,7 @@ describe("a room that looks at the store", () => {
     expect(exchange.holdings.register(ben, kept.name)).toEqual(kept);
   });
 
-  test("reads no more than sixteen runs of a log, and leaves the rest to its sessions", async () => {
+  test("reads at most 16 batches of a log, and leaves the rest to sync sessions", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
     await store.append(spaceA, [log.run(1)]);
@@ -123,7 +123,7 @@ describe("a room that looks at the store", () => {
     expect(exchange.holdings.head(ana)).toEqual(log.head);
   });
 
-  test("hears that a log begins elsewhere, and has grown beyond", async () => {
+  test("detects that a log was pruned and has grown since", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
     await store.append(spaceA, [log.run(4)]);
@@ -137,7 +137,7 @@ describe("a room that looks at the store", () => {
     expect(exchange.holdings.head(ana)).toEqual({ ...log.head, from: 7 });
   });
 
-  test("follows no log that stands otherwise in the store: its heads are read anew", async () => {
+  test("reloads the heads when the stored log differs from the cached one", async () => {
     for (const rival of [new TestLog(ana).run(3), new TestLog(ana).run(5), undefined]) {
       const before = new MemoryRelayStore();
       const log = new TestLog(ana);
@@ -152,7 +152,7 @@ describe("a room that looks at the store", () => {
     }
   });
 
-  test("looks once more if it is asked to while it looks, and else once", async () => {
+  test("polls a second time only if requested during a poll", async () => {
     const store = new MemoryRelayStore();
     const heads = vi.spyOn(store, "heads");
     const { catchingUp } = await room(store);
@@ -163,7 +163,7 @@ describe("a room that looks at the store", () => {
     expect(heads).toHaveBeenCalledTimes(2);
   });
 
-  test("is behind after a look that failed, until another has not", async () => {
+  test("counts as out of date after a failed poll, until one succeeds", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
     await store.append(spaceA, [log.run(1)]);
@@ -173,7 +173,7 @@ describe("a room that looks at the store", () => {
     await look();
     expect(failures).toEqual([new Error("out of reach")]);
     expect(catchingUp.isBehind).toBe(true);
-    // Cut off between the look at the heads and that at the log.
+    // The store fails between reading the heads and reading the log.
     reading.mockResolvedValueOnce(undefined);
     await look();
     expect(catchingUp.isBehind).toBe(true);
@@ -182,7 +182,7 @@ describe("a room that looks at the store", () => {
     expect(exchange.holdings.to(ana)).toBe(2);
   });
 
-  test("does not bring back a log that was taken apart while it looked", async () => {
+  test("does not restore a forked log that was split during the poll", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
     await store.append(spaceA, [log.run(4)]);
@@ -199,7 +199,7 @@ describe("a room that looks at the store", () => {
     expect(catchingUp.isBehind).toBe(true);
   });
 
-  test("does not follow a log that was taken apart while it read on", async () => {
+  test("stops following a forked log that was split while its entries were read", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
     await store.append(spaceA, [log.run(1)]);
@@ -224,7 +224,7 @@ describe("a room that looks at the store", () => {
     expect(catchingUp.isBehind).toBe(true);
   });
 
-  test("takes in nothing after it was closed", async () => {
+  test("loads nothing after close", async () => {
     const store = new MemoryRelayStore();
     const { exchange, catchingUp } = await room(store);
     await store.append(spaceA, [new TestLog(ana).run(1)]);

@@ -1,18 +1,20 @@
 import { describe, expect, test } from "vitest";
 import { type Balance, initialBalance, nextRound } from "./balance.ts";
 
-/** Rounds in two minutes. */
+/** The number of rounds in two minutes. */
 const twoMinutes = 24;
 
-/** Where a balancer sends somebody. */
+/** Chooses the relay for a client, as a load balancer does. */
 type Choice = (counts: readonly number[], person: number) => number;
 const fewest: Choice = (counts) => counts.indexOf(Math.min(...counts));
 const sameAgain: Choice = (counts, person) => person % counts.length;
 
-/** Relays with so many people each, round after round; people come and go as well. */
+/**
+ * Simulates rounds on relays with the given client counts, while clients connect and disconnect.
+ */
 class Fleet {
   readonly counts: number[];
-  /** Sent away, in each round. */
+  /** The number of clients disconnected in each round. */
   readonly moved: number[] = [];
   readonly #balances: Balance[];
   readonly #choose: Choice;
@@ -30,7 +32,7 @@ class Fleet {
 
   pass(rounds: number, churn = 0): void {
     for (let round = 0; round < rounds; round++) {
-      // All decide by the same counts, and then people move.
+      // All relays decide from the same counts, and then the clients move.
       const told = [...this.counts];
       this.#balances.forEach((balance, relay) => {
         const others = told.filter((_, other) => other !== relay);
@@ -59,14 +61,14 @@ class Fleet {
   }
 }
 
-describe("relays of which one was away", () => {
+describe("rebalancing after a relay was down", () => {
   test.each([
     [[7_500, 7_500, 0]],
     [[150, 150, 0]],
     [[10_000, 0]],
     [[12_000, 10_000, 8_000, 0, 0]],
     [Array.from({ length: 50 }, (_, relay) => (relay === 0 ? 0 : 5_000))],
-  ])("even out within two minutes from %j, and then let people be", (counts) => {
+  ])("evens out client counts of %j within two minutes, and then stops", (counts) => {
     const fleet = new Fleet(counts);
     const surplus = counts.reduce((sum, count) => sum + Math.max(0, count - fleet.mean), 0);
     fleet.pass(twoMinutes);
@@ -79,21 +81,21 @@ describe("relays of which one was away", () => {
     expect(fleet.moved.slice(twoMinutes).every((count) => count === 0)).toBe(true);
   });
 
-  test("send away a twentieth in a round at most", () => {
+  test("disconnects at most a twentieth of the clients per round", () => {
     const fleet = new Fleet([10_000, 0]);
     fleet.pass(twoMinutes);
     expect(Math.max(...fleet.moved)).toBeLessThanOrEqual(500);
     expect(fleet.moved[0]).toBe(100);
   });
 
-  test("even out as well while people come and go", () => {
+  test("evens out the load while clients connect and disconnect", () => {
     const fleet = new Fleet([7_500, 7_500, 0]);
     fleet.pass(twoMinutes, 50);
     for (const count of fleet.counts) expect(count).toBeLessThan(fleet.mean * 1.25);
   });
 });
 
-test("relays that differ by little, and one that is alone, send nobody away", () => {
+test("rebalancing disconnects no client if loads are similar or there is only one relay", () => {
   for (const counts of [[1_200, 1_000, 900], [90, 20, 20], [5_000], [0, 0]]) {
     const fleet = new Fleet(counts);
     fleet.pass(100);
@@ -101,7 +103,7 @@ test("relays that differ by little, and one that is alone, send nobody away", ()
   }
 });
 
-test("people whom the balancer sends back are left in peace, longer each time", () => {
+test("rebalancing backs off when the load balancer sends clients back to the same relay", () => {
   const fleet = new Fleet([8_000, 1_000, 1_000], sameAgain);
   fleet.pass(1_000);
   const rounds = fleet.moved.flatMap((count, round) => (count > 0 ? [round] : []));

@@ -5,7 +5,7 @@ import { ClusterBalancer, stepsPerRound } from "./cluster-balancer.ts";
 import { relayLimits as limits } from "../limits/limits.ts";
 import { systemEnv } from "../base/system-env.ts";
 
-/** Relays on one bus, in whose time nothing happens by itself. */
+/** Relays on one bus, with a manual clock. */
 function stage() {
   const hub = new MemoryBusHub();
   let nowMs = 0;
@@ -26,7 +26,7 @@ function stage() {
       fleet: new ClusterBalancer({ bus: hub.connect(), sockets, env, limits }),
     };
   };
-  /** One round, in which each hears what the others have told. */
+  /** Runs one round, in which each relay receives the others' reports. */
   const pass = async (...relays: readonly ReturnType<typeof relay>[]) => {
     for (let step = 0; step < stepsPerRound; step++) {
       for (const { fleet } of relays) fleet.step();
@@ -37,7 +37,7 @@ function stage() {
   return { hub, relay, pass };
 }
 
-test("relays know of each other, until one leaves or is not heard any more", async () => {
+test("relays track each other until one leaves or stops reporting", async () => {
   const { relay, pass } = stage();
   const [a, b, c] = [relay(10), relay(10), relay(10)];
   await pass(a, b, c);
@@ -52,7 +52,7 @@ test("relays know of each other, until one leaves or is not heard any more", asy
   expect(a.fleet.size).toBe(1);
 });
 
-test("the fullest lets people move over, a few in each step", async () => {
+test("the busiest relay disconnects a few clients in each rebalancing step", async () => {
   const { relay, pass } = stage();
   const [full, free] = [relay(2_000), relay(0)];
   await pass(full, free);
@@ -60,13 +60,13 @@ test("the fullest lets people move over, a few in each step", async () => {
   await pass(full, free);
   expect(full.sentAway).toEqual([4, 4, 4, 4, 4, 8, 8, 8, 8, 8]);
   expect(free.sentAway).toEqual([]);
-  // Those who leave a relay that ends come without being sent.
+  // The clients of a relay that shuts down move without rebalancing.
   full.fleet.leave();
   await pass(full, free);
   expect(full.sentAway).toHaveLength(10);
 });
 
-test("what is no report changes nothing", async () => {
+test("a malformed load report is ignored", async () => {
   const { hub, relay, pass } = stage();
   const one = relay(10);
   const speaker = hub.connect();

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { drain } from "./drain.ts";
 import { relayLimits } from "../limits/limits.ts";
 
-/** Sockets and time as they pass: who was told, when, and to wait how long. */
+/** Fake sockets and clock. Records when each socket was closed, and with which retry delay. */
 function stage(size: number) {
   const told: { atMs: number; retryAfterMs: number }[] = [];
   let nowMs = 0;
@@ -26,7 +26,7 @@ function stage(size: number) {
   };
 }
 
-test("a single relay says goodbye to all at once, and each comes back at another time", async () => {
+test("a single relay shuts down all connections at once, with different reconnect delays", async () => {
   const { told, ...options } = stage(100);
   await drain({ ...options, noticeMs: 0 });
   expect(told.map(({ atMs }) => atMs)).toEqual(Array.from({ length: 100 }, () => 0));
@@ -36,7 +36,7 @@ test("a single relay says goodbye to all at once, and each comes back at another
   expect(new Set(waits).size).toBeGreaterThan(50);
 });
 
-test("in a fleet nobody is told before the notice is over, then a few at a time go on at once", async () => {
+test("a clustered relay waits for the shutdown notice, then closes connections in small batches", async () => {
   const { told, ...options } = stage(1_000);
   await drain({ ...options, noticeMs: 5_000 });
   expect(told).toHaveLength(1_000);
@@ -45,11 +45,11 @@ test("in a fleet nobody is told before the notice is over, then a few at a time 
   for (const { atMs } of told) byStep.set(atMs, (byStep.get(atMs) ?? 0) + 1);
   expect(Math.min(...byStep.keys())).toBe(5_000);
   expect(Math.max(...byStep.keys())).toBeLessThanOrEqual(5_000 + relayLimits.drainSpreadMs);
-  // Evenly: a thousand people in four seconds are thirteen each twentieth of one.
+  // Evenly spread: 1,000 clients in four seconds are 13 every 50 ms.
   expect(Math.max(...byStep.values())).toBeLessThanOrEqual(13);
 });
 
-test("with nobody there it takes no longer than the notice", async () => {
+test("shutdown without clients takes no longer than the notice period", async () => {
   const { told, ...options } = stage(0);
   let waitedMs = 0;
   await drain({ ...options, noticeMs: 5_000, wait: async (ms) => void (waitedMs += ms) });

@@ -23,8 +23,8 @@ afterEach(async () => {
   for (const cleanup of cleanups.splice(0).toReversed()) await cleanup();
 });
 
-describe("the app", () => {
-  test("is served with the type, the caching and the encoding that fit", async () => {
+describe("the web app", () => {
+  test("is served with the correct content type, caching and encoding", async () => {
     const { get } = await start({ app: await builtApp() });
     const index = await get("/", { "accept-encoding": "gzip, br" });
     expect(index).toMatchObject({ status: 200, headers: { "content-encoding": "br" } });
@@ -46,7 +46,7 @@ describe("the app", () => {
     expect(wasm.headers["content-type"]).toBe("application/wasm");
   });
 
-  test("is not compressed for those who do not want it", async () => {
+  test("is not compressed for clients that accept no compression", async () => {
     const { get } = await start({ app: await builtApp() });
     for (const accepted of ["", "identity", "deflate", "br;q=0, gzip;q=0.0"]) {
       const { headers, body } = await get("/", { "accept-encoding": accepted });
@@ -58,7 +58,7 @@ describe("the app", () => {
     expect((await get("/", { "accept-encoding": "*;q=0" })).status).toBe(406);
   });
 
-  test("is not sent again to those who have it", async () => {
+  test("is not sent again to clients that have it cached", async () => {
     const { get } = await start({ app: await builtApp() });
     const { headers } = await get("/");
     const etag = headers.etag ?? "";
@@ -81,7 +81,7 @@ describe("the app", () => {
     expect(head.headers.etag).toBe(whole.headers.etag);
   });
 
-  test("shows nothing else of the disk", async () => {
+  test("exposes no files outside its folder", async () => {
     const { get } = await start({ app: await builtApp() });
     const paths = [
       "/.inputs",
@@ -105,7 +105,7 @@ describe("the app", () => {
     expect((await get("/index.html?x=1#y")).status).toBe(200);
   });
 
-  test("takes any range for the whole, and goes on when its folder has gone", async () => {
+  test("is served whole for range requests, and after its folder is deleted", async () => {
     const folder = newFolder();
     writeApp(folder);
     const { get } = await start({ app: await readAppFiles(folder) });
@@ -127,7 +127,7 @@ describe("the app", () => {
     expect(brotliDecompressSync(body).toString()).toBe('["Wort"]');
   });
 
-  /** Two versions of an app, one in place, and how a build puts the other one there. */
+  /** Two versions of the app, one installed, and a function that swaps them as a build does. */
   function twoVersions(): { place: string; swap: () => void } {
     const parent = newFolder();
     const [place, aside] = [join(parent, "dist"), join(parent, "aside")];
@@ -147,7 +147,7 @@ describe("the app", () => {
     return { place, swap };
   }
 
-  test("is read whole, also when builds put another in its place meanwhile", async () => {
+  test("is loaded consistently while builds replace its folder", async () => {
     const { place, swap } = twoVersions();
     let swaps = 0;
     const swapping = setInterval(() => {
@@ -167,7 +167,7 @@ describe("the app", () => {
     }
   });
 
-  test("that is not built yet explains itself", async () => {
+  test("shows an explanation if it is not built yet", async () => {
     expect(await readAppFiles(newFolder())).toBeUndefined();
     expect(await readAppFiles("/nowhere/at/all")).toBeUndefined();
     const { get } = await start({ app: undefined });
@@ -177,7 +177,7 @@ describe("the app", () => {
     expect((await get("/other")).status).toBe(404);
   });
 
-  test("is told which servers help devices to find each other, if the operator names any", async () => {
+  test("receives the servers for peer-to-peer connections, if any are configured", async () => {
     const told = async (config: Stage["config"]) => {
       const { get } = await start({ config });
       return JSON.parse((await get("/stun")).body.toString()) as unknown;
@@ -186,7 +186,7 @@ describe("the app", () => {
     expect(await told({ stunServers: ["stun:stun.example"] })).toEqual(["stun:stun.example"]);
   });
 
-  test("comes with headers that let nothing foreign in", async () => {
+  test("is served with headers that block content from other origins", async () => {
     const { get, port } = await start({
       app: await builtApp(),
       config: { otherRelays: ["https://relay.example"] },
@@ -209,7 +209,7 @@ describe("the app", () => {
     }
   });
 
-  test("keep the app from whoever opens it, in the words that the browser keeps compiled code with", async () => {
+  test("is isolated from its opener by a policy that preserves each browser's code cache", async () => {
     const { get } = await start({ app: await builtApp() });
     const policyOf = async (browser: string) =>
       (await get("/", { "user-agent": `Mozilla/5.0 ${browser}` })).headers[
@@ -220,7 +220,7 @@ describe("the app", () => {
     expect(await policyOf("Gecko/20100101 Firefox/150.0")).toBe("same-origin");
   });
 
-  test("does not take a name it was called for one of its own", async () => {
+  test("does not copy an unknown Host header into its content security policy", async () => {
     const { get } = await start({ app: await builtApp() });
     for (const host of ["evil.example", "evil.example; script-src *"]) {
       const { status, headers } = await get("/", { host });
@@ -230,8 +230,8 @@ describe("the app", () => {
   });
 });
 
-describe("invites", () => {
-  test("give the preview and the keys as they were sealed, to pages of any host", async () => {
+describe("invite routes", () => {
+  test("return the encrypted preview and keys to pages of any origin", async () => {
     const { get, send, store } = await start();
     const invite = newInvite(1, { uses: 1 });
     await store.putInvite(space, invite, Date.now());
@@ -250,7 +250,7 @@ describe("invites", () => {
     expect((await get(path)).status).toBe(410);
   });
 
-  test("are counted by POST alone", async () => {
+  test("count a use only for POST", async () => {
     const { get, send, store } = await start();
     const invite = newInvite(1, { uses: 1 });
     await store.putInvite(space, invite, Date.now());
@@ -260,7 +260,7 @@ describe("invites", () => {
     expect((await send("POST", path)).status).toBe(200);
   });
 
-  test("that never were, were revoked or are misspelt answer alike", async () => {
+  test("respond identically for unknown, revoked and malformed invites", async () => {
     const { get, send, store } = await start();
     const revoked = newInvite(1);
     await store.putInvite(space, revoked, Date.now());
@@ -281,21 +281,21 @@ describe("invites", () => {
     for (const each of bare) expect(each).toEqual(bare[0]);
   });
 
-  test("expire", async () => {
+  test("reject an expired invite", async () => {
     const { get, store } = await start();
     const invite = newInvite(1, { expiresMs: Date.now() - 1 });
     await store.putInvite(space, invite, Date.now() - 10_000);
     expect((await get(`/invites/${toHex(invite.codeHash)}`)).status).toBe(410);
   });
 
-  test("let a browser ask first", async () => {
+  test("answer CORS preflight requests", async () => {
     const { send } = await start();
     const { status, headers } = await send("OPTIONS", "/invites/x");
     expect(status).toBe(204);
     expect(headers["access-control-allow-methods"]).toBe("GET, HEAD, POST");
   });
 
-  test("asked for too often answer 429 and when to come back, readable by the page", async () => {
+  test("answer too many requests with 429 and a retry delay that the page can read", async () => {
     const { get, send } = await start({ limits: { invitesPerMinute: 3 } });
     for (let count = 0; count < 3; count++) expect((await get("/invites/x")).status).toBe(404);
     for (const answer of [await get("/invites/x"), await send("POST", "/invites/y")]) {
@@ -308,7 +308,7 @@ describe("invites", () => {
     expect((await get("/healthz")).status).toBe(200);
   });
 
-  test("say to try again when the store is gone", async () => {
+  test("ask the client to retry when the store is unavailable", async () => {
     const { get, store } = await start();
     await store.close();
     const { status, headers } = await get(`/invites/${"ab".repeat(16)}`);
@@ -316,15 +316,15 @@ describe("invites", () => {
   });
 });
 
-describe("probes", () => {
-  test("say that the process runs and that it is ready", async () => {
+describe("health probes", () => {
+  test("report that the process is live and ready", async () => {
     const { get } = await start();
     expect(await get("/healthz")).toMatchObject({ status: 200, body: Buffer.from("alive\n") });
     expect(await get("/readyz")).toMatchObject({ status: 200, body: Buffer.from("ready\n") });
     expect((await get("/readyz")).headers["cache-control"]).toBe("no-store");
   });
 
-  test("say so when the store does not answer, or not in time", async () => {
+  test("report a store that fails or times out", async () => {
     const closed = await start();
     await closed.store.close();
     expect((await closed.get("/healthz")).status).toBe(200);
@@ -340,8 +340,8 @@ describe("probes", () => {
   });
 });
 
-describe("requests that are not as they should be", () => {
-  test("with a method that does nothing here are told which do", async () => {
+describe("HTTP request validation", () => {
+  test("answers an unsupported method with the allowed ones", async () => {
     const { send } = await start({ app: await builtApp() });
     for (const [path, allowed] of [
       ["/", "GET, HEAD"],
@@ -354,7 +354,7 @@ describe("requests that are not as they should be", () => {
     }
   });
 
-  test("with a body are turned away unread", async () => {
+  test("rejects a request with a body without reading it", async () => {
     const { port } = await start();
     for (const body of ["Content-Length: 5\r\n\r\nhello", "Transfer-Encoding: chunked\r\n\r\n"]) {
       const answer = await raw(port, `POST /invites/x HTTP/1.1\r\nHost: x\r\n${body}`);
@@ -362,23 +362,23 @@ describe("requests that are not as they should be", () => {
     }
   });
 
-  test("with an address that is too long are turned away", async () => {
+  test("rejects a URL that is too long", async () => {
     const { get } = await start();
     expect((await get(`/${"x".repeat(2_047)}`)).status).toBe(404);
     expect((await get(`/${"x".repeat(2_048)}`)).status).toBe(414);
   });
 
-  test("with too many headers are turned away", async () => {
+  test("rejects a request with too many headers", async () => {
     const { get } = await start();
     expect((await get("/healthz", { "x-long": "x".repeat(9_000) })).status).toBe(431);
   });
 
-  test("that never finish their headers are cut off", async () => {
+  test("closes a connection that never finishes its headers", async () => {
     const { port } = await start({ limits: { headersWithinMs: 200, requestWithinMs: 300 } });
     expect(await raw(port, "GET / HTTP/1.1\r\nHost: x\r\nX-Slow: ")).toMatch(/^HTTP\/1.1 408/);
   });
 
-  test("whose body never comes are cut off", async () => {
+  test("closes a connection whose request body never arrives", async () => {
     const { port } = await start({
       config: { spaceToken: "three-cups-of-tea" },
       limits: { headersWithinMs: 100, requestWithinMs: 200 },
@@ -388,7 +388,7 @@ describe("requests that are not as they should be", () => {
     expect(await raw(port, `POST /spaces HTTP/1.1\r\n${head}x`)).toMatch(/^HTTP\/1.1 408/);
   });
 
-  test("are not waited for on connections where nothing moves", async () => {
+  test("closes an idle connection", async () => {
     const silent = await start({ limits: { idleMs: 100 } });
     expect(await raw(silent.port, "")).toBe("");
     const done = await start({ limits: { keepAliveMs: 100 } });
@@ -396,17 +396,17 @@ describe("requests that are not as they should be", () => {
     expect(await raw(done.port, request)).toMatch(/^HTTP\/1.1 200/);
   });
 
-  test("that are no HTTP are cut off", async () => {
+  test("closes a connection that does not speak HTTP", async () => {
     const { port } = await start();
     expect(await raw(port, "\u0016\u0003\u0001 hello\r\n\r\n")).toMatch(/^HTTP\/1.1 400/);
   });
 
-  test("to the WebSocket's place without an upgrade are told so", async () => {
+  test("rejects a request to the WebSocket path without an upgrade", async () => {
     const { get } = await start();
     expect(await get("/sync")).toMatchObject({ status: 426, headers: { upgrade: "websocket" } });
   });
 
-  test("on more connections than there may be are not taken", async () => {
+  test("refuses connections above the total limit", async () => {
     const { port, get } = await start({
       config: { sessionsMax: 1 },
       limits: { httpConnectionsMax: 2 },
@@ -421,7 +421,7 @@ describe("requests that are not as they should be", () => {
     await expect.poll(() => get("/healthz").then(({ status }) => status)).toBe(200);
   });
 
-  test("on more connections than one address may have are not taken, but from proxies", async () => {
+  test("refuses connections above the per-address limit, except from proxies", async () => {
     const limits = { connectionsPerAddressMax: 1, httpConnectionsPerAddressMax: 2 };
     const proxies = new BlockList();
     proxies.addAddress("127.0.0.1");
@@ -449,7 +449,7 @@ describe("requests that are not as they should be", () => {
   });
 });
 
-test("a relay that leaves is not ready any more and then gone", async () => {
+test("a relay that shuts down reports not ready, and then stops listening", async () => {
   const { get, running } = await start();
   expect((await get("/readyz")).status).toBe(200);
   const closed = running.close();
@@ -458,7 +458,7 @@ test("a relay that leaves is not ready any more and then gone", async () => {
   await expect(get("/healthz")).rejects.toThrow(/ECONNREFUSED/);
 });
 
-// Setting the stage
+// Test setup
 
 const space = spaceTag(new Uint8Array(16).fill(0xa0));
 const indexHtml = "<!doctype html><title>Skein</title>";
@@ -562,7 +562,7 @@ async function start({ app, store = new MemoryRelayStore(), config, limits }: St
   return { running, port, store, send, get };
 }
 
-/** On a port below the ephemeral range, so that nobody else is given it meanwhile. */
+/** Uses a port below the ephemeral range, so that no other process is assigned it meanwhile. */
 async function serveSomewhere(options: ServeOptions): Promise<RunningRelay> {
   for (let tries = 0; ; tries++) {
     const port = 20_000 + Math.floor(Math.random() * 12_000);

@@ -26,7 +26,7 @@ test("a relay whose store has never answered is not ready", async () => {
   expect(await readiness.look()).toEqual({ isReady: true, words: "ready" });
 });
 
-test("a store that restarts takes no relay out of the load balancer, one that stays away does", async () => {
+test("a relay stays ready during a store restart, but not during a long outage", async () => {
   const { world, readiness } = stage();
   await readiness.look();
   world.storeAnswers = false;
@@ -41,7 +41,7 @@ test("a store that restarts takes no relay out of the load balancer, one that st
   expect(await readiness.look()).toEqual({ isReady: true, words: "ready" });
 });
 
-test("a probe does not wait for a slow store, whose answer counts for the next one", async () => {
+test("a readiness probe does not wait for a slow store, and the next probe uses the result", async () => {
   let answer = (): void => {};
   let asked = 0;
   const ping = (): Promise<void> => {
@@ -58,7 +58,7 @@ test("a probe does not wait for a slow store, whose answer counts for the next o
   expect([isReady, words]).toEqual([true, "ready\nthe store has not answered for 0 s"]);
 });
 
-test("a bus that is down, and limits that are off, are told and change nothing", async () => {
+test("a bus outage and disabled limits are reported without affecting readiness", async () => {
   const bus = { health: { state: "down", sinceMs: Date.now() - 90_000 } } as const;
   const { readiness } = stage({ bus, isUnlimited: true });
   const { isReady, words } = await readiness.look();
@@ -70,7 +70,7 @@ test("a bus that is down, and limits that are off, are told and change nothing",
   ]);
 });
 
-test("a relay that drains is not ready, and asks nobody first", async () => {
+test("a draining relay reports not ready without checking its dependencies", async () => {
   const store = { ping: () => Promise.reject(new Error("asked")) };
   const { readiness } = stage({ store, isDraining: () => true });
   expect(await readiness.look()).toEqual({ isReady: false, words: "draining" });

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { CircuitBreaker } from "./circuit-breaker.ts";
 
 describe("a circuit breaker", () => {
-  test("lets calls through, and opens after so many failures in a row", async () => {
+  test("lets calls through, and opens after the configured number of consecutive failures", async () => {
     const { call, breaker } = make();
     await call("fails");
     await call("fails");
@@ -14,13 +14,13 @@ describe("a circuit breaker", () => {
     expect(await call("succeeds")).toBe("CircuitOpen");
   });
 
-  test("does not mind errors that say nothing against the server", async () => {
+  test("ignores errors that do not indicate a server failure", async () => {
     const { call, breaker } = make();
     for (let count = 0; count < 9; count++) expect(await call("objects")).toBe("Error");
     expect(breaker.isClosed).toBe(true);
   });
 
-  test("lets one call through after the pause, and closes with its success", async () => {
+  test("lets one trial call through after the pause, and closes if it succeeds", async () => {
     const { call, begin, breaker, clock } = make();
     for (let count = 0; count < 3; count++) await call("fails");
     clock.ms += 999;
@@ -34,7 +34,7 @@ describe("a circuit breaker", () => {
     expect(await call("succeeds")).toBe("done");
   });
 
-  test("rests again when that call fails", async () => {
+  test("opens again when the trial call fails", async () => {
     const { call, clock } = make();
     for (let count = 0; count < 3; count++) await call("fails");
     clock.ms += 1_000;
@@ -44,7 +44,7 @@ describe("a circuit breaker", () => {
     expect(await call("succeeds")).toBe("done");
   });
 
-  test("is neither opened nor closed by what was under way when it opened", async () => {
+  test("ignores the results of calls that were in flight when it opened", async () => {
     const { call, begin, breaker, clock } = make();
     const [late, later] = [begin(), begin()];
     for (let count = 0; count < 3; count++) await call("fails");

@@ -22,7 +22,7 @@ class CountingRedis implements ScriptRunner {
 const relayOn = (redis: ScriptRunner, perMinute: number, now = () => 0) =>
   clusterRates(redis, now)("upgrades", perMinute);
 
-/** How many single points each gets in turns, until nobody gets any. */
+/** Takes single points from each relay in turn until all refuse, and counts those granted. */
 async function takeAll(...rates: readonly Rate[]): Promise<number> {
   let taken = 0;
   for (;;) {
@@ -34,14 +34,14 @@ async function takeAll(...rates: readonly Rate[]): Promise<number> {
   }
 }
 
-test("relays give away together what one may, and a fiftieth more each", async () => {
+test("relays share one rate limit, and each exceeds it by at most a fiftieth", async () => {
   const redis = new CountingRedis();
   const taken = await takeAll(...[1, 2, 3].map(() => relayOn(redis, 1_000)));
   expect(taken).toBeGreaterThanOrEqual(1_000);
   expect(taken).toBeLessThanOrEqual(1_000 + 3 * 20);
 });
 
-test("who does little costs Redis nothing, who does much a question for each fiftieth", async () => {
+test("light use makes no Redis call, and heavy use makes one per fiftieth of the limit", async () => {
   const redis = new CountingRedis();
   const rate = relayOn(redis, 1_000);
   for (let each = 0; each < 200; each++) await rate.take(`person ${each}`, 20);
@@ -50,14 +50,14 @@ test("who does little costs Redis nothing, who does much a question for each fif
   expect(redis.asked).toBe(48);
 });
 
-test("many at once wait for one answer", async () => {
+test("concurrent requests share one Redis call", async () => {
   const redis = new CountingRedis();
   const rate = relayOn(redis, 1_000);
   const waits = await Promise.all(Array.from({ length: 30 }, () => rate.take("busy", 1)));
   expect([new Set(waits), redis.asked]).toEqual([new Set([0]), 1]);
 });
 
-test("who has used it up is told when there is more, and has it then", async () => {
+test("a client over the limit gets a retry delay, and is admitted after it", async () => {
   let nowMs = 0;
   const redis = new CountingRedis();
   const rate = relayOn(redis, 100, () => nowMs);
@@ -66,7 +66,7 @@ test("who has used it up is told when there is more, and has it then", async () 
   expect(await rate.take("somebody", 2)).toBe(0);
 });
 
-test("who goes on all the same costs Redis nothing more", async () => {
+test("further requests from a client over the limit make no Redis calls", async () => {
   const redis = new CountingRedis();
   const rate = relayOn(redis, 100);
   await takeAll(rate);
@@ -75,7 +75,7 @@ test("who goes on all the same costs Redis nothing more", async () => {
   expect(redis.asked).toBe(asked);
 });
 
-test("while Redis is gone or silent every relay counts on its own", async () => {
+test("each relay limits rates locally while Redis is down or unresponsive", async () => {
   const gone = new CountingRedis();
   gone.isReady = false;
   const alone = await takeAll(relayOn(gone, 100), relayOn(gone, 100));

@@ -12,7 +12,7 @@ const limits = {
 
 afterEach(() => void vi.useRealTimers());
 
-/** With whoever had their turn, by number. */
+/** Also records the numbers of the checks that have run. */
 function begin() {
   vi.useFakeTimers({ now: 0 });
   const turns = new SignatureCheckQueue({ now: () => Date.now() }, limits);
@@ -25,7 +25,7 @@ function begin() {
   return { turns, come, ask };
 }
 
-test("where few heads come, each is checked at once", () => {
+test("checks each signature immediately under light load", () => {
   const { ask } = begin();
   for (let number = 0; number < 10; number++) {
     expect(ask(number)).toBe("now");
@@ -33,28 +33,28 @@ test("where few heads come, each is checked at once", () => {
   }
 });
 
-test("where many come, they have their turns in order, as fast as is allowed", async () => {
+test("checks signatures in order at the allowed rate under heavy load", async () => {
   const { come, ask } = begin();
   expect([0, 1, 2, 3, 4].map(ask)).toEqual(["now", "now", "later", "later", "later"]);
   await vi.advanceTimersByTimeAsync(90);
   expect(come).toEqual([]);
   await vi.advanceTimersByTimeAsync(110);
   expect(come).toEqual([2, 3]);
-  // Nobody passes who waits.
+  // A new check does not overtake queued ones.
   expect(ask(5)).toBe("later");
   await vi.advanceTimersByTimeAsync(200);
   expect(come).toEqual([2, 3, 4, 5]);
   expect(vi.getTimerCount()).toBe(0);
 });
 
-test("nobody waits longer than a second, however many there are", async () => {
+test("delays no signature check by more than a second, however long the queue", async () => {
   const { come, ask } = begin();
   for (let number = 0; number < 100; number++) ask(number);
   await vi.advanceTimersByTimeAsync(limits.checkWaitMsMax + limits.checkSliceMs);
   expect(come).toHaveLength(98);
 });
 
-test("who leaves lets all have their turn", async () => {
+test("runs all queued signature checks on shutdown", async () => {
   const { turns, come, ask } = begin();
   for (let number = 0; number < 5; number++) ask(number);
   turns.close();

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { TaskSemaphore } from "./task-semaphore.ts";
 
-test("turns are taken in order, so many at a time", async () => {
+test("runs tasks in order, up to the concurrency limit", async () => {
   const begun: number[] = [];
   const ends: (() => void)[] = [];
   const turns = new TaskSemaphore(2);
@@ -21,7 +21,7 @@ test("turns are taken in order, so many at a time", async () => {
   expect(begun).toEqual([0, 1, 2, 3, 4]);
 });
 
-test("who waits for a turn's outcome is told it, and a failure holds up nobody", async () => {
+test("returns each task's result, and a failed task blocks no other", async () => {
   const turns = new TaskSemaphore(1);
   const failing = turns.run(() => Promise.reject(new Error("no")));
   const next = turns.run(() => Promise.resolve(7));

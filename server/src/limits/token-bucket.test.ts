@@ -3,14 +3,14 @@ import { TokenBucket } from "./token-bucket.ts";
 
 const rate = { perSecond: 10, burst: 20 };
 
-test("a burst is free, and what comes after says how long to wait", () => {
+test("allows a burst, and then returns the time to wait", () => {
   const bucket = new TokenBucket(rate, 0);
   expect(bucket.take(20, 0)).toBe(0);
   expect(bucket.take(1, 0)).toBe(100);
   expect(bucket.take(9, 0)).toBe(1_000);
 });
 
-test("tokens come back at the rate, and no more than the burst", () => {
+test("refills tokens at the configured rate, up to the burst size", () => {
   const bucket = new TokenBucket(rate, 0);
   bucket.take(20, 0);
   expect(bucket.take(5, 500)).toBe(0);
@@ -19,7 +19,7 @@ test("tokens come back at the rate, and no more than the burst", () => {
   expect(bucket.take(1, 60_000)).toBe(100);
 });
 
-test("a debt is refilled first", () => {
+test("repays overdrawn tokens before new ones become available", () => {
   const bucket = new TokenBucket(rate, 0);
   bucket.take(40, 0);
   expect(bucket.take(0, 1_000)).toBe(1_000);
@@ -27,7 +27,7 @@ test("a debt is refilled first", () => {
   expect(bucket.take(1, 2_000)).toBe(100);
 });
 
-test("who may only have what is there is refused at no cost", () => {
+test("consumes no tokens when it refuses a request that may not overdraw", () => {
   const bucket = new TokenBucket(rate, 0);
   expect(bucket.tryTake(15, 0)).toBe(true);
   expect(bucket.tryTake(6, 0)).toBe(false);
@@ -36,7 +36,7 @@ test("who may only have what is there is refused at no cost", () => {
   expect(bucket.tryTake(1, 100)).toBe(true);
 });
 
-test("a clock that jumps back neither refills nor freezes it", () => {
+test("a clock that jumps back neither refills nor freezes the token bucket", () => {
   const bucket = new TokenBucket(rate, 1_000_000);
   bucket.take(20, 1_000_000);
   expect(bucket.take(1, 0)).toBe(100);

@@ -23,8 +23,8 @@ function newListener() {
   return { listener, beatsAtMs };
 }
 
-describe("beats", () => {
-  it("fill the silence after an entry, and end when there was none for a while", () => {
+describe("heartbeats", () => {
+  it("are sent after a log entry, and stop after a period without entries", () => {
     const beats = new HeartbeatSender();
     const { listener, beatsAtMs } = newListener();
     const startMs = performance.now();
@@ -38,7 +38,7 @@ describe("beats", () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it("are given to so many that a busy relay has time for it, and to the others when these are quiet", () => {
+  it("go to a limited number of connections, and to others once those are idle", () => {
     const beats = new HeartbeatSender();
     const crowd = Array.from({ length: 1_001 }, newListener);
     const last = crowd.at(-1);
@@ -54,7 +54,7 @@ describe("beats", () => {
     expect(last?.beatsAtMs).not.toEqual([]);
   });
 
-  it("follow each connection's own last write, and after the first fill only full gaps", () => {
+  it("are timed from each connection's last write, and after the first wait a full interval", () => {
     const beats = new HeartbeatSender();
     const startMs = performance.now();
     const lines = [10, 40, 70, 230].map((entryEveryMs) => {
@@ -89,7 +89,7 @@ describe("beats", () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it("are spared where there is something to say anyway", () => {
+  it("are skipped while other messages are being sent", () => {
     const beats = new HeartbeatSender();
     const [busy, quiet] = [newListener(), newListener()];
     for (let entry = 0; entry < 100; entry++) {

@@ -7,8 +7,8 @@ const by = (host: string | undefined, encrypted = false) => ({ host, encrypted }
 const own = (options: Partial<OriginsOptions> = {}) =>
   new Origins({ listed: undefined, host: "127.0.0.1", port: 8787, encrypted: false, ...options });
 
-describe("without a list", () => {
-  test("a relay on the loopback interface is reached under its names and nothing else", () => {
+describe("without configured origins", () => {
+  test("a relay on the loopback interface accepts only loopback host names", () => {
     const origins = own();
     expect(origins.reachedAt(by("localhost:8787"), now)).toBe("http://localhost:8787");
     expect(origins.reachedAt(by("LOCALHOST:8787"), now)).toBe("http://localhost:8787");
@@ -19,7 +19,7 @@ describe("without a list", () => {
     }
   });
 
-  test("a relay on all interfaces is reached under each of the machine's addresses", () => {
+  test("a relay on all interfaces accepts each of the machine's addresses as its host", () => {
     const origins = own({ host: "0.0.0.0" });
     const rows = Object.values(networkInterfaces()).flatMap((each) => each ?? []);
     const v4 = rows.filter(({ family }) => family === "IPv4");
@@ -31,19 +31,19 @@ describe("without a list", () => {
     expect(origins.reachedAt(by("evil.example:8787"), now)).toBeUndefined();
   });
 
-  test("a relay on one address is reached under that one", () => {
+  test("a relay bound to one address accepts that address as its host", () => {
     const origins = own({ host: "192.0.2.7" });
     expect(origins.all(now)).toEqual(["http://192.0.2.7:8787"]);
     expect(own({ host: "2001:db8::1" }).all(now)).toEqual(["http://[2001:db8::1]:8787"]);
   });
 
-  test("the port of the scheme is left out, as browsers do", () => {
+  test("the scheme's default port is omitted, as in browsers", () => {
     const origins = own({ port: 443, encrypted: true });
     expect(origins.reachedAt(by("localhost"), now)).toBe("https://localhost");
   });
 });
 
-test("a list counts alone", () => {
+test("configured origins replace the defaults", () => {
   const origins = own({ listed: ["https://skein.example", "https://app.example"] });
   expect(origins.reachedAt(by("skein.example"), now)).toBe("https://skein.example");
   expect(origins.reachedAt(by("localhost:8787"), now)).toBeUndefined();
@@ -51,7 +51,7 @@ test("a list counts alone", () => {
   expect(origins.admits("http://localhost:8787", now)).toBe(false);
 });
 
-test("of one host under both schemes the one that was spoken counts", () => {
+test("the request's scheme is used when a host is listed with both http and https", () => {
   const both = ["http://skein.example:9", "https://skein.example:9"];
   expect(own({ listed: both }).reachedAt(by("skein.example:9"), now)).toBe(
     "http://skein.example:9",
@@ -61,7 +61,7 @@ test("of one host under both schemes the one that was spoken counts", () => {
   );
 });
 
-test("pages of other origins are turned away, and what is no page is not", () => {
+test("rejects pages from other origins, but accepts non-browser clients", () => {
   const origins = own();
   expect(origins.admits("http://localhost:8787", now)).toBe(true);
   for (const origin of ["http://evil.example", "https://localhost:8787", "null", ""]) {
@@ -70,7 +70,7 @@ test("pages of other origins are turned away, and what is no page is not", () =>
   expect(origins.admits(undefined, now)).toBe(true);
 });
 
-test("the address that is shown works where it is shown", () => {
+test("the displayed URL is reachable from where it is displayed", () => {
   expect(own().shown(now)).toBe("http://localhost:8787");
   expect(own({ host: "0.0.0.0" }).shown(now)).toBe("http://localhost:8787");
   expect(own({ host: "192.0.2.7" }).shown(now)).toBe("http://192.0.2.7:8787");

@@ -12,7 +12,7 @@ afterEach(() => {
   for (const end of over.splice(0)) end();
 });
 
-/** A real WebSocket with its outlet, and what its writes held. */
+/** A real WebSocket with its send queue, and a record of its writes. */
 interface Reader {
   readonly ws: WebSocket;
   readonly socket: Duplex;
@@ -61,7 +61,7 @@ async function open(count: number, delay?: BatchDelay): Promise<Reader[]> {
 
 const bytes = (length: number, fill = 7): Uint8Array => new Uint8Array(length).fill(fill);
 
-test("messages arrive one by one, whatever their length", async () => {
+test("messages of any length arrive separately", async () => {
   const [reader] = await open(1);
   const sent = [0, 1, 125, 126, 65_535, 65_536, 200_000, 3].map((length) => bytes(length, length));
   for (const message of sent) reader?.outlet.send(message, paces.news);
@@ -70,7 +70,7 @@ test("messages arrive one by one, whatever their length", async () => {
   expect(reader?.heard.map((each) => new Uint8Array(each))).toEqual(sent);
 });
 
-test("what one turn sends is one write, and the same bytes for all who are sent the same", async () => {
+test("messages from one tick share one write, and identical writes share one buffer", async () => {
   const readers = await open(3);
   for (const message of [bytes(10), bytes(20)]) {
     for (const { outlet } of readers) outlet.send(message, paces.news);
@@ -85,7 +85,9 @@ test("what one turn sends is one write, and the same bytes for all who are sent 
 
 const turn = () => new Promise((resolve) => setImmediate(resolve));
 
-/** A reader whose relay has sent so many messages in the last second, and whose clock stands still. */
+/**
+ * A client whose relay sent the given number of messages in the last second. The clock is frozen.
+ */
 async function afterSecondOf(messages: number, utilization = 1) {
   vi.useFakeTimers({ toFake: ["setTimeout", "performance"] });
   over.push(() => void vi.useRealTimers());
@@ -104,7 +106,7 @@ async function afterSecondOf(messages: number, utilization = 1) {
   return { send, outlet: reader.outlet, lengths: () => reader.writes.map(({ length }) => length) };
 }
 
-test("a relay with little to do keeps nothing back", async () => {
+test("a lightly loaded relay delays no message", async () => {
   const { send, lengths } = await afterSecondOf(100);
   for (const pace of ["news", "news", "lossy", "lossy"] as const) await send(1, pace);
   expect(lengths()).toEqual([3, 3, 3, 3]);
@@ -116,7 +118,7 @@ test("a relay with many messages and CPU time to spare delays nothing", async ()
   expect(lengths()).toEqual([3, 3, 3, 3]);
 });
 
-test("a busy one rests after a round, and what comes meanwhile is one write", async () => {
+test("a busy relay pauses after a flush, and batches new messages into one write", async () => {
   const { send, lengths } = await afterSecondOf(10_000);
   await send(10, "news");
   vi.advanceTimersByTime(10);
@@ -126,7 +128,7 @@ test("a busy one rests after a round, and what comes meanwhile is one write", as
   expect(lengths()).toEqual([12, 36]);
 });
 
-test("what waits for its round has not been written: beats go by that", async () => {
+test("a queued message does not count as written for heartbeat timing", async () => {
   const { send, outlet } = await afterSecondOf(10_000);
   await send(10, "news");
   outlet.hasWritten = false;
@@ -136,13 +138,13 @@ test("what waits for its round has not been written: beats go by that", async ()
   expect(outlet.hasWritten).toBe(true);
 });
 
-test("an answer waits for no round, and takes along what does", async () => {
+test("a reply is sent immediately, together with the queued messages", async () => {
   const { send, lengths } = await afterSecondOf(10_000);
   for (const pace of ["news", "news", "answer", "answer"] as const) await send(1, pace);
   expect(lengths()).toEqual([3, 6, 3]);
 });
 
-test("what may be lost rests longer, and goes with what may not", async () => {
+test("droppable messages are delayed longer, and are flushed with reliable ones", async () => {
   const { send, lengths } = await afterSecondOf(10_000);
   await send(1, "lossy");
   await send(2, "lossy");
@@ -155,7 +157,7 @@ test("what may be lost rests longer, and goes with what may not", async () => {
   expect(lengths()).toEqual([3, 9, 6]);
 });
 
-test("a reader is behind by what the system does not take, and what waits for it keeps nothing else alive", async () => {
+test("a client's backlog counts the bytes that the OS has not accepted, and retains no other memory", async () => {
   const [reader] = await open(1);
   if (reader === undefined) throw new Error("no reader");
   const { outlet, client, socket, writes } = reader;
@@ -178,7 +180,7 @@ test("a reader is behind by what the system does not take, and what waits for it
   await vi.waitFor(() => expect(outlet.waitingBytes).toBe(0), 8_000);
 });
 
-test("who is not sent their own message gets all others in order", async () => {
+test("a sender that is excluded from its own message gets all others in order", async () => {
   const readers = await open(3);
   readers.forEach((_, author) => {
     const message = bytes(1, author);
@@ -195,12 +197,12 @@ test("who is not sent their own message gets all others in order", async () => {
   ]);
 });
 
-test("after the other side's close frame nothing is written", async () => {
+test("nothing is written after the client's close frame", async () => {
   const [reader] = await open(1);
   if (reader === undefined) throw new Error("no reader");
   reader.outlet.send(bytes(5), paces.news);
   reader.client.close(1000);
-  // The answer to a close frame is on its way as soon as that was read.
+  // The reply to a close frame is sent as soon as that frame is read.
   while (reader.ws.readyState === WebSocket.OPEN) {
     await new Promise((resolve) => setImmediate(resolve));
   }

@@ -14,7 +14,7 @@ const warnings: string[] = [];
 const log = openLog("warn", (line) => warnings.push(line));
 const through = visitors({ proxies: trusted, log });
 const direct = visitors({ proxies: undefined, log });
-// On all interfaces, where IPv4 addresses come in the form of IPv6.
+// Listens on all interfaces, where IPv4 addresses appear in IPv6-mapped form.
 const server = createServer((request, response) => {
   const visitorOf = request.url === "/direct" ? direct : through;
   response.end(JSON.stringify([visitorOf(request), visitorOf(request)]));
@@ -43,27 +43,27 @@ describe("through a trusted proxy", () => {
   test.each([
     ["192.0.2.7", "192.0.2.7"],
     ["192.0.2.7, 10.0.0.1, 10.0.0.2", "192.0.2.7"],
-    // What stands further left was written by the client.
+    // Addresses further left were written by the client.
     ["198.51.100.1, 192.0.2.7", "192.0.2.7"],
     ["10.9.9.9, 192.0.2.7, 10.0.0.1", "192.0.2.7"],
     ["192.0.2.7:4711", "192.0.2.7"],
     ["[2001:db8::9]:4711", "2001:db8:0:0::/64"],
     ["2001:db8::9, fd00::1", "2001:db8:0:0::/64"],
-    // Only proxies: the farthest of them asks for itself.
+    // If all addresses are proxies, the farthest one is the client.
     ["10.0.0.3, 10.0.0.2", "10.0.0.3"],
     ["unknown", "127.0.0.1"],
     ["192.0.2.7, unknown, 10.0.0.1", "10.0.0.1"],
     ["", "127.0.0.1"],
-  ])("%j comes from %s", async (header, address) => {
+  ])("X-Forwarded-For %j gives the client address %s", async (header, address) => {
     expect((await seen({ "x-forwarded-for": header })).address).toBe(address);
   });
 
-  test("several headers are one list", async () => {
+  test("repeated forwarding headers are read as one list", async () => {
     const headers = { "x-forwarded-for": ["198.51.100.1", "192.0.2.7"] };
     expect((await seen(headers)).address).toBe("192.0.2.7");
   });
 
-  test("the name and the scheme are those that people see", async () => {
+  test("the forwarded host and scheme are used", async () => {
     const headers = {
       host: "upstream:8787",
       "x-forwarded-host": "skein.example",
@@ -76,17 +76,17 @@ describe("through a trusted proxy", () => {
     });
   });
 
-  test("the proxy's id goes on, unless it could hold something else", async () => {
+  test("the proxy's request id is reused unless it could contain other data", async () => {
     const id = "4f8e21c09ab34e0c8a33f2b9d1c0ffee";
     expect((await seen({ "x-request-id": id })).id).toBe(id);
-    // HAProxy's own form has the client's address in it.
+    // HAProxy's default format contains the client's address.
     for (const other of ["C0000207:C4E6_7F000001:01BB", "x", 'a"b'.padEnd(20)]) {
       expect((await seen({ "x-request-id": other })).id).toMatch(/^[\da-f-]{36}$/);
     }
   });
 });
 
-test("nobody else is believed, and the operator is told once", async () => {
+test("ignores forwarding headers from untrusted addresses, and warns once", async () => {
   const headers = {
     host: "localhost:1",
     "x-forwarded-for": "192.0.2.7",

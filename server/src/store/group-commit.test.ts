@@ -2,7 +2,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { GroupCommit } from "./group-commit.ts";
 
 describe("group commit", () => {
-  test("does together what comes in one turn, and what comes while that is under way", async () => {
+  test("batches calls from one tick, and calls that arrive during a transaction", async () => {
     const { group, transactions, begun, next } = make();
     const first = [group.add("a"), group.add("b")];
     await begun();
@@ -30,7 +30,7 @@ describe("group commit", () => {
     }
   });
 
-  test("takes no more into one transaction than it may", async () => {
+  test("respects the size limit of a transaction", async () => {
     const { group, transactions, next } = make({ callsMax: 2 });
     const answers = Promise.all(["a", "b", "c"].map((call) => group.add(call)));
     await next();
@@ -39,7 +39,7 @@ describe("group commit", () => {
     expect(transactions).toEqual(["ab", "c"]);
   });
 
-  test("looks for the call that cannot be done, and does all others, in order", async () => {
+  test("isolates a failing call, and commits the others in order", async () => {
     const { group, transactions, next } = make();
     const calls = ["a", "b", "bad", "c", "d"].map((call) => group.add(call));
     const settled = Promise.allSettled(calls);
@@ -54,7 +54,7 @@ describe("group commit", () => {
     expect(transactions).toEqual(["abbadcd", "abbad", "ab", "bad", "cd"]);
   });
 
-  test("gives a call the error that is its own, and the others their answers", async () => {
+  test("returns an error only to the call that caused it", async () => {
     const { group, next } = make();
     const settled = Promise.allSettled([group.add("a"), group.add("full"), group.add("b")]);
     await next();
@@ -65,7 +65,7 @@ describe("group commit", () => {
     ]);
   });
 
-  test("fails all that wait when the database does, and goes on with what comes later", async () => {
+  test("fails all queued calls when the database fails, and accepts later ones", async () => {
     const { group, transactions, next } = make({ callsMax: 1 });
     const settled = Promise.allSettled(["down", "a", "b"].map((call) => group.add(call)));
     await next();
@@ -76,7 +76,7 @@ describe("group commit", () => {
     expect(transactions).toEqual(["down", "c"]);
   });
 
-  test("tells when what was asked until now is over, well or not", async () => {
+  test("signals when all earlier calls have succeeded or failed", async () => {
     const { group, next } = make({ callsMax: 2 });
     const order: string[] = [];
     const note = (word: string) => () => void order.push(word);
@@ -90,7 +90,7 @@ describe("group commit", () => {
   });
 });
 
-/** Transactions that end one by one, when the test says so. */
+/** Transactions that the test completes one at a time. */
 function make({ callsMax = 100 } = {}) {
   const transactions: string[] = [];
   const underWay: (() => void)[] = [];

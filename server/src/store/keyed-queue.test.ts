@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { KeyedQueue } from "./keyed-queue.ts";
 
-test("work with one key is done in turn, though some of it fails, and other work meanwhile", async () => {
+test("runs tasks with the same key in sequence despite failures, and other keys concurrently", async () => {
   const queue = new KeyedQueue<string>();
   const done: string[] = [];
   const gates = { first: Promise.withResolvers<void>(), second: Promise.withResolvers<void>() };

@@ -15,7 +15,7 @@ relayStoreContract("a paced store", { durable: false }, async (bounds) => {
   return { store, reopen: undefined, dispose: () => store.close() };
 });
 
-test("a space that is written into too fast is refused with the time to wait, others are not", async () => {
+test("rejects writes above a space's rate limit with a retry delay, without affecting other spaces", async () => {
   const [spaceA, spaceB] = [0xa0, 0xb0].map((byte) => spaceTag(new Uint8Array(16).fill(byte)));
   if (spaceA === undefined || spaceB === undefined) throw new Error("two spaces");
   const inner = new MemoryRelayStore();

@@ -1,5 +1,6 @@
 /**
- * What `store.ts` promises, as tests that every relay store passes; the log store's contract first.
+ * The contract of `store.ts`, as tests that every relay store must pass. It starts with the log
+ * store's contract.
  */
 import { afterEach, describe, expect, test } from "vitest";
 import { equalBytes, fromHex } from "@skein/shared/bytes/bytes.ts";
@@ -92,14 +93,14 @@ export function relayStoreContract(
     });
 
     describe("certificates", () => {
-      test("are unknown until one is put", async () => {
+      test("are undefined until one is stored", async () => {
         const store = await freshStore();
         expect(await store.certificate(spaceA)).toBeUndefined();
         await store.append(spaceA, [new TestLog(ana).run(1)]);
         expect(await store.certificate(spaceA)).toBeUndefined();
       });
 
-      test("only ever rise", async () => {
+      test("are never replaced by one with a lower number", async () => {
         const store = await freshStore();
         const [zero, one, two] = [certificate(0), certificate(1), certificate(2)];
         expect(plain(await store.putCertificate(spaceA, zero))).toEqual(plain(zero));
@@ -108,7 +109,7 @@ export function relayStoreContract(
         expect(plain(await store.certificate(spaceA))).toEqual(plain(two));
       });
 
-      test("of equal n keep the smaller hash, whichever came first", async () => {
+      test("with equal numbers resolve to the smaller hash, in either order", async () => {
         const store = await freshStore();
         const [smaller, greater] = [certificate(1, 0x0f), certificate(1, 0xf0)];
         await store.putCertificate(spaceA, greater);
@@ -116,14 +117,14 @@ export function relayStoreContract(
         expect(plain(await store.putCertificate(spaceA, greater))).toEqual(plain(smaller));
       });
 
-      test("are one for each space", async () => {
+      test("are stored separately for each space", async () => {
         const store = await freshStore();
         await store.putCertificate(spaceA, certificate(3));
         expect(await store.certificate(spaceB)).toBeUndefined();
       });
     });
 
-    test("a certificate that was judged after another one does not take the place of a third", async () => {
+    test("a certificate replaces only the one that it was verified against", async () => {
       const store = await freshStore();
       const [zero, one, other] = [certificate(0, 9), certificate(1, 1), certificate(5, 5)];
       await store.putCertificate(spaceA, zero);
@@ -133,11 +134,11 @@ export function relayStoreContract(
       expect(plain(await store.putCertificate(spaceB, one, zero.hash))).toEqual(plain(one));
     });
 
-    describe("changes of keys", () => {
+    describe("key rotations", () => {
       const rotation = (previous: number, next: number, bytes: Uint8Array) => ({
         ...{ previous: filled(32, previous), next: filled(32, next), bytes },
       });
-      /** Of a space whose newest certificate stays as it is. */
+      /** Stores a rotation without changing the space's newest certificate. */
       const put = async (store: RelayStore, space: SpaceTag, given: StoredRotation) => {
         const held = await store.putCertificate(space, certificate(1));
         const change = { ...given, before: held.hash, certificate: held };
@@ -146,7 +147,7 @@ export function relayStoreContract(
       const after = async (store: RelayStore, previous: number, space = spaceA) =>
         (await store.rotations(space, filled(32, previous))).map((bytes) => [...bytes.slice(0, 3)]);
 
-      test("are found by the certificate that they follow, in the order in which they came", async () => {
+      test("are looked up by the preceding certificate, in arrival order", async () => {
         const { store, reopen } = await fresh();
         expect(await after(store, 1)).toEqual([]);
         await put(store, spaceA, rotation(1, 2, filled(3, 7)));
@@ -162,7 +163,7 @@ export function relayStoreContract(
         expect(await after(again, 2)).toEqual([[8, 8, 8]]);
       });
 
-      test("stand there once, and make way for one that leads elsewhere", async () => {
+      test("are stored once, and replaced by a rotation to a different certificate", async () => {
         const store = await freshStore();
         await put(store, spaceA, rotation(1, 2, filled(3, 7)));
         await put(store, spaceA, rotation(1, 2, filled(3, 7)));
@@ -173,7 +174,7 @@ export function relayStoreContract(
         expect(await after(store, 1, spaceB)).toEqual([[5, 5, 5]]);
       });
 
-      test("take up so much of a space and no more: the oldest go", async () => {
+      test("are deleted oldest first above a space's size limit", async () => {
         const store = await freshStore({ bytesMax: 0 });
         const half = rotationBytesPerSpaceMax / 2;
         await put(store, spaceB, rotation(1, 2, filled(half, 1)));
@@ -199,7 +200,7 @@ export function relayStoreContract(
         expect(await after(again, 8, spaceB)).toEqual([]);
       });
 
-      test("count with their certificate, and of two at once the first alone", async () => {
+      test("are stored atomically with their certificate, and the first of two concurrent ones wins", async () => {
         const store = await freshStore();
         const zero = await store.putCertificate(spaceA, certificate(0, 9));
         const change = (to: number) => ({
@@ -212,19 +213,19 @@ export function relayStoreContract(
         expect(kept).toEqual([true, false, false]);
         expect(plain(await store.certificate(spaceA))).toEqual(plain(certificate(1, 1)));
         expect(await after(store, 9)).toEqual([[1, 1, 1]]);
-        // Nor is a space begun by it.
+        // A rotation does not create a space either.
         expect(await store.putRotation(spaceB, change(1))).toBe(false);
         expect(await store.certificate(spaceB)).toBeUndefined();
       });
     });
 
-    describe("usage", () => {
-      test("is nothing for an unknown space", async () => {
+    describe("storage usage", () => {
+      test("is zero for an unknown space", async () => {
         const store = await freshStore();
         expect(await store.usage(spaceA)).toEqual(nothing);
       });
 
-      test("counts every entry once, however often and in whatever runs it comes", async () => {
+      test("counts each entry once, even if it is repeated in different batches", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         await store.append(spaceA, [log.run(3, { bodyBytes: 100 })]);
@@ -241,7 +242,7 @@ export function relayStoreContract(
         });
       });
 
-      test("does not count what was refused", async () => {
+      test("does not count rejected writes", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         log.run(1);
@@ -249,7 +250,7 @@ export function relayStoreContract(
         expect(await store.usage(spaceA)).toEqual(nothing);
       });
 
-      test("counts no longer what is dropped where a log begins after a base", async () => {
+      test("no longer counts entries pruned from the start of a log", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         await store.append(spaceA, [log.run(3, { bodyBytes: 100 }), log.run(3, { bodyBytes: 50 })]);
@@ -283,7 +284,7 @@ export function relayStoreContract(
         expect(await store.usage(spaceB)).toMatchObject({ bytes: entryCost(2, 20), entries: 2 });
       });
 
-      test("counts a register as large as it is now", async () => {
+      test("counts only the current version of a register", async () => {
         const store = await freshStore();
         const first = register(ana, clock, 1);
         const longer = { ...register(ana, clock, 2), bytes: new Uint8Array(1_000) };
@@ -306,8 +307,8 @@ export function relayStoreContract(
       });
     });
 
-    describe("bounds", () => {
-      test("are reached by entries to the last byte, and what is beyond is not written", async () => {
+    describe("quotas", () => {
+      test("allow entries up to the exact byte limit, and reject the rest", async () => {
         const store = await freshStore({ bytesMax: entryCost(3, 300) });
         const log = new TestLog(ana);
         await store.append(spaceA, [log.run(3, { bodyBytes: 100 })]);
@@ -317,7 +318,7 @@ export function relayStoreContract(
         expect(await store.read(spaceA, ana, 4, 1_000)).toBeUndefined();
       });
 
-      test("are not reached by what is held already", async () => {
+      test("do not reject entries that are already stored", async () => {
         const store = await freshStore({ bytesMax: entryCost(3, 300) });
         const log = new TestLog(ana);
         const run = log.run(3, { bodyBytes: 100 });
@@ -328,7 +329,7 @@ export function relayStoreContract(
         ]);
       });
 
-      test("are each space's own", async () => {
+      test("apply to each space separately", async () => {
         const store = await freshStore({ bytesMax: entryCost(1, 100) });
         for (const space of [spaceA, spaceB]) {
           const run = new TestLog(ana).run(1, { bodyBytes: 100 });
@@ -336,7 +337,7 @@ export function relayStoreContract(
         }
       });
 
-      test("hold registers to their own share, and let them be replaced within it", async () => {
+      test("limit registers separately, and allow replacing one within the limit", async () => {
         const size = register(ana, clock, 1).bytes.length;
         const store = await freshStore({ registerBytesMax: 2 * registerCost(size) });
         await store.putRegisters(spaceA, [register(ana, clock, 1), register(ben, clock, 1)]);
@@ -352,7 +353,7 @@ export function relayStoreContract(
     });
 
     describe("blobs", () => {
-      test("are given back as they were put, and unknown until then", async () => {
+      test("are returned unchanged once stored, and are unknown before", async () => {
         const store = await freshStore();
         const [one, empty, most] = [blob(1, 500), blob(2, 0), blob(3, blobBytesMax)];
         expect(await store.blob(spaceA, one.id)).toBeUndefined();
@@ -365,7 +366,7 @@ export function relayStoreContract(
         }
       });
 
-      test("are asked for many at a time, and those that are lacking are told in order", async () => {
+      test("can be checked in bulk, which lists the missing ones in order", async () => {
         const store = await freshStore();
         const blobs = Array.from({ length: 10 }, (_, index) => blob(index, 10));
         const isKept = (index: number) => index % 3 === 1;
@@ -376,14 +377,14 @@ export function relayStoreContract(
         expect(await store.keepBlobs(spaceA, ids, now)).toEqual(lacking);
       });
 
-      test("of one space are nothing to another", async () => {
+      test("of one space are invisible to another", async () => {
         const store = await freshStore();
         const { id, bytes } = blob(1, 100);
         await store.putBlob(spaceA, id, bytes, now);
         expect(await store.blob(spaceB, id)).toBeUndefined();
         expect(await store.keepBlobs(spaceB, [id], now + 9)).toEqual([id]);
         expect(await store.usage(spaceB)).toEqual(nothing);
-        // And B's word for them did not lengthen A's lease.
+        // B's renewal did not extend A's lease either.
         expect(await store.sweepBlobs(now, 9)).toBe(1);
       });
 
@@ -427,7 +428,7 @@ export function relayStoreContract(
         expect(await store.putBlob(spaceB, id, bytes, now)).toBe("kept");
       });
 
-      test("stay while they are leased, and go when the lease has ended", async () => {
+      test("are kept during their lease, and deleted when it ends", async () => {
         const store = await freshStore();
         const { id, bytes } = blob(1, 100);
         await store.putBlob(spaceA, id, bytes, now + 1_000);
@@ -439,7 +440,7 @@ export function relayStoreContract(
         expect(await store.sweepBlobs(now + 9_000, 9)).toBe(0);
       });
 
-      test("have their lease renewed by being kept or put again, never shortened", async () => {
+      test("have their lease extended by a renewal or new upload, but never shortened", async () => {
         for (const renew of ["keep", "put"] as const) {
           const store = await freshStore();
           const { id, bytes } = blob(1, 100);
@@ -457,7 +458,7 @@ export function relayStoreContract(
         }
       });
 
-      test("are swept a few at a time, of all spaces, those that ended first first", async () => {
+      test("are deleted in batches across all spaces, earliest expiry first", async () => {
         const store = await freshStore();
         const blobs = Array.from({ length: 6 }, (_, index) => blob(index, 10));
         for (const [index, { id, bytes }] of blobs.entries()) {
@@ -480,7 +481,7 @@ export function relayStoreContract(
         expect(await store.sweepBlobs(now + 9, 0)).toBe(0);
       });
 
-      test("have a room of their own, which files and entries do not take from one another", async () => {
+      test("have a quota that is separate from the quota for log entries", async () => {
         const [first, second] = [blob(1, 400), blob(2, 400)];
         const bounds = { bytesMax: entryCost(1, 50), blobBytesMax: blobCost(400) };
         const store = await freshStore(bounds);
@@ -494,14 +495,14 @@ export function relayStoreContract(
         expect(await store.blob(spaceA, second.id)).toBeUndefined();
         const more = store.append(spaceA, [log.run(1, { bodyBytes: 0 })]);
         await expect(more).rejects.toMatchObject(quotaExceeded);
-        // What is there already takes up nothing more.
+        // A blob that is already stored uses no more space.
         expect(await store.putBlob(spaceA, first.id, first.bytes, now + 1)).toBe("kept");
         await store.sweepBlobs(now + 1, 9);
         await putSecond();
         expect(await store.usage(spaceA)).toMatchObject(full);
       });
 
-      test("that an owner lets go of are gone at once, and make room", async () => {
+      test("deleted by an owner are removed immediately and free their quota", async () => {
         const store = await freshStore({ blobBytesMax: blobCost(400) });
         const [gone, next] = [blob(1, 400), blob(2, 200)];
         await store.putBlob(spaceA, gone.id, gone.bytes, now + 9);
@@ -515,7 +516,7 @@ export function relayStoreContract(
         expect(await store.dropBlobs(spaceA, [gone.id], now + 9_000)).toBe(0);
       });
 
-      test("that an owner let go of are not taken again, until that is forgotten", async () => {
+      test("deleted by an owner cannot be uploaded again until the deletion record expires", async () => {
         const store = await freshStore();
         const { id, bytes } = blob(1, 100);
         const put = () => store.putBlob(spaceA, id, bytes, now + 9_000);
@@ -530,7 +531,7 @@ export function relayStoreContract(
         expect(await put()).toBe("kept");
       });
 
-      test("keep no view of the caller's bytes", async () => {
+      test("are copied from the caller's buffer", async () => {
         const store = await freshStore();
         const { id, bytes } = blob(7, 100);
         await store.putBlob(spaceA, id, bytes, now);
@@ -538,7 +539,7 @@ export function relayStoreContract(
         expect((await store.blob(spaceA, id))?.[0]).toBe(7);
       });
 
-      test("put twice at the same time are one", async () => {
+      test("uploaded twice concurrently are stored once", async () => {
         const store = await freshStore();
         const { id, bytes } = blob(1, 100);
         const puts = Array.from({ length: 5 }, () => store.putBlob(spaceA, id, bytes, now));
@@ -548,7 +549,7 @@ export function relayStoreContract(
       });
     });
 
-    describe("bodies that are dropped", () => {
+    describe("erased entry bodies", () => {
       const named = async (store: RelayStore, seqs: readonly number[]) => {
         const hashes = await store.hashes(spaceA, ana, 1, 9);
         return seqs.map((seq) => ({
@@ -564,7 +565,7 @@ export function relayStoreContract(
         );
       };
 
-      test("leave their entries hollow, wherever those lie, and their room", async () => {
+      test("leave their headers in place anywhere in the log, and free their quota", async () => {
         const { store, reopen } = await fresh();
         const log = new TestLog(ana);
         const runs = [3, 1, 2].map((count) => log.run(count, { bodyBytes: 40 }));
@@ -601,7 +602,7 @@ export function relayStoreContract(
         expect(await read(again)).toEqual([40, [40, 2], 40, 40]);
       });
 
-      test("are not restored beyond the quota, or beyond the size of a run", async () => {
+      test("are not restored above the quota or the batch size limit", async () => {
         const store = await freshStore({ bytesMax: 300_000 });
         if (store.restoreBodies === undefined) return;
         await store.append(spaceA, [new TestLog(ana).run(1, { bodyBytes: 40 })]);
@@ -616,12 +617,12 @@ export function relayStoreContract(
         expect(await read(store)).toEqual([[40, 1]]);
       });
 
-      test("are those of the entries that are named, once", async () => {
+      test("are removed only from the specified entries, and only once", async () => {
         const store = await freshStore();
         await store.append(spaceA, [new TestLog(ana).run(3, { bodyBytes: 40 })]);
         const [first, second] = await named(store, [1, 2]);
         if (first === undefined || second === undefined) throw new Error("two were named");
-        // Another branch has that one there; nothing is held of the others.
+        // That entry belongs to another branch, and the others are not stored.
         const others = [{ ...first, seq: 2 }, ...(await named(store, [4, 7]))];
         await store.dropBodies(spaceA, ana, others);
         await store.dropBodies(spaceA, ben, [first]);
@@ -634,8 +635,8 @@ export function relayStoreContract(
       });
     });
 
-    describe("orders", () => {
-      test("of a space are one, and the next comes when it was carried out", async () => {
+    describe("scheduled relay commands", () => {
+      test("are limited to one per space until that one has been executed", async () => {
         const store = await freshStore();
         expect(await store.order(spaceA)).toBeUndefined();
         expect(plainOrder(await store.putOrder(spaceA, order(3)))).toEqual(order(3));
@@ -649,7 +650,7 @@ export function relayStoreContract(
         expect(await store.order(spaceB)).toBeUndefined();
       });
 
-      test("are due when they were, however often they are put again", async () => {
+      test("keep their due time when stored again", async () => {
         const store = await freshStore();
         await store.putOrder(spaceA, order(1, now + 1_000));
         for (const dueMs of [now, now + 5_000]) {
@@ -661,7 +662,7 @@ export function relayStoreContract(
         expect(due.map(plainDue)).toEqual([{ space: spaceA, order: order(1, now + 1_000) }]);
       });
 
-      test("that are due come in the order of their time, as many as are asked for", async () => {
+      test("that are due are listed by time, up to the requested count", async () => {
         const store = await freshStore();
         const spaces = [0xa1, 0xa2, 0xa3, 0xa4].map((byte) => spaceTag(filled(16, byte)));
         for (const [index, space] of spaces.entries()) {
@@ -673,7 +674,7 @@ export function relayStoreContract(
         expect(await store.dueOrders(now + 99, 9)).toHaveLength(4);
       });
 
-      test("that are due are read on from any of them, though it was carried out since", async () => {
+      test("that are due can be paged from any command, even one executed since", async () => {
         const store = await freshStore();
         const spaces = [0xa4, 0xa1, 0xa3, 0xa2, 0xa5].map((byte) => spaceTag(filled(16, byte)));
         // Three are due at once.
@@ -692,7 +693,7 @@ export function relayStoreContract(
         }
       });
 
-      test("that were carried out are not due again, and are held all the same", async () => {
+      test("stay stored after execution, but are not due again", async () => {
         const store = await freshStore();
         await store.putOrder(spaceA, order(1));
         await store.putOrder(spaceB, order(1));
@@ -701,7 +702,7 @@ export function relayStoreContract(
         await store.putOrder(spaceA, order(1));
         expect((await store.dueOrders(now, 9)).map(({ space }) => space)).toEqual([spaceB]);
         expect(plainOrder(await store.order(spaceA))).toEqual(order(1));
-        // The next one is to be carried out, whoever is still busy with the one before.
+        // The next command stays due, even if a relay is still executing the previous one.
         await store.putOrder(spaceA, order(2));
         await store.orderDone(spaceA, 1);
         expect(await store.dueOrders(now, 9)).toHaveLength(2);
@@ -711,13 +712,13 @@ export function relayStoreContract(
         await store.orderDone(spaceTag(filled(16, 0xc0)), 1);
       });
 
-      test("are taken from a space that has used up its room", async () => {
+      test("are accepted from a space that has used up its quota", async () => {
         const store = await freshStore({ bytesMax: 0 });
         expect(plainOrder(await store.putOrder(spaceA, order(1)))).toEqual(order(1));
         expect(await store.usage(spaceA)).toEqual(nothing);
       });
 
-      test("that an owner lets go of are gone at once, and make room", async () => {
+      test("let an owner delete blobs immediately, which frees their quota", async () => {
         const store = await freshStore({ blobBytesMax: blobCost(400) });
         const [gone, next] = [blob(1, 400), blob(2, 200)];
         await store.putBlob(spaceA, gone.id, gone.bytes, now + 9);
@@ -731,7 +732,7 @@ export function relayStoreContract(
         expect(await store.dropBlobs(spaceA, [gone.id], now + 9_000)).toBe(0);
       });
 
-      test("that an owner let go of are not taken again, until that is forgotten", async () => {
+      test("block the upload of a blob that an owner deleted, until the deletion record expires", async () => {
         const store = await freshStore();
         const { id, bytes } = blob(1, 100);
         const put = () => store.putBlob(spaceA, id, bytes, now + 9_000);
@@ -746,7 +747,7 @@ export function relayStoreContract(
         expect(await put()).toBe("kept");
       });
 
-      test("keep no view of the caller's bytes", async () => {
+      test("are copied from the caller's buffer", async () => {
         const store = await freshStore();
         const given = order(1);
         await store.putOrder(spaceA, given);
@@ -755,7 +756,7 @@ export function relayStoreContract(
       });
     });
 
-    test("a space sponsors up to its quota, and a sponsored one only once that is cleared", async () => {
+    test("a space sponsors others up to its quota, but not while it is sponsored itself", async () => {
       const store = await freshStore();
       await store.putCertificate(spaceA, certificate(0));
       const sponsor = async (space: typeof spaceA, by = spaceA) =>
@@ -786,7 +787,7 @@ export function relayStoreContract(
     });
 
     describe("invites", () => {
-      test("give the preview without counting, and the keys counting", async () => {
+      test("count a use when the keys are fetched, but not the preview", async () => {
         const store = await freshStore();
         const once = invite(1, { uses: 1 });
         expect(await store.putInvite(spaceA, once, now)).toBe("kept");
@@ -798,7 +799,7 @@ export function relayStoreContract(
         expect(await store.peekInvite(once.codeHash, now)).toEqual({ kind: "spent" });
       });
 
-      test("are used as often as allowed and not once more, even all at once", async () => {
+      test("never exceed their use limit, even with concurrent requests", async () => {
         const store = await freshStore();
         const thrice = invite(1, { uses: 3 });
         await store.putInvite(spaceA, thrice, now);
@@ -808,7 +809,7 @@ export function relayStoreContract(
         expect(kinds.filter((kind) => kind === "spent")).toHaveLength(7);
       });
 
-      test("without a number of uses are used without end", async () => {
+      test("without a use limit can be used any number of times", async () => {
         const store = await freshStore();
         const endless = invite(1, { uses: 0 });
         await store.putInvite(spaceA, endless, now);
@@ -817,7 +818,7 @@ export function relayStoreContract(
         }
       });
 
-      test("are spent from the moment they expire", async () => {
+      test("are unusable from the moment they expire", async () => {
         const store = await freshStore();
         const short = invite(1, { expiresMs: now + 1_000 });
         await store.putInvite(spaceA, short, now);
@@ -837,7 +838,7 @@ export function relayStoreContract(
         }
       });
 
-      test("stay revoked when they are put or revoked again", async () => {
+      test("stay revoked when they are stored or revoked again", async () => {
         const store = await freshStore();
         const revoked = invite(1);
         await store.putInvite(spaceA, revoked, now);
@@ -847,7 +848,7 @@ export function relayStoreContract(
         expect(await store.useInvite(revoked.codeHash, now)).toEqual({ kind: "unknown" });
       });
 
-      test("put again keep what was used of them", async () => {
+      test("keep their use count when stored again", async () => {
         const store = await freshStore();
         const twice = invite(1, { uses: 2 });
         await store.putInvite(spaceA, twice, now);
@@ -857,7 +858,7 @@ export function relayStoreContract(
         expect(await store.useInvite(twice.codeHash, now)).toEqual({ kind: "spent" });
       });
 
-      test("belong to the space that put them first", async () => {
+      test("belong to the space that stored them first", async () => {
         const store = await freshStore();
         const theirs = invite(1);
         await store.putInvite(spaceA, theirs, now);
@@ -867,12 +868,12 @@ export function relayStoreContract(
         expect(await store.peekInvite(theirs.codeHash, now)).toEqual(open_(theirs.preview));
       });
 
-      test("cannot be revoked where there is none", async () => {
+      test("cannot be revoked if they do not exist", async () => {
         const store = await freshStore();
         expect(await store.revokeInvite(spaceA, invite(1).codeHash)).toBe(false);
       });
 
-      test("of a space are bounded, and make room a while after they expire", async () => {
+      test("are limited per space, and stop counting some time after they expire", async () => {
         const store = await freshStore();
         for (let index = 0; index < invitesPerSpaceMax; index++) {
           const each = invite(index, { expiresMs: now + 1_000 });
@@ -892,7 +893,7 @@ export function relayStoreContract(
     });
 
     for (const after of options.durable ? (["close", "crash"] as const) : []) {
-      test(`all that was answered is still there after a ${after}`, async () => {
+      test(`all acknowledged writes survive a ${after}`, async () => {
         const { store, reopen } = await fresh();
         if (reopen === undefined) throw new Error(`${name} is durable but cannot be opened again`);
         const [kept, used, revoked] = [invite(1), invite(2, { uses: 1 }), invite(3)];

@@ -1,17 +1,17 @@
-/** What `store.ts` promises, as tests that every store of Yjs rooms passes. */
+/** The contract of `store.ts`, as tests that every store of Yjs rooms must pass. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { roomBytes, type StoredRoom, type YjsStore } from "./yjs-store.ts";
 
 export interface YjsStoreUnderTest {
   readonly store: YjsStore;
-  /** The same rooms after the process has died; undefined for a store that forgets. */
+  /** Reopens the store as after a crash. Undefined for a store that is not durable. */
   readonly reopen: (() => Promise<YjsStore>) | undefined;
   readonly dispose: () => Promise<void>;
 }
 
 const bytesMax = 1_000;
 const bytes = (...values: number[]): Uint8Array => Uint8Array.from(values);
-/** As numbers: a store may answer with any kind of view. */
+/** Converts bytes to numbers, because a store may return any kind of view. */
 const plain = ({ snapshot, updates, last }: StoredRoom) => ({
   snapshot: snapshot && { last: snapshot.last, bytes: [...snapshot.bytes] },
   updates: updates.map((update) => [...update]),
@@ -23,7 +23,7 @@ export function yjsStoreContract(name: string, open: () => Promise<YjsStoreUnder
     let subject: YjsStoreUnderTest;
     let store: YjsStore;
     let rooms = 0;
-    /** Each test has rooms of its own, and all of them one store. */
+    /** The tests share one store, and each uses its own rooms. */
     const newRoom = (): string => `room ${rooms++}/ä`;
     beforeAll(async () => {
       subject = await open();
@@ -31,7 +31,7 @@ export function yjsStoreContract(name: string, open: () => Promise<YjsStoreUnder
     });
     afterAll(() => subject.dispose());
 
-    test("knows nothing of a room that nobody has written into", async () => {
+    test("returns nothing for a room that was never written to", async () => {
       const a = newRoom();
       const room = await store.read(a, 0);
       expect({ ...plain(room), bytes: room.bytes }).toEqual({
@@ -55,14 +55,14 @@ export function yjsStoreContract(name: string, open: () => Promise<YjsStoreUnder
       expect(plain(await store.read(b, 0))).toMatchObject({ updates: [[7]], last: 1 });
     });
 
-    test("reads what came after a number", async () => {
+    test("reads the updates after a given number", async () => {
       const a = newRoom();
       await store.append([{ room: a, updates: [bytes(1), bytes(2), bytes(3)] }], bytesMax);
       expect(plain(await store.read(a, 2))).toMatchObject({ updates: [[3]], last: 3 });
       expect(plain(await store.read(a, 3))).toMatchObject({ updates: [], last: 3 });
     });
 
-    test("keeps nothing of what would make a room too large, and all of the others'", async () => {
+    test("rejects a write that would make a room too large, and stores other rooms' writes", async () => {
       const a = newRoom();
       const c = newRoom();
       await store.append([{ room: a, updates: [new Uint8Array(600)] }], bytesMax);
@@ -78,7 +78,7 @@ export function yjsStoreContract(name: string, open: () => Promise<YjsStoreUnder
       expect(await store.read(c, 0)).toMatchObject({ last: 0, bytes: 0 });
     });
 
-    test("puts a snapshot in the place of what it holds", async () => {
+    test("replaces stored updates with a snapshot", async () => {
       const a = newRoom();
       await store.append([{ room: a, updates: [bytes(1), bytes(2), bytes(3)] }], bytesMax);
       expect(await store.compact(a, { last: 2, bytes: bytes(12) }, 0)).toBe(true);
@@ -91,7 +91,7 @@ export function yjsStoreContract(name: string, open: () => Promise<YjsStoreUnder
       expect(await store.append([{ room: a, updates: [bytes(4)] }], bytesMax)).toEqual([4]);
     });
 
-    test("takes a snapshot only in place of the one it was made from", async () => {
+    test("accepts a snapshot only if it is based on the current one", async () => {
       const a = newRoom();
       await store.append([{ room: a, updates: [bytes(1), bytes(2)] }], bytesMax);
       expect(await store.compact(a, { last: 1, bytes: bytes(11) }, 0)).toBe(true);
@@ -103,7 +103,7 @@ export function yjsStoreContract(name: string, open: () => Promise<YjsStoreUnder
       expect(await store.compact("unheard of", { last: 1, bytes: bytes(1) }, 0)).toBe(false);
     });
 
-    test("counts what a room takes up, and no longer what a snapshot has replaced", async () => {
+    test("counts a room's size without the updates that a snapshot replaced", async () => {
       const a = newRoom();
       await store.append([{ room: a, updates: [new Uint8Array(300), bytes(1)] }], bytesMax);
       expect((await store.read(a, 0)).bytes).toBe(301);
@@ -113,7 +113,7 @@ export function yjsStoreContract(name: string, open: () => Promise<YjsStoreUnder
       expect((await store.read(a, 0)).bytes).toBe(30);
     });
 
-    test("adds up what all rooms take up, and for each a little more", async () => {
+    test("sums the sizes of all rooms, plus an overhead for each", async () => {
       const before = await store.total();
       const a = newRoom();
       await store.append([{ room: a, updates: [new Uint8Array(300), bytes(1)] }], bytesMax);
@@ -123,7 +123,7 @@ export function yjsStoreContract(name: string, open: () => Promise<YjsStoreUnder
       expect((await store.total()) - before).toBe(21 + 2 * roomBytes);
     });
 
-    test("does not lose what it has answered for", async () => {
+    test("loses no acknowledged write", async () => {
       const { reopen } = subject;
       if (reopen === undefined) return;
       const a = newRoom();

@@ -1,4 +1,4 @@
-/** What a relay makes of changes of keys; how it tells of them is in keys-at-relays.test.ts. */
+/** Tests how a relay accepts key rotations. keys-at-relays.test.ts covers their delivery. */
 import { expect, it } from "vitest";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.ts";
@@ -15,7 +15,7 @@ const random = {
 };
 const suite = nobleSuite(random);
 
-it("takes one of two changes that owners bring at the same moment, and says so to the other", async () => {
+it("accepts one of two concurrent key rotations, and notifies the other owner", async () => {
   const { tag, certificate, seeds, contentKey } = await newSpace(suite, random);
   const founding = parseAccessCertificate(certificate);
   if (isMalformed(founding)) throw founding;

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { Arrivals } from "./arrivals.ts";
 
 describe("updates of a room", () => {
-  it("count as here once all before them are, in whatever order they come", () => {
+  it("count as received once all earlier ones have arrived, in any order", () => {
     const arrivals = new Arrivals();
     arrivals.add(1, 2);
     arrivals.add(6, 6);
@@ -12,21 +12,21 @@ describe("updates of a room", () => {
     expect([arrivals.through, arrivals.hasGap]).toEqual([6, false]);
   });
 
-  it("leave nothing behind when the store tells what came in between", () => {
+  it("are no longer tracked once the store has filled the gaps between them", () => {
     const arrivals = new Arrivals();
     arrivals.add(3, 4);
     arrivals.add(8, 9);
-    // In the midst of the second run.
+    // In the middle of the second range.
     arrivals.reach(8);
     expect([arrivals.through, arrivals.hasGap]).toEqual([9, false]);
   });
 
-  it("behind a gap are not remembered without end, and the gap is", () => {
+  it("after a gap are tracked up to a limit, and the gap is still reported", () => {
     const arrivals = new Arrivals();
     for (let number = 2; number < 100_000; number += 2) arrivals.add(number, number);
     expect([arrivals.through, arrivals.hasGap]).toEqual([0, true]);
     arrivals.reach(1);
-    // Those that were let go of are read from the store.
+    // The updates that are no longer tracked are read from the store.
     expect(arrivals.through).toBe(2);
     expect(arrivals.hasGap).toBe(true);
     arrivals.reach(99_999);

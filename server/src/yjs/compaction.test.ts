@@ -24,18 +24,21 @@ async function documentIn(snapshot: Uint8Array): Promise<Y.Doc> {
 }
 
 describe("a compacted document", () => {
-  it.each([1, 2, 3])("is what its updates add up to, also step by step (seed %i)", async (seed) => {
-    const updates = randomUpdates(seed, 3, 150);
-    const half = updates.length >>> 1;
-    const first = await compacted(updates.slice(0, half));
-    const second = await compacted(updates.slice(half), first.snapshot);
-    const expected = contentOf(documentOf(updates));
-    expect(contentOf(await documentIn(second.snapshot))).toEqual(expected);
-    const plain = await compacted(updates, undefined, false);
-    expect(contentOf(await documentIn(plain.snapshot))).toEqual(expected);
-  });
+  it.each([1, 2, 3])(
+    "equals the result of its updates, also when compacted in steps (seed %i)",
+    async (seed) => {
+      const updates = randomUpdates(seed, 3, 150);
+      const half = updates.length >>> 1;
+      const first = await compacted(updates.slice(0, half));
+      const second = await compacted(updates.slice(half), first.snapshot);
+      const expected = contentOf(documentOf(updates));
+      expect(contentOf(await documentIn(second.snapshot))).toEqual(expected);
+      const plain = await compacted(updates, undefined, false);
+      expect(contentOf(await documentIn(plain.snapshot))).toEqual(expected);
+    },
+  );
 
-  it("is without what was deleted in it", async () => {
+  it("omits deleted content", async () => {
     const doc = new Y.Doc();
     const updates: Uint8Array[] = [];
     doc.on("update", (update: Uint8Array) => updates.push(update));
@@ -46,7 +49,7 @@ describe("a compacted document", () => {
     expect(runs.reduce((sum, { bytes }) => sum + bytes.length, 0)).toBeLessThan(200);
   });
 
-  it("keeps what waits for something that nobody has brought yet", async () => {
+  it("keeps updates whose dependencies have not arrived", async () => {
     const [first, ...later] = randomUpdates(4, 1, 60);
     const { snapshot } = await compacted(later);
     const doc = await documentIn(snapshot);
@@ -55,7 +58,8 @@ describe("a compacted document", () => {
   });
 
   it("deletes no formatting mark that its updates have not deleted", async () => {
-    // Yjs would: each replica those that look redundant to it, and others build on them.
+    // Yjs would: each replica deletes the marks that look redundant to it, although others depend
+    // on them.
     const base = plainDocument();
     base.clientID = 1;
     const text = new Y.XmlText("abcd");
@@ -69,7 +73,7 @@ describe("a compacted document", () => {
       return Y.encodeStateAsUpdate(doc, before);
     };
     const bold = (text: Y.XmlText): void => text.format(0, 4, { bold: true });
-    // The text comes twice, as after a lost connection, and so is there before it is formatted.
+    // The text arrives twice, as after a reconnection, so it exists before it is formatted.
     const first = Y.encodeStateAsUpdate(base);
     text.insert(4, "e");
     const updates = [first, Y.encodeStateAsUpdate(base), edit(2, bold), edit(3, bold)];
@@ -86,7 +90,7 @@ describe("a compacted document", () => {
     );
   });
 
-  /** A gap that is filled, and text over its second half: Yjs looks for what stood to its left. */
+  /** A filled gap, with text overlapping its second half: Yjs looks for its left neighbour. */
   const across = [
     new Writer()
       .raw(Uint8Array.of(1, 1, 7, 0, 0, 3))
@@ -100,7 +104,7 @@ describe("a compacted document", () => {
       .finish(),
   ];
 
-  /** Two values live under one key, something comes between them, and the map is deleted. */
+  /** Two live values share one key, an item is inserted between them, and the map is deleted. */
   const underKey = [
     Uint8Array.of(1, 2, 7, 0, 0x07, 1, 1, 116, 1, 0x28, 0, 7, 0, 1, 107, 2, 126, 126, 0),
     Uint8Array.of(1, 1, 8, 0, 0x88, 7, 1, 1, 126, 0),
@@ -108,9 +112,9 @@ describe("a compacted document", () => {
   ];
 
   it.each([
-    ["text over what is gone", across],
+    ["text that overlaps deleted content", across],
     ["two values under one key", underKey],
-  ])("has nothing more of what breaks Yjs: %s", async (_, broken) => {
+  ])("omits content that breaks Yjs: %s", async (_, broken) => {
     expect(() => documentOf(broken)).toThrow(/undefined|Unexpected/);
     const updates = randomUpdates(6, 3, 80);
     const half = updates.length >>> 1;
@@ -123,7 +127,7 @@ describe("a compacted document", () => {
     }
   });
 
-  it("is no deeper than Yjs can delete it", async () => {
+  it("is never nested too deeply for Yjs to delete", async () => {
     const depth = 20_000;
     const nested = new Writer(depth * 10).varint(1).varint(depth).varint(7).varint(0);
     nested.u8(7).varint(1).text("t").varint(1);
@@ -143,7 +147,7 @@ describe("a compacted document", () => {
     }
   });
 
-  it("is without a struct at which Yjs throws for a reason that nobody knows yet", async () => {
+  it("omits a struct that makes Yjs throw an unexpected error", async () => {
     const [mallory, ana] = [plainDocument(), plainDocument()];
     mallory.getText("text").insert(0, "well ");
     mallory.getText("text").insertEmbed(5, { skull: true });

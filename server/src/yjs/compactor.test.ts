@@ -21,7 +21,7 @@ function stage(withinMs: number, heapMegabytesMax = 512) {
   return { store, compactor, troubles };
 }
 
-test("a room with nothing new keeps the snapshot it has", async () => {
+test("a room without new updates keeps its snapshot", async () => {
   const { store, compactor, troubles } = stage(60_000);
   expect(await compactor.compact("nobody was here")).toBeUndefined();
   await store.append([{ room: "r", updates: randomUpdates(1, 2, 50) }], 1_000_000);
@@ -31,9 +31,9 @@ test("a room with nothing new keeps the snapshot it has", async () => {
   expect(troubles).toEqual([]);
 });
 
-test("a room that keeps Yjs busy is put together without it, and the next one waits no longer", async () => {
+test("compaction merges a room without Yjs if Yjs times out, and continues with the next room", async () => {
   const { store, compactor, troubles } = stage(1_500);
-  // Twice as many pieces for one place: Yjs looks for that of each behind all of the other client's.
+  // Many inserts at one position: to place each, Yjs scans all of the other client's.
   const count = 15_000;
   const crowd = new Writer(count * 16).varint(2);
   const put = (to: Writer): Writer => to.u8(4).varint(1).text("t").text("x");
@@ -57,7 +57,7 @@ test("a room that keeps Yjs busy is put together without it, and the next one wa
   expect(next).toBeDefined();
 }, 30_000);
 
-test("a room that takes Yjs too much memory is put together without it", async () => {
+test("compaction merges a room without Yjs if Yjs uses too much memory", async () => {
   const { store, compactor, troubles } = stage(60_000, 32);
   const count = 400_000;
   const long = new Writer(count * 16).varint(1).varint(count).varint(1).varint(0);

@@ -14,13 +14,13 @@ const set = (...ranges: number[]): Deletions => {
 const rangesOf = (deletions: Deletions): readonly number[] =>
   [...deletions.ranges()].flatMap(({ ranges }) => ranges);
 
-test("ranges that touch or overlap become one", () => {
+test("a delete set merges adjacent and overlapping ranges", () => {
   expect(rangesOf(set(5, 6, 1, 2, 2, 3))).toEqual([1, 3, 5, 6]);
   expect(rangesOf(set(1, 2, 5, 6, 9, 10, 2, 9))).toEqual([1, 10]);
   expect(rangesOf(set(4, 8, 5, 6))).toEqual([4, 8]);
 });
 
-test("whatever is added in whatever order, exactly that is deleted", () => {
+test("a delete set contains exactly the added ranges, in any order", () => {
   for (let seed = 1; seed <= 50; seed++) {
     const dice = diceOf(seed);
     const deletions = new Deletions();
@@ -28,7 +28,7 @@ test("whatever is added in whatever order, exactly that is deleted", () => {
     for (let count = 0; count < 30; count++) {
       const start = Math.floor(dice() * 60);
       const end = start + 1 + Math.floor(dice() * 6);
-      // Now and then many at once.
+      // Occasionally adds many at once.
       const moves = Array.from({ length: dice() < 0.2 ? 20 : 1 }, (_, at) => at * 9);
       deletions.add({ client: 1, ranges: moves.flatMap((by) => [start + by, end + by]) });
       for (const by of moves) {
@@ -45,7 +45,7 @@ test("whatever is added in whatever order, exactly that is deleted", () => {
   }
 });
 
-test("is known what several sets say together, and nothing beyond", () => {
+test("a range counts as covered only if the delete sets together contain all of it", () => {
   const sets = [set(0, 4, 10, 12), set(4, 7)];
   expect(coveredBy(sets, { client: 1, ranges: [1, 7] })).toBe(true);
   expect(coveredBy(sets, { client: 1, ranges: [1, 7, 10, 12] })).toBe(true);
@@ -54,20 +54,20 @@ test("is known what several sets say together, and nothing beyond", () => {
   expect(coveredBy(sets, { client: 2, ranges: [1, 2] })).toBe(false);
 });
 
-test("a union leaves its parts as they were", () => {
+test("a union of delete sets does not modify its inputs", () => {
   const [one, other] = [set(0, 2), set(2, 3)];
   expect(rangesOf(Deletions.union(one, other))).toEqual([0, 3]);
   expect(rangesOf(one)).toEqual([0, 2]);
   expect(rangesOf(other)).toEqual([2, 3]);
 });
 
-test("is written as an update of Yjs ends", () => {
+test("a delete set is encoded as in a Yjs update", () => {
   const writer = new Writer();
   set(3, 5, 9, 10).write(writer);
   expect([...writer.finish()]).toEqual([1, 1, 2, 3, 2, 9, 1]);
 });
 
-test("hundreds of thousands that lie between each other are worked in at once", () => {
+test("a delete set merges hundreds of thousands of interleaved ranges quickly", () => {
   const everyFourth = (from: number): DeletedRanges => ({
     client: 1,
     ranges: Array.from({ length: 500_000 }, (_, at) => from + 4 * at).flatMap((at) => [at, at + 1]),

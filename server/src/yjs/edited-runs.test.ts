@@ -12,8 +12,8 @@ function runsOf(update: Uint8Array): readonly StructRun[] {
   return read.structs;
 }
 
-describe("a run", () => {
-  it.each([1, 2, 3])("is cut at any clock as Yjs cuts it (seed %i)", (seed) => {
+describe("a sequence of Yjs structs", () => {
+  it.each([1, 2, 3])("is split at any clock exactly as Yjs splits it (seed %i)", (seed) => {
     const doc = documentOf(randomUpdates(seed, 3, 150));
     const states = Y.decodeStateVector(Y.encodeStateVector(doc));
     for (const run of runsOf(Y.encodeStateAsUpdate(doc))) {
@@ -25,7 +25,7 @@ describe("a run", () => {
     }
   });
 
-  it("that is long is cut where its marks say, and keeps those behind", () => {
+  it("is split using its index marks when long, and keeps the later marks", () => {
     const doc = plainDocument();
     for (let line = 0; line < 3_000; line++) doc.getText("text").insert(0, `line ${line}\n`);
     const [run] = runsOf(Y.encodeStateAsUpdate(doc));
@@ -35,11 +35,11 @@ describe("a run", () => {
     const rest = runFrom(run, clock);
     const last = rest.marks.at(-1);
     expect(last?.clock).toBe(run.marks.at(-1)?.clock);
-    // Whoever begins to read there reads the same.
+    // Reading from that mark gives the same result.
     expect(runFrom(rest, last?.clock ?? 0).bytes).toEqual(runFrom(run, last?.clock ?? 0).bytes);
   });
 
-  it("is two halves, down to the single struct", () => {
+  it("can be halved repeatedly, down to single structs", () => {
     const [run] = runsOf(Y.encodeStateAsUpdate(documentOf(randomUpdates(4, 1, 80))));
     if (run === undefined) throw new Error("somebody wrote");
     const structsOf = (part: StructRun): readonly StructRun[] =>
@@ -51,7 +51,7 @@ describe("a run", () => {
     expect(halves(structs[0] ?? run)).toHaveLength(1);
   });
 
-  it("that is emptied leaves what others wrote in its midst where it is", () => {
+  it("leaves other clients' inserts in place when its content is removed", () => {
     const [mallory, ana] = [plainDocument(), plainDocument()];
     mallory.getText("text").insert(0, "badbad");
     mallory.getMap("map").set("key", "bad");

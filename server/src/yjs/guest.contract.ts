@@ -1,4 +1,7 @@
-/** Clients for tests of rooms, without a socket: the protocol's own packages, and what they were sent. */
+/**
+ * Clients for room tests, without sockets. They use the Yjs protocol packages and record what they
+ * receive.
+ */
 import * as decoding from "lib0/decoding";
 import * as encoding from "lib0/encoding";
 import * as awarenessProtocol from "y-protocols/awareness";
@@ -21,7 +24,7 @@ export class Guest implements YjsSocket {
   #speaker: ProtocolHandler | undefined;
   readonly #stopListening: () => void;
 
-  /** Undefined if the relay does not let anybody in now. */
+  /** Undefined if the relay currently refuses connections. */
   static async enter(
     rooms: YjsRooms,
     room: string,
@@ -58,7 +61,7 @@ export class Guest implements YjsSocket {
     this.doc.getText("text").insert(this.text.length, words);
   }
 
-  /** As its own, which others then see. */
+  /** Sets and broadcasts this client's awareness state. */
   show(state: Record<string, unknown>): void {
     this.awareness.setLocalState(state);
     this.#tellAwareness();
@@ -85,7 +88,7 @@ export class Guest implements YjsSocket {
 
   send(message: Uint8Array): void {
     this.received.push(message);
-    // As over a wire: never from within the call that sent it.
+    // Delivered asynchronously, as over a network.
     queueMicrotask(() => this.#hear(message));
   }
 

@@ -27,14 +27,14 @@ function merged(updates: Iterable<Uint8Array>): MergedUpdates {
 }
 
 describe("merged updates", () => {
-  it.each(seeds)("add up to what they add up to one by one (seed %i)", (seed) => {
+  it.each(seeds)("give the same document as applying them one by one (seed %i)", (seed) => {
     const updates = randomUpdates(seed);
     expect(contentOf(documentOf([merged(updates).encode()]))).toEqual(
       contentOf(documentOf(updates)),
     );
   });
 
-  it.each(seeds)("take them in any order, and more than once (seed %i)", (seed) => {
+  it.each(seeds)("can be added in any order, and repeatedly (seed %i)", (seed) => {
     const dice = diceOf(seed + 100);
     const updates = randomUpdates(seed, 3, 60);
     const mixed = [...updates, ...updates.slice(0, 20)]
@@ -45,7 +45,7 @@ describe("merged updates", () => {
     expect(contentOf(doc)).toEqual(contentOf(documentOf(updates)));
   });
 
-  it("fill a gap that one of them came with", () => {
+  it("fill a gap in one update from another", () => {
     const typed: Uint8Array[] = [];
     const doc = new Y.Doc();
     doc.on("update", (update: Uint8Array) => typed.push(update));
@@ -58,16 +58,16 @@ describe("merged updates", () => {
     expect(all.getText("text").toJSON()).toBe("one two three");
   });
 
-  it("are one, however many overlap", () => {
+  it("become a single update, however many overlap", () => {
     const all = new MergedUpdates();
     const deleted = (start: number, length: number): Uint8Array =>
       new Writer().u8(1).u8(1).u8(7).varint(start).u8(0).varint(length).u8(0).finish();
-    // Sent one by one, all of a client's later clocks in each: a few bytes that once took minutes.
+    // Each update holds all of a client's later clocks. These few bytes once took minutes to merge.
     for (let start = 0; start < 20_000; start++) all.add(read(deleted(start, 1_000_000)));
     expect(Y.getState(documentOf([all.encode()]).store, 7)).toBe(1_019_999);
   });
 
-  it("are one struct where somebody typed without moving", () => {
+  it("become one struct for consecutively typed text", () => {
     const doc = new Y.Doc();
     const typed: Uint8Array[] = [];
     doc.on("update", (update: Uint8Array) => typed.push(update));
@@ -84,7 +84,7 @@ describe("merged updates", () => {
     ).toBe(doc.getText("text").toJSON());
   });
 
-  it("keep apart what was typed in different places, one letter after the other", () => {
+  it("keep characters separate that were typed in different places", () => {
     const doc = plainDocument();
     const typed: Uint8Array[] = [];
     doc.on("update", (update: Uint8Array) => typed.push(update));
@@ -100,7 +100,7 @@ describe("merged updates", () => {
     ]);
   });
 
-  it("let others write between what they joined", () => {
+  it("allow other clients to insert inside a merged struct", () => {
     const ana = new Y.Doc();
     const ben = new Y.Doc();
     const typed: Uint8Array[] = [];
@@ -116,7 +116,7 @@ describe("merged updates", () => {
     expect(all.getText("text").toJSON()).toBe(ana.getText("text").toJSON());
   });
 
-  it("give whoever has a part little more than the rest", () => {
+  it("send a partly synced client little more than it is missing", () => {
     const doc = new Y.Doc();
     const text = doc.getText("text");
     const updates: Uint8Array[] = [];

@@ -1,7 +1,7 @@
-/** Yjs documents that several people edit at once, for tests: what they wrote, in an order it may arrive. */
+/** Random, concurrently edited Yjs documents for tests, as updates in a possible arrival order. */
 import * as Y from "yjs";
 
-/** A seeded generator (mulberry32): below 1. */
+/** A seeded generator (mulberry32) of numbers in [0, 1). */
 export function diceOf(seed: number): () => number {
   let state = seed;
   return () => {
@@ -12,7 +12,7 @@ export function diceOf(seed: number): () => number {
   };
 }
 
-/** As the relay makes them: none of it depends on who cleans up formatting. */
+/** A document as the relay creates it, so that results do not depend on formatting cleanup. */
 export function plainDocument(): Y.Doc {
   const doc = new Y.Doc();
   doc.on("afterTransaction", (transaction) => {
@@ -21,7 +21,7 @@ export function plainDocument(): Y.Doc {
   return doc;
 }
 
-/** The updates of `people` who type, delete, format and nest, and hear of each other now and then. */
+/** The updates of `people` who type, delete, format and nest, and occasionally sync. */
 export function randomUpdates(seed: number, people = 3, steps = 200): Uint8Array[] {
   const dice = diceOf(seed);
   const below = (end: number): number => Math.floor(dice() * end);
@@ -73,7 +73,7 @@ export function randomUpdates(seed: number, people = 3, steps = 200): Uint8Array
   return updates;
 }
 
-/** What a document shows and holds, to compare. */
+/** A document's visible content and internal state, for comparison. */
 export function contentOf(doc: Y.Doc): Record<string, unknown> {
   return {
     text: doc.getText("text").toDelta() as unknown,
@@ -84,7 +84,7 @@ export function contentOf(doc: Y.Doc): Record<string, unknown> {
   };
 }
 
-/** The document that has taken in all of that. */
+/** A document with all the given updates applied. */
 export function documentOf(updates: Iterable<Uint8Array>): Y.Doc {
   const doc = plainDocument();
   for (const update of updates) Y.applyUpdate(doc, update);

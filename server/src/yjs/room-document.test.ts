@@ -35,7 +35,7 @@ const snapshotOf = async (
   return { last, bytes: snapshot };
 };
 
-/** Brings `doc` what it lacks; how many bytes that took. */
+/** Sends `doc` its missing updates, and returns their size in bytes. */
 async function bring(document: RoomDocument, doc: Y.Doc): Promise<number> {
   const vector = Y.encodeStateVector(doc);
   const answer = await document.answer(vector, Y.decodeStateVector(vector));
@@ -46,7 +46,7 @@ async function bring(document: RoomDocument, doc: Y.Doc): Promise<number> {
 }
 
 describe("a room's document", () => {
-  it.each([1, 2, 3, 4])("brings anybody up to date, whatever they hold (seed %i)", async (seed) => {
+  it.each([1, 2, 3, 4])("brings a client up to date from any state (seed %i)", async (seed) => {
     const updates = randomUpdates(seed, 3, 120);
     const third = Math.floor(updates.length / 3);
     const document = held();
@@ -59,7 +59,7 @@ describe("a room's document", () => {
     }
   });
 
-  it("sends little to who has almost all, of its snapshot, too", async () => {
+  it("sends few bytes to an almost synced client, even from a snapshot", async () => {
     const doc = plainDocument();
     const updates: Uint8Array[] = [];
     doc.on("update", (update: Uint8Array) => updates.push(update));
@@ -72,7 +72,7 @@ describe("a room's document", () => {
     expect(await bring(document, away)).toBeLessThan(10);
   });
 
-  it("knows what its snapshot has deleted", async () => {
+  it("recognises deletions that are in its snapshot", async () => {
     const doc = plainDocument();
     doc.getText("text").insert(0, "gone");
     doc.getText("text").delete(1, 2);
@@ -83,7 +83,7 @@ describe("a room's document", () => {
     expect(document.isBehind).toBe(false);
   });
 
-  it("tells nobody again what is known when only a deletion beside it is new", () => {
+  it("does not rebroadcast known content when only a deletion in the update is new", () => {
     const doc = plainDocument();
     doc.getText("text").insert(0, "known");
     const document = held();
@@ -97,7 +97,7 @@ describe("a room's document", () => {
     expect([run?.start, run?.end]).toEqual([5, 6]);
   });
 
-  it("leaves a gap where something is missing, until that comes", async () => {
+  it("leaves a gap for a missing update until it arrives", async () => {
     const doc = plainDocument();
     const updates: Uint8Array[] = [];
     doc.on("update", (update: Uint8Array) => updates.push(update));
@@ -117,7 +117,7 @@ describe("a room's document", () => {
     expect(contentOf(early)).toEqual(contentOf(doc));
   });
 
-  it("remembers no more answers than it is long, however many questions somebody invents", () => {
+  it("bounds its reply cache by its own size, however many state vectors a client sends", () => {
     const cache = new CacheBudget(1);
     const document = new RoomDocument({ cache, readSnapshot: async () => undefined });
     const doc = new Y.Doc();
@@ -130,7 +130,7 @@ describe("a room's document", () => {
     expect(cache.bytes).toBeLessThan(300_000);
   });
 
-  it("keeps, while it is compacted, what the store does not have yet", async () => {
+  it("keeps unsaved updates during compaction", async () => {
     const updates = randomUpdates(7, 2, 60);
     const half = updates.length >>> 1;
     const document = held();
@@ -146,7 +146,7 @@ describe("a room's document", () => {
     expect(contentOf(doc)).toEqual(contentOf(documentOf(updates)));
   });
 
-  it("is whole again after it could not be compacted", async () => {
+  it("is complete after a failed compaction", async () => {
     const updates = randomUpdates(8, 2, 60);
     const document = held();
     for (const update of updates.slice(0, 20)) document.add(read(update));
@@ -159,7 +159,7 @@ describe("a room's document", () => {
     expect(contentOf(doc)).toEqual(contentOf(documentOf(updates)));
   });
 
-  it("takes no older snapshot for a newer one that came while it was read", async () => {
+  it("does not replace a newer snapshot with an older one that was still loading", async () => {
     const updates = randomUpdates(9, 2, 60);
     const half = updates.length >>> 1;
     const [older, newer] = [

@@ -3,7 +3,7 @@ import { isRoomName } from "./room-name.ts";
 
 const wales = "🏴\u{e0067}\u{e0062}\u{e0077}\u{e006c}\u{e0073}\u{e007f}";
 
-test.each(["نامه\u200cها", "👩\u200d💻", wales])("accepts %s", (name) => {
+test.each(["نامه\u200cها", "👩\u200d💻", wales])("accepts the room name %s", (name) => {
   expect(isRoomName(name)).toBe(true);
 });
 

@@ -32,11 +32,11 @@ afterEach(async () => {
   meter = new Meter();
 });
 
-/** How often somebody was refused, by the limit that was met. */
+/** The number of rejections for each limit. */
 const refusals = (): Record<string, number> =>
   Object.fromEntries([...meter.yjsRefused.rows()].map(({ words, count }) => [words[0], count]));
 
-/** All rooms of one relay. Its clock can be moved, by `aheadMs`. */
+/** All rooms of one relay. `aheadMs` advances its clock. */
 function relay(stage: Stage = {}): YjsRooms {
   const { store = new MemoryYjsStore(), bus, limits, bytesMax = 10_000_000 } = stage;
   const rooms = new YjsRooms({
@@ -67,8 +67,8 @@ async function until(isSo: () => boolean | Promise<boolean>): Promise<void> {
   while (!(await isSo())) await new Promise((resolve) => setTimeout(resolve, 1));
 }
 
-describe("a room", () => {
-  it("tells everybody else what is new, and nobody what is known", async () => {
+describe("a Yjs room", () => {
+  it("broadcasts new updates to the other clients, but not known ones", async () => {
     const rooms = relay();
     const [ana, ben] = [await enter(rooms), await enter(rooms)];
     ana.write("hello");
@@ -77,7 +77,7 @@ describe("a room", () => {
     await until(() => ben.text === "ello");
     const before = ben.received.length;
     const again = await enter(rooms, "r", ana.doc);
-    // Brings all of it once more, deletions included, and then something new.
+    // Sends everything again, including deletions, and then a new update.
     again.say(0, (to) => {
       for (const byte of new Writer().varint(2).bytes(Y.encodeStateAsUpdate(ana.doc)).finish()) {
         to.cbuf[to.cpos++] = byte;
@@ -86,7 +86,8 @@ describe("a room", () => {
     again.write("!");
     await until(() => ben.text === "ello!");
     expect(ben.received.length).toBe(before + 1);
-    // What somebody answers to the relay is no answer to others, who would believe they have all.
+    // A client's sync reply must not be forwarded as a reply, or others would consider themselves
+    // synced.
     const away = new Y.Doc();
     away.getText("text").insert(0, "from afar ");
     await enter(rooms, "r", away);
@@ -94,7 +95,7 @@ describe("a room", () => {
     expect([...(ben.received.at(-1) ?? [])].slice(0, 2)).toEqual([0, 2]);
   });
 
-  it("costs who sends what is no update their connection, and nobody else anything", async () => {
+  it("disconnects only the client that sends a malformed update", async () => {
     const rooms = relay();
     const [ana, mallory] = [await enter(rooms), await enter(rooms)];
     const before = ana.received.length;
@@ -105,7 +106,7 @@ describe("a room", () => {
     expect(ana.closedWith).toBeUndefined();
   });
 
-  it("keeps from everybody what Yjs would throw at: text across what is gone already", async () => {
+  it("does not forward text that overlaps deleted content, which would make Yjs throw", async () => {
     const rooms = relay();
     const [ana, mallory] = [await enter(rooms), await enter(rooms)];
     const says = (update: readonly number[]): void =>
@@ -119,21 +120,21 @@ describe("a room", () => {
   });
 
   it.each([
-    ["a text", (guest: Guest) => guest.speaker.onMessage(new Uint8Array(), false), 4400],
-    ["a message of no kind", (guest: Guest) => guest.raw(Uint8Array.of(9)), 4400],
+    ["a text frame", (guest: Guest) => guest.speaker.onMessage(new Uint8Array(), false), 4400],
+    ["a message of an unknown type", (guest: Guest) => guest.raw(Uint8Array.of(9)), 4400],
     [
-      "awareness that is no JSON",
+      "awareness that is not JSON",
       (guest: Guest) => guest.raw(Uint8Array.of(1, 4, 1, 7, 1, 0)),
       4400,
     ],
-    ["too much at once", (guest: Guest) => guest.speaker.onTooFast(1_000, "too fast"), 1013],
-  ])("answers %s with the code that says so", async (_, send, code) => {
+    ["an oversized message", (guest: Guest) => guest.speaker.onTooFast(1_000, "too fast"), 1013],
+  ])("answers %s with the matching close code", async (_, send, code) => {
     const guest = await enter(relay());
     send(guest);
     expect(guest.closedWith).toBe(code);
   });
 
-  it("that has used up its quota says so, and goes on for who is there", async () => {
+  it("disconnects a client that exceeds the quota, and keeps serving the others", async () => {
     const rooms = relay({ limits: { yjsDocumentBytesMax: 1_600 } });
     const [ana, ben] = [await enter(rooms), await enter(rooms)];
     ana.write("x".repeat(900));
@@ -146,7 +147,7 @@ describe("a room", () => {
     expect(cem.text).toBe(`${"x".repeat(900)}z`);
   });
 
-  it("is forgotten when the last has left, and then compacted", async () => {
+  it("is unloaded and compacted after the last client leaves", async () => {
     const store = new MemoryYjsStore();
     const rooms = relay({ store });
     const ana = await enter(rooms);
@@ -159,7 +160,7 @@ describe("a room", () => {
     expect((await enter(rooms)).text).toBe("typed and left");
   });
 
-  it("gives who was away what they lack, also when it has let go of the document", async () => {
+  it("sends a returning client its missing updates, even after evicting the document", async () => {
     const rooms = relay({
       limits: { yjsCacheBytesMax: 1, yjsCompactIdleMs: 0, yjsCompactIdleBytes: 1 },
     });
@@ -169,7 +170,7 @@ describe("a room", () => {
     Y.applyUpdate(away, Y.encodeStateAsUpdate(ana.doc));
     ana.write("second ");
     away.getText("text").insert(0, "zeroth ");
-    // In another room, which takes the little memory there is.
+    // Another room uses up the small memory budget.
     const other = await enter(rooms, "other");
     other.write("x".repeat(100));
     const ben = await enter(rooms, "r", away);
@@ -178,8 +179,8 @@ describe("a room", () => {
   });
 });
 
-describe("all rooms together", () => {
-  it("hold so much memory: who has most of it is sent away, and finds everything again", async () => {
+describe("limits across all Yjs rooms", () => {
+  it("disconnect the largest memory user at the memory limit, without losing data", async () => {
     const rooms = relay({ limits: { yjsHeldBytesMax: 100_000 } });
     const [ana, ben] = [await enter(rooms), await enter(rooms, "other")];
     ana.write("small");
@@ -194,14 +195,14 @@ describe("all rooms together", () => {
     expect((await enter(rooms)).text).toBe("small, and there");
   });
 
-  it("hold what they do for cursors, too", async () => {
+  it("count the memory used by cursors", async () => {
     const rooms = relay({ limits: { yjsHeldBytesMax: 50_000 } });
     const [ana, ben] = [await enter(rooms), await enter(rooms, "other")];
     ben.show({ avatar: "x".repeat(45_000) });
     expect([ana.closedWith, ben.closedWith]).toEqual([undefined, 1013]);
   });
 
-  it("are no more than there is memory for: nobody opens another until one is left", async () => {
+  it("refuse a new room at the memory limit until another closes", async () => {
     const rooms = relay({ limits: { yjsHeldBytesMax: 10_000 } });
     const ana = await enter(rooms, "one");
     await enter(rooms, "two");
@@ -212,7 +213,7 @@ describe("all rooms together", () => {
     await enter(rooms, "three");
   });
 
-  it("take up so much of the store: beyond it nobody writes, and whoever deletes or reads goes on", async () => {
+  it("block writes above the storage quota, but allow deleting and reading", async () => {
     const store = new MemoryYjsStore();
     const written = async () => (await store.read("r", 0)).last;
     const rooms = relay({ store, bytesMax: 10_000 });
@@ -228,7 +229,7 @@ describe("all rooms together", () => {
     expect(refusals()).toEqual({ store: 1 });
   });
 
-  it("take up what other relays have written, too, and less when it is gone", async () => {
+  it("count storage that other relays have used or freed", async () => {
     const store = new FailingStore();
     const rooms = relay({ store, bytesMax: 10_000, limits: { yjsCountEveryMs: 5 } });
     await store.inner.append([{ room: "elsewhere", updates: [new Uint8Array(9_000)] }], 10_000);
@@ -245,7 +246,7 @@ describe("all rooms together", () => {
 });
 
 describe("awareness", () => {
-  it("is told to newcomers, taken back when somebody leaves, and expires", async () => {
+  it("is sent to new clients, removed when a client leaves, and expires", async () => {
     const rooms = relay();
     const [ana, ben] = [await enter(rooms), await enter(rooms)];
     ben.show({ name: "Ben" });
@@ -267,7 +268,7 @@ describe("awareness", () => {
       .toBe(1);
   });
 
-  it("goes nowhere when it comes back from those who heard it", async () => {
+  it("is not rebroadcast when a client echoes it", async () => {
     const rooms = relay();
     const [ana, ben] = [await enter(rooms), await enter(rooms)];
     ana.show({ name: "Ana" });
@@ -280,7 +281,7 @@ describe("awareness", () => {
 });
 
 describe("a silent connection", () => {
-  it("hears something every 15 s, is asked for a sign, and given up after a minute", async () => {
+  it("gets a keepalive every 15 s, is pinged, and is closed after a minute", async () => {
     const guest = await enter(relay());
     const before = guest.received.length;
     guest.speaker.onTick();
@@ -303,7 +304,7 @@ describe("a silent connection", () => {
 });
 
 describe("relays on one store", () => {
-  it("share a room: what is written, and who is there", async () => {
+  it("share a room's updates and awareness states", async () => {
     const [store, hub] = [new MemoryYjsStore(), new MemoryBusHub()];
     const one = relay({ store, bus: hub.connect() });
     const other = relay({ store, bus: hub.connect() });
@@ -318,7 +319,7 @@ describe("relays on one store", () => {
     expect(ana.text).toBe(ben.text);
   });
 
-  it("find in the store what the bus has lost, also behind a snapshot", async () => {
+  it("recover updates that the bus lost from the store, even after compaction", async () => {
     const [store, hub] = [new MemoryYjsStore(), new MemoryBusHub()];
     const compacting = { yjsCompactIdleMs: 0, yjsCompactIdleBytes: 1 };
     const one = relay({ store, bus: hub.connect(), limits: compacting });
@@ -335,7 +336,7 @@ describe("relays on one store", () => {
     await until(() => ben.text === "unheard of");
   });
 
-  it("find what the bus has lost without a word, when they hear what comes after it", async () => {
+  it("detect an update that the bus lost silently when the next one arrives", async () => {
     const [store, hub] = [new MemoryYjsStore(), new MemoryBusHub()];
     const one = relay({ store, bus: hub.connect() });
     const deaf = new DeafBus(hub.connect());
@@ -351,8 +352,8 @@ describe("relays on one store", () => {
   });
 });
 
-describe("while the store", () => {
-  it("is out of reach for a moment, people go on, and nothing is lost", async () => {
+describe("when the store", () => {
+  it("is briefly unavailable, clients keep editing and nothing is lost", async () => {
     const store = new FailingStore();
     const rooms = relay({ store });
     const [ana, ben] = [await enter(rooms), await enter(rooms)];
@@ -365,7 +366,7 @@ describe("while the store", () => {
     expect(ana.closedWith).toBeUndefined();
   });
 
-  it("is slower than somebody writes, they are sent away, and nobody in other rooms", async () => {
+  it("cannot keep up with a client, that client is disconnected and other rooms are unaffected", async () => {
     const store = new MemoryYjsStore();
     const rooms = relay({ store, limits: { yjsUnsavedBytesMax: 1_000, yjsGatherMs: 20 } });
     const [ana, mallory] = [await enter(rooms), await enter(rooms, "other")];
@@ -376,7 +377,7 @@ describe("while the store", () => {
     expect(ana.closedWith).toBeUndefined();
   });
 
-  it("stays out of reach, everybody is sent away, and brings their own again", async () => {
+  it("stays unavailable, all clients are disconnected and later resend their updates", async () => {
     const store = new FailingStore();
     const rooms = relay({ store, limits: { yjsSaveWithinMs: 20 } });
     const ana = await enter(rooms);
@@ -390,7 +391,7 @@ describe("while the store", () => {
     expect((await enter(rooms)).text).toBe("not lost");
   });
 
-  it("is read before it has said that it keeps something, nobody takes it for another", async () => {
+  it("is read before it acknowledges a write, the relay does not treat it as replaced", async () => {
     const store = new FailingStore();
     const bus = new DeafBus(new MemoryBusHub().connect());
     const rooms = relay({ store, bus });
@@ -411,7 +412,7 @@ describe("while the store", () => {
     expect(ana.closedWith).toBeUndefined();
   });
 
-  it("is put back to an older state, all relays' people bring what it has lost", async () => {
+  it("is restored to an older state, the clients of all relays resend the lost updates", async () => {
     const [store, hub] = [new FailingStore(), new MemoryBusHub()];
     const one = relay({ store, bus: hub.connect() });
     const other = relay({ store, bus: hub.connect() });
@@ -436,7 +437,7 @@ describe("while the store", () => {
   });
 });
 
-/** Hears nothing while it is deaf, and says so afterwards, as the contract of a bus has it. */
+/** Drops messages while deaf and reports the loss afterwards, as the bus contract requires. */
 class DeafBus implements Bus {
   isDeaf = false;
   readonly #inner: Bus;

@@ -29,7 +29,7 @@ yjsStoreContract("SQLite", async () => {
   };
   return {
     store: await open(folder),
-    // What a crash leaves is what the file system holds while the store is open.
+    // Simulates a crash by using the files as they are while the store is open.
     reopen: async () => {
       const copy = join(folder, "copy");
       for (const file of ["skein.db", "skein.db-wal"]) {

@@ -21,8 +21,8 @@ const structs = (count: number, write: (to: Writer) => void): Uint8Array => {
 const item = (kind: number, write: (to: Writer) => void): Uint8Array =>
   structs(1, (to) => write(to.u8(kind).varint(1).text("t")));
 
-describe("an update", () => {
-  it("of any kind that Yjs writes is taken, with its clocks", () => {
+describe("a Yjs update", () => {
+  it("of any kind that Yjs writes is accepted, with its clocks", () => {
     const doc = new Y.Doc({ gc: false });
     doc.clientID = 7;
     const text = doc.getText("t");
@@ -44,7 +44,7 @@ describe("an update", () => {
     expect(update.deletions).toHaveLength(1);
   });
 
-  it("comes in two runs where something is missing in between", () => {
+  it("is parsed into two sequences if its clocks have a gap", () => {
     const doc = new Y.Doc();
     const updates: Uint8Array[] = [];
     doc.on("update", (each: Uint8Array) => updates.push(each));
@@ -57,7 +57,7 @@ describe("an update", () => {
     ]);
   });
 
-  it("of more parts than somebody has memory for is not read to its end", () => {
+  it("is not parsed further once it exceeds the limit on parts", () => {
     const many = (count: number): Uint8Array => {
       const writer = new Writer().varint(count);
       for (let client = 0; client < count; client++) {
@@ -71,14 +71,14 @@ describe("an update", () => {
     expect(readUpdate(many(3), limits)).not.toBeInstanceOf(Malformed);
     expect(readUpdate(many(4), limits)).toMatchObject({ fault: "size" });
     expect(readUpdate(many(4), { ...limits, runsMax: 4 })).toMatchObject({ fault: "size" });
-    // Gaps are parts of one client.
+    // Gaps split one client's structs into parts.
     const gaps = structs(7, (to) => {
       for (let at = 0; at < 7; at++) to.u8(at % 2 === 0 ? 0 : 10).varint(1);
     });
     expect(readUpdate(gaps, limits)).toMatchObject({ fault: "size" });
   });
 
-  it("with millions of values in one embed takes no longer than its bytes", () => {
+  it("with millions of values in one embed is parsed in linear time", () => {
     const values = new TextEncoder().encode(`[${"1,".repeat(3_500_000)}1]`);
     expect(verdictOf(item(5, (to) => to.bytes(values)))).toBe("taken");
   });
@@ -92,14 +92,14 @@ describe("an update", () => {
     const limits = { runsMax: 9, rangesMax: 9 };
     const whole = Y.encodeStateAsUpdate(doc);
     expect(readUpdate(whole, limits)).toMatchObject({ structs: [{ count: 2, end: 4 }] });
-    // The same without its deletions: when the map goes, Yjs throws.
+    // The same update without its deletions: Yjs throws when the map is deleted.
     const bad = new Writer().raw(whole.subarray(0, -5)).varint(0).finish();
     expect(readUpdate(bad, limits)).toMatchObject({ message: "several values under one key" });
     expect(readUpdate(bad)).not.toBeInstanceOf(Malformed);
     expect(readUpdate(whole, { ...limits, rangesMax: 0 })).toMatchObject({ fault: "size" });
   });
 
-  it("without effect is one, too: whoever has nothing says so", () => {
+  it("is accepted when empty, as sent by a client that has no content", () => {
     expect(verdictOf(Y.encodeStateAsUpdate(new Y.Doc()))).toBe("taken");
   });
 
@@ -116,9 +116,9 @@ describe("an update", () => {
       structs(1, (to) => to.u8(0x84).varint(7).varint(0).text("x")),
       "a struct refers to a later one",
     ],
-    ["a shared type that Yjs has not", item(7, (to) => to.varint(7)), "shared type 7"],
-    ["content that Yjs has not", item(11, () => {}), "content of kind 11"],
-    ["what is no JSON", item(5, (to) => to.text("{")), "value is not JSON"],
+    ["an unknown shared type", item(7, (to) => to.varint(7)), "shared type 7"],
+    ["an unknown content type", item(11, () => {}), "content of kind 11"],
+    ["invalid JSON", item(5, (to) => to.text("{")), "value is not JSON"],
     ["text that is not UTF-8", item(4, (to) => to.bytes(Uint8Array.of(0xff))), "text is not UTF-8"],
     [
       "more values than bytes",
@@ -126,14 +126,14 @@ describe("an update", () => {
       "more values than bytes",
     ],
     [
-      "a value that is nested without end",
+      "a value that is nested too deeply",
       item(8, (to) =>
         to.varint(1).raw(new Uint8Array(2_000).fill(117).map((each, at) => (at % 2 ? 1 : each))),
       ),
       "value nested too deeply",
     ],
     [
-      "an inner document that would overwrite its own name",
+      "a subdocument that would overwrite its own id",
       item(9, (to) => to.text("guid").u8(118).varint(1).text("guid").u8(126)),
       "an option that no document has",
     ],
@@ -155,14 +155,14 @@ describe("an update", () => {
         .finish(),
       "deletions out of order",
     ],
-    ["something behind its end", Uint8Array.of(0, 0, 0), "1 bytes too many"],
+    ["trailing bytes", Uint8Array.of(0, 0, 0), "1 bytes too many"],
   ];
 
   it.each(refused)("is refused with %s", (_, bytes, why) => {
     expect(verdictOf(bytes)).toBe(why);
   });
 
-  it("that was damaged is refused, or does a document no harm that Yjs would not have noticed", () => {
+  it("with corrupted bytes is either rejected or causes no damage that Yjs would not detect", () => {
     const dice = diceOf(5);
     const updates = randomUpdates(5, 3, 120);
     const whole = Y.encodeStateAsUpdate(documentOf(updates));
@@ -172,7 +172,7 @@ describe("an update", () => {
       bytes[Math.floor(dice() * bytes.length)] = Math.floor(dice() * 256);
       if (isMalformed(readUpdate(bytes))) continue;
       taken++;
-      // What is read to its end is decoded to its end: no hang, no endless allocation.
+      // An update that parses must also decode, without hanging or unbounded allocation.
       expect(() => Y.decodeUpdate(bytes)).not.toThrow();
     }
     expect(taken).toBeGreaterThan(100);

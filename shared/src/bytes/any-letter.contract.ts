@@ -4,8 +4,8 @@ const firstSurrogate = 0xd800;
 const surrogates = 0x800;
 
 /**
- * Any code point but halves of one, for properties, as fast-check's own unit "binary" has them; that one takes more
- * than a second to be made.
+ * Any code point except surrogates, for property tests. Equivalent to fast-check's unit "binary",
+ * which takes more than a second to build.
  */
 export const anyLetter = fc.integer({ min: 0, max: 0x10_ffff - surrogates }).map(
   (at) => String.fromCodePoint(at < firstSurrogate ? at : at + surrogates),

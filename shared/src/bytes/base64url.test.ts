@@ -4,7 +4,7 @@ import { base64UrlLength, fromBase64Url, toBase64Url } from "./base64url.ts";
 import { Malformed } from "./malformed.ts";
 
 describe("base64url", () => {
-  it("agrees with Node in both directions", () => {
+  it("encodes and decodes as Node does", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 70 }), (bytes) => {
         const text = toBase64Url(bytes);
@@ -17,11 +17,11 @@ describe("base64url", () => {
 
   it.each([
     ["padding", "AA=="],
-    ["the other alphabet", "+/AA"],
+    ["the standard base64 alphabet", "+/AA"],
     ["an impossible length", "AAAAA"],
     ["unused bits that are set", "AB"],
     ["a space", "AA A"],
-    ["letters beyond ASCII", "AAAÄ"],
+    ["non-ASCII characters", "AAAÄ"],
   ])("refuses %s", (_, text) => {
     expect(() => fromBase64Url(text)).toThrow(Malformed);
   });

@@ -6,7 +6,7 @@ import { Malformed } from "./malformed.ts";
 const someBytes = fc.uint8Array({ maxLength: 40 });
 
 describe("hexadecimal", () => {
-  it("agrees with Node in both directions", () => {
+  it("encodes and decodes as Node does", () => {
     fc.assert(
       fc.property(someBytes, (bytes) => {
         const text = toHex(bytes);
@@ -21,8 +21,8 @@ describe("hexadecimal", () => {
     ["capitals", "AB"],
     ["a letter after f", "0g"],
     ["a sign before the digits", "/0"],
-    ["letters beyond ASCII", "0é"],
-    ["a letter whose low byte is a digit", "0\u0130"],
+    ["non-ASCII characters", "0é"],
+    ["a character whose low byte is a digit", "0\u0130"],
     ["a space", " 0"],
   ])("refuses %s", (_, text) => {
     expect(() => fromHex(text)).toThrow(Malformed);
@@ -40,7 +40,7 @@ describe("byte strings", () => {
     );
   });
 
-  it("join in order", () => {
+  it("are concatenated in order", () => {
     fc.assert(
       fc.property(fc.array(someBytes, { maxLength: 5 }), (parts) => {
         expect(concatBytes(...parts)).toEqual(new Uint8Array(Buffer.concat(parts)));

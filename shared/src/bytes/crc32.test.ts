@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { crc32 } from "./crc32.ts";
 
-it("a CRC-32 is the one zlib computes", () => {
+it("CRC-32 matches zlib", () => {
   expect(crc32(new TextEncoder().encode("123456789"))).toBe(0xcbf4_3926);
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {

@@ -6,14 +6,14 @@ import { decode, Reader } from "./reader.ts";
 
 const reader = (hex: string): Reader => new Reader(fromHex(hex));
 
-/** What the refusal of `hex` says, or the value that was read instead. */
+/** Returns the error message for `hex`, or the decoded value. */
 function refusal<T>(hex: string, read: (from: Reader) => T): unknown {
   const result = decode(fromHex(hex), read);
   return isMalformed(result) ? `${result.fault}: ${result.message}` : result;
 }
 
-describe("a reader", () => {
-  it("reads fixed widths big-endian", () => {
+describe("a binary reader", () => {
+  it("reads fixed-width integers as big-endian", () => {
     const from = reader("80" + "fffe" + "80000001" + "001fffffffffffff");
     expect([from.u8(), from.u16(), from.u32(), from.u64()]).toEqual([
       0x80,
@@ -45,15 +45,15 @@ describe("a reader", () => {
   });
 
   it.each([
-    ["a zero of two bytes", "8000", "form: varint not in shortest form"],
-    ["a one of two bytes", "8100", "form: varint not in shortest form"],
-    ["a zero of eight bytes", "8080808080808000", "form: varint not in shortest form"],
+    ["zero encoded in two bytes", "8000", "form: varint not in shortest form"],
+    ["one encoded in two bytes", "8100", "form: varint not in shortest form"],
+    ["zero encoded in eight bytes", "8080808080808000", "form: varint not in shortest form"],
     ["2^53", "8080808080808010", "form: varint above 2^53 − 1"],
     ["2^56 − 1", "ffffffffffffff7f", "form: varint above 2^53 − 1"],
     ["nine bytes", "808080808080808001", "form: varint longer than 8 bytes"],
-    ["no end", "80808080", "form: bytes end too early"],
+    ["no final byte", "80808080", "form: bytes end too early"],
     ["nothing", "", "form: bytes end too early"],
-  ])("refuses the varint of %s", (_, hex, why) => {
+  ])("rejects an invalid varint: %s", (_, hex, why) => {
     expect(refusal(hex, (from) => from.varint())).toBe(why);
   });
 
@@ -67,13 +67,13 @@ describe("a reader", () => {
     ["u16", 2],
     ["u32", 4],
     ["u64", 8],
-  ] as const)("refuses a %s whose bytes end too early", (width, length) => {
+  ] as const)("rejects a truncated %s", (width, length) => {
     for (let have = 0; have < length; have++) {
       expect(refusal("00".repeat(have), (from) => from[width]())).toBe("form: bytes end too early");
     }
   });
 
-  it("gives bytes as views of its input", () => {
+  it("returns bytes as views of its input", () => {
     const input = fromHex("03aabbcc0102");
     const from = new Reader(input);
     const bytes = from.bytes(3);
@@ -82,7 +82,7 @@ describe("a reader", () => {
     expect(from.raw(2)).toEqual(fromHex("0102"));
   });
 
-  it("refuses bytes above the limit as too large, and a lie about their length as malformed", () => {
+  it("rejects bytes above the limit as too large, and a wrong length as malformed", () => {
     expect(refusal("04aabbccdd", (from) => from.bytes(3))).toBe(
       "size: 4 bytes where 3 are the most",
     );
@@ -103,10 +103,10 @@ describe("a reader", () => {
 
   it.each([
     ["a lone continuation byte", "0180"],
-    ["a character cut off", "03f09fa7"],
+    ["a truncated character", "03f09fa7"],
     ["an overlong slash", "02c0af"],
     ["a surrogate", "03eda080"],
-    ["a point above U+10FFFF", "04f4908080"],
+    ["a code point above U+10FFFF", "04f4908080"],
   ])("refuses text that is not UTF-8: %s", (_, hex) => {
     expect(refusal(hex, (from) => from.text(8))).toBe("form: text is not UTF-8");
   });
@@ -124,18 +124,18 @@ describe("a reader", () => {
 });
 
 describe("decode", () => {
-  it("refuses bytes that are left over", () => {
+  it("rejects trailing bytes", () => {
     expect(refusal("0102", (from) => from.u8())).toBe("form: 1 bytes too many");
   });
 
-  it("lets bugs through", () => {
+  it("rethrows unexpected errors", () => {
     const bug = () => {
       throw new TypeError("a bug");
     };
     expect(() => decode(new Uint8Array(0), bug)).toThrow(TypeError);
   });
 
-  it("tells a refusal from a value", () => {
+  it("distinguishes a decoding error from a value", () => {
     expect(isMalformed(new Malformed("no"))).toBe(true);
     expect(isMalformed(new Malformed("no", "size"))).toBe(true);
     expect(isMalformed(new Error("no"))).toBe(false);

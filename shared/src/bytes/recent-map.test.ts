@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { RecentMap } from "./recent-map.ts";
 
-describe("a recent map", () => {
-  it("forgets the row that was not asked for the longest", () => {
+describe("an LRU map", () => {
+  it("evicts the least recently used key", () => {
     const map = new RecentMap<string, number>(2);
     map.set("a", 1);
     map.set("b", 2);
@@ -14,7 +14,7 @@ describe("a recent map", () => {
     expect(map.size).toBe(2);
   });
 
-  it("replaces a row without forgetting another", () => {
+  it("replaces a value without evicting another", () => {
     const map = new RecentMap<string, number>(2);
     map.set("a", 1);
     map.set("b", 2);
@@ -23,7 +23,7 @@ describe("a recent map", () => {
     expect(map.get("b")).toBe(2);
   });
 
-  it("drops a row on request", () => {
+  it("deletes a key on request", () => {
     const map = new RecentMap<string, number>(2);
     map.set("a", 1);
     map.delete("a");

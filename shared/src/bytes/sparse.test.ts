@@ -6,8 +6,8 @@ const steps = fc.array(
   fc.record({ does: fc.constantFrom("set", "delete", "clear"), key: fc.nat(3), value: fc.nat() }),
 );
 
-describe("what is mostly empty", () => {
-  it("is a map like any other", () => {
+describe("sparse collections", () => {
+  it("a sparse map behaves like a Map", () => {
     fc.assert(
       fc.property(steps, (all) => {
         const [sparse, map] = [new SparseMap<number, number>(), new Map<number, number>()];
@@ -25,7 +25,7 @@ describe("what is mostly empty", () => {
     );
   });
 
-  it("is a set like any other", () => {
+  it("a sparse set behaves like a Set", () => {
     fc.assert(
       fc.property(steps, (all) => {
         const [sparse, set] = [new SparseSet<number>(), new Set<number>()];

@@ -24,8 +24,8 @@ const anything = fc.record({
   rest: fc.uint8Array({ maxLength: 40 }),
 });
 
-describe("a writer", () => {
-  it("writes the notation of the protocol", () => {
+describe("a binary writer", () => {
+  it("writes the encodings that the protocol specifies", () => {
     const writer = new Writer()
       .u8(0xfe)
       .u16(0x0102)
@@ -42,7 +42,7 @@ describe("a writer", () => {
     expect(toHex(writer.finish())).toBe(written + "000000" + "cc");
   });
 
-  it("writes what a reader reads, whatever its capacity", () => {
+  it("writes values that the reader reads back, at any initial capacity", () => {
     fc.assert(
       fc.property(anything, fc.nat(100), (value, capacity) => {
         const written = new Writer(capacity)
@@ -73,7 +73,7 @@ describe("a writer", () => {
     );
   });
 
-  it("counts what it has written, and knows the length of a varint beforehand", () => {
+  it("counts the bytes written, and predicts the length of a varint", () => {
     fc.assert(
       fc.property(count, (value) => {
         const writer = new Writer(0).varint(value);
@@ -84,8 +84,8 @@ describe("a writer", () => {
     expect([0x7f, 0x80, 0x3fff, 0x4000, 2 ** 53 - 1].map(varintLength)).toEqual([1, 2, 2, 3, 8]);
   });
 
-  it("leaves what it has handed over alone", () => {
-    // A full buffer is handed over as it is, a partly filled one as a copy.
+  it("does not modify bytes that it has returned", () => {
+    // A full buffer is returned directly, and a partly filled one is copied.
     for (const capacity of [3, 8]) {
       const writer = new Writer(capacity).raw(fromHex("010203"));
       const first = writer.finish();
@@ -95,7 +95,7 @@ describe("a writer", () => {
     }
   });
 
-  it("writes zeros where a larger buffer was taken over", () => {
+  it("writes zeros correctly into a reused larger buffer", () => {
     const writer = new Writer(2).u8(1).zeros(20).u8(2);
     expect(writer.finish()).toEqual(concatBytes(fromHex("01"), new Uint8Array(20), fromHex("02")));
   });
@@ -103,26 +103,26 @@ describe("a writer", () => {
   it.each([
     ["a negative u8", () => new Writer().u8(-1)],
     ["a u8 of 256", () => new Writer().u8(256)],
-    ["half a u8", () => new Writer().u8(0.5)],
+    ["a fractional u8", () => new Writer().u8(0.5)],
     ["a u16 of 65,536", () => new Writer().u16(0x1_0000)],
     ["a u32 of 2^32", () => new Writer().u32(0x1_0000_0000)],
     ["a u64 of 2^53", () => new Writer().u64(2 ** 53)],
     ["a negative varint", () => new Writer().varint(-1)],
     ["a varint of 2^53", () => new Writer().varint(2 ** 53)],
-    ["a varint that is no number", () => new Writer().varint(Number.NaN)],
-    ["bytes of another width than the format's", () => new Writer().fixed(new Uint8Array(3), 4)],
+    ["a varint that is not a number", () => new Writer().varint(Number.NaN)],
+    ["a fixed-width field of the wrong length", () => new Writer().fixed(new Uint8Array(3), 4)],
   ])("throws for %s, which is a bug", (_, write) => {
     expect(write).toThrow(RangeError);
   });
 
-  it("writes into the buffer it is given, and hands that over when it is full", () => {
+  it("writes into a given buffer, and returns that buffer when it is full", () => {
     const buffer = new Uint8Array(3).fill(9);
     expect(new Writer(buffer).u8(1).u16(0x0203).finish()).toBe(buffer);
     expect([...buffer]).toEqual([1, 2, 3]);
     expect([...new Writer(buffer).u8(7).finish()]).toEqual([7]);
   });
 
-  it("shares no byte with another that is written at the same time, nor with what it handed over", () => {
+  it("shares no memory with a concurrent writer or with earlier results", () => {
     const outer = new Writer().u8(1);
     const inner = new Writer().u8(2);
     outer.bytes(inner.finish());

@@ -13,8 +13,8 @@ import {
 const idOf = (byte: number): DocumentId =>
   byte.toString(16).padStart(2, "0").repeat(8) as DocumentId;
 
-describe("what members may have written", () => {
-  it("is read as far as it makes sense", () => {
+describe("untrusted catalog data", () => {
+  it("is read with its invalid values ignored", () => {
     expect(
       noteOf(idOf(1), {
         kind: "spreadsheet",
@@ -54,7 +54,7 @@ describe("what members may have written", () => {
     ).toEqual({ room, token: undefined, by: undefined });
   });
 
-  it("is cut between characters", () => {
+  it("is truncated at character boundaries", () => {
     const long = `${"x".repeat(catalogTextBytesMax - 2)}🥊tail`;
     expect(clipped(long)).toBe("x".repeat(catalogTextBytesMax - 2));
     expect(clipped("\ud83e")).toBe("\ufffd");
@@ -69,13 +69,13 @@ it.each([
   ["🐝", "🐝"],
   ["#/-", undefined],
   ["x".repeat(200), "x".repeat(64)],
-])("a tag has one form: %s", (written, tag) => {
+])("normalises the tag %s", (written, tag) => {
   expect(tagOf(written)).toBe(tag);
   expect(tag && tagOf(tag)).toBe(tag);
 });
 
 describe("the general channel", () => {
-  it("is there before anything was written, and cannot be archived away", () => {
+  it("exists in an empty catalog, and cannot be archived", () => {
     expect(emptyCatalogView(idOf(5)).channels).toEqual([
       expect.objectContaining({ id: idOf(5), name: "general", general: true }),
     ]);

@@ -48,7 +48,7 @@ function writing(actor: string, options: Partial<CatalogOptions> = {}): Catalog 
   return catalog;
 }
 
-/** What a gesture put into the log. */
+/** The change that a user action wrote to the log. */
 function logged(edit: CatalogEdit<WritingActor> | undefined): AuthoredChange {
   if (!edit) throw new Error("a gesture that changes nothing");
   return { actor: edit.actor.actor, change: edit.change };
@@ -78,8 +78,8 @@ function readAnew(catalog: Catalog, log: readonly AuthoredChange[]): CatalogView
   return new Catalog({ general, snapshot }).view;
 }
 
-describe("genesis", () => {
-  it("is what making it again gives, byte by byte", () => {
+describe("the initial catalog", () => {
+  it("is reproducible byte for byte", () => {
     const handle = getBackend(init({ actor: "00".repeat(16) }));
     const key = (index: number): string => index.toString(16).padStart(2, "0");
     const notes = handle.putObject("_root", "notes", {});
@@ -95,7 +95,7 @@ describe("genesis", () => {
     );
   });
 
-  it("is a catalog with the general channel and nothing else", () => {
+  it("contains only the general channel", () => {
     const { view } = new Catalog({ general });
     expect(view.heads).toHaveLength(1);
     expect(view).toEqual({ ...emptyCatalogView(general), heads: view.heads });
@@ -103,7 +103,7 @@ describe("genesis", () => {
 });
 
 describe("notes", () => {
-  it("are made together, in one change and one under the other", () => {
+  it("can be created together in one change, and keep their order", () => {
     const catalog = writing(ana);
     const first = created(catalog, 1);
     const plan = (byte: number, parent?: number, more = {}) => ({
@@ -132,7 +132,7 @@ describe("notes", () => {
     expect(catalog.createNotes([plan(1)], nowMs)).toBeUndefined();
   });
 
-  it("are as many in a change as an entry takes, whatever their titles", () => {
+  it("are batched into changes that fit a log entry, whatever their titles", () => {
     const titled = (title: string) =>
       Array.from({ length: 150 }, (_, at) => ({
         id: at.toString(16).padStart(16, "0") as DocumentId,
@@ -156,7 +156,7 @@ describe("notes", () => {
     }
   });
 
-  it("have tags, of which none is lost where two give them at once", () => {
+  it("keep all tags that two devices add concurrently", () => {
     const [here, there] = [writing(ana), writing(ben)];
     const made = created(here, 1);
     there.apply([made]);
@@ -173,7 +173,7 @@ describe("notes", () => {
     expect(noteIn(here, 1)?.template).toBe(true);
   });
 
-  it("are made, renamed, archived, trashed and brought back, one change each", () => {
+  it("are created, renamed, archived, trashed and restored with one change each", () => {
     const catalog = writing(ana);
     created(catalog, 1);
     expect(catalog.view.notes).toEqual([
@@ -208,7 +208,7 @@ describe("notes", () => {
     expect(noteIn(catalog, 1)).toMatchObject({ icon: undefined, archived: false, trashed: false });
   });
 
-  it("are published, carried on by another device, and published no longer", () => {
+  it("can be published, taken over by another device, and unpublished", () => {
     const catalog = writing(ana);
     created(catalog, 1);
     const [room, by] = ["5e".repeat(16), "1a".repeat(16) as ReplicaId];
@@ -221,7 +221,7 @@ describe("notes", () => {
     expect(noteIn(catalog, 1)?.published).toBeUndefined();
   });
 
-  it("change nothing when they are as they were, or unknown, or there already", () => {
+  it("produce no change for a no-op edit, an unknown id or a duplicate creation", () => {
     const catalog = writing(ana);
     created(catalog, 1);
     expect(catalog.renameNote(idOf(1), "1", nowMs)).toBeUndefined();
@@ -234,7 +234,7 @@ describe("notes", () => {
     expect(catalog.view).toBe(view);
   });
 
-  it("go where they are put", () => {
+  it("move to the requested position", () => {
     const catalog = writing(ana);
     for (const byte of [1, 2, 3]) created(catalog, byte);
     created(catalog, 4, { place: "first" });
@@ -245,7 +245,7 @@ describe("notes", () => {
     expect(titles(catalog)).toEqual(["3", "1", "5", "2", "4"]);
   });
 
-  it("go under others, and never under themselves", () => {
+  it("can be nested under other notes, but never under themselves", () => {
     const catalog = writing(ana);
     created(catalog, 1);
     created(catalog, 2, { parent: idOf(1) });
@@ -258,7 +258,7 @@ describe("notes", () => {
     expect(noteIn(catalog, 3)?.parent).toBeUndefined();
   });
 
-  it("come back from a folder in the trash to where that was", () => {
+  it("restored from a trashed folder appear where that folder was", () => {
     const catalog = writing(ana);
     created(catalog, 1);
     created(catalog, 2);
@@ -270,7 +270,7 @@ describe("notes", () => {
     expect(titlesUnder(catalog, 3)).toEqual(["4"]);
   });
 
-  it("keep their place between two that were put at the same place at once", () => {
+  it("can be placed between two notes that were concurrently given the same position", () => {
     const [here, there] = [writing(ana), writing(ben)];
     const [one, two] = [created(here, 1), created(there, 2)];
     here.apply([two]);
@@ -281,8 +281,8 @@ describe("notes", () => {
   });
 });
 
-describe("the history of the tree", () => {
-  it("tells what each gesture did, and takes it back where it still stands so", () => {
+describe("the history of the note tree", () => {
+  it("describes each action, and undoes it unless it was overwritten since", () => {
     const [here, there] = [writing(ana), writing(ben)];
     const log = [created(here, 1), created(here, 2), created(here, 3, { parent: idOf(1) })];
     const gesture = (edit: CatalogEdit<WritingActor> | undefined) => log.push(logged(edit));
@@ -318,7 +318,7 @@ describe("the history of the tree", () => {
 });
 
 describe("channels", () => {
-  it("are made, described, moved, pinned and archived; general comes first and stays", () => {
+  it("can be created, described, moved, pinned and archived, while general stays first", () => {
     const catalog = writing(ana);
     for (const byte of [1, 2]) {
       logged(
@@ -342,15 +342,15 @@ describe("channels", () => {
     expect(catalog.moveChannel(general, "last", nowMs)).toBeUndefined();
   });
 
-  it("cannot take the place of general", () => {
+  it("cannot replace the general channel", () => {
     const catalog = writing(ana);
     const impostor = { id: general, name: "x", createdBy: member };
     expect(catalog.createChannel(impostor, nowMs)).toBeUndefined();
   });
 });
 
-describe("gestures made at once", () => {
-  /** Two catalogs that share note 1 and then do one thing each without seeing the other. */
+describe("concurrent catalog edits", () => {
+  /** Two catalogs that share note 1, and then make one concurrent edit each. */
   function both(
     one: (catalog: Catalog) => CatalogEdit<WritingActor> | undefined,
     two: (catalog: Catalog) => CatalogEdit<WritingActor> | undefined,
@@ -365,7 +365,7 @@ describe("gestures made at once", () => {
     return [here, there];
   }
 
-  it("of two titles keep that of the greater actor, where neither saw more", () => {
+  it("of one title resolve to that of the greater actor id", () => {
     const [here] = both(
       (catalog) => catalog.renameNote(idOf(1), "Ana's", nowMs),
       (catalog) => catalog.renameNote(idOf(1), "Ben's", nowMs - 1_000_000),
@@ -375,7 +375,7 @@ describe("gestures made at once", () => {
     expect(noteIn(here, 1)?.title).toBe("settled");
   });
 
-  it("keep a title and a place, an archive flag and an icon", () => {
+  it("of a note's title, position, archive flag and icon are all kept", () => {
     const [here] = both(
       (catalog) => catalog.renameNote(idOf(1), "renamed", nowMs),
       (catalog) => catalog.moveNote(idOf(1), idOf(2), "last", nowMs),
@@ -388,7 +388,7 @@ describe("gestures made at once", () => {
     expect(noteIn(flagged, 1)).toMatchObject({ trashed: true, title: "written into" });
   });
 
-  it("keep a channel's new name and topic, and what is pinned and archived at once", () => {
+  it("of a channel's name, topic, pin and archive flag are all kept", () => {
     const both = (
       one: (catalog: Catalog) => CatalogEdit<WritingActor> | undefined,
       two: (catalog: Catalog) => CatalogEdit<WritingActor> | undefined,
@@ -418,14 +418,14 @@ describe("gestures made at once", () => {
     const stays = (days: number, setBy: MemberId) => (catalog: Catalog) =>
       catalog.setStays(idOf(1), { days, setBy, setMs: nowMs });
     const other = "0d".repeat(16) as MemberId;
-    // All that one of them said, and nothing of the other.
+    // All fields come from one edit, and none from the other.
     expect([
       { days: 7, setBy: member, setMs: nowMs },
       { days: 0, setBy: other, setMs: nowMs },
     ]).toContainEqual(both(stays(7, member), stays(0, other))?.stays);
   });
 
-  it("that publish a note leave one room, carried by who gave it", () => {
+  it("that both publish a note leave one Yjs room, synced by the device that chose it", () => {
     const [room, by] = [
       ["5e", "6f"],
       ["1a", "2b"],
@@ -438,7 +438,7 @@ describe("gestures made at once", () => {
     expect(noteIn(here, 1)?.published).toEqual({ room: room[1], token: undefined, by: by[1] });
   });
 
-  it("carry a published note on and end that leave it published no longer", () => {
+  it("that take over and unpublish a note leave it unpublished", () => {
     const [here, there] = [writing(ana), writing(ben)];
     const published = { room: "5e".repeat(16), token: undefined, by: "1a".repeat(16) as ReplicaId };
     there.apply([created(here, 1), logged(here.publishNote(idOf(1), published, nowMs))]);
@@ -451,19 +451,19 @@ describe("gestures made at once", () => {
     expect(there.view).toEqual(here.view);
   });
 
-  it("that make a circle leave a tree", () => {
+  it("that create a parent cycle still give a tree", () => {
     const [here, there] = both(
       (catalog) => catalog.moveNote(idOf(1), idOf(2), "last", nowMs),
       (catalog) => catalog.moveNote(idOf(2), idOf(1), "last", nowMs),
     );
     expect(titlesUnder(here)).toEqual(["1"]);
     expect(titlesUnder(here, 1)).toEqual(["2"]);
-    // Whoever takes one out leaves the other where it is seen.
+    // Moving one note out of the cycle leaves the other where it is displayed.
     logged(there.moveNote(idOf(2), undefined, "last", nowMs));
     expect(titlesUnder(there)).toEqual(["1", "2"]);
   });
 
-  it("archive against un-archive keeps the flag that was set anew", () => {
+  it("that archive and unarchive keep the newly set flag", () => {
     const [here, there] = [writing(ana), writing(ben)];
     there.apply([created(here, 1), logged(here.archiveNote(idOf(1), true, nowMs))]);
     const off = logged(here.archiveNote(idOf(1), false, nowMs));
@@ -479,7 +479,7 @@ describe("gestures made at once", () => {
 });
 
 describe("changes from the log", () => {
-  it("say which notes and channels look different", () => {
+  it("report which notes and channels changed", () => {
     const [here, there] = [writing(ana), writing(ben)];
     const changes = [
       created(here, 1),
@@ -493,7 +493,7 @@ describe("changes from the log", () => {
     expect(there.apply(changes).changed).toEqual({ notes: [], channels: [] });
   });
 
-  it("cannot touch what everybody builds on, whatever they hold", () => {
+  it("cannot modify the catalog's fixed root keys", () => {
     const raw = new AutomergeDocument({ ...catalogGenesis, sealed: new Set() });
     raw.write(() => ({ actor: cem, seq: 0 }));
     const change = raw.edit(nowMs, (handle) => handle.delete("_root", "notes"));
@@ -505,14 +505,14 @@ describe("changes from the log", () => {
     ]);
   });
 
-  it("may put nonsense on a shelf, which is not shown", () => {
+  it("may store invalid records, which are not displayed", () => {
     const raw = new AutomergeDocument(catalogGenesis);
     raw.write(() => ({ actor: cem, seq: 0 }));
     const nonsense = raw.edit(nowMs, (handle) => {
       handle.put(noteBucket(idOf(1)), idOf(1), "a text", "str");
       handle.put(noteBucket(idOf(2)), "not an id", 1, "int");
       handle.putObject(noteBucket(idOf(2)), "x", {});
-      // A note on another note's shelf would be there twice.
+      // A note stored in another note's bucket would appear twice.
       handle.putObject(noteBucket(idOf(2)), idOf(3), {});
       handle.put(
         handle.putObject(noteBucket(idOf(4)), idOf(4), {}),
@@ -529,7 +529,7 @@ describe("changes from the log", () => {
     expect(readAnew(catalog, log)).toEqual(catalog.view);
   });
 
-  it("wait for their past, and then show", () => {
+  it("are applied only after their dependencies arrive", () => {
     const [here, there, reader] = [writing(ana), writing(ben), writing(cem)];
     const first = created(here, 1);
     there.apply([first]);
@@ -541,8 +541,8 @@ describe("changes from the log", () => {
   });
 });
 
-describe("a snapshot", () => {
-  it("waits until every gesture has come back from the log", () => {
+describe("a catalog snapshot", () => {
+  it("waits until every local edit has been read back from the log", () => {
     const catalog = writing(ana);
     const change = created(catalog, 1);
     expect(catalog.snapshot()).toBeUndefined();
@@ -550,7 +550,7 @@ describe("a snapshot", () => {
     expect(catalog.snapshot()).toBeInstanceOf(Uint8Array);
   });
 
-  it("and its tail bring the catalog back, with the view that was kept", () => {
+  it("and the later changes restore the catalog and its cached view", () => {
     const catalog = writing(ana);
     catalog.apply([created(catalog, 1), created(catalog, 2)]);
     const snapshot = catalog.snapshot();
@@ -565,7 +565,7 @@ describe("a snapshot", () => {
     expect(titles(again)).toEqual(["later", "2", "3"]);
   });
 
-  it("that is none says so", () => {
+  it("is reported as invalid if it is malformed", () => {
     expect(new Catalog({ general, snapshot: Uint8Array.of(7) }).damage).toBeDefined();
   });
 });

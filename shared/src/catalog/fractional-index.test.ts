@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { isOrderKey, keyBetween } from "./fractional-index.ts";
 
-/** Keys made by inserting at random places, as a list of any age holds them. */
+/** Keys from inserts at random positions, as in a long-lived list. */
 const lists = fc
   .array(fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }), { maxLength: 120 })
   .map((places) => {
@@ -17,8 +17,8 @@ const lists = fc
 const isAscending = (keys: readonly string[]): boolean =>
   keys.every((key, at) => at === 0 || (keys[at - 1] ?? "") < key);
 
-describe("an order key", () => {
-  it("stands where it was put, however often something is put between", () => {
+describe("a fractional index key", () => {
+  it("keeps its order after any number of inserts", () => {
     fc.assert(
       fc.property(lists, (keys) => {
         expect(isAscending(keys)).toBe(true);
@@ -27,7 +27,7 @@ describe("an order key", () => {
     );
   });
 
-  it("stays short when things are appended or put first", () => {
+  it("stays short when items are appended or prepended", () => {
     let [first, end] = ["a0", "a0"];
     const keys = ["a0"];
     for (let count = 0; count < 10_000; count++) {
@@ -40,7 +40,7 @@ describe("an order key", () => {
     expect(Math.max(...keys.map((key) => key.length))).toBe(4);
   });
 
-  it("grows by one letter in five or six when put in the same gap again and again", () => {
+  it("grows by one character per five or six inserts into the same gap", () => {
     const low = "a0";
     let high = "a1";
     for (let count = 0; count < 300; count++) {
@@ -51,7 +51,7 @@ describe("an order key", () => {
     expect(high.length).toBeLessThan(70);
   });
 
-  it("finds a place at either end of what can be written", () => {
+  it("can be generated at both ends of the key range", () => {
     const smallest = `A${"0".repeat(26)}1`;
     const before = keyBetween(undefined, smallest);
     expect(before < smallest && isOrderKey(before)).toBe(true);
@@ -60,13 +60,13 @@ describe("an order key", () => {
     expect(after > greatest && isOrderKey(after)).toBe(true);
   });
 
-  it("follows its lower neighbour where two have the same key", () => {
+  it("sorts after its lower neighbour if both neighbours have the same key", () => {
     expect(keyBetween("a5", "a5")).toBe("a6");
     expect(keyBetween("a5", "a3")).toBe("a6");
   });
 
   it.each(["", "a", "0", "a0\u00e9", "b0", "a10", `A${"0".repeat(26)}`, "Z", "a 1"])(
-    "is not %j",
+    "is invalid if it is %j",
     (key) => {
       expect(isOrderKey(key)).toBe(false);
     },

@@ -13,7 +13,7 @@ const note = "0123456789abcdef" as DocumentId;
 const stamp = { id: { replica: "00".repeat(16) as ReplicaId, seq: 1, index: 0 }, lamport: 1 };
 const setting = (value: string) => encodeSetting({ key: "delete-notes", value: fromHex(value) });
 
-it("writes the specified bytes, and splits long lists", () => {
+it("encodes note deletions as specified, and splits long lists", () => {
   expect(encodeNoteDeletion("erase", [note])).toEqual([setting(`0301${note}`)]);
   expect(encodeNoteDeletion("restore", [note])).toEqual([setting(`0401${note}`)]);
   const parts = encodeNoteDeletion(
@@ -26,7 +26,7 @@ it("writes the specified bytes, and splits long lists", () => {
 });
 
 it.each(["", "03", `0302${note}`, `0301${note}00`, `0501${note}`])(
-  "ignores the value “%s”",
+  "ignores a note deletion with the value “%s”",
   (value) => {
     expect(noteDeletionOf({ ...stamp, ...setting(value) })).toBeUndefined();
   },
@@ -38,7 +38,7 @@ it.each<[DeletionStep[], DeletionStep | undefined]>([
   [["request", "cancel", "confirm"], "confirm"],
   [["confirm", "request", "cancel"], "confirm"],
   [["erase", "confirm", "cancel"], "erase"],
-])("resolves %j to %s in any arrival order", (steps, expected) => {
+])("resolves the deletion states %j to %s in any arrival order", (steps, expected) => {
   const all = steps.map((step, lamport) => ({ ...stamp, lamport, step, notes: [note] }));
   for (const arrived of [all, [...all].reverse()])
     expect(deletionsByNote(arrived).get(note)?.step).toBe(expected);

@@ -36,7 +36,7 @@ describe("the tree of notes", () => {
     expect(drawn([note(1, { parent: idOf(9) }), note(2)])).toBe("1 2");
   });
 
-  it("opens a circle at its smallest id, wherever it is looked at from", () => {
+  it("breaks a parent cycle at its smallest id, from any starting note", () => {
     const circle = [
       note(3, { parent: idOf(2) }),
       note(2, { parent: idOf(5) }),
@@ -48,7 +48,7 @@ describe("the tree of notes", () => {
     expect(drawn([note(1, { parent: idOf(1) })])).toBe("1");
   });
 
-  it("has what is under a note in the trash there as well", () => {
+  it("treats the descendants of a trashed note as trashed", () => {
     const tree = new NoteTree([
       note(1, { trashed: true }),
       note(2, { parent: idOf(1), archived: true }),
@@ -65,7 +65,7 @@ describe("the tree of notes", () => {
     ]);
   });
 
-  it("is made however deep it is", () => {
+  it("can be built at any depth", () => {
     const wide = (index: number): DocumentId => index.toString(16).padStart(16, "0") as DocumentId;
     const notes = Array.from({ length: 20_000 }, (_, index) => ({
       ...note(0),
@@ -75,9 +75,9 @@ describe("the tree of notes", () => {
     expect(new NoteTree(notes).childrenOf(undefined)).toHaveLength(1);
   });
 
-  it("has each note once, whatever was said of them at once", () => {
+  it("contains each note once after any concurrent edits", () => {
     const count = 8;
-    // One more than there are: some parents are missing.
+    // One more than the number of notes, so that some parents are missing.
     const said = fc.record({ parent: fc.nat(count + 1), trashed: fc.boolean() });
     fc.assert(
       fc.property(fc.array(said, { minLength: count, maxLength: count }), (all) => {

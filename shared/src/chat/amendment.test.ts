@@ -27,8 +27,8 @@ const all: readonly Amendment[] = [
   { kind: "expire", writtenMs: 1_797_000_000_000, days: 300 },
 ];
 
-describe("an amendment", () => {
-  it("reads as it was written, each under its kind", () => {
+describe("a message amendment (edit, deletion, reaction or pin)", () => {
+  it("of each kind round-trips through its encoding", () => {
     for (const [at, op] of all.entries()) {
       const raw = encodeAmendment(op);
       expect(raw.kind).toBe(op.kind === "expire" ? 0x39 : 0x31 + at);
@@ -38,7 +38,7 @@ describe("an amendment", () => {
     expect(isAmendment(0x30) || isAmendment(0x38)).toBe(false);
   });
 
-  it("is void, and never throws, when its bytes break the form", () => {
+  it("is ignored without throwing if its bytes are malformed", () => {
     for (const op of all) {
       const { kind, payload } = encodeAmendment(op);
       const broken = [payload.slice(0, -1), Uint8Array.of(...payload, 0), new Uint8Array()];
@@ -57,7 +57,7 @@ describe("an amendment", () => {
     );
   });
 
-  it("lets no message stay for no day, or for longer than ten years", () => {
+  it("rejects a message lifetime of zero days or more than ten years", () => {
     const daysOf = (days: number) =>
       expiryOf(encodeAmendment({ kind: "expire", writtenMs: 5, days }))?.days;
     expect([0, 1, expiryDaysMax, expiryDaysMax + 1].map(daysOf)).toEqual([
@@ -69,7 +69,7 @@ describe("an amendment", () => {
     expect(expiryOf(encodeAmendment({ kind: "pin", message }))).toBeUndefined();
   });
 
-  it("holds as much text as a post, and refuses as that does", () => {
+  it("has the same text limit and errors as a post", () => {
     const bytesMax = limits.postBytesMax;
     expect(draftEdit(message, "a".repeat(bytesMax), 0).kind).toBe("ready");
     expect(draftEdit(message, "a".repeat(bytesMax + 1), 0)).toMatchObject({ reason: "too long" });
@@ -77,14 +77,14 @@ describe("an amendment", () => {
     expect(draftEdit(message, "\ud83d", 0)).toMatchObject({ reason: "not text" });
   });
 
-  it("names the newest of more reactions than it may name", () => {
+  it("lists only the newest reactions when there are too many", () => {
     const observed = Array.from({ length: observedMax + 9 }, (_, seq) => ({ ...id, seq }));
     const raw = encodeAmendment({ kind: "unreact", message, emoji: "👍", observed });
     expect(understandAmendment(raw)).toMatchObject({ op: { observed: observed.slice(9) } });
   });
 });
 
-it("people react with emoji and with nothing else", () => {
+it("only emoji are accepted as reactions", () => {
   for (const emoji of ["👍", "❤️", "👩🏽‍🚀", "🏴󠁧󠁢󠁳󠁣󠁴󠁿", "1️⃣", "🇪🇺", "☺", "©️", "🫨", "👨‍👩‍👧‍👦"]) {
     expect([emoji, isEmoji(emoji)]).toEqual([emoji, true]);
   }

@@ -20,7 +20,7 @@ const stamped = (operations: readonly RawOperation[]) =>
     id: { replica: logAt(0), seq: at + 1, index: 0 },
   }));
 
-it("has the specified bytes", () => {
+it("encodes announcement channel settings as specified", () => {
   const key = toHex(new TextEncoder().encode(`announce/${channel}`));
   const payloads = encodeAnnouncement(channel, "cut", new Map([[logAt(7), 5]]));
   expect(payloads.map(({ payload }) => toHex(payload))).toEqual([
@@ -28,7 +28,7 @@ it("has the specified bytes", () => {
   ]);
 });
 
-it("restricts posts between each cut and its end, with the most logs and in either order", () => {
+it("restricts posts within each range of log positions, with the most logs and in either order", () => {
   const operations = stamped([
     ...encodeAnnouncement(channel, "restrict", allAt(1)),
     ...encodeAnnouncement(channel, "cut", allAt(2)),

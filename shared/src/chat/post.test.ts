@@ -8,14 +8,14 @@ import { draftPost, postKind, understandChannel } from "./post.ts";
 const read = (payload: Uint8Array) => understandChannel({ kind: postKind, payload });
 
 describe("a post", () => {
-  it("has the bytes of the protocol", () => {
+  it("is encoded as the protocol specifies", () => {
     const draft = draftPost("Hé", 300);
     expect(draft).toMatchObject({ kind: "ready", operation: { kind: 0x30 } });
     // varint 300, then the text: 3 bytes of UTF-8.
     expect(draft.kind === "ready" && toHex(draft.operation.payload)).toBe("ac02" + "03" + "48c3a9");
   });
 
-  it("reads as it was written, whatever the text", () => {
+  it("round-trips any text", () => {
     const unit = fc.constantFrom("a", " ", "é", "漢", "😀", "\u0000", "\u202e", "\n");
     const text = fc
       .string({ unit, minLength: 1, maxLength: 200 })
@@ -33,7 +33,7 @@ describe("a post", () => {
     );
   });
 
-  it("is refused, with the reason and the count, when it cannot be said", () => {
+  it("with invalid text is rejected with the reason and the length", () => {
     const bytesMax = limits.postBytesMax;
     expect(draftPost("", 0)).toEqual({ kind: "refused", reason: "empty", bytes: 0, bytesMax });
     expect(draftPost(" \n\t", 0)).toMatchObject({ reason: "empty" });
@@ -47,7 +47,7 @@ describe("a post", () => {
     });
   });
 
-  it("is void, and never throws, when its bytes break the form", () => {
+  it("is ignored without throwing if its bytes are malformed", () => {
     const payload = (length: number, text: Uint8Array) =>
       new Writer().varint(0).varint(length).raw(text).finish();
     const broken = [
@@ -56,7 +56,7 @@ describe("a post", () => {
       payload(3, Uint8Array.of(0x61)),
       payload(1, Uint8Array.of(0x61, 0x61)),
       payload(1, Uint8Array.of(0xff)),
-      // A surrogate in UTF-8 clothes is no UTF-8.
+      // A surrogate encoded like UTF-8 is not valid UTF-8.
       payload(3, Uint8Array.of(0xed, 0xa0, 0x80)),
       payload(limits.postBytesMax + 1, new Uint8Array(limits.postBytesMax + 1).fill(0x61)),
     ];

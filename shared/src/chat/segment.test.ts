@@ -17,7 +17,7 @@ const stamp: fc.Arbitrary<Stamp> = fc
   })
   .map(({ lamport, ...id }) => ({ id, lamport }));
 
-/** What is said follows from the stamp: one operation has one text. */
+/** The text is derived from the stamp, so that an operation always has the same text. */
 const messageAt = ({ id, lamport }: Stamp, textUnits = 0): Message => {
   const text = `${lamport} ${id.seq}`.padEnd(textUnits, ".");
   return { id, lamport, timeMs: id.seq, text };
@@ -25,8 +25,8 @@ const messageAt = ({ id, lamport }: Stamp, textUnits = 0): Message => {
 const line = (lamport: number, textUnits?: number): Message =>
   messageAt({ id: { replica: replicas[0]!, seq: lamport, index: 0 }, lamport }, textUnits);
 
-describe("an order key", () => {
-  it("compares like the stamp it stands for", () => {
+describe("a message's sort key", () => {
+  it("sorts like the logical timestamp that it encodes", () => {
     fc.assert(
       fc.property(stamp, stamp, (a, b) => {
         const [keyA, keyB] = [orderKey(a), orderKey(b)];
@@ -78,13 +78,13 @@ function expectInvariants({ segments }: Shelf): void {
   expect(broken).toEqual([]);
 }
 
-describe("segments", () => {
-  // Long or short as its stamp says, so that one operation keeps one text.
+describe("message segments", () => {
+  // The length is derived from the stamp, so that an operation always has the same text.
   const message = stamp.map((at) => messageAt(at, at.id.index % 7 === 0 ? 16_384 : 0));
   const history = fc.array(
     fc.oneof(
       fc.array(message, { maxLength: 30 }),
-      // A run of newest messages, as when a device catches up.
+      // A batch of the newest messages, as when a device catches up.
       fc
         .tuple(fc.nat(2_000), fc.integer({ min: 1, max: 450 }))
         .map(([from, count]) => Array.from({ length: count }, (_, at) => line(from + at))),
@@ -92,7 +92,7 @@ describe("segments", () => {
     { minLength: 1, maxLength: 12 },
   );
 
-  it("hold what the channel holds, in its order, after any batches in any order", () => {
+  it("contain the channel's messages in order, after any batches in any order", () => {
     fc.assert(
       fc.property(history, (batches) => {
         const shelf = new Shelf();
@@ -116,7 +116,7 @@ describe("segments", () => {
     );
   });
 
-  it("do not change, and nothing is added, when a batch comes again", () => {
+  it("do not change when a batch is repeated", () => {
     const shelf = new Shelf();
     const batch = Array.from({ length: 500 }, (_, at) => line(at));
     shelf.insert(batch);
@@ -126,7 +126,7 @@ describe("segments", () => {
     expect(mixed.changed).toHaveLength(1);
   });
 
-  it("grow at the end: a new message rewrites the last segment alone", () => {
+  it("rewrite only the last segment for a new message", () => {
     const shelf = new Shelf();
     for (let at = 0; at < 1_000; at++) {
       const { changed } = shelf.insert([line(at)]);
@@ -140,7 +140,7 @@ describe("segments", () => {
     expectInvariants(shelf);
   });
 
-  it("keep their keys when something older than everything arrives", () => {
+  it("keep their keys when a message older than all others arrives", () => {
     const shelf = new Shelf();
     shelf.insert(Array.from({ length: 300 }, (_, at) => line(at + 1_000)));
     const keys = shelf.segments.map(({ key }) => key);
@@ -150,14 +150,14 @@ describe("segments", () => {
     expect(shelf.messages[0]).toEqual(line(1));
   });
 
-  it("hold fewer messages where those are long", () => {
+  it("hold fewer messages if the messages are long", () => {
     const shelf = new Shelf();
     shelf.insert(Array.from({ length: 20 }, (_, at) => line(at, 16_384)));
     expectInvariants(shelf);
     expect(shelf.segments.length).toBeGreaterThanOrEqual(5);
   });
 
-  it("take a batch sorted, each message once", () => {
+  it("sort and deduplicate a batch", () => {
     expect(sortBatch([line(3), line(1), line(3), line(2)])).toEqual([line(1), line(2), line(3)]);
   });
 });

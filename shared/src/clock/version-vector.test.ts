@@ -19,12 +19,12 @@ const replica = (number: number): ReplicaId => replicaId(new Uint8Array(16).fill
 const ana = replica(1);
 const ben = replica(2);
 
-/** Few replicas and small numbers, so that vectors often meet; zeros too. */
+/** Few replicas and small numbers, including zero, so that vectors often overlap. */
 const vectors: fc.Arbitrary<VersionVector> = fc
   .uniqueArray(fc.tuple(fc.nat(5).map(replica), fc.nat(4)), { selector: ([id]) => id })
   .map((rows) => new Map(rows));
 
-/** What a vector says, whether or not it spells out zeros. */
+/** Normalises a vector, so that explicit zeros make no difference. */
 const meaning = (vector: VersionVector) =>
   [...vector].filter(([, seq]) => seq > 0).toSorted(([a], [b]) => (a < b ? -1 : 1));
 
@@ -36,7 +36,7 @@ const encode = (vector: VersionVector) => {
 const read = (hex: string) => decode(fromHex(hex), (from) => readVector(from, 3));
 
 describe("a version vector", () => {
-  it("covers what is at or below its seq, and nothing of strangers", () => {
+  it("covers entries up to its sequence number, and none of unknown replicas", () => {
     const vector: VersionVector = new Map([[ana, 3]]);
     expect([seqOf(vector, ana), seqOf(vector, ben)]).toEqual([3, 0]);
     expect([covers(vector, ana, 3), covers(vector, ana, 4)]).toEqual([true, false]);
@@ -88,7 +88,7 @@ describe("a version vector", () => {
     expect(dominates(new Map([[ana, 1]]), new Map([[ben, 1]]))).toBe(false);
   });
 
-  it("has one form in bytes: ascending ids, no zeros", () => {
+  it("has a canonical encoding: ascending ids, no zeros", () => {
     const vector: VersionVector = new Map([
       [ben, 128],
       [replica(3), 0],
@@ -97,7 +97,7 @@ describe("a version vector", () => {
     expect(toHex(encode(vector))).toBe("02" + ana + "01" + ben + "8001");
   });
 
-  it("survives its bytes", () => {
+  it("round-trips through its encoding", () => {
     fc.assert(
       fc.property(vectors, (vector) => {
         const result = decode(encode(vector), (from) => readVector(from, 6));
@@ -112,7 +112,7 @@ describe("a version vector", () => {
     ["an id twice", "02" + ana + "01" + ana + "02", "replicas not in ascending order"],
     ["a zero", "01" + ana + "00", "seq 0 in a version vector"],
     ["too many replicas", "04", "4 items where 3 are the most"],
-    ["an id cut off", "01" + ana.slice(2), "bytes end too early"],
+    ["a truncated id", "01" + ana.slice(2), "bytes end too early"],
   ])("is refused with %s", (_, hex, why) => {
     const result = read(hex);
     expect(isMalformed(result) ? result.message : result).toBe(why);

@@ -8,8 +8,8 @@ const owner: AccessSeeds = { role: "owner", read: seed(1), write: seed(2), admin
 const editor: AccessSeeds = { role: "editor", read: seed(1), write: seed(2) };
 const reader: AccessSeeds = { role: "reader", read: seed(1) };
 
-describe("access seeds", () => {
-  it("are handed on as the role asks, and never more", () => {
+describe("access key seeds", () => {
+  it("are shared only as far as the recipient's role requires", () => {
     expect(seedsForRole(owner, "owner")).toEqual(owner);
     expect(seedsForRole(owner, "editor")).toEqual(editor);
     expect(seedsForRole(owner, "reader")).toEqual(reader);
@@ -17,7 +17,7 @@ describe("access seeds", () => {
     expect(seedsForRole(editor, "reader")).toEqual(reader);
   });
 
-  it("cannot be made of less", () => {
+  it("cannot be derived from those of a lower role", () => {
     expect(() => seedsForRole(editor, "owner")).toThrow("does not hold");
     expect(() => seedsForRole(reader, "editor")).toThrow("does not hold");
     expect(() => seedsForRole(reader, "owner")).toThrow("does not hold");
@@ -25,7 +25,7 @@ describe("access seeds", () => {
 });
 
 describe("a role", () => {
-  it("comes back from its byte; other bytes are no role", () => {
+  it("round-trips through its byte, and other bytes are rejected", () => {
     for (const role of ["reader", "editor", "owner"] as const) {
       expect(decode(Uint8Array.of(numberOfRole[role]), readRole)).toBe(role);
     }

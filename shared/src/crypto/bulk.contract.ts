@@ -1,6 +1,6 @@
 /**
- * Long runs, checked and opened in bulk (`Suite.bulk`), come to exactly what the chain, the signature
- * and the seals say one by one; whether another thread does it or the suite has none.
+ * Verifying and decrypting long batches in bulk (`Suite.bulk`) must give the same results as doing
+ * so entry by entry, with or without a worker thread.
  */
 import { beforeAll, describe, expect, test } from "vitest";
 import { documentId, spaceTag } from "../id/id.ts";
@@ -22,7 +22,7 @@ interface SealedRun {
   readonly keyring: Keyring;
 }
 
-/** Two writer sessions that take turns, both opened before this run. */
+/** Two alternating writer sessions, both started before this batch. */
 async function sealedRun(suite: Suite, length: number): Promise<SealedRun> {
   const pair = await suite.newSigningPair();
   const keyring = new Keyring(suite, space, new Uint8Array(32).fill(3));
@@ -89,14 +89,14 @@ export function bulkContract(name: string, open: () => Promise<Suite>): void {
         nonceAt,
       );
 
-    test.each([1, 31, 32, 33, runEntriesMax])("a run of %i entries is good", async (length) => {
+    test.each([1, 31, 32, 33, runEntriesMax])("verifies a batch of %i entries", async (length) => {
       const { run, publicKey } = await sealedRun(suite, length);
       const { hashes, isSigned } = await check(run, publicKey);
       expect(isSigned).toBe(true);
       expect(hashes).toEqual(chainHashes(suite, space, run, previous));
     });
 
-    test("a wrong body, signature, key or hash before makes it bad, and the hashes its own", async () => {
+    test("rejects a wrong body, signature, key or previous hash, and returns the actual hashes", async () => {
       const { run, publicKey } = long;
       const other = await suite.newSigningPair();
       const body = withBody(run, 77, (sealed) => ({ kind: "sealed", sealed: flipped(sealed) }));
@@ -114,7 +114,7 @@ export function bulkContract(name: string, open: () => Promise<Suite>): void {
       }
     });
 
-    test("a hollow entry keeps the chain", async () => {
+    test("verifies a hash chain that contains an erased entry", async () => {
       const { run, publicKey } = long;
       const hollow = withBody(run, 5, (sealed) => ({
         kind: "hollow",
@@ -127,7 +127,7 @@ export function bulkContract(name: string, open: () => Promise<Suite>): void {
       expect(plains.filter((plain) => plain === "void").length).toBe(1);
     });
 
-    test("all open to what each opens to alone, in order", async () => {
+    test("decrypts entries in order, with the same results as one by one", async () => {
       const { run, keyring } = long;
       const hashes = chainHashes(suite, space, run, previous);
       const plains = await opened(long);
@@ -141,15 +141,15 @@ export function bulkContract(name: string, open: () => Promise<Suite>): void {
       }
     });
 
-    test("one whose tag does not fit is void, and the others are not", async () => {
+    test("invalidates only the entry whose authentication tag is wrong", async () => {
       const run = withBody(long.run, 40, (sealed) => ({ kind: "sealed", sealed: flipped(sealed) }));
       const plains = await opened({ ...long, run });
       expect(plains[40]).toBe("void");
-      // The one behind names another hash before it.
+      // The next entry now has a different previous hash.
       expect(plains.slice(0, 40).every((plain) => typeof plain === "object")).toBe(true);
     });
 
-    test("without the epoch's key, and without the session, nothing is opened", async () => {
+    test("decrypts nothing without the content key or the session nonce", async () => {
       const { run } = long;
       const stranger = new Keyring(suite, space, new Uint8Array(32).fill(4));
       expect(new Set(await opened({ ...long, keyring: stranger }))).toEqual(
@@ -164,7 +164,7 @@ export function bulkContract(name: string, open: () => Promise<Suite>): void {
       expect(voids.every((seq) => seq % 2 === 1)).toBe(true);
     });
 
-    test("many runs at once keep to themselves, and a head keeps no other hash in memory", async () => {
+    test("keeps concurrent batches separate, and a head hash retains no other hashes in memory", async () => {
       const runs = await Promise.all([40, 50, 60].map((length) => sealedRun(suite, length)));
       const results = await Promise.all(runs.map(({ run, publicKey }) => check(run, publicKey)));
       for (const [index, { hashes, isSigned }] of results.entries()) {

@@ -33,15 +33,15 @@ async function sealed(grant: EpochGrant): Promise<SealedToKey> {
   return result;
 }
 
-describe("a grant", () => {
-  it("opens for its recipient, with what the role holds", async () => {
+describe("a key grant", () => {
+  it("decrypts for its recipient, with the keys for their role", async () => {
     for (const grant of grants) {
       const { ephemeral, sealed: bytes } = await sealed(grant);
       expect(await openGrant(suite, space, ana, { ephemeral, sealed: bytes })).toEqual(grant);
     }
   });
 
-  it("is sealed anew each time, under a pair of its own", async () => {
+  it("is encrypted with a fresh key pair each time", async () => {
     const [grant] = grants;
     if (grant === undefined) throw new Error("no grant");
     const [one, two] = [await sealed(grant), await sealed(grant)];
@@ -49,7 +49,7 @@ describe("a grant", () => {
     expect(one.sealed).not.toEqual(two.sealed);
   });
 
-  it("opens for nobody else and for no other space", async () => {
+  it("cannot be decrypted by another recipient or for another space", async () => {
     for (const grant of grants) {
       const box = await sealed(grant);
       const elsewhere = spaceTag(fromHex("12".repeat(16)));
@@ -58,7 +58,7 @@ describe("a grant", () => {
     }
   });
 
-  it("opens to nothing when any byte of it is wrong", async () => {
+  it("fails to decrypt if any byte is corrupted", async () => {
     const [grant] = grants;
     if (grant === undefined) throw new Error("no grant");
     const { ephemeral, sealed: bytes } = await sealed(grant);
@@ -74,7 +74,7 @@ describe("a grant", () => {
     }
   });
 
-  it("of the wrong form opens to nothing", async () => {
+  it("fails to decrypt if it is malformed", async () => {
     const plains = [
       new Uint8Array(0),
       new Uint8Array(65).fill(0),
@@ -90,8 +90,8 @@ describe("a grant", () => {
   });
 });
 
-describe("sealing to a key", () => {
-  it("that agrees with nobody is refused on both sides", async () => {
+describe("public-key encryption", () => {
+  it("fails on both sides for a key that yields no shared secret", async () => {
     const none = new Uint8Array(32);
     expect(await sealToKey(suite, none, seed(1), seed(2))).toBeUndefined();
     expect(await openWithKey(suite, ana, none, new Uint8Array(48), seed(2))).toBeUndefined();

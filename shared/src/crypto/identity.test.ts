@@ -61,7 +61,7 @@ const judge = async (device: Uint8Array, of: Uint8Array, where = space, who = re
 };
 
 describe("a certificate", () => {
-  it("has the size of the protocol and comes back as it was made", async () => {
+  it("has the specified size, and round-trips through its encoding", async () => {
     expect(ofDevice.length).toBe(deviceCertificateBytes);
     const device = parseDeviceCertificate(ofDevice);
     if (isMalformed(device)) throw device;
@@ -78,7 +78,7 @@ describe("a certificate", () => {
     expect(await verifyReplicaCertificate(suite, certificate)).toBe(true);
   });
 
-  it("of another length is no certificate", () => {
+  it("is rejected if it has the wrong length", () => {
     for (const bytes of [ofDevice.subarray(1), concatBytes(ofDevice, Uint8Array.of(0))]) {
       expect(isMalformed(parseDeviceCertificate(bytes))).toBe(true);
     }
@@ -88,8 +88,8 @@ describe("a certificate", () => {
   });
 });
 
-describe("an introduction", () => {
-  it("tells whose log it is", async () => {
+describe("a log's identity proof (introduction)", () => {
+  it("identifies the log's author", async () => {
     expect(await judge(ofDevice, ofReplica)).toEqual({
       kind: "introduction",
       replica,
@@ -114,13 +114,13 @@ describe("an introduction", () => {
     }
   });
 
-  it("holds for its space and its replica alone", async () => {
+  it("is valid only for its own space and replica", async () => {
     const someone = replicaIdOf(suite, ana.signing.publicKey);
     expect(await judge(ofDevice, ofReplica, otherSpace)).toBe("foreign");
     expect(await judge(ofDevice, ofReplica, space, someone)).toBe("foreign");
   });
 
-  it("lets nobody take another member's device for theirs", async () => {
+  it("does not let a member claim another member's device", async () => {
     const claim = await makeDeviceCertificate(suite, eve, publicKeysOf(phone));
     // The claim is signed, but the phone itself certifies no replica of Eve's.
     const evesReplica = await suite.newSigningPair();
@@ -137,7 +137,7 @@ describe("an introduction", () => {
     expect(await judge(claim, forged, space, who)).toBe("forged");
   });
 
-  it("lets nobody pass their device off as another member's", async () => {
+  it("does not let a member pass their device off as another member's", async () => {
     const pretended = {
       ...ana,
       signing: { publicKey: ana.signing.publicKey, secret: eve.signing.secret },
@@ -147,7 +147,7 @@ describe("an introduction", () => {
     expect(await judge(forged, byEve)).toBe("forged");
   });
 
-  it("of another suite or version is told apart from a wrong one", async () => {
+  it("of another cipher suite or version is distinguished from an invalid one", async () => {
     const changed = (bytes: Uint8Array, at: number, value: number) =>
       bytes.map((byte, index) => (index === at ? value : byte));
     expect(await judge(changed(ofDevice, 0, 2), ofReplica)).toBe("version");

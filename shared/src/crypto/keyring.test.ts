@@ -13,7 +13,7 @@ const nonce = fromHex("44".repeat(16));
 const firstKey = fromHex("55".repeat(32));
 const secondKey = fromHex("66".repeat(32));
 
-/** Which key a handle is, by what it makes of zeros. */
+/** Identifies a key handle by encrypting zeros with it. */
 let print: (key: Promise<SealingKey> | undefined) => Promise<string>;
 let suite: Suite;
 let derivations = 0;
@@ -35,7 +35,7 @@ beforeAll(() => {
 });
 
 describe("a keyring", () => {
-  it("names an epoch by its key and seals under the first one until told otherwise", () => {
+  it("derives key ids from keys, and encrypts with the first key until another is selected", () => {
     const keyring = new Keyring(suite, space, firstKey);
     expect(keyring.current).toBe(epochIdOf(suite, firstKey));
     const second = keyring.add(secondKey);
@@ -48,7 +48,7 @@ describe("a keyring", () => {
     expect(keyring.keys).toEqual([firstKey, secondKey]);
   });
 
-  it("has no keys of an epoch it was not given", () => {
+  it("has no keys for a key generation that it was not given", () => {
     const keyring = new Keyring(suite, space, firstKey);
     const unknown = epochIdOf(suite, secondKey);
     expect(keyring.has(unknown)).toBe(false);
@@ -61,7 +61,7 @@ describe("a keyring", () => {
     expect(keyring.logKey(unknown, replica, nonce)).toBeDefined();
   });
 
-  it("gives another key for every epoch, replica, nonce, register and purpose", async () => {
+  it("derives a different key for each key generation, replica, nonce, register and purpose", async () => {
     const keyring = new Keyring(suite, space, firstKey);
     const [first, second] = [keyring.current, keyring.add(secondKey)];
     const prints = await Promise.all([
@@ -76,7 +76,7 @@ describe("a keyring", () => {
     expect(new Set(prints).size).toBe(prints.length);
   });
 
-  it("derives a key once while it is in use, and forgets those that are not", async () => {
+  it("caches derived keys while they are in use, and evicts the others", async () => {
     const keyring = new Keyring(suite, space, firstKey);
     derivations = 0;
     for (let round = 0; round < 5; round++) {
@@ -93,7 +93,7 @@ describe("a keyring", () => {
     expect(derivations).toBe(1);
   });
 
-  it("keeps register names when the epoch changes", async () => {
+  it("keeps register names stable across key rotations", async () => {
     const keyring = new Keyring(suite, space, firstKey);
     const clock = await keyring.registerName("clock");
     keyring.use(keyring.add(secondKey));
@@ -103,7 +103,7 @@ describe("a keyring", () => {
     expect(await elsewhere.registerName("clock")).not.toBe(clock);
   });
 
-  it("takes no key of another length", () => {
+  it("rejects a key of the wrong length", () => {
     const keyring = new Keyring(suite, space, firstKey);
     expect(() => keyring.add(firstKey.subarray(1))).toThrow(RangeError);
     expect(() => keyring.logKey(keyring.current, replica, nonce.subarray(1))).toThrow(RangeError);

@@ -3,7 +3,7 @@ import { suite1Contract, suiteContract } from "./suite.contract.ts";
 import { nobleSuite } from "./noble-suite.ts";
 import type { Random } from "../env.ts";
 
-/** Bytes that never repeat, as far as a test can see. */
+/** Bytes that do not repeat within a test. */
 function countingRandom(): Random {
   let next = 0;
   return {

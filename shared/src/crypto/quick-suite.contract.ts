@@ -1,6 +1,6 @@
 /**
- * Suite 1 for tests that sign much: with keys as `noble-suite.ts` has them, and signatures by Node's own
- * cryptography, which gives the same bytes in a twentieth of the time.
+ * Suite 1 for tests that sign often. It uses the keys of `noble-suite.ts` but signs with Node's
+ * crypto module, which gives the same bytes 20 times faster.
  */
 import { createPrivateKey, createPublicKey, type KeyObject, sign, verify } from "node:crypto";
 import { concatBytes, fromHex } from "../bytes/bytes.ts";
@@ -10,7 +10,7 @@ import { labelled } from "../log/suite.ts";
 import { nobleSuite } from "./noble-suite.ts";
 import type { SigningKey, Suite } from "./suite.ts";
 
-/** What stands before the 32 bytes of a key (RFC 8410). */
+/** The prefix before the 32 bytes of a key (RFC 8410). */
 const privatePrefix = fromHex("302e020100300506032b657004220420");
 const publicPrefix = fromHex("302a300506032b6570032100");
 

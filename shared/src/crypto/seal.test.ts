@@ -76,13 +76,13 @@ function sealedBody(entry: Entry): Uint8Array {
   return entry.body.sealed;
 }
 
-describe("a sealed entry", () => {
-  it("opens to what it said", async () => {
+describe("an encrypted log entry", () => {
+  it("decrypts to its original content", async () => {
     const { entry } = await seal();
     expect(await open(entry)).toEqual(plain);
   });
 
-  it("continues its chain, and one signature holds for all of it", async () => {
+  it("extends the hash chain, which one signature covers", async () => {
     const first = await seal();
     const second = await seal({
       seq: 2,
@@ -102,14 +102,14 @@ describe("a sealed entry", () => {
     expect(opened).toEqual(plain);
   });
 
-  it("is padded, so that a longer text need not show", async () => {
+  it("is padded to hide small differences in length", async () => {
     const long = (length: number) =>
       seal({ plain: { ...plain, operations: [{ kind: 1, payload: new Uint8Array(length) }] } });
     const [short, longer] = [await long(300), await long(303)];
     expect(sealedBody(short.entry).length).toBe(sealedBody(longer.entry).length);
   });
 
-  it("of an unknown epoch waits, and opens when the key arrives", async () => {
+  it("with an unknown key is deferred, and decrypts once the key arrives", async () => {
     const other = new Keyring(suite, space, fromHex("66".repeat(32)));
     const { entry } = await sealEntry(
       { ...sealer, keyring: other },
@@ -121,13 +121,13 @@ describe("a sealed entry", () => {
     expect(await open(entry, { of: waiting })).toEqual(plain);
   });
 
-  it("that was made hollow does nothing", async () => {
+  it("has no effect once its body is erased", async () => {
     const { entry } = await seal();
     const body = { kind: "hollow", hash: zeroHash, length: sealedBody(entry).length } as const;
     expect(await open({ ...entry, body })).toBe("void");
   });
 
-  it("whose plain makes no sense does nothing, though its seal is right", async () => {
+  it("has no effect if it decrypts to malformed plaintext", async () => {
     const key = await keyring.logKey(keyring.current, sealer.replica, nonce);
     if (key === undefined) throw new Error("no key");
     const nonsense = new Uint8Array(40).fill(0xff);
@@ -151,7 +151,7 @@ describe("a sealed entry", () => {
   });
 });
 
-describe("a run", () => {
+describe("a batch of encrypted entries", () => {
   /** Entries 1 to 5 of two writer sessions: 1 opens, 2 continues it, 3 opens, 4 and 5 continue each. */
   const writers: [WriterSession, Uint8Array][] = [
     [opens, nonce],
@@ -177,12 +177,12 @@ describe("a run", () => {
     }
   });
 
-  it("opens whole, whichever session its entries belong to", async () => {
+  it("decrypts completely when it mixes writer sessions", async () => {
     const opened = await openRun(keyring, runFrom(0), () => undefined);
     expect(opened).toEqual([plain, plain, plain, plain, plain]);
   });
 
-  it("asks for the nonces of sessions that were opened before it", async () => {
+  it("requests the nonces of sessions that started before it", async () => {
     const asked: number[] = [];
     const opened = await openRun(keyring, runFrom(1), (seq) => {
       asked.push(seq);
@@ -192,7 +192,7 @@ describe("a run", () => {
     expect(asked).toEqual([1, 1]);
   });
 
-  it("is void where an entry names one that opens no session", async () => {
+  it("invalidates an entry whose session reference does not point to a session start", async () => {
     const run = runFrom(0);
     const entries = run.entries.map((entry, index): Entry =>
       index < 3 ? entry : { ...entry, writer: { kind: "continues", distance: index - 1 } },
@@ -204,7 +204,7 @@ describe("a run", () => {
 });
 
 describe("a tampered entry", () => {
-  it("opens to nothing when any byte of its body is wrong", async () => {
+  it("fails to decrypt if any byte of its body is changed", async () => {
     const { entry } = await seal();
     const body = sealedBody(entry);
     for (let at = 0; at < body.length; at++) {
@@ -219,7 +219,7 @@ describe("a tampered entry", () => {
     }
   });
 
-  it("opens to nothing in any other place", async () => {
+  it("fails to decrypt at any other log position", async () => {
     const { entry } = await seal();
     const logKey: EntryOpener["logKey"] = (...args) => keyring.logKey(...args);
     const elsewhere = spaceTag(fromHex("12".repeat(16)));
@@ -239,7 +239,7 @@ describe("a tampered entry", () => {
     expect(await open(reopened)).toBe("void");
   });
 
-  it("opens to nothing when any byte of its header is wrong", async () => {
+  it("fails to decrypt if any byte of its header is changed", async () => {
     const { entry } = await seal();
     const sealed = sealedBody(entry);
     const key = await keyring.logKey(keyring.current, sealer.replica, nonce);

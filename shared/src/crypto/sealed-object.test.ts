@@ -30,7 +30,7 @@ async function kept(plain: Uint8Array) {
   };
 }
 
-describe("a sealed object", () => {
+describe("an encrypted object", () => {
   it.each([
     0,
     1,
@@ -39,7 +39,7 @@ describe("a sealed object", () => {
     objectChunkBytes,
     objectChunkBytes + 1,
     2 * objectChunkBytes,
-  ])("of %d bytes opens to what was sealed", async (length) => {
+  ])("of %d bytes decrypts to its original content", async (length) => {
     const { ref, blobs, open } = await kept(text(length));
     expect(await open(ref)).toEqual(text(length));
     expect(ref.size).toBe(length);
@@ -50,7 +50,7 @@ describe("a sealed object", () => {
     }
   });
 
-  it("tells all pieces that are lacking, or are not what they were", async () => {
+  it("reports all missing or corrupted chunks", async () => {
     const { ref, held, open } = await kept(text(3 * objectChunkBytes));
     const [first, second, third] = ref.chunks as [BlobId, BlobId, BlobId];
     held.delete(third);
@@ -63,7 +63,7 @@ describe("a sealed object", () => {
     expect(await open(ref)).toEqual({ kind: "lacking", ids: [first, third] });
   });
 
-  it("is void when its pieces stand elsewhere, are left out, or are of another object", async () => {
+  it("is invalid if its chunks are reordered, omitted or from another object", async () => {
     const { ref, open } = await kept(text(2 * objectChunkBytes + 5));
     const [first, second, third] = ref.chunks as [BlobId, BlobId, BlobId];
     const void_ = async (change: Partial<ObjectRef>) =>
@@ -79,7 +79,7 @@ describe("a sealed object", () => {
     await void_({ key: new Uint8Array(31) });
   });
 
-  it("claims no memory for a size that is a lie", async () => {
+  it("allocates no memory for a false size", async () => {
     const { ref, open } = await kept(text(10));
     for (const size of [objectBytesMax + 1, 2 ** 52, -1, 0.5, Number.NaN]) {
       expect(await open({ ...ref, size })).toBe("void");
@@ -89,7 +89,7 @@ describe("a sealed object", () => {
     );
   });
 
-  it("is sealed under no key of another length", async () => {
+  it("cannot be encrypted with a key of the wrong length", async () => {
     await expect(sealObject(suite, new Uint8Array(16), text(1))).rejects.toThrow(RangeError);
   });
 });
@@ -97,7 +97,7 @@ describe("a sealed object", () => {
 describe("a reference to an object", () => {
   const write = (ref: ObjectRef) => writeObjectRef(new Writer(), ref).finish();
 
-  it("is read as it was written, and keeps nothing of the bytes", async () => {
+  it("round-trips without retaining the input buffer", async () => {
     const { ref } = await kept(text(objectChunkBytes + 1));
     const bytes = write(ref);
     const read = decode(bytes, readObjectRef);
@@ -105,7 +105,7 @@ describe("a reference to an object", () => {
     expect(read).toEqual(ref);
   });
 
-  it("with other pieces than its size asks for is malformed", async () => {
+  it("is malformed if its chunk count does not match its size", async () => {
     const { ref } = await kept(text(objectChunkBytes + 1));
     const malformed = (bytes: Uint8Array) =>
       expect(isMalformed(decode(bytes, readObjectRef))).toBe(true);

@@ -28,8 +28,8 @@ beforeAll(async () => {
 const seal = (content = plain, by = sealer): Promise<StoredRegister> =>
   sealRegister(by, { name, number: 3, nonce: fromHex("01".repeat(12)), plain: content });
 
-describe("a sealed register", () => {
-  it("holds before everybody, and opens to what it said", async () => {
+describe("an encrypted register", () => {
+  it("can be verified by anyone, and decrypts to its original content", async () => {
     const register = await seal();
     const verified = await verifyRegister(suite, space, sealer.publicKey, register.bytes);
     expect(isRefusal(verified) ? verified.words : verified).toEqual(register);
@@ -52,7 +52,7 @@ describe("a sealed register", () => {
     await expect(seal(new Uint8Array(registerPlainBytesMax + 1))).rejects.toThrow(RangeError);
   });
 
-  it("of an unknown epoch waits for its key", async () => {
+  it("with an unknown key is deferred until the key arrives", async () => {
     const later = new Keyring(suite, space, fromHex("55".repeat(32)));
     later.use(later.add(fromHex("66".repeat(32))));
     const register = await seal(plain, { ...sealer, keyring: later });
@@ -60,12 +60,12 @@ describe("a sealed register", () => {
     expect(await openRegister(later, register.bytes)).toEqual(plain);
   });
 
-  it("of another space is void", async () => {
+  it("from another space is invalid", async () => {
     const other = new Keyring(suite, spaceTag(fromHex("12".repeat(16))), fromHex("55".repeat(32)));
     expect(await openRegister(other, (await seal()).bytes)).toBe("void");
   });
 
-  it("is refused or void when any byte of it is wrong", async () => {
+  it("is rejected or ignored if any byte is corrupted", async () => {
     const { bytes } = await seal();
     for (let at = 0; at < bytes.length; at++) {
       const tampered = bytes.map((byte, index) => (index === at ? byte ^ 1 : byte));

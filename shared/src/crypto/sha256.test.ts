@@ -15,24 +15,24 @@ describe("SHA-256", () => {
       "abcdbcdecdefdefgefghfghighijhijkijkljklmklmnlmnomnopnopq",
       "248d6a61d20638b8e5c026930c3e6039a33ce45964ff2167f6ecedd419db06c1",
     ],
-  ])("of %j is what the standard says", (words, digest) => {
+  ])("of %j matches the NIST test vector", (words, digest) => {
     expect(toHex(sha256(text(words)))).toBe(digest);
   });
 
-  it("of a million times a is what the standard says", () => {
+  it("of a million 'a' characters matches the NIST test vector", () => {
     const input = new Uint8Array(1_000_000).fill(0x61);
     const digest = "cdc76e5c9914fb9281a1c7e284d73e67f1809a48a497200e046d39ccc7112cd0";
     expect(toHex(sha256(input))).toBe(digest);
   });
 
-  it("is @noble's for every length up to four blocks, where padding differs", () => {
+  it("matches @noble for every length up to four blocks, which covers all padding cases", () => {
     for (let length = 0; length <= 256; length++) {
       const input = Uint8Array.from({ length }, (_, index) => (index * 31 + length) & 0xff);
       expect(toHex(sha256(input))).toBe(toHex(noble(input)));
     }
   });
 
-  it("is @noble's for any bytes, also where they are a view of others", () => {
+  it("matches @noble for any bytes, including views into a larger buffer", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 2_000 }), fc.nat(100), (bytes, from) => {
         const input = bytes.subarray(Math.min(from, bytes.length));

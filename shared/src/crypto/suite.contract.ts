@@ -1,8 +1,8 @@
 /**
- * What `suite.ts` and `log/suite.ts` promise, as tests that every implementation passes. Any suite,
- * the simulator's toy included, keeps `suiteContract`; whoever calls itself suite 1 must also give
- * exactly the bytes below and draw the line between good and bad signatures at exactly the same
- * place, since a signature that one device takes and another refuses would split a space.
+ * The contracts of `suite.ts` and `log/suite.ts`, as tests that every implementation must pass.
+ * Every suite, including the simulator's toy suite, passes `suiteContract`. An implementation of
+ * suite 1 must also produce exactly the bytes below and accept exactly the same signatures, since a
+ * signature that one device accepts and another rejects would split a space.
  */
 import fc from "fast-check";
 import { beforeAll, describe, expect, test } from "vitest";
@@ -23,13 +23,13 @@ const aad = ascending(106);
 
 /** Rules of every suite. */
 export function suiteContract(name: string, open: () => Promise<Suite>): void {
-  describe(`${name} keeps the rules of every suite:`, () => {
+  describe(`${name} as a cipher suite:`, () => {
     let suite: Suite;
     beforeAll(async () => {
       suite = await open();
     });
 
-    test("a hash is 32 bytes of the label and the joined parts", () => {
+    test("hashes the label and the concatenated parts to 32 bytes", () => {
       fc.assert(
         fc.property(fc.uint8Array({ minLength: 1, maxLength: 200 }), fc.nat(), (bytes, number) => {
           const at = number % bytes.length;
@@ -45,21 +45,21 @@ export function suiteContract(name: string, open: () => Promise<Suite>): void {
       expect(suite.hash("skein/test/1", new Uint8Array(0)).length).toBe(32);
     });
 
-    test("a hash of something long is the same one", async () => {
+    test("hashes long input consistently", async () => {
       const bytes = ascending(100_000);
       const long = await (suite.hashLong?.("skein/test/1", bytes) ??
         suite.hash("skein/test/1", bytes));
       expect(long).toEqual(suite.hash("skein/test/1", bytes));
     });
 
-    test("a hash is the caller's own and does not change later", () => {
+    test("returns a hash that later calls do not overwrite", () => {
       const first = suite.hash("skein/test/1", ascending(10));
       const copy = first.slice();
       suite.hash("skein/test/1", ascending(20));
       expect(first).toEqual(copy);
     });
 
-    test("a signature holds for its key, label and message alone", async () => {
+    test("a signature is valid only for its key, label and message", async () => {
       const { publicKey, secret } = await suite.newSigningPair();
       const other = await suite.newSigningPair();
       const message = ascending(72);
@@ -83,7 +83,7 @@ export function suiteContract(name: string, open: () => Promise<Suite>): void {
       }
     });
 
-    test("keys and signatures of another length are refused, not thrown over", async () => {
+    test("rejects keys and signatures of the wrong length without throwing", async () => {
       const { publicKey, secret } = await suite.newSigningPair();
       const signature = await suite.sign(secret, "skein/test/1", aad);
       const longer = (bytes: Uint8Array) => concatBytes(bytes, Uint8Array.of(0));
@@ -97,7 +97,7 @@ export function suiteContract(name: string, open: () => Promise<Suite>): void {
       expect(await verify(publicKey, new Uint8Array(0))).toBe(false);
     });
 
-    test("a seed gives the same pair again, another seed another one", async () => {
+    test("derives the same signing key pair only from the same seed", async () => {
       const seed = seedOf(1);
       const first = await suite.signingPairFromSeed(seed);
       seed.fill(0);
@@ -109,7 +109,7 @@ export function suiteContract(name: string, open: () => Promise<Suite>): void {
       expect(await suite.verify(second.publicKey, "skein/test/1", aad, signature)).toBe(true);
     });
 
-    test("a seed gives the same agreement again, another seed another one", async () => {
+    test("derives the same key agreement pair only from the same seed", async () => {
       const seed = seedOf(1);
       const first = await suite.agreementPairFromSeed(seed);
       seed.fill(0);
@@ -122,14 +122,14 @@ export function suiteContract(name: string, open: () => Promise<Suite>): void {
       expect(await suite.agree(first.secret, other.publicKey)).toEqual(shared);
     });
 
-    test("fresh pairs differ", async () => {
+    test("generates a different key pair each time", async () => {
       const signing = [await suite.newSigningPair(), await suite.newSigningPair()];
       expect(toHex(signing[0]!.publicKey)).not.toBe(toHex(signing[1]!.publicKey));
       const agreement = [await suite.newAgreementPair(), await suite.newAgreementPair()];
       expect(toHex(agreement[0]!.publicKey)).not.toBe(toHex(agreement[1]!.publicKey));
     });
 
-    test("both sides of an agreement come to one secret, which others do not", async () => {
+    test("key agreement gives both sides the same secret, and others a different one", async () => {
       const ana = await suite.newAgreementPair();
       const ben = await suite.newAgreementPair();
       const eve = await suite.newAgreementPair();
@@ -139,14 +139,14 @@ export function suiteContract(name: string, open: () => Promise<Suite>): void {
       expect(await suite.agree(eve.secret, ana.publicKey)).not.toEqual(shared);
     });
 
-    test("an agreement key of another length is refused, not thrown over", async () => {
+    test("rejects an agreement key of the wrong length without throwing", async () => {
       const { secret, publicKey } = await suite.newAgreementPair();
       expect(await suite.agree(secret, publicKey.subarray(1))).toBeUndefined();
       expect(await suite.agree(secret, concatBytes(publicKey, Uint8Array.of(0)))).toBeUndefined();
       expect(await suite.agree(secret, new Uint8Array(0))).toBeUndefined();
     });
 
-    test("a derivation depends on secret, label and context", async () => {
+    test("a derived key depends on the secret, label and context", async () => {
       const one = await suite.deriveBytes(seedOf(1), "skein/test/1", context);
       expect(one.length).toBe(32);
       expect(await suite.deriveBytes(seedOf(1), "skein/test/1", context)).toEqual(one);
@@ -156,9 +156,9 @@ export function suiteContract(name: string, open: () => Promise<Suite>): void {
       expect(await suite.deriveBytes(seedOf(1), "skein/test/1", otherContext)).not.toEqual(one);
     });
 
-    test("what was sealed opens under an equal key", async () => {
+    test("ciphertext decrypts with an equal key", async () => {
       for (const length of [0, 1, 15, 16, 17, 200, 65_520]) {
-        // A key of its own for each: nonces never repeat under one.
+        // Each case has its own key, because a nonce must never repeat under one key.
         const secret = seedOf(length);
         const key = await suite.deriveKey(secret, "skein/test/1", context);
         const plain = ascending(length, 7);
@@ -169,7 +169,7 @@ export function suiteContract(name: string, open: () => Promise<Suite>): void {
       }
     });
 
-    test("a wrong byte of ciphertext, tag, nonce or additional data opens to nothing", async () => {
+    test("decryption fails if a byte of the ciphertext, tag, nonce or additional data is wrong", async () => {
       const key = await suite.deriveKey(seedOf(3), "skein/test/1", context);
       const sealed = await suite.seal(key, nonceOf(1), text("seen by members alone"), aad);
       for (let at = 0; at < sealed.length; at++) {
@@ -188,7 +188,7 @@ export function suiteContract(name: string, open: () => Promise<Suite>): void {
       expect(await suite.open(other, nonceOf(1), sealed, aad)).toBeUndefined();
     });
 
-    test("nonce and additional data may be written over while the body is being opened", async () => {
+    test("the nonce and additional data may be overwritten during decryption", async () => {
       const key = await suite.deriveKey(seedOf(5), "skein/test/1", context);
       const plains = [text("first"), text("second")];
       const nonce = nonceOf(0);
@@ -208,7 +208,7 @@ export function suiteContract(name: string, open: () => Promise<Suite>): void {
       expect(await Promise.all(opening)).toEqual(plains);
     });
 
-    test("views into a larger buffer are taken for what they show", async () => {
+    test("reads only the viewed bytes of a larger buffer", async () => {
       const buffer = ascending(300);
       const part = (from: number, length: number) => buffer.subarray(from, from + length);
       const key = await suite.deriveKey(part(3, 32), "skein/test/1", part(5, 32));
@@ -221,7 +221,7 @@ export function suiteContract(name: string, open: () => Promise<Suite>): void {
   });
 }
 
-/** Where suite 1 draws the line between signatures: for verifiers that know no secrets too. */
+/** Which signatures suite 1 accepts. This also applies to verifiers without secret keys. */
 export function verifyingSuite1Contract(name: string, open: () => Promise<VerifyingSuite>): void {
   describe(`${name} verifies as suite 1:`, () => {
     let suite: VerifyingSuite;
@@ -229,12 +229,12 @@ export function verifyingSuite1Contract(name: string, open: () => Promise<Verify
       suite = await open();
     });
 
-    test("it is called 1", () => {
+    test("has the suite id 1", () => {
       expect(suite.id).toBe(1);
     });
 
-    test("H is SHA-256 over label, zero and parts", () => {
-      // By OpenSSL.
+    test("hashes the label, a zero byte and the parts with SHA-256", () => {
+      // Computed with OpenSSL.
       expect(toHex(suite.hash("skein/entry/1", ascending(138)))).toBe(
         "6336cc1ce1b37fff3e999d482e6066c642e24a6937dba8f02b3f70c74c67a98f",
       );
@@ -243,7 +243,7 @@ export function verifyingSuite1Contract(name: string, open: () => Promise<Verify
       );
     });
 
-    test("the signature of RFC 8032, section 7.1, TEST 1024, holds", async () => {
+    test("accepts the signature of RFC 8032, section 7.1, TEST 1024", async () => {
       const { publicKey, signature, label, message } = rfc8032;
       expect(await suite.verify(publicKey, label, message, signature)).toBe(true);
       expect(await suite.verify(publicKey, label, flipped(message, 0), signature)).toBe(false);
@@ -266,7 +266,7 @@ export function verifyingSuite1Contract(name: string, open: () => Promise<Verify
       }
     });
 
-    test("a key seen before gives the same answers", async () => {
+    test("gives the same results for a previously used key", async () => {
       const { publicKey, signature, label, message } = rfc8032;
       for (let round = 0; round < 3; round++) {
         expect(await suite.verify(publicKey, label, message, signature)).toBe(true);
@@ -276,7 +276,7 @@ export function verifyingSuite1Contract(name: string, open: () => Promise<Verify
   });
 }
 
-/** Suite 1 with its secrets: the exact bytes. */
+/** The exact output of suite 1's secret-key operations. */
 export function suite1Contract(name: string, open: () => Promise<Suite>): void {
   verifyingSuite1Contract(name, open);
 
@@ -286,13 +286,13 @@ export function suite1Contract(name: string, open: () => Promise<Suite>): void {
       suite = await open();
     });
 
-    test("it signs as RFC 8032, section 7.1, TEST 1024", async () => {
+    test("signatures match RFC 8032, section 7.1, TEST 1024", async () => {
       const { publicKey, secret } = await suite.signingPairFromSeed(rfc8032.seed);
       expect(publicKey).toEqual(rfc8032.publicKey);
       expect(await suite.sign(secret, rfc8032.label, rfc8032.message)).toEqual(rfc8032.signature);
     });
 
-    test("it agrees as RFC 7748, section 6.1", async () => {
+    test("key agreement matches RFC 7748, section 6.1", async () => {
       const ana = await suite.agreementPairFromSeed(fromHex(rfc7748.anaSecret));
       const ben = await suite.agreementPairFromSeed(fromHex(rfc7748.benSecret));
       expect(toHex(ana.publicKey)).toBe(rfc7748.anaPublic);
@@ -305,10 +305,13 @@ export function suite1Contract(name: string, open: () => Promise<Suite>): void {
       }
     });
 
-    test.each(smallOrderAgreementKeys)("it agrees on nothing with the key %s", async (key) => {
-      const { secret } = await suite.agreementPairFromSeed(fromHex(rfc7748.anaSecret));
-      expect(await suite.agree(secret, fromHex(key))).toBeUndefined();
-    });
+    test.each(smallOrderAgreementKeys)(
+      "key agreement rejects the small-order key %s",
+      async (key) => {
+        const { secret } = await suite.agreementPairFromSeed(fromHex(rfc7748.anaSecret));
+        expect(await suite.agree(secret, fromHex(key))).toBeUndefined();
+      },
+    );
 
     test("it ignores the highest bit of an agreement key, as RFC 7748 demands", async () => {
       const { secret } = await suite.agreementPairFromSeed(fromHex(rfc7748.anaSecret));
@@ -318,8 +321,8 @@ export function suite1Contract(name: string, open: () => Promise<Suite>): void {
       expect(shared === undefined ? "refused" : toHex(shared)).toBe(rfc7748.shared);
     });
 
-    test("it derives by HKDF-SHA-256 and seals by AES-256-GCM", async () => {
-      // By OpenSSL: no salt, info = label ‖ 0 ‖ context, then that key.
+    test("derives keys with HKDF-SHA-256, and encrypts with AES-256-GCM", async () => {
+      // Computed with OpenSSL: no salt, info = label ‖ 0 ‖ context, then encrypted with that key.
       expect(toHex(await suite.deriveBytes(ascending(32), "skein/log/1", context))).toBe(
         "154256373d2d191c67484e5876fdd2e03f8153c40522034d7df924a5d51de498",
       );
@@ -361,7 +364,7 @@ const rfc8032Message = fromHex(
   ].join(""),
 );
 
-/** What stands before the message's first zero byte is taken as the label. */
+/** The bytes before the message's first zero byte are used as the label. */
 const labelEnd = rfc8032Message.indexOf(0);
 const rfc8032 = {
   seed: fromHex("f5e5767cf153319517630f226876b86c8160cc583bc013744c6bf255f5cc0ee5"),
@@ -382,7 +385,10 @@ const rfc7748 = {
   shared: "4a5d9d5ba4ce2de1728e3bf480350f25e07e21c947d19e3376f09b3c1e161742",
 };
 
-/** u of the points whose order divides 8, on the curve and its twist, and their other spellings. */
+/**
+ * The u coordinates of the points whose order divides 8, on the curve and its twist, with their
+ * non-canonical encodings.
+ */
 const smallOrderAgreementKeys = [
   "0000000000000000000000000000000000000000000000000000000000000000",
   "0100000000000000000000000000000000000000000000000000000000000000",
@@ -407,7 +413,7 @@ const mixedR = "5b61c2e3b93e6c06450f327ea72cdfeb8cde6aa020d2dd827ab3f86e708c8393
  */
 const oddSignatures = [
   {
-    name: "an ordinary signature holds",
+    name: "accepts an ordinary signature",
     publicKey: keyOfOrderL,
     r: plainR,
     s: "905966d3caa7d176e51cb05ed088af710e183656536f441e6ac26c103e46430b",
@@ -415,7 +421,7 @@ const oddSignatures = [
     holds: true,
   },
   {
-    name: "a key of mixed order holds where the equation does without cofactor",
+    name: "accepts a mixed-order key if the cofactorless equation holds",
     publicKey: keyOfMixedOrder,
     r: plainR,
     s: "0c36f72d9b4a743a790de1c8aa34441a2bd199c69b7170d07258c6456e294d06",
@@ -423,7 +429,7 @@ const oddSignatures = [
     holds: true,
   },
   {
-    name: "a key of mixed order fails where only the cofactor would save it",
+    name: "rejects a mixed-order key if only the cofactored equation holds",
     publicKey: keyOfMixedOrder,
     r: plainR,
     s: "88d62894c82aa9eb6662598aba90b5a1c4b191cd216513a79934890e4197e708",
@@ -431,7 +437,7 @@ const oddSignatures = [
     holds: false,
   },
   {
-    name: "key and R of mixed order hold where their torsions cancel",
+    name: "accepts a mixed-order key and R if their torsion components cancel",
     publicKey: keyOfMixedOrder,
     r: mixedR,
     s: "051de0f2fa7ef913c3f8f4cb72ee97b61b6fe2599a53fc160b08930cc20a890f",
@@ -439,7 +445,7 @@ const oddSignatures = [
     holds: true,
   },
   {
-    name: "key and R of mixed order fail where they do not",
+    name: "rejects a mixed-order key and R if their torsion components do not cancel",
     publicKey: keyOfMixedOrder,
     r: mixedR,
     s: "f17fbf290971c45d9f198377186cd8d1288d31529392c1323c4efd2d1e39dd08",
@@ -479,7 +485,7 @@ const oddSignatures = [
     holds: false,
   },
   {
-    name: "R spelled with y = p + 1 fails",
+    name: "rejects an R encoded with y = p + 1",
     publicKey: keyOfOrderL,
     r: "eeffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f",
     s: "b1dfd3504ccf4ff29e333b2d796cdec10116e0c7f936a4e0effe0f0897dbb007",
@@ -487,7 +493,7 @@ const oddSignatures = [
     holds: false,
   },
   {
-    name: "a key that is no point fails",
+    name: "rejects a key that is not a curve point",
     publicKey: "0200000000000000000000000000000000000000000000000000000000000000",
     r: plainR,
     s: "905966d3caa7d176e51cb05ed088af710e183656536f441e6ac26c103e46430b",

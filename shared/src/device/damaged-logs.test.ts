@@ -1,4 +1,7 @@
-/** What a disk has spoilt comes back from whoever holds it: sync/log-repair.ts over a device's own log. */
+/**
+ * Entries corrupted on disk are fetched again from any party that has them. Tests
+ * sync/log-repair.ts with a device's log store.
+ */
 import { describe, expect, it } from "vitest";
 import type { ReplicaId } from "../id/id.ts";
 import { staysInLog } from "../log/branch.ts";
@@ -20,7 +23,7 @@ import { partOf } from "./key.ts";
 import { MemoryDisk } from "./memory-kv.ts";
 import { deviceStores, stores } from "./stores.ts";
 
-/** A device whose disk can be spoilt. */
+/** A device whose disk the test can corrupt. */
 class Device extends TestParty {
   readonly #kv;
 
@@ -41,7 +44,7 @@ class Device extends TestParty {
     });
   }
 
-  /** The first seq of each, ascending. */
+  /** The first seq of each segment, ascending. */
   async segmentsOf(replica: ReplicaId): Promise<number[]> {
     const range = { from: [tag, replica], before: [tag, replica, Number.POSITIVE_INFINITY] };
     return this.#kv.read([stores.segments], async (tx) =>
@@ -49,7 +52,7 @@ class Device extends TestParty {
     );
   }
 
-  /** Reads the whole log as the way to the screen does; the entries, or what cannot be read. */
+  /** Reads the whole log as the app does. Returns the entries, or the unreadable range. */
   async readAll(replica: ReplicaId): Promise<number | DamagedEntries> {
     const to = this.exchange.holdings.to(replica);
     try {
@@ -71,7 +74,7 @@ async function write(device: TestParty, author: Author, count: number): Promise<
   for (let each = 0; each < count; each++) await ownAppend(device, await author.write(1));
 }
 
-/** Writes entry by entry, as typing does: every party stores them as runs of one. */
+/** Writes entry by entry, as typing does, so that every party stores batches of one. */
 async function type(device: TestParty, author: Author, count: number): Promise<void> {
   for (let each = 0; each < count; each++) {
     await ownAppend(device, await author.write(1));
@@ -113,8 +116,8 @@ async function ahead() {
   return { ana, relay, a };
 }
 
-describe("damaged entries", () => {
-  it("of another come back from the relay as soon as somebody reads them", async () => {
+describe("corrupted log entries", () => {
+  it("of another device are fetched from the relay as soon as they are read", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const relay = new TestParty("relay", env);
@@ -133,7 +136,7 @@ describe("damaged entries", () => {
     expect([...a.endings, ...b.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("are repaired when a received run overlaps them after another tab stored more", async () => {
+  it("are repaired when a received batch overlaps them after another tab stored more", async () => {
     const env = newEnv();
     const [ana, ben] = [await Author.make(), await Author.make()];
     const [relay, device] = [new TestParty("relay", env), new Device(env)];
@@ -152,7 +155,7 @@ describe("damaged entries", () => {
     expect(await device.exchange.hashes(ana.replica, 1, 5)).toEqual(first.hashes);
   });
 
-  it("of the own log come back too, and what was written behind them is not lost", async () => {
+  it("of the device's own log are repaired without losing later entries", async () => {
     const { ana, relay, a } = await ahead();
     await a.spoil(ana.replica, 1);
     a.connect(relay);
@@ -164,7 +167,7 @@ describe("damaged entries", () => {
     expect(a.session?.equal).toBe(true);
   });
 
-  it("all over a log come back at once when somebody comes upon the last, each asked for once", async () => {
+  it("throughout a log are each requested once as soon as the last one is read", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const relay = new TestParty("relay", env);
@@ -184,7 +187,7 @@ describe("damaged entries", () => {
     expect(wants.length).toBe(segments.length);
   });
 
-  it("do not hide from the session how far the own log has come", async () => {
+  it("do not hide the length of the device's own log from the sync session", async () => {
     const { ana, relay, a } = await ahead();
     for (const first of [1, 101]) await a.spoil(ana.replica, first);
     a.connect(relay);
@@ -193,7 +196,7 @@ describe("damaged entries", () => {
     expect(a.exchange.holes.get(ana.replica)).toMatchObject([{ first: 151, last: 180 }]);
   });
 
-  it("are compared as they were listed last, when they can be read again", async () => {
+  it("are compared with the relay's latest log positions once they are readable again", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, second] = [new TestParty("relay", env), new TestParty("relay", env)];
@@ -203,7 +206,7 @@ describe("damaged entries", () => {
     for (const run of runs) await ownAppend(second, run);
     for (const run of runs.slice(0, 1)) await ownAppend(relay, run);
     for (const first of await a.segmentsOf(ana.replica)) await a.spoil(ana.replica, first);
-    // It lends nothing, and is brought the rest by somebody else.
+    // This relay sends no entries, and receives the rest from another party.
     relay.tap = (frame) => frame[0] !== 0x13 && frame[0] !== 0x14;
     a.connect(relay);
     const { session } = a;
@@ -222,7 +225,7 @@ describe("damaged entries", () => {
   });
 
   it.each(["this", "the other"])(
-    "do not hide where %s copy of a device goes on as a branch",
+    "do not hide a fork when %s copy of a device continues as a branch",
     async (who) => {
       const env = newEnv();
       const pair = await suite.newSigningPair();
@@ -246,7 +249,7 @@ describe("damaged entries", () => {
       for (const run of theirs ?? []) await ownAppend(relay, run);
       await a.spoil(one.replica, 101);
       a.connect(relay);
-      // Less than after which a silence makes them compare.
+      // Shorter than the idle time that triggers a comparison.
       for (let turn = 0; turn < 9; turn++) await wait(env, 6_000, [a, relay]);
       expect(a.exchange.holes.size).toBe(0);
       const held = (party: TestParty) => [...party.exchange.holdings.logs.keys()].sort();
@@ -256,7 +259,7 @@ describe("damaged entries", () => {
     },
   );
 
-  it("that were never sent stay a hole, and what was whole before them still arrives", async () => {
+  it("that were never sent remain a gap, and the intact entries before them still sync", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const relay = new TestParty("relay", env);
@@ -276,7 +279,7 @@ describe("damaged entries", () => {
     expect([...a.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("are asked of another party when the first one does not answer", async () => {
+  it("are requested from another peer when the first does not respond", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const relay = new TestParty("relay", env);
@@ -301,7 +304,7 @@ describe("damaged entries", () => {
     expect(await b.readAll(ana.replica)).toBe(120);
   });
 
-  it("are taken from nobody who brings other bytes", async () => {
+  it("are not replaced by entries with different bytes", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const relay = new TestParty("relay", env);
@@ -326,7 +329,7 @@ describe("damaged entries", () => {
     expect(b.endings.every(({ code }) => code !== codes.malformed)).toBe(true);
   });
 
-  it("come back at once also where they were written one by one", async () => {
+  it("are repaired without delay even if they were written one by one", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, a, b] = [
@@ -341,7 +344,7 @@ describe("damaged entries", () => {
     await wait(env, 1_000, [a, b, relay]);
     const { store } = b;
     const repair = store.repair?.bind(store);
-    // As a disk does, and not in the order in which it was asked.
+    // Responds out of order, as a disk does.
     store.repair = async (...run) => {
       await new Promise((done) => setTimeout(done, run[1].first % 3));
       return (await repair?.(...run)) ?? "unfit";
@@ -353,7 +356,7 @@ describe("damaged entries", () => {
     expect(wants).toHaveLength(1);
   });
 
-  it("come back one hole after the other, without waiting in between", async () => {
+  it("are repaired gap by gap, without pauses", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, a, b] = [
@@ -374,7 +377,7 @@ describe("damaged entries", () => {
     expect(await b.readAll(ana.replica)).toBe(400);
   });
 
-  it("are asked of another party as soon as the session with the first one ends", async () => {
+  it("are requested from another peer as soon as the first session ends", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, second] = [new TestParty("relay", env), new TestParty("relay", env)];
@@ -395,7 +398,7 @@ describe("damaged entries", () => {
     expect(await b.readAll(ana.replica)).toBe(120);
   });
 
-  it("are not asked for again because newer entries come", async () => {
+  it("are not requested again when newer entries arrive", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, a, b] = [
@@ -419,7 +422,7 @@ describe("damaged entries", () => {
     expect(wants).toHaveLength(1);
   });
 
-  it("at two places of a log keep nobody busy, and what others have of them comes back", async () => {
+  it("in two ranges cause no busy loop, and are repaired as far as peers have them", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [fresh, older] = [new TestParty("relay", env), new TestParty("relay", env)];
@@ -460,7 +463,7 @@ describe("damaged entries", () => {
     expect(reads).toBeLessThan(30);
   });
 
-  it("that never fit close nobody's window, and nobody asks more than every ten seconds", async () => {
+  it("that cannot be repaired do not block sync, and are requested at most every ten seconds", async () => {
     const env = newEnv();
     const [ana, ben] = [await Author.make(), await Author.make()];
     const relay = new TestParty("relay", env);
@@ -469,7 +472,7 @@ describe("damaged entries", () => {
     a.connect(relay);
     b.connect(relay);
     await settle();
-    // First with the head of the log in the damage, then with one behind it.
+    // First the log's head is inside the corrupted range, then after it.
     for (let round = 0; round < 2; round++) {
       await wait(env, 1_000, [a, b, relay]);
       b.store.repair = async () => "unfit";
@@ -491,7 +494,7 @@ describe("damaged entries", () => {
     expect([...b.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("may be asked for again and again of somebody whose disk is slow", async () => {
+  it("may be requested repeatedly from a peer with a slow disk", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, a, b] = [
@@ -511,7 +514,7 @@ describe("damaged entries", () => {
     expect([...b.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("of a log that only the store knows yet are not looked for without end", async () => {
+  it("of a log that is stored but not loaded yet cause no endless search", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, b] = [new TestParty("relay", env), new Device(env)];
@@ -536,7 +539,7 @@ describe("damaged entries", () => {
     expect(reads).toBe(1);
   });
 
-  it("are asked for by nobody who has given up leading", async () => {
+  it("are not requested by a tab that is no longer the leader", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, second] = [new TestParty("relay", env), new TestParty("relay", env)];

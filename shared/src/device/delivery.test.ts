@@ -37,8 +37,8 @@ const begun = () => {
   return delivery;
 };
 
-describe("what is applied anew", () => {
-  it("comes before what is written meanwhile: all that had been applied", () => {
+describe("reapplying entries", () => {
+  it("keeps all previously applied entries as dependencies of new writes", () => {
     const frontier = [
       { replica: other, seq: 7 },
       { replica: log, seq: 30 },
@@ -60,13 +60,13 @@ describe("what is applied anew", () => {
     });
   });
 
-  it("is named as it stands now, where a log was taken apart", () => {
+  it("refers to an entry by its branch id after a forked log was split", () => {
     const frontier = [{ replica: log, seq: 45 }];
     const { frontier: named } = stateForRedelivery({ ...nothing, frontier }, nothing, split);
     expect(named).toEqual([{ replica: branch, seq: 45 }]);
   });
 
-  it("is named by the greatest entry, where it was applied under both ids", () => {
+  it("keeps the highest entry if a log was applied under both its ids", () => {
     const both = [
       { replica: branch, seq: 50 },
       { replica: log, seq: 45 },
@@ -78,8 +78,8 @@ describe("what is applied anew", () => {
   });
 });
 
-describe("an entry whose time nobody can have counted to", () => {
-  it("waits, with its log and what builds on it, and holds up nobody else", () => {
+describe("an entry with an impossibly high Lamport time", () => {
+  it("is deferred with its log and dependants, and blocks no other entry", () => {
     const delivery = begun();
     const entries = [
       entry(log, 1, 1),
@@ -99,12 +99,12 @@ describe("an entry whose time nobody can have counted to", () => {
         [other, 1],
       ]),
     );
-    // So whoever writes next goes on from there.
+    // The next writer continues from this time.
     expect(lamport).toBe(3);
     expect(delivery.isHeldBack(log)).toBe(true);
   });
 
-  it("comes out when there are as many as it takes", () => {
+  it("is delivered once enough entries exist to make its time possible", () => {
     const delivery = begun();
     delivery.add(entry(log, 1, lamportLimitAfter(2)));
     delivery.add(entry(other, 1, 1));
@@ -115,7 +115,7 @@ describe("an entry whose time nobody can have counted to", () => {
     expect(delivery.appliedTo(log)).toBe(1);
   });
 
-  it("waits no longer than for what its author had, also of somebody who was removed", () => {
+  it("waits only for the entries that its author had, including a removed member's", () => {
     const passes = ({ replica, seq }: Pick<OpenedEntry, "replica" | "seq">) =>
       replica === log && seq > 1 ? "built on" : "through";
     const delivery = new Delivery(nothing, passes);
@@ -127,7 +127,7 @@ describe("an entry whose time nobody can have counted to", () => {
     expect(delivery.appliedTo(other)).toBe(1);
   });
 
-  it("leaves everybody with the same in the end, in whatever order it came", () => {
+  it("leads to the same final state in any arrival order", () => {
     const steps = fc.array(
       fc.record({ from: fc.nat(2), leap: fc.integer({ min: -1, max: 4 }), knows: fc.nat(2) }),
       { maxLength: 12 },
@@ -167,7 +167,7 @@ describe("an entry whose time nobody can have counted to", () => {
   });
 });
 
-it("who may not write brings nothing out by building on it, until somebody who may builds on them", () => {
+it("an unauthorised entry releases its dependencies only once an authorised entry depends on it", () => {
   const passages = new Map([
     [log, "built on"],
     [branch, "alone"],
@@ -177,13 +177,13 @@ it("who may not write brings nothing out by building on it, until somebody who m
   delivery.add(entry(log, 1, 1));
   delivery.add(entry(branch, 1, 2, [log, 1]));
   expect(taken()).toEqual([]);
-  // Nobody is to wait for it.
+  // Nothing should wait for this log.
   expect(delivery.isHeldBack(branch)).toBe(true);
   delivery.add(entry(other, 1, 3, [branch, 1]));
   expect(taken()).toEqual([log, branch, other]);
 });
 
-it("a first entry that never comes out holds up nobody who had built on the true one", () => {
+it("an undeliverable first entry does not block entries that depend on its valid fork", () => {
   const delivery = begun();
   delivery.add(entry(log, 1, lamportMax));
   delivery.add({ ...entry(branch, 1, 1), branch: { ...split.branch, seq: 1 } });
@@ -191,7 +191,7 @@ it("a first entry that never comes out holds up nobody who had built on the true
   expect(delivery.take(100).map((each) => each.entry.replica)).toEqual([branch, other]);
 });
 
-it("for a snapshot nothing comes out that names a log of which nothing has", () => {
+it("a snapshot excludes an entry that depends on a log with no delivered entries", () => {
   const delivery = new Delivery(nothing, () => "through", { needsNamed: true });
   delivery.know(branch, { ...split.branch, seq: 1 });
   delivery.add(entry(log, 1, 1));
@@ -199,7 +199,7 @@ it("for a snapshot nothing comes out that names a log of which nothing has", () 
   expect(delivery.take(100).map((each) => each.entry.replica)).toEqual([log]);
 });
 
-it("who may not write brings nothing out by a second past either", () => {
+it("an unauthorised author cannot release held-back entries by forking their log", () => {
   const delivery = new Delivery(nothing, ({ replica, seq }) => {
     if (replica === other) return "through";
     return seq <= 2 ? "alone" : "built on";
@@ -211,7 +211,7 @@ it("who may not write brings nothing out by a second past either", () => {
   expect([log, branch, other].map((each) => delivery.appliedTo(each))).toEqual([2, 1, 1]);
 });
 
-it("what somebody builds on comes out in whichever branch it stands now", () => {
+it("a dependency is delivered from whichever branch of a forked log now holds it", () => {
   const delivery = new Delivery(nothing, ({ replica }) =>
     replica === other ? "through" : "built on",
   );
@@ -221,8 +221,8 @@ it("what somebody builds on comes out in whichever branch it stands now", () => 
   expect(delivery.take(100).map((each) => each.entry.replica)).toEqual([log, branch, other]);
 });
 
-describe("what is foreseen", () => {
-  it("is what comes out next of a log, once all is in front of people that it builds on", () => {
+describe("the preview of entries before delivery", () => {
+  it("includes a log's next entries once all their dependencies are displayed", () => {
     const delivery = begun();
     delivery.add(entry(other, 1, 1));
     delivery.take(100);
@@ -239,13 +239,13 @@ describe("what is foreseen", () => {
     expect(foreseen(two)).toEqual([]);
     expect(foreseen(entry(log, 1, lamportMax))).toEqual([]);
     expect(foreseen({ ...one, plain: undefined })).toEqual([]);
-    // It has come out, and stands on no screen yet.
+    // The entry is delivered, but not displayed yet.
     shown.clear();
     expect(foreseen(one)).toEqual([]);
     expect(delivery.state).toEqual(before);
   });
 
-  it("is nothing of whom the gate does not let through", () => {
+  it("excludes authors that fail the membership check", () => {
     const delivery = new Delivery(nothing, () => "built on");
     delivery.know(log);
     expect(delivery.foresee([entry(log, 1, 1)], () => 0)).toEqual([]);

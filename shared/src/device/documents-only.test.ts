@@ -46,7 +46,7 @@ async function appSnapshot(...inChannel: Operation[]) {
   return { installation, manifest, ports: app.ports, target: history.vector };
 }
 
-it("stores document updates, and parks messages until the app opens the database", async () => {
+it("stores document updates, and defers messages until the app opens the database", async () => {
   const kv = new MemoryDisk(deviceStores).open();
   const store = new ProjectingStore(kv, suite);
   const epoch = await store.takeLeadership();

@@ -3,8 +3,8 @@ import { TestLog } from "../log/test-log.contract.ts";
 import { ana, ben } from "./ready-entries.contract.ts";
 import { EncryptedRunCache } from "./encrypted-run-cache.ts";
 
-describe("runs that wait to be opened", () => {
-  it("are given in the order of their log, each once", () => {
+describe("cached batches awaiting decryption", () => {
+  it("are returned once each, in log order", () => {
     const waiting = new EncryptedRunCache(100_000);
     const log = new TestLog(ana);
     const [first, second] = [log.run(3), log.run(2)];
@@ -16,7 +16,7 @@ describe("runs that wait to be opened", () => {
     expect(waiting.bytes).toBe(0);
   });
 
-  it("stay where something comes before them, and are forgotten once they were read elsewhere", () => {
+  it("are kept while earlier entries are read, and dropped once reading has passed them", () => {
     const waiting = new EncryptedRunCache(100_000);
     const log = new TestLog(ana);
     log.run(5);
@@ -29,7 +29,7 @@ describe("runs that wait to be opened", () => {
     expect(waiting.bytes).toBe(0);
   });
 
-  it("take no more room than they are given", () => {
+  it("stay within the cache's size limit", () => {
     const waiting = new EncryptedRunCache(1_000);
     const log = new TestLog(ana);
     const [first, second] = [log.run(3), log.run(3)];

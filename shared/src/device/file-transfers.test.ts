@@ -43,7 +43,7 @@ function open(
   return { transfers, shelf, onDone };
 }
 
-it("who looks at a picture that is still being sent has it soon after the relay", async () => {
+it("downloads a picture that is still being uploaded soon after the relay has it", async () => {
   const { ref, blobs } = await sealObject(suite, random.bytes(32), random.bytes(1_000));
   const bytes = blobs[0]?.bytes ?? new Uint8Array();
   let nowMs = 0;
@@ -64,7 +64,7 @@ it("who looks at a picture that is still being sent has it soon after the relay"
   expect(nowMs).toBeLessThanOrEqual(2.5 * relayHasItMs);
 });
 
-it("tells of the newest wishes only, however many files there are that nobody has", () => {
+it("reports only the newest download requests when many files are unavailable", () => {
   const { transfers } = open({ now: () => 0 }, () => new Promise(() => {}));
   const key = new Uint8Array(32);
   const all = Array.from({ length: 5_000 }, (_, at) => {
@@ -81,7 +81,7 @@ it("tells of the newest wishes only, however many files there are that nobody ha
 const standing = (transfers: FileTransfers) => [...transfers.facts.values()][0]?.stands;
 const soon = { interval: 1 };
 
-it("a reason stands through tries that nobody asked for, and gives way to one that somebody did", async () => {
+it("keeps a failure reason during automatic retries, and clears it for a manual retry", async () => {
   const { ref } = await sealObject(suite, random.bytes(32), random.bytes(10));
   let nowMs = 0;
   const questions: ((answer: BlobAnswer) => void)[] = [];
@@ -89,7 +89,7 @@ it("a reason stands through tries that nobody asked for, and gives way to one th
     { now: () => nowMs },
     () => new Promise((done) => questions.push(done)),
   );
-  /** What is said while it is asked for, in vain. */
+  /** Returns the status shown during a request that then fails. */
   const meanwhile = async () => {
     await vi.waitFor(() => expect(questions).toHaveLength(1), soon);
     const stands = standing(transfers);
@@ -109,16 +109,19 @@ it("a reason stands through tries that nobody asked for, and gives way to one th
 it.each([
   ["read", "read only"],
   ["write", "disk fails"],
-] as const)("blames no connection while there is one to %s by: %s", async (mode, stands) => {
-  const { ref } = await sealObject(suite, random.bytes(32), random.bytes(10));
-  const lacking = { type: "lacking", blobs: ref.chunks } as const;
-  const { transfers, shelf } = open({ now: () => 0 }, async () => lacking, mode);
-  shelf.piece = () => Promise.reject(new KvFailure("closed", "it is gone"));
-  transfers.bringAgain(ref);
-  await vi.waitFor(() => expect(standing(transfers)).toBe(stands), soon);
-});
+] as const)(
+  "does not report a connection problem while a %s connection exists (status: %s)",
+  async (mode, stands) => {
+    const { ref } = await sealObject(suite, random.bytes(32), random.bytes(10));
+    const lacking = { type: "lacking", blobs: ref.chunks } as const;
+    const { transfers, shelf } = open({ now: () => 0 }, async () => lacking, mode);
+    shelf.piece = () => Promise.reject(new KvFailure("closed", "it is gone"));
+    transfers.bringAgain(ref);
+    await vi.waitFor(() => expect(standing(transfers)).toBe(stands), soon);
+  },
+);
 
-it("one that is to be tried again and has to wait for its turn wakes nobody, and blames nobody who has come", async () => {
+it("a download retry that waits for a slot sets no timer, and drops its stale failure reason", async () => {
   const sealed = [40, 10, 20, 30].map((size) =>
     sealObject(suite, random.bytes(32), random.bytes(size)),
   );
@@ -138,12 +141,12 @@ it("one that is to be tried again and has to wait for its turn wakes nobody, and
   transfers.connected();
   expect(transfers.wakeAtMs()).toBe(Infinity);
   expect(standing(transfers)).toBeUndefined();
-  // Its turn comes also where nobody ends theirs.
+  // It gets a slot even if no other transfer finishes.
   transfers.leave(others[0] ?? first);
   await vi.waitFor(() => expect(standing(transfers)).toBe("nowhere"), soon);
 });
 
-it("says that the disk fails where it does for one piece of many", async () => {
+it("reports a disk error if the disk fails for one of many chunks", async () => {
   const { ref, blobs } = await sealObject(suite, random.bytes(32), new Uint8Array(1_000_000));
   const answers: (() => void)[] = [];
   const { transfers, shelf } = open({ now: () => 0 }, async (request) => {

@@ -1,6 +1,6 @@
 /**
- * What `kv.ts` promises, as tests that every implementation passes: memory here, IndexedDB in a real
- * browser (client/src/storage).
+ * The contract of `kv.ts`, as tests that every implementation must pass: memory here, and IndexedDB
+ * in a real browser (client/src/storage).
  */
 import fc from "fast-check";
 import { afterEach, describe, expect, test } from "vitest";
@@ -91,7 +91,7 @@ export function kvContract(name: string, open: () => Promise<KvUnderTest>): void
         expect(JSON.stringify(found)).toBe('{"__proto__":{"polluted":true},"b":1}');
       });
 
-      test("are not touched by what the caller does to the value after putting it", async () => {
+      test("are unaffected when the caller mutates a value after storing it", async () => {
         const kv = await freshKv();
         const value = { list: [1], bytes: Uint8Array.of(1) };
         await kv.write(["a"], "strict", async (tx) => {
@@ -103,7 +103,7 @@ export function kvContract(name: string, open: () => Promise<KvUnderTest>): void
         expect(await get(kv, "a", "x")).toEqual({ list: [1], bytes: Uint8Array.of(1) });
       });
 
-      test("can be put back with parts of what was read, and parts that are new", async () => {
+      test("can be stored again with a mix of previously read and new values", async () => {
         const kv = await freshKv();
         await put(kv, "a", [["x", [{ bytes: Uint8Array.of(1) }, { bytes: Uint8Array.of(2) }]]]);
         const added = { bytes: Uint8Array.of(3) };
@@ -118,7 +118,7 @@ export function kvContract(name: string, open: () => Promise<KvUnderTest>): void
         ]);
       });
 
-      test("keep of a view only its own bytes", async () => {
+      test("store only the viewed bytes of a larger buffer", async () => {
         const kv = await freshKv();
         const view = new Uint8Array(1_000).fill(7).subarray(10, 12);
         await put(kv, "a", [["x", { deep: [view] }]]);
@@ -181,7 +181,7 @@ export function kvContract(name: string, open: () => Promise<KvUnderTest>): void
         expect(alone).toEqual(ordered.slice(0, -1));
       });
 
-      test("are compared like that without a database, too", () => {
+      test("sort in the same order without a database", () => {
         for (const [i, x] of ordered.entries()) {
           for (const [j, y] of ordered.entries()) {
             expect(Math.sign(compareKeys(x, y))).toBe(Math.sign(i - j));
@@ -189,7 +189,7 @@ export function kvContract(name: string, open: () => Promise<KvUnderTest>): void
         }
       });
 
-      test("0 and −0 are one", async () => {
+      test("0 and −0 are the same key", async () => {
         const kv = await freshKv();
         await put(kv, "a", [[[-0], 1]]);
         expect(await get(kv, "a", [0])).toBe(1);
@@ -205,10 +205,10 @@ export function kvContract(name: string, open: () => Promise<KvUnderTest>): void
       });
     });
 
-    describe("a range", () => {
+    describe("a key range", () => {
       const rows: [Key, unknown][] = [1, 2, 3, 4, 5].map((number) => [["k", number], number]);
 
-      test("begins with its first key and ends before its last", async () => {
+      test("includes its lower bound and excludes its upper bound", async () => {
         const kv = await freshKv();
         await put(kv, "a", rows);
         const found = await values(kv, "a", { from: ["k", 2], before: ["k", 4] });
@@ -230,7 +230,7 @@ export function kvContract(name: string, open: () => Promise<KvUnderTest>): void
         expect(await values(kv, "a", { from: ["k", 3], before: ["k", 2], reverse })).toEqual([]);
       });
 
-      test("gives at most so many rows, from either end", async () => {
+      test("returns at most the requested number of rows, from either end", async () => {
         const kv = await freshKv();
         await put(kv, "a", rows);
         const range = { from: ["k", 1], before: ["k", 5] };
@@ -248,7 +248,7 @@ export function kvContract(name: string, open: () => Promise<KvUnderTest>): void
         expect(await values(kv, "a", { ...range, reverse: true, limit: 0 })).toEqual([]);
       });
 
-      test("of a prefix holds what begins with it and nothing else", async () => {
+      test("for a prefix contains exactly the keys with that prefix", async () => {
         const kv = await freshKv();
         const inside: Key[] = [
           ["s", "ab"],
@@ -291,7 +291,7 @@ export function kvContract(name: string, open: () => Promise<KvUnderTest>): void
         expect(await kv.read(["a"], async () => "value")).toBe("value");
       });
 
-      test("sees what it wrote itself", async () => {
+      test("reads its own writes", async () => {
         const kv = await freshKv();
         await put(kv, "a", [
           ["x", 1],
@@ -348,7 +348,7 @@ export function kvContract(name: string, open: () => Promise<KvUnderTest>): void
         expect(await values(kv, "a", everything)).toEqual([]);
       });
 
-      test("runs after another over the same store, whoever's it is", async () => {
+      test("runs after an earlier one on the same store, from any connection", async () => {
         const { kv, connect } = await fresh();
         const connections = [kv, await connect(), await connect()];
         await Promise.all(
@@ -381,7 +381,7 @@ export function kvContract(name: string, open: () => Promise<KvUnderTest>): void
         expect(await values(kv, "a", everything)).toHaveLength(300);
       });
 
-      test("refuses stores it did not name, and unknown ones", async () => {
+      test("rejects undeclared and unknown stores", async () => {
         const kv = await freshKv();
         const foreign = kv.write(["a"], "strict", async (tx) => tx.put("b", "x", 1));
         await expect(foreign).rejects.toBeInstanceOf(Error);
@@ -390,7 +390,7 @@ export function kvContract(name: string, open: () => Promise<KvUnderTest>): void
         await expect(kv.read(["a"], async (tx) => tx.get("b", "x"))).rejects.toBeInstanceOf(Error);
       });
 
-      test("cannot be used when it is over", async () => {
+      test("cannot be used after it has finished", async () => {
         const kv = await freshKv();
         let kept: Reading | undefined;
         await kv.write(["a"], "strict", async (tx) => {
@@ -400,8 +400,8 @@ export function kvContract(name: string, open: () => Promise<KvUnderTest>): void
       });
     });
 
-    describe("transactions asked for at the same time", () => {
-      test("take effect in the order they were asked for", async () => {
+    describe("concurrent transactions", () => {
+      test("take effect in the order they were started", async () => {
         const kv = await freshKv();
         const seen = await Promise.all([
           get(kv, "a", "x"),
@@ -413,7 +413,7 @@ export function kvContract(name: string, open: () => Promise<KvUnderTest>): void
         expect(seen).toEqual([undefined, undefined, 1, undefined, 2]);
       });
 
-      test("let a reader see one state throughout", async () => {
+      test("give a reader a consistent state throughout", async () => {
         const { kv, connect } = await fresh();
         const other = await connect();
         const write = async (number: number) =>
@@ -442,7 +442,7 @@ export function kvContract(name: string, open: () => Promise<KvUnderTest>): void
     });
 
     describe("a closed database", () => {
-      test("refuses transactions, and another connection goes on", async () => {
+      test("rejects transactions without affecting other connections", async () => {
         const { kv, connect } = await fresh();
         const other = await connect();
         const last = put(kv, "a", [["x", 1]]);
@@ -459,7 +459,7 @@ export function kvContract(name: string, open: () => Promise<KvUnderTest>): void
       });
     });
 
-    test("any sequence of transactions does what it does to a plain map", async () => {
+    test("any sequence of transactions gives the same result as on a plain map", async () => {
       const key = fc.oneof(
         fc.integer({ min: 0, max: 3 }),
         fc.constantFrom("", "a", "b"),
@@ -555,7 +555,7 @@ const values = async (kv: Kv, store: string, range: Range): Promise<unknown[]> =
 const within = (key: Key, range: { readonly from: Key; readonly before: Key }): boolean =>
   compareKeys(range.from, key) <= 0 && compareKeys(key, range.before) < 0;
 
-/** Some order that has nothing to do with that of keys. */
+/** An order unrelated to the key order. */
 function hashOf(key: Key): number {
   let hash = 7;
   for (const character of JSON.stringify([key])) {

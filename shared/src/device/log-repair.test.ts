@@ -23,7 +23,7 @@ async function damagedLog(runs: readonly number[], spoilt: readonly number[]) {
   return { kv, store, log };
 }
 
-/** Flips a bit of the segment that holds `seq`, or takes the segment away. */
+/** Flips a bit in the segment that holds `seq`, or deletes the segment. */
 async function spoil(kv: Kv, seq: number, gone = false): Promise<void> {
   await kv.write([stores.segments], "strict", async (tx) => {
     const [row] = await tx.range(stores.segments, {
@@ -41,7 +41,7 @@ async function spoil(kv: Kv, seq: number, gone = false): Promise<void> {
   });
 }
 
-/** The damage that reading the log from `first` on comes upon. */
+/** The corrupted range found when reading the log from `first`. */
 async function damageFrom(store: DeviceLog, first: number, to: number, from = 1) {
   try {
     for (let seq = first; seq <= to;) {
@@ -67,8 +67,8 @@ async function wholeLog(store: DeviceLog, to: number, from = 1): Promise<Run["en
   return entries;
 }
 
-describe("a damaged log", () => {
-  test("is whole again after the entries came, wherever their runs end", async () => {
+describe("a corrupted log", () => {
+  test("is repaired by the missing entries, however they are batched", async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.array(fc.integer({ min: 1, max: 70 }), { minLength: 4, maxLength: 8 }),
@@ -78,7 +78,7 @@ describe("a damaged log", () => {
           const { kv, store, log } = await damagedLog(runs, []);
           const to = log.length;
           for (const [at, gone] of spoilt) {
-            // The same segment may be meant twice.
+            // The same segment may be chosen twice.
             await spoil(kv, (at % to) + 1, gone).catch(() => {});
           }
           for (let turn = 0; turn < 200; turn++) {
@@ -93,7 +93,7 @@ describe("a damaged log", () => {
           expect(await wholeLog(store, to)).toEqual(log.slice(1, to).entries);
           const hashes = await store.hashes(space, ana, 1, to);
           expect(hashes).toEqual(log.slice(1, to).hashes);
-          // And it goes on.
+          // The log can still be appended to.
           const [outcome] = await store.append(space, [log.run(3)]);
           expect(outcome).toEqual({ kind: "held", head: log.head, news: true });
           expect(await wholeLog(store, to + 3)).toEqual(log.slice(1, to + 3).entries);
@@ -103,7 +103,7 @@ describe("a damaged log", () => {
     );
   });
 
-  test("keeps what stands behind the damage, which nobody else may have", async () => {
+  test("keeps the entries after the corruption, which may be the only copy", async () => {
     const { store, log } = await damagedLog([100, 100, 40], [150]);
     expect(await damageFrom(store, 1, 240)).toMatchObject({ first: 101, last: 200 });
     expect((await store.read(space, ana, 201, everything))?.entries).toHaveLength(40);
@@ -113,7 +113,7 @@ describe("a damaged log", () => {
     expect(await wholeLog(store, 240)).toEqual(log.slice(1, 240).entries);
   });
 
-  test("reads runs that end at a signed head, also where a repair reaches into what is whole", async () => {
+  test("returns batches that end at a signature, even if a repair overlaps intact entries", async () => {
     const { store, log } = await damagedLog([100, 20, 20], [50]);
     await store.repair(space, log.slice(1, 110));
     for (const [first, last] of [
@@ -128,7 +128,7 @@ describe("a damaged log", () => {
     }
   });
 
-  test("takes nothing that does not join what is whole", async () => {
+  test("rejects repair entries that do not chain to the intact ones", async () => {
     const { store, log } = await damagedLog([100, 100, 100], [150]);
     const other = new TestLog(ana);
     other.runOf(log.slice(1, 120).entries);
@@ -142,7 +142,7 @@ describe("a damaged log", () => {
     expect(await store.repair(space, log.run(1))).toBe("unfit");
   });
 
-  test("tells the hash of its last damaged entry, which what stands behind repeats", async () => {
+  test("recovers the hash of its last corrupted entry from the next segment", async () => {
     const { store, log } = await damagedLog([100, 50], [150]);
     await store.append(space, [log.run(3)]);
     expect((await store.read(space, ana, 151, everything))?.entries).toHaveLength(3);
@@ -154,13 +154,13 @@ describe("a damaged log", () => {
     });
   });
 
-  test("is missed from its beginning, wherever reading begins", async () => {
+  test("reports the whole missing range, wherever reading starts", async () => {
     const { kv, store } = await damagedLog([100, 100], []);
     await spoil(kv, 1, true);
     expect(await damageFrom(store, 50, 200)).toMatchObject({ first: 1, last: 100 });
   });
 
-  test("begins after no base that lies among what cannot be read, until that is repaired", async () => {
+  test("cannot be pruned inside the corrupted range until that is repaired", async () => {
     const { kv, store, log } = await damagedLog([100, 100, 40], [150]);
     const before = await dump(kv);
     for (const seq of [101, 150, 199]) {
@@ -173,7 +173,7 @@ describe("a damaged log", () => {
     expect(await wholeLog(store, 240, 151)).toEqual(log.slice(151, 240).entries);
   });
 
-  test("begins after its damage, or before it, and loses nothing that stands above", async () => {
+  test("can be pruned before or after the corruption without losing later entries", async () => {
     for (const [seq, damage] of [
       [100, { first: 101, last: 200 }],
       [200, undefined],
@@ -200,13 +200,13 @@ describe("a damaged log", () => {
     }
   });
 
-  test("forks from a base that another entry claims, also where what stands behind tells", async () => {
+  test("reports a fork when the hash to prune at contradicts the next segment", async () => {
     const { store, log } = await damagedLog([100, 100], [50]);
     const other = { ...log.base(100), hash: new Uint8Array(32).fill(9) };
     expect(await store.begin(space, [other])).toEqual([{ kind: "fork", head: log.head }]);
   });
 
-  test("is repaired above its base as ever, by runs that join the base", async () => {
+  test("can be repaired after pruning, by batches that chain to the last pruned entry", async () => {
     const { kv, store, log } = await damagedLog([100, 100], []);
     await store.begin(space, [log.base(150)]);
     await spoil(kv, 151);
@@ -221,7 +221,7 @@ describe("a damaged log", () => {
     expect(await wholeLog(store, 200, 151)).toEqual(log.slice(151, 200).entries);
   });
 
-  test("begins anywhere after a repair that reaches into what was whole", async () => {
+  test("can be pruned anywhere after a repair that overlapped intact entries", async () => {
     for (const seq of [110, 130, 150, 160, 199, 200, 230]) {
       const { store, log } = await damagedLog([100, 100, 40], [110]);
       for (const [first, last] of [
@@ -239,13 +239,13 @@ describe("a damaged log", () => {
     }
   });
 
-  test("is left alone where it is whole", async () => {
+  test("is not modified by a repair of intact entries", async () => {
     const { store, log } = await damagedLog([100, 100], [150]);
     expect(await store.repair(space, log.slice(1, 100))).toBe("whole");
     expect(await damageFrom(store, 1, 200)).toMatchObject({ first: 101, last: 200 });
   });
 
-  test("may be damaged in its tail, and joins new entries only to a whole one", async () => {
+  test("appends new entries to its last segment only if that is intact", async () => {
     const { store, log } = await damagedLog([100, 30], [110]);
     expect(await store.repair(space, log.slice(101, 120))).toBe("repaired");
     const [outcome] = await store.append(space, [log.run(2)]);

@@ -32,7 +32,7 @@ const replaceSegment = async (kv: Kv, first: number, segment: Segment | undefine
   });
 
 describe("the segments of a log", () => {
-  test("take a hundred entries each, one by one or in one call", async () => {
+  test("hold 100 entries each, whether appended singly or in one call", async () => {
     for (const perCall of [1, 7, 250]) {
       const { kv, store, log } = freshLog();
       while (log.length < 250) {
@@ -51,7 +51,7 @@ describe("the segments of a log", () => {
     }
   });
 
-  test("never cut a run in two", async () => {
+  test("never split a batch", async () => {
     const { kv, store, log } = freshLog();
     for (const count of [60, 60, 60, 500, 1]) await store.append(space, [log.run(count)]);
     const segments = await segmentsOf(kv);
@@ -62,7 +62,7 @@ describe("the segments of a log", () => {
     ]);
   });
 
-  test("are not read again once they are full, when the log goes on", async () => {
+  test("are not read again by appends once they are full", async () => {
     const { kv, store, log } = freshLog();
     const read: unknown[] = [];
     const watched: Kv = {
@@ -96,7 +96,7 @@ describe("the segments of a log", () => {
     ]);
   });
 
-  test("stay below the size at which a browser puts them in files, unless a run is larger", async () => {
+  test("stay below the size at which browsers move values to files, unless one batch is larger", async () => {
     const { kv, store, log } = freshLog();
     for (const bodyBytes of [20_000, 20_000, 20_000, 60_000, 60_000, 100]) {
       await store.append(space, [log.run(1, { bodyBytes })]);
@@ -114,7 +114,7 @@ describe("the segments of a log", () => {
     }
   });
 
-  test("go when the log begins after them, and the one with the base loses its beginning", async () => {
+  test("are deleted or trimmed when the start of the log is pruned", async () => {
     const { kv, store, log } = freshLog();
     for (const count of [60, 60, 60, 60, 30, 7]) await store.append(space, [log.run(count)]);
     const before = await segmentsOf(kv);
@@ -138,7 +138,7 @@ describe("the segments of a log", () => {
     expect(await segmentsOf(kv)).toEqual([]);
   });
 
-  test("go when the log begins beyond them all, and those of another log stay", async () => {
+  test("are all deleted when the whole log is pruned, without affecting other logs", async () => {
     const { kv, store, log } = freshLog();
     const bens = new TestLog(ben);
     await store.append(space, [log.run(150), log.run(150), bens.run(2)]);
@@ -153,7 +153,7 @@ describe("the segments of a log", () => {
     ]);
   });
 
-  test("leave the nonces of writer sessions behind, which entries above may continue", async () => {
+  test("leave session nonces behind when pruned, since later entries may need them", async () => {
     const { store, log } = freshLog();
     const run = log.run(5);
     await store.append(space, [run]);
@@ -166,7 +166,7 @@ describe("the segments of a log", () => {
     expect(await store.sessionNonce(space, ana, 1)).toEqual(nonce);
   });
 
-  test("hold nothing but their own bytes, whatever those were views of", async () => {
+  test("store only their own bytes when given views of a larger buffer", async () => {
     const { kv, store, log } = freshLog();
     await store.append(space, [log.run(2)]);
     await store.append(space, [log.run(2)]);
@@ -178,8 +178,8 @@ describe("the segments of a log", () => {
   });
 });
 
-describe("a damaged segment", () => {
-  test("is found by any byte that differs, and tells which entries are affected", async () => {
+describe("a corrupted log segment", () => {
+  test("is detected from any changed byte, and reports the affected entries", async () => {
     const { kv, store, log } = freshLog();
     await store.append(space, [log.run(3), log.run(2), log.run(1)]);
     const [whole] = await segmentsOf(kv);
@@ -215,7 +215,7 @@ describe("a damaged segment", () => {
     expect((await store.read(space, ana, 1, 1_000))?.entries).toHaveLength(6);
   });
 
-  test("is found when it is cut off, too long, or gone", async () => {
+  test("is detected when it is truncated, too long or missing", async () => {
     const { kv, store, log } = freshLog();
     await store.append(space, [log.run(3), log.run(2)]);
     const [whole] = await segmentsOf(kv);
@@ -237,7 +237,7 @@ describe("a damaged segment", () => {
     }
   });
 
-  test("leaves other segments and other logs readable, and the log goes on in a new one", async () => {
+  test("leaves other segments and logs readable, and appends go to a new segment", async () => {
     const { kv, store, log } = freshLog();
     const bens = new TestLog(ben);
     const runs = Array.from({ length: 150 }, () => log.run(1));
@@ -250,7 +250,7 @@ describe("a damaged segment", () => {
       expect(outcome).toEqual({ kind: "held", head: log.head, news: true });
       await expect(store.read(space, ana, 150, 10_000)).rejects.toBeInstanceOf(DamagedEntries);
       expect((await store.read(space, ana, 151, 10_000))?.entries).toHaveLength(log.length - 150);
-      // As far as it is whole.
+      // Reads as far as the log is intact.
       expect((await store.read(space, ana, 1, 10_000))?.entries).toHaveLength(100);
       expect((await store.read(space, ben, 1, 100))?.entries).toHaveLength(1);
     }

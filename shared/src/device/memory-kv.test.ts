@@ -9,7 +9,7 @@ kvContract("memory", async () => {
   return { kv, connect: async () => disk.open(), dispose: async () => kv.close() };
 });
 
-describe("a memory disk that loses its power", () => {
+describe("a simulated power cut on the in-memory disk", () => {
   const write = (disk: MemoryDisk, durability: "strict" | "relaxed", key: string, value: number) =>
     disk.open().write(["a", "b"], durability, async (tx) => {
       tx.put("a", key, value);
@@ -23,7 +23,7 @@ describe("a memory disk that loses its power", () => {
         (await tx.range(store, everything)).map(({ key, value }) => [key, value]),
       );
 
-  test("keeps what was strict and everything before it", async () => {
+  test("keeps transactions with strict durability, and all earlier ones", async () => {
     const disk = new MemoryDisk(contractStores, { losesPower: true });
     await write(disk, "relaxed", "x", 1);
     await write(disk, "strict", "y", 2);
@@ -35,7 +35,7 @@ describe("a memory disk that loses its power", () => {
     ]);
   });
 
-  test("loses relaxed transactions newest first, each in whole", async () => {
+  test("loses whole transactions with relaxed durability, newest first", async () => {
     for (const kept of [0, 1, 2, 3, 9]) {
       const disk = new MemoryDisk(contractStores, { losesPower: true });
       await write(disk, "strict", "x", 1);
@@ -52,7 +52,7 @@ describe("a memory disk that loses its power", () => {
     }
   });
 
-  test("leaves nothing of transactions that were running or waiting", async () => {
+  test("discards running and queued transactions", async () => {
     const disk = new MemoryDisk(contractStores, { losesPower: true });
     await write(disk, "strict", "x", 1);
     const running = disk.open().write(["a"], "strict", async (tx) => {

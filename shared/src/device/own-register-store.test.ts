@@ -31,9 +31,9 @@ async function sealed(desk: OwnRegisterStore): Promise<StoredRegister> {
   return register;
 }
 
-describe("a device that was put back in time, and hears late of a notice of its own (invariant 3)", () => {
+describe("a device restored from a backup that receives its own later snapshot notice (invariant 3)", () => {
   let sealer: EntrySealer;
-  /** As it was in the copy; and what it went on to say. */
+  /** The state in the backup, and the notice that the device published afterwards. */
   let copied: StoredRegister;
   let forgotten: StoredRegister;
   let desk: OwnRegisterStore;
@@ -53,28 +53,31 @@ describe("a device that was put back in time, and hears late of a notice of its 
     await desk.readBack(topic, copied);
   });
 
-  it.each(["before", "after"])("keeps its offer, %s it has sealed another", async (when) => {
-    desk.setNotice({ ...desk.notice, wants: true, verdicts: [verdictOn(2)] });
-    if (when === "after") await sealed(desk);
-    await desk.readBack(topic, forgotten);
-    const next = await sealed(desk);
-    const other = new OwnRegisterStore(env, sealer);
-    await other.readBack(topic, next);
-    const verdicts = [verdictOn(1), verdictOn(2)];
-    expect(other.notice).toEqual({ published: snapshotOf(40), verdicts, wants: true });
-    expect(next.number).toBe(forgotten.number + 1);
-    // Nothing more is to be said, whichever it hears of again.
-    for (const register of [copied, forgotten, next]) await desk.readBack(topic, register);
-    expect(desk.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
-  });
+  it.each(["before", "after"])(
+    "keeps that notice's snapshot offer, %s it has published another notice",
+    async (when) => {
+      desk.setNotice({ ...desk.notice, wants: true, verdicts: [verdictOn(2)] });
+      if (when === "after") await sealed(desk);
+      await desk.readBack(topic, forgotten);
+      const next = await sealed(desk);
+      const other = new OwnRegisterStore(env, sealer);
+      await other.readBack(topic, next);
+      const verdicts = [verdictOn(1), verdictOn(2)];
+      expect(other.notice).toEqual({ published: snapshotOf(40), verdicts, wants: true });
+      expect(next.number).toBe(forgotten.number + 1);
+      // Receiving either notice again causes no new one.
+      for (const register of [copied, forgotten, next]) await desk.readBack(topic, register);
+      expect(desk.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
+    },
+  );
 
-  it("keeps a newer one that it has made since", async () => {
+  it("keeps a newer snapshot offer that it has made since", async () => {
     desk.setNotice({ ...desk.notice, published: snapshotOf(50) });
     await desk.readBack(topic, forgotten);
     expect(desk.notice.published).toEqual(snapshotOf(50));
   });
 
-  it("keeps it also where the forgotten one has a higher number", async () => {
+  it("keeps its newer offer even if the lost notice has a higher version number", async () => {
     desk.setNotice({ ...desk.notice, published: snapshotOf(50) });
     await sealed(desk);
     const elsewhere = new OwnRegisterStore(env, sealer);
@@ -87,10 +90,10 @@ describe("a device that was put back in time, and hears late of a notice of its 
   });
 
   it.each([
-    ["not sealed yet", false, 1],
-    ["sealed under the same number", true, 1],
-    ["sealed under a lower one", true, 2],
-  ])("does not offer again what it has withdrawn, %s", async (_, isSealed, versions) => {
+    ["not published yet", false, 1],
+    ["published with the same number", true, 1],
+    ["published with a lower number", true, 2],
+  ])("does not offer a withdrawn snapshot again (withdrawal %s)", async (_, isSealed, versions) => {
     const elsewhere = new OwnRegisterStore(env, sealer);
     await elsewhere.readBack(topic, copied);
     let newest = copied;

@@ -1,6 +1,6 @@
 /**
- * For tests of what a device keeps: a space whose replicas write one after another, and all that can
- * be read of what became of it.
+ * Helpers for device store tests: a space whose replicas write in turn, and a dump of the resulting
+ * read models.
  */
 import { draftPost } from "../chat/post.ts";
 import type { OrderKey } from "../crdt/order-key.ts";
@@ -59,7 +59,7 @@ export const membership = (kind: number, text: string): Operation => ({
 
 export const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-/** What `noteUpdate` and `catalogChange` were made of. */
+/** Recovers the input of `noteUpdate` and `catalogChange`. */
 export const textOfUpdate = (payload: Uint8Array): string => {
   const reader = new Reader(payload);
   readPeer(reader);
@@ -68,20 +68,20 @@ export const textOfUpdate = (payload: Uint8Array): string => {
 
 // Entries
 
-/** Replicas that write entries whose causal past is what the caller says. */
+/** Replicas that write entries with dependencies chosen by the caller. */
 export class TestSpace {
   readonly entries: ReadyEntry[] = [];
   readonly #heads = new Map<ReplicaId, ReadyEntry>();
   readonly #seen = new Map<ReplicaId, Map<ReplicaId, number>>();
 
-  /** From the author's next entry back to the one that opened the writer session. */
+  /** The distance from the author's next entry back to the start of the writer session. */
   distance(author: ReplicaId): number {
     return this.#heads.get(author)?.seq ?? 0;
   }
 
   /**
-   * An entry of `author`, who has seen all entries of `seen` there are (and their past). Each log is
-   * one writer session, opened by its first entry.
+   * Writes an entry of `author` that depends on all current entries of `seen`, and on their
+   * dependencies. Each log is one writer session, started by its first entry.
    */
   write(
     author: ReplicaId,
@@ -148,9 +148,12 @@ export function advanced(before: AppliedState, entries: readonly ReadyEntry[]): 
   };
 }
 
-// What can be read
+// Reading the state
 
-/** Everything views can read of a space, without what may differ by how applications were split. */
+/**
+ * Everything that views can read of a space, except details that depend on how entries were
+ * batched.
+ */
 export async function readAll(kv: Kv, tag = space): Promise<Record<string, unknown>> {
   const models = new ReadModels(kv);
   const all: Record<string, unknown> = {

@@ -45,7 +45,7 @@ async function newDesk(pace: RegisterPace): Promise<OwnRegisterStore> {
   return new OwnRegisterStore(env, sealer, pace);
 }
 
-/** Commits what is due. Returns what others get at once. */
+/** Commits the pending registers, and returns those that are sent immediately. */
 async function commit(desk: OwnRegisterStore): Promise<readonly StoredRegister[]> {
   return (await desk.takeDue()).filter((register) => !desk.holdBack(register));
 }
@@ -66,10 +66,10 @@ const people = (...here: readonly ReplicaId[]): ReceiptAudience => ({
 const tell = (...here: readonly ReplicaId[]): readonly ReceiptMessage[] =>
   post.take(() => people(...here));
 
-describe("in a large space", () => {
+describe("receipts in a large space", () => {
   beforeEach(() => desk.clockMoved(vector([self, 5], [anas, 7], [bens, 3])));
 
-  it("a mark leaves in no way from when reading is kept secret until it is taken back", async () => {
+  it("include no read markers from when read receipts are turned off until they are turned on", async () => {
     await commit(desk);
     desk.takeHeldBack(true);
     tell(anas);
@@ -84,7 +84,7 @@ describe("in a large space", () => {
     expect(await commit(desk)).toHaveLength(1);
   });
 
-  it("an author's devices are told at once how far theirs are here, and nobody else", () => {
+  it("are sent immediately, but only to the author's devices", () => {
     const parts = (log: ReplicaId, seq: number) => [
       { document: undefined, vector: vector([log, seq]) },
     ];
@@ -96,7 +96,7 @@ describe("in a large space", () => {
     expect(post.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
   });
 
-  it("nobody is told twice within a second, and then all that is due together", () => {
+  it("are batched, and sent to each device at most once a second", () => {
     tell(anas, bens);
     desk.clockMoved(vector([anas, 8]));
     nowMs += 400;
@@ -116,14 +116,14 @@ describe("in a large space", () => {
     ]);
   });
 
-  it("this person's other devices hear of all that was read", () => {
+  it("report all read markers to the user's other devices", () => {
     desk.markRead(read, vector([anas, 7], [bens, 3]));
     expect(tell(myPhone)).toEqual([
       { to: myPhone, parts: [{ document: channel, vector: vector([anas, 7], [bens, 3]) }] },
     ]);
   });
 
-  it("who comes later, comes back, begins anew or may have missed it is told then", () => {
+  it("are sent to a device that connects later, reconnects, restarts or may have missed them", () => {
     tell(bens);
     const comes = (...here: readonly ReplicaId[]): readonly ReplicaId[] => {
       nowMs += 1_000;
@@ -145,13 +145,13 @@ describe("in a large space", () => {
     expect(post.take(() => ({ here, memberOf, me })).map(({ to }) => to)).toEqual([anas]);
   });
 
-  it("nobody is told what everybody can read in the registers", async () => {
+  it("are not sent directly if they are already published to everyone", async () => {
     nowMs += 30_000;
     expect(await commit(desk)).toHaveLength(1);
     expect(tell(anas, bens)).toEqual([]);
   });
 
-  it("more than a whisper holds goes in several, a second apart", () => {
+  it("are split into several messages, a second apart, if they do not fit into one", () => {
     const logs = Array.from({ length: receiptRowsMax + 5 }, (_, index) => {
       const id = `b${index.toString(16).padStart(31, "0")}` as ReplicaId;
       return [id, 2 ** 48] as const;
@@ -168,8 +168,8 @@ describe("in a large space", () => {
   });
 });
 
-describe("whole clocks", () => {
-  it("go out at once in a small space, where nobody is told parts of them", async () => {
+describe("full delivery receipts (version vectors)", () => {
+  it("are sent immediately in a small space, which uses no partial receipts", async () => {
     desk.clockMoved(vector([anas, 7], [bens, 3]));
     expect(tell(anas, bens)).toEqual([]);
     expect(await commit(desk)).toHaveLength(1);
@@ -178,7 +178,7 @@ describe("whole clocks", () => {
     expect(await commit(desk)).toHaveLength(1);
   });
 
-  it("go out every half minute in a large one, the newest alone, and are on the disk before", async () => {
+  it("are saved first in a large space, and only the newest is sent every 30 seconds", async () => {
     desk.clockMoved(vector([self, 5], [anas, 7], [bens, 3]));
     expect(await commit(desk)).toEqual([]);
     nowMs += 1_000;
@@ -191,7 +191,7 @@ describe("whole clocks", () => {
     expect(desk.takeHeldBack(false)).toEqual([]);
   });
 
-  it("go out before the device leaves, and not with every glance at another page", async () => {
+  it("are sent before the device disconnects, but not on every tab switch", async () => {
     desk.clockMoved(vector([self, 5], [anas, 7], [bens, 3]));
     await commit(desk);
     expect(desk.takeHeldBack(true)).toHaveLength(1);
@@ -203,7 +203,7 @@ describe("whole clocks", () => {
     expect(desk.takeHeldBack(true)).toHaveLength(1);
   });
 
-  it("never hold back names and notices of snapshots", async () => {
+  it("never delay names or snapshot notices", async () => {
     desk.clockMoved(vector([self, 5], [anas, 7], [bens, 3]));
     desk.setProfile("Ana");
     expect(await commit(desk)).toHaveLength(1);

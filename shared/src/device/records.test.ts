@@ -27,8 +27,8 @@ const second = {
 
 const fresh = () => new MemoryDisk(deviceStores).open();
 
-describe("records", () => {
-  test("are kept, changed and deleted", async () => {
+describe("local records", () => {
+  test("can be stored, updated and deleted", async () => {
     const settings = new Records(fresh(), "meta", second);
     expect(await settings.get("settings")).toBeUndefined();
     const kept = { theme: "dark", size: 15 };
@@ -39,7 +39,7 @@ describe("records", () => {
     expect(await settings.get("settings")).toBeUndefined();
   });
 
-  test("change one tab after the other", async () => {
+  test("are updated by one tab at a time", async () => {
     const disk = new MemoryDisk(deviceStores);
     const tabs = [disk.open(), disk.open()].map((kv) => new Records(kv, "meta", second));
     await tabs[0]?.update("settings", () => ({ theme: "dark", size: 0 }));
@@ -61,7 +61,7 @@ describe("records", () => {
     ]);
   });
 
-  test("of an earlier form come as one of this, and stay as they are until they are changed", async () => {
+  test("in an older format are upgraded on read, and rewritten only when updated", async () => {
     const kv = fresh();
     await new Records(kv, "meta", first).update("settings", () => ({ theme: "dark" }));
     const settings = new Records(kv, "meta", second);
@@ -71,7 +71,7 @@ describe("records", () => {
     expect(await settings.get("settings")).toEqual({ theme: "dark of form 1", size: 15 });
   });
 
-  test("of a later form are neither read nor overwritten", async () => {
+  test("in a newer format are neither read nor overwritten", async () => {
     const kv = fresh();
     const kept = { theme: "dark", size: 15 };
     await new Records(kv, "meta", second).update("settings", () => kept);
@@ -83,7 +83,7 @@ describe("records", () => {
     expect(await new Records(kv, "meta", second).get("settings")).toEqual(kept);
   });
 
-  test("are written strictly: nothing else could tell them again", async () => {
+  test("are written with strict durability, because they cannot be recovered", async () => {
     const durabilities: Durability[] = [];
     const kv = fresh();
     const recording: Kv = {

@@ -25,7 +25,7 @@ kvContract("a sealed memory", async () => {
 
 const everything = { from: Number.NEGATIVE_INFINITY, before: ["\uffff"] } as const;
 
-it("rows from before are sealed in place, and handles stay what they are", async () => {
+it("encrypts existing rows in place, and leaves key handles unchanged", async () => {
   const disk = new MemoryDisk(contractStores);
   const raw = disk.open();
   const made = await crypto.subtle.generateKey("Ed25519", false, ["sign", "verify"]);
@@ -39,7 +39,7 @@ it("rows from before are sealed in place, and handles stay what they are", async
   const isOpen = (_store: string, key: unknown) => key === "open";
   const [first = random.bytes(32)] = keys;
   await sealAll(raw, "a", new RowSeal([first], random), isOpen);
-  // Another passphrase, later.
+  // The passphrase is changed later.
   const seal = new RowSeal(keys, random);
   await sealAll(raw, "a", seal, isOpen);
   const stored = await raw.read(["a"], (tx) => tx.range("a", everything));
@@ -53,7 +53,7 @@ it("rows from before are sealed in place, and handles stay what they are", async
   expect(read[0]?.value).toEqual({ name: "plums", key: privateKey, half: "\ud83d" });
 });
 
-it("a row that was moved or changed is not read", async () => {
+it("rejects an encrypted row that was moved or modified", async () => {
   const raw = new MemoryDisk(contractStores).open();
   const kv = sealedKv(raw, new RowSeal(keys, random), none);
   await kv.write(["a"], "strict", async (tx) => tx.put("a", "mine", "ten"));
@@ -64,7 +64,7 @@ it("a row that was moved or changed is not read", async () => {
   expect(await kv.read(["a"], (tx) => tx.get("a", "mine"))).toBe("ten");
 });
 
-it("a row that does not open stays as it is, and keeps no other from being sealed anew", async () => {
+it("leaves a row that cannot be decrypted unchanged, and re-encrypts the others", async () => {
   const raw = new MemoryDisk(deviceStores).open();
   const store = stores.segments;
   const [before, seal] = [new RowSeal(keys.slice(0, 1), random), new RowSeal(keys, random)];
@@ -78,7 +78,7 @@ it("a row that does not open stays as it is, and keeps no other from being seale
   expect([first?.value, seal.isNewest(second?.value)]).toEqual([spoilt, true]);
 });
 
-it("a spoilt second copy of an entry ends what is read of them; one under an unknown key is not spoilt", async () => {
+it("stops reading spare entry copies at a corrupted one, but an unknown key is not corruption", async () => {
   const raw = new MemoryDisk(deviceStores).open();
   const store = new KvDeviceStore(sealedKv(raw, new RowSeal(keys, random), none), testSuite);
   const log = new TestLog(ana);

@@ -55,13 +55,13 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
     return { kv, store: new KvDeviceStore(kv, testSuite) };
   };
 
-  describe(`${name} as what a device keeps`, () => {
+  describe(`${name} as a device store`, () => {
     afterEach(async () => {
       for (const subject of opened.splice(0)) await subject.dispose();
     });
 
-    describe("own entries (1)", () => {
-      test("are based on nothing at first", async () => {
+    describe("locally written entries (invariant 1)", () => {
+      test("have no dependencies at first", async () => {
         const { store } = await freshStore();
         expect(await store.writerBase(space, ana)).toEqual({
           head: undefined,
@@ -71,7 +71,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         } satisfies WriterBase);
       });
 
-      test("are based on the newest own entry and on what is applied", async () => {
+      test("depend on the device's newest entry and on the applied entries", async () => {
         const { store } = await freshStore();
         const log = new TestLog(ana);
         const first = await store.writerBase(space, ana);
@@ -91,7 +91,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         expect(await store.heads(space)).toEqual([log.head]);
       });
 
-      test("are committed strictly, in one transaction, as are others' entries", async () => {
+      test("are committed durably in one transaction, like received entries", async () => {
         const { kv } = await fresh();
         const durabilities: Durability[] = [];
         const store = new KvDeviceStore(recording(kv, durabilities), testSuite);
@@ -114,7 +114,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         expect(durabilities.splice(0)).toEqual(["strict"]);
       });
 
-      test("leave nothing when another tab was first", async () => {
+      test("are not stored if another tab appended first", async () => {
         const { kv, store } = await freshStore();
         const log = new TestLog(ana);
         const base = await store.writerBase(space, ana);
@@ -131,14 +131,14 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
           kind: "moved",
         });
         expect(await store.writerBase(space, ana)).toMatchObject({ lamport: 2, head: log.head });
-        // As long as the log, but of another history: that of a profile restored from a copy.
+        // The same length as the log but a different history, as in a profile restored from a copy.
         const foreign = { ...again, head: { ...log.head, hash: filled(32, 1) } };
         expect(await store.appendOwn(space, foreign, [log.fork().run(1)], 3, new Map())).toEqual({
           kind: "moved",
         });
       });
 
-      test("of three tabs come to stand one after the other, none lost, none twice", async () => {
+      test("from three tabs are appended in sequence, without loss or duplicates", async () => {
         const { kv, connect } = await fresh();
         const tabs = [kv, await connect(), await connect()].map(
           (tab) => new KvDeviceStore(tab, testSuite),
@@ -150,7 +150,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
             for (let count = 0; count < 10; count++) {
               for (;;) {
                 const base = await store.writerBase(space, ana);
-                // What a tab seals on that base.
+                // The entry that a tab encrypts on that base.
                 const tip = log.fork();
                 const held = base.head?.to ?? 0;
                 const run = held === log.length ? tip.run(1) : log.slice(held + 1, held + 1);
@@ -168,7 +168,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         expect(await tabs[0]?.hashes(space, ana, 1, 99)).toEqual(log.slice(1, 30).hashes);
       });
 
-      test("that do not fit on their base are a bug, and leave nothing", async () => {
+      test("throw and store nothing if they do not continue the log", async () => {
         const { kv, store } = await freshStore();
         const base = await store.writerBase(space, ana);
         const log = new TestLog(ana);
@@ -180,7 +180,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         expect(await dump(kv)).toEqual(before);
       });
 
-      test("lie in the same segments as those of others, also behind a full or damaged tail", async () => {
+      test("are stored in segments like received entries, even after a full or corrupted segment", async () => {
         const [own, others] = [await freshStore(), await freshStore()];
         const log = new TestLog(ana);
         const append = async (count: number) => {
@@ -205,7 +205,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         expect(segments).toEqual((await dump(others.kv))[stores.segments]);
       });
 
-      test("may be several of one commit, and open writer sessions that are known", async () => {
+      test("can share a commit, and record the writer sessions that they start", async () => {
         const { store } = await freshStore();
         const log = new TestLog(ana);
         const sealed = { kind: "sealed" as const, sealed: filled(40, 1) };
@@ -226,7 +226,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
       });
     });
 
-    describe("second copies", () => {
+    describe("spare copies of entries", () => {
       const typed = async (store: KvDeviceStore, count: number) => {
         const log = new TestLog(ana);
         for (let seq = 1; seq <= count; seq++) {
@@ -236,7 +236,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         return log;
       };
 
-      test("of own entries are read as one run, and are no others'", async () => {
+      test("exist only for the device's own entries, and are read as one batch", async () => {
         const { store } = await freshStore();
         await typed(store, 5);
         await store.append(space, [new TestLog(ben).run(3)]);
@@ -252,7 +252,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         expect(await store.readSpares(otherSpace, ana, 1, 3)).toBeUndefined();
       });
 
-      test("are dropped up to where others have the log", async () => {
+      test("are deleted once others have stored the entries", async () => {
         const { store } = await freshStore();
         await typed(store, 5);
         await store.dropSpares(space, ana, 3);
@@ -261,7 +261,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         await store.dropSpares(space, ben, 9);
       });
 
-      test("that are damaged themselves count as missing", async () => {
+      test("count as missing if they are corrupted", async () => {
         const { kv, store } = await freshStore();
         await typed(store, 5);
         await kv.write([stores.spares], "strict", async (tx) => {
@@ -275,8 +275,8 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
       });
     });
 
-    describe("an application (2)", () => {
-      test("moves the state and the read models together", async () => {
+    describe("applying entries (invariant 2)", () => {
+      test("updates the state and the read models atomically", async () => {
         const { kv, store } = await freshStore();
         const epoch = await store.takeLeadership();
         const { entries } = story();
@@ -289,7 +289,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         expect(await new ReadModels(kv).channels(otherSpace)).toEqual(new Map());
       });
 
-      test("has no effect when the state is no longer the one it starts from", async () => {
+      test("has no effect if the starting state is stale", async () => {
         const { kv, store } = await freshStore();
         const epoch = await store.takeLeadership();
         const { entries } = story();
@@ -300,7 +300,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         expect(await dump(kv)).toEqual(before);
       });
 
-      test("that fails at any of its writes leaves nothing, and can be repeated", async () => {
+      test("rolls back if any write fails, and can be retried", async () => {
         const { kv } = await fresh();
         const limit = { writes: Number.POSITIVE_INFINITY, kind: "quota" as const };
         const store = new KvDeviceStore(failing(kv, limit), testSuite);
@@ -328,7 +328,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         expect(await readAll(kv)).toEqual(await appliedAtOnce(await fresh(), entries));
       });
 
-      test("of nothing but entries without effect moves the state alone", async () => {
+      test("advances only the state if all entries are no-ops", async () => {
         const { kv, store } = await freshStore();
         const epoch = await store.takeLeadership();
         const hollow = new TestSpace().write(ana, undefined, []);
@@ -340,8 +340,8 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
       });
     });
 
-    describe("a leader (3)", () => {
-      test("has a greater epoch than any before", async () => {
+    describe("a leader tab (invariant 3)", () => {
+      test("gets a higher fencing token than all earlier leaders", async () => {
         const { kv, connect } = await fresh();
         const [one, two] = [kv, await connect()].map((tab) => new KvDeviceStore(tab, testSuite));
         expect(await one?.takeLeadership()).toBe(1);
@@ -375,7 +375,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         expect(await readAll(kv)).toEqual(await appliedAtOnce(await fresh(), entries));
       });
 
-      test("that was never made changes nothing", async () => {
+      test("with a fencing token that was never issued changes nothing", async () => {
         const { store } = await freshStore();
         const { entries } = story();
         const after = advanced(nothingApplied, entries);
@@ -387,7 +387,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         expect(await store.registers(space)).toEqual([]);
       });
 
-      test("publishes own registers, each newer than the one before", async () => {
+      test("publishes the device's registers with increasing versions", async () => {
         const { store } = await freshStore();
         const epoch = await store.takeLeadership();
         expect(await store.publish(space, epoch, ownRegister(2))).toBe("applied");
@@ -400,8 +400,8 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
       });
     });
 
-    describe("causal order (4)", () => {
-      /** Why an application is refused, and that it left nothing. */
+    describe("causal order (invariant 4)", () => {
+      /** Returns the error from applying the entries, and checks that nothing was stored. */
       const refusal = async (entries: readonly ReadyEntry[], after: AppliedState) => {
         const { store } = await freshStore();
         const epoch = await store.takeLeadership();
@@ -411,13 +411,13 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         return String(error);
       };
 
-      test("is not left: an entry before its log's previous one is a bug", async () => {
+      test("applying an entry before its predecessor in the log throws", async () => {
         const { entries } = story();
         const wrong = entries.filter(({ replica, seq }) => replica !== ben || seq > 1);
         expect(await refusal(wrong, advanced(nothingApplied, wrong))).toMatch(/:2 cannot follow 0/);
       });
 
-      test("is not left: an entry before one it depends on is a bug", async () => {
+      test("applying an entry before one of its dependencies throws", async () => {
         const told = new TestSpace();
         const question = told.write(ana, documents.channel, [post("?")]);
         const answer = told.write(ben, documents.channel, [post("!")], [ana]);
@@ -427,7 +427,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         );
       });
 
-      test("has a vector that is exactly its entries'", async () => {
+      test("the version vector must match the applied entries exactly", async () => {
         const { entries } = story();
         const after = advanced(nothingApplied, entries);
         const more = [...entries, new TestSpace().write(replica(9), undefined, [])];
@@ -451,7 +451,7 @@ const ownRegister = (number: number): StoredRegister => ({
   bytes: filled(200, number),
 });
 
-/** Something of every kind, by three replicas. */
+/** Operations of every kind, from three replicas. */
 export function story(): TestSpace {
   const told = new TestSpace();
   told.write(ana, documents.membership, [
@@ -469,7 +469,7 @@ export function story(): TestSpace {
   return told;
 }
 
-/** What can be read when one leader applies `entries` in one go. */
+/** The readable state after one leader applies `entries` in one batch. */
 export async function appliedAtOnce(
   subject: Pick<KvUnderTest, "kv">,
   entries: readonly ReadyEntry[],
@@ -491,7 +491,7 @@ export async function dump(kv: Kv): Promise<Record<string, unknown>> {
   });
 }
 
-/** `kv`, noting how durable each write transaction was asked to be. */
+/** Wraps `kv` to record the requested durability of each write transaction. */
 function recording(kv: Kv, durabilities: Durability[]): Kv {
   return {
     read: async (names, body) => kv.read(names, body),

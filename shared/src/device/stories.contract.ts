@@ -1,4 +1,6 @@
-/** Random stories for properties: entries of authors who see of one another what they see. */
+/**
+ * Random histories for property tests: each author has seen a random part of the others' entries.
+ */
 import fc from "fast-check";
 import { covers } from "../clock/version-vector.ts";
 import type { DocumentId, ReplicaId } from "../id/id.ts";
@@ -102,7 +104,10 @@ export const dice = fc.infiniteStream(
 export const roller = (stream: fc.Stream<number>) => (below: number) =>
   Math.floor((stream.next().value ?? 0) * below);
 
-/** Dice that fall evenly, where those of fast-check like to fall low. After xorshift (Marsaglia, 2003). */
+/**
+ * A uniform random generator, since fast-check is biased towards low values. Based on xorshift
+ * (Marsaglia, 2003).
+ */
 export function fairRoller(seed: number): (below: number) => number {
   let state = (seed ^ 0x9e3779b9) | 1;
   return (below) => {
@@ -113,7 +118,7 @@ export function fairRoller(seed: number): (below: number) => number {
   };
 }
 
-/** The same entries, which follow on `after`, in another order in which nothing comes before its past. */
+/** Shuffles entries that follow `after` into another causal order. */
 export function shuffled(
   entries: readonly ReadyEntry[],
   roll: (below: number) => number,

@@ -3,7 +3,7 @@ import { isMalformed } from "../bytes/malformed.ts";
 import { Prng } from "../simulated/prng.ts";
 import { decodeTurn, encodeTurn, TurnQueue } from "./turn-queue.ts";
 
-it("gives every copy one turn, and never two at once, under any delays and clocks", () => {
+it("gives each process one turn, never two at once, under any delays and clock skew", () => {
   for (let seed = 1; seed <= 100; seed++) {
     const random = new Prng(seed);
     const copies = ["a", "b", "c", "d"].map((id) => {
@@ -34,14 +34,14 @@ it("gives every copy one turn, and never two at once, under any delays and clock
   }
 });
 
-it("passes over a copy that died in its turn", () => {
+it("skips a process that died during its turn", () => {
   const queue = new TurnQueue("a");
   queue.hear("b", { phase: "writing", ticket: 9 }, 0);
   queue.join(1);
   expect([queue.claim(8_000), queue.claim(8_001)]).toEqual([false, true]);
 });
 
-it("lets waiting copies stay silent until the queue stops moving", () => {
+it("lets waiting processes send nothing until the queue stalls", () => {
   const queue = new TurnQueue("a");
   queue.join(5);
   for (const id of "bc") queue.hear(id, { phase: "waiting", ticket: 1 }, 0);
@@ -51,7 +51,7 @@ it("lets waiting copies stay silent until the queue stops moving", () => {
   expect(queue.repeatAtMs(68_001)).toBe(70_001);
 });
 
-it("has a fixed encoding, and rejects other whispers", () => {
+it("encodes queue messages in a fixed format, and rejects other messages", () => {
   const state = { phase: "claiming", ticket: 5 } as const;
   expect([...encodeTurn(state)]).toEqual([13, 2, 5]);
   expect(decodeTurn(Uint8Array.of(13, 2, 5))).toEqual(state);

@@ -45,15 +45,15 @@ async function newWriter(
   });
 }
 
-describe("a writer", () => {
-  it("appends in order, and tells where each operation stands", async () => {
+describe("a log writer", () => {
+  it("appends in order, and returns each operation's position", async () => {
     const writer = await newWriter(() => {});
     const operation = { kind: 0x30, payload: new Uint8Array(3) };
     const written = await Promise.all(
       [1, 2, 3].map(() => writer.append(document, () => [operation])),
     );
     expect(written.map(({ head }) => head.to)).toEqual([1, 2, 3]);
-    // The first one opens the session and says the time.
+    // The first entry starts the session and records the time.
     expect(written.map(({ index }) => index)).toEqual([1, 0, 0]);
     expect(writer.pending).toBe(0);
   });
@@ -84,7 +84,7 @@ describe("a writer", () => {
     },
   );
 
-  it("stands behind what people see here, also where that is not applied yet", async () => {
+  it("orders a new entry after those on screen, even if they are not applied yet", async () => {
     const writer = await newWriter(() => {}, undefined, undefined, { lamportSeen: () => 40 });
     const { lamport } = await writer.append(document, () => [
       { kind: 0x30, payload: new Uint8Array(3) },
@@ -92,7 +92,7 @@ describe("a writer", () => {
     expect(lamport).toBe(41);
   });
 
-  it("gives a mistake in making operations back to who made it, and goes on with the others", async () => {
+  it("fails only the caller whose operations could not be built", async () => {
     const troubles: unknown[] = [];
     const writer = await newWriter((error) => troubles.push(error));
     const mistake = new Error("no such peer");
@@ -106,7 +106,7 @@ describe("a writer", () => {
     expect(troubles.filter((error) => error !== undefined)).toEqual([]);
   });
 
-  it("gives back operations that fit no entry", async () => {
+  it("rejects operations that are too large for an entry", async () => {
     const troubles: unknown[] = [];
     const writer = await newWriter((error) => troubles.push(error));
     const append = (...sizes: number[]) =>
@@ -121,7 +121,7 @@ describe("a writer", () => {
     expect(troubles).toEqual([]);
   });
 
-  it("says the time in the next entry if it was to be said in one that was never made", async () => {
+  it("records the time in the next entry if the entry meant to carry it failed", async () => {
     let now = 1_000;
     const writer = await newWriter(() => {}, { now: () => now });
     const operation = { kind: 0x30, payload: new Uint8Array(3) };
@@ -135,7 +135,7 @@ describe("a writer", () => {
     expect((await writer.append(document, () => [operation])).index).toBe(0);
   });
 
-  it("says what an entry depends on before it if that may be taken back, but for a log's first", async () => {
+  it("writes an erasable entry's dependencies in a separate entry, except at the start of a log", async () => {
     const suite = nobleSuite(random);
     const pair = await suite.newSigningPair();
     const kv = new MemoryDisk(deviceStores).open();
@@ -170,14 +170,14 @@ describe("a writer", () => {
     });
     const append = () => writer.append(document, () => [{ kind: 0x30, payload: random.bytes(3) }]);
     await heard(1);
-    // More heads than an entry may name: the rest is named right after it.
+    // There are more heads than one entry may list, so the next entry lists the rest.
     expect((await append()).head.to).toBe(1);
     expect((await append()).head.to).toBe(3);
     await heard(2);
     expect((await append()).head.to).toBe(5);
   });
 
-  it("puts neither the time nor what it depends on into an entry that is to disappear", async () => {
+  it("puts neither the time nor dependencies into a disappearing entry", async () => {
     const kv = new MemoryDisk(deviceStores).open();
     const writer = await newWriter(() => {}, { now: () => 1_000 }, kv);
     const operation = { kind: 0x30, payload: new Uint8Array(3) };
@@ -192,13 +192,13 @@ describe("a writer", () => {
     const place = ({ head, index }: WrittenEntry) => [head.to, index];
     expect(place(await append(true))).toEqual([1, 0]);
     await heard(1);
-    // An entry of its own says what had come, and the time.
+    // A separate entry records the dependencies and the time.
     expect(place(await append(true))).toEqual([3, 0]);
     await heard(2);
     expect(place(await append(false))).toEqual([4, 0]);
   });
 
-  it("counts on from an own entry that came back from others and is not applied yet", async () => {
+  it("continues the Lamport time of its own entry that was synced back but not applied yet", async () => {
     const suite = nobleSuite(random);
     const pair = await suite.newSigningPair();
     const replica = replicaIdOf(suite, pair.publicKey);
@@ -234,7 +234,7 @@ describe("a writer", () => {
     expect(second.head.to).toBe(2);
     expect(second.lamport).toBe(42);
 
-    // Where that entry is damaged nothing waits for its mending.
+    // If that entry is corrupted, writing does not wait for its repair.
     const damaged = new MemoryDisk(deviceStores).open();
     await new KvDeviceStore(damaged, suite).append(space, [verified]);
     await damaged.write([stores.segments], "strict", async (tx) => {
@@ -288,7 +288,7 @@ describe("a writer", () => {
     }
     const saying = (byte: number) => () => [{ kind: 0x30, payload: Uint8Array.of(byte) }];
 
-    it("commits those that wait in one, in order, and none with one that may not", async () => {
+    it("commits queued entries together and in order, except those that need their own commit", async () => {
       const { one, commits, open } = await two();
       const written = await Promise.all([
         one.append(document, saying(1), shares),
@@ -297,7 +297,7 @@ describe("a writer", () => {
         one.append(document, saying(4)),
         one.append(document, saying(5), shares),
       ]);
-      // The first of all opens the session alone.
+      // The very first entry starts the session in its own commit.
       expect(commits).toEqual([1, 2, 1, 1]);
       expect(written.map(({ head }) => head.to)).toEqual([1, 2, 3, 4, 5]);
       expect(written.map(({ lamport }) => lamport)).toEqual([1, 2, 3, 4, 5]);
@@ -305,7 +305,7 @@ describe("a writer", () => {
       expect(await open()).toEqual([1, 2, 3, 4, 5]);
     });
 
-    it("gives a mistake back alone", async () => {
+    it("fails only the entry that caused an error", async () => {
       const { one, open } = await two();
       await one.append(document, saying(1));
       const broken = () => {
@@ -321,7 +321,7 @@ describe("a writer", () => {
       expect(await open()).toEqual([1, 2, 3]);
     });
 
-    it("seals no seq twice under a nonce, whoever had their turn before they were committed", async () => {
+    it("never reuses a nonce and sequence number when another writer commits first", async () => {
       const { one, other, open, nonces, ...disk } = await two();
       await one.append(document, saying(1));
       disk.break(true);
@@ -335,7 +335,7 @@ describe("a writer", () => {
       await one.append(document, saying(5));
       expect(await open()).toEqual([1, 9, 2, 3, 4, 5]);
       const opened = (await nonces()).map((nonce) => nonce !== undefined);
-      // Seqs 3 and 4 were sealed before: they stand under a session that begins there.
+      // Seqs 3 and 4 were already encrypted once, so they get a new session.
       expect(opened.slice(0, 6)).toEqual([true, true, true, false, false, false]);
     });
   });

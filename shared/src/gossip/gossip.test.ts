@@ -53,8 +53,8 @@ const contents: fc.Arbitrary<GossipContent> = fc.oneof(
   fc.record({ kind: fc.constant("gossip" as const), gossip: gossips }),
 );
 
-describe("gossip", () => {
-  it("reads as it was written", () => {
+describe("a gossip message", () => {
+  it("round-trips through its encoding", () => {
     fc.assert(
       fc.property(contents, (content) => {
         expect(decodeWhisperContent(encodeWhisperContent(content))).toEqual(content);
@@ -62,7 +62,7 @@ describe("gossip", () => {
     );
   });
 
-  it("is refused when its bytes break the form", () => {
+  it("is rejected if its bytes are malformed", () => {
     const gossip: Gossip = {
       prints: [1],
       whole: [63],
@@ -78,13 +78,13 @@ describe("gossip", () => {
       copy[at] = byte;
       return decodeWhisperContent(copy);
     };
-    // 0 prints, and a 65th bucket.
+    // No fingerprints, and a 65th bucket.
     expect(isMalformed(changed(1, 0))).toBe(true);
     expect(isMalformed(changed(7, bucketCount))).toBe(true);
     expect(isMalformed(changed(7, bucketCount - 1))).toBe(false);
   });
 
-  it("mentions in no more bytes than stated, and no longer silence than there is", () => {
+  it("keeps a device summary within its size limit, and caps the reported idle time", () => {
     const longest = {
       replica: replica(1),
       incarnation: rumourCountMax,
@@ -99,8 +99,8 @@ describe("gossip", () => {
   });
 });
 
-describe("prints", () => {
-  it("differ with every number that differs", () => {
+describe("presence fingerprints", () => {
+  it("differ if the replica, incarnation or version differs", () => {
     const seen = new Set<number>();
     for (let of = 0; of < 20; of++) {
       for (let number = 0; number < 20; number++) {

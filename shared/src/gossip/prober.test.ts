@@ -8,13 +8,13 @@ const replica = (name: string) => name.padEnd(32, "0") as ReplicaId;
 const [ben, cleo, dan, eve] = [replica("b"), replica("c"), replica("d"), replica("e")];
 const random = { bytes: (length: number) => new Uint8Array(length), fraction: () => 0.5 };
 
-/** Helpers in turn. */
+/** Picks helpers in rotation. */
 const helpers = () => {
   let at = 0;
   return () => [cleo, dan, eve][at++ % 3];
 };
 
-/** All steps until it is quiet, for so long; `each` is called after any. */
+/** Runs all steps until idle or out of time, and calls `each` after every step. */
 function stepsOf(prober: Prober, untilMs = 60_000, each: (now: number) => void = () => {}) {
   const steps: ProberStep[] = [];
   while (prober.wakeAtMs < untilMs) {
@@ -26,11 +26,11 @@ function stepsOf(prober: Prober, untilMs = 60_000, each: (now: number) => void =
 }
 
 describe("a replica that does not answer", () => {
-  it("is asked again, then by three others, three times over, and is silent then", () => {
+  it("is probed again, then through three peers, and is declared unreachable after three rounds", () => {
     const prober = new Prober(random);
     expect(prober.ask(ben, 1_000)).toMatchObject({ kind: "probe", to: ben });
     expect(prober.ask(ben, 1_001)).toBeUndefined();
-    // Somebody else is heard: this device is not cut off.
+    // Another replica responds, so this device is not offline.
     const control = prober.ask(cleo, 1_001);
     prober.answered(cleo, control?.kind === "probe" ? control.number : 0, 1_100);
     prober.heard(cleo, 1_100);
@@ -48,7 +48,7 @@ describe("a replica that does not answer", () => {
     expect(steps.at(-1)).toEqual({ kind: "silent", replica: ben, sinceMs: 1_000 });
   });
 
-  it("is not to blame where nobody else is heard either, and is asked ever more rarely", () => {
+  it("is probed with backoff, but not declared unreachable, if no other replica responds either", () => {
     const prober = new Prober(random);
     prober.heard(cleo, 999);
     prober.ask(ben, 1_000);
@@ -56,27 +56,27 @@ describe("a replica that does not answer", () => {
     const steps = stepsOf(prober, 61_000, (now) => at.push(now));
     expect(new Set(steps.map(({ kind }) => kind))).toEqual(new Set(["probe", "cut off"]));
     expect(at.length).toBeLessThan(15);
-    // Nor does it ask others meanwhile.
+    // The device requests no indirect probes meanwhile.
     expect(prober.ask(dan, 61_000)).toBeUndefined();
     prober.heard(ben, 61_000);
     expect(prober.ask(dan, 61_000)).toMatchObject({ kind: "probe", to: dan });
   });
 
-  it("is not called so while nobody's answer has come: all may be late", () => {
+  it("is not declared unreachable before any probe is answered, since all replies may be late", () => {
     const prober = new Prober(random);
     prober.ask(ben, 1_000);
     prober.heard(cleo, 1_001);
     expect(stepsOf(prober).filter(({ kind }) => kind === "silent")).toEqual([]);
   });
 
-  it("is there once it whispers anything", () => {
+  it("counts as reachable once it sends any message", () => {
     const prober = new Prober(random);
     prober.ask(ben, 0);
     prober.heard(ben, 10);
     expect(stepsOf(prober)).toEqual([]);
   });
 
-  it("is there if one of those says so who were asked to ask, and nobody else", () => {
+  it("counts as reachable on a peer's report only if that peer was asked to probe it", () => {
     const prober = new Prober(random);
     prober.ask(ben, 0);
     prober.heard(eve, 1);
@@ -93,7 +93,7 @@ describe("a replica that does not answer", () => {
     expect(prober.wakeAtMs).toBe(Number.POSITIVE_INFINITY);
   });
 
-  it("is not silent because this device slept", () => {
+  it("is not declared unreachable because the local device was asleep", () => {
     const prober = new Prober(random);
     prober.ask(ben, 0);
     prober.heard(cleo, 1);
@@ -102,8 +102,8 @@ describe("a replica that does not answer", () => {
   });
 });
 
-describe("errands for others", () => {
-  it("are answered when the replica is heard, in time, to whoever asked", () => {
+describe("indirect probes for other devices", () => {
+  it("are answered to each requester when the target responds in time", () => {
     const prober = new Prober(random);
     expect(prober.run(cleo, 7, ben, 0)).toMatchObject({ kind: "probe", to: ben });
     prober.run(dan, 9, ben, 10);
@@ -115,7 +115,7 @@ describe("errands for others", () => {
     expect(prober.heard(ben, 40)).toEqual([]);
   });
 
-  it("are run at a pace of their own, however many are asked for", () => {
+  it("are rate-limited, however many are requested", () => {
     const prober = new Prober(random);
     const flood = (now: number) =>
       Array.from({ length: 200 }, (_, number) => prober.run(cleo, number, ben, now)).filter(
@@ -125,7 +125,7 @@ describe("errands for others", () => {
     expect(flood(2_000)).toHaveLength(2);
   });
 
-  it("keep nobody from finding out who is silent, however many there are", () => {
+  it("do not block the device's own failure detection", () => {
     const prober = new Prober(random);
     const flood = (now: number) => {
       for (let number = 0; number < 64; number++) prober.run(dan, number, eve, now);
@@ -139,7 +139,7 @@ describe("errands for others", () => {
   });
 });
 
-describe("patience", () => {
+describe("the probe timeout", () => {
   const answers = (patience: ProbeTimeout, tookMs: readonly number[]) => {
     for (const [number, ms] of tookMs.entries()) {
       patience.asked(number, 0);
@@ -148,7 +148,7 @@ describe("patience", () => {
     return patience.ms;
   };
 
-  it("follows the quickest of the last answers", () => {
+  it("follows the fastest of the recent replies", () => {
     expect(answers(new ProbeTimeout(), [])).toBe(350);
     expect(answers(new ProbeTimeout(), [20, 30, 900])).toBe(350);
     expect(answers(new ProbeTimeout(), [20, 900, 800, 1_000])).toBe(2_400);
@@ -156,7 +156,7 @@ describe("patience", () => {
     expect(answers(new ProbeTimeout(), [9_000, 9_000, 9_000, 50])).toBe(350);
   });
 
-  it("grows when hardly anybody answers in time, and not for one who is gone", () => {
+  it("grows when most replies are late, but not for one offline device", () => {
     const patience = new ProbeTimeout();
     for (const wasInTime of [true, false, true, false, false, true, false, false]) {
       patience.judged(wasInTime);
@@ -167,7 +167,7 @@ describe("patience", () => {
   });
 });
 
-describe("a ring", () => {
+describe("a round-robin ring", () => {
   const ringOf = (size: number) => {
     let state = 7;
     const dice = {
@@ -181,14 +181,14 @@ describe("a ring", () => {
   const turns = (ring: Ring<number>, count: number) =>
     Array.from({ length: count }, () => ring.next());
 
-  it("gives everybody a turn in each pass", () => {
+  it("returns every item in each pass", () => {
     const ring = ringOf(50);
-    // Those who came in during the first pass may have missed their turn in it.
+    // Items added during the first pass may have missed their turn in it.
     turns(ring, 50);
     expect(new Set(turns(ring, 50)).size).toBe(50);
   });
 
-  it("goes on with the others when some are out, whether they had their turn or not", () => {
+  it("continues with the remaining items when some are removed during a pass", () => {
     const ring = ringOf(50);
     turns(ring, 50);
     const first = turns(ring, 25);
@@ -201,7 +201,7 @@ describe("a ring", () => {
     expect(new Set([...even, ...rest])).toEqual(new Set(ring));
   });
 
-  it("has nobody when all are out", () => {
+  it("returns nothing once all items are removed", () => {
     const ring = ringOf(2);
     for (const item of [0, 1]) ring.remove(item);
     expect([ring.next(), ring.pick(), ring.size]).toEqual([undefined, undefined, 0]);

@@ -51,13 +51,13 @@ const rumours: fc.Arbitrary<Rumour> = fc.record({
   signature: fc.nat(255).map((byte) => new Uint8Array(64).fill(byte)),
 });
 
-describe("a rumour", () => {
+describe("a presence update", () => {
   let pair: SigningPair;
   beforeAll(async () => {
     pair = await suite.signingPairFromSeed(new Uint8Array(32).fill(1));
   });
 
-  it("has the bytes of docs/protocol.md section 6.1", () => {
+  it("is encoded as specified in docs/protocol.md section 6.1", () => {
     const said = "b0".repeat(16) + "ac02" + "07" + "02" + "01" + "c0".repeat(8) + "01";
     expect(toHex(bytesOf({ ...content, signature }))).toBe(said + "d0".repeat(64));
     const nowhere = { ...content, status: "left" as const, where: undefined, typing: false };
@@ -66,7 +66,7 @@ describe("a rumour", () => {
     );
   });
 
-  it("is signed over the space and all it says", async () => {
+  it("has a signature that covers the space and all its fields", async () => {
     const rumour = await signRumour(suite, pair.secret, space, content);
     const message = fromHex(
       "a0".repeat(16) + "b0".repeat(16) + "ac02" + "07" + "02" + "01" + "c0".repeat(8) + "01",
@@ -76,7 +76,7 @@ describe("a rumour", () => {
     expect(await verifyRumour(suite, pair.publicKey, space, rumour)).toBe(true);
   });
 
-  it("is nobody else's, of no other space, and not to be changed", async () => {
+  it("fails verification with another author, another space or modified content", async () => {
     const rumour = await signRumour(suite, pair.secret, space, content);
     const other = await suite.signingPairFromSeed(new Uint8Array(32).fill(2));
     const elsewhere = "a1".repeat(16) as SpaceTag;
@@ -96,7 +96,7 @@ describe("a rumour", () => {
     }
   });
 
-  it("survives its bytes, which are never more than stated", () => {
+  it("round-trips through its encoding, within the size limit", () => {
     fc.assert(
       fc.property(rumours, (rumour) => {
         const bytes = bytesOf(rumour);
@@ -108,7 +108,7 @@ describe("a rumour", () => {
     expect(bytesOf({ ...greatest, signature }).length).toBe(rumourBytesMax);
   });
 
-  it("is refused when its bytes break the form", () => {
+  it("is rejected if its bytes are malformed", () => {
     const bytes = bytesOf({ ...content, signature });
     for (let length = 0; length < bytes.length; length++) {
       expect(isMalformed(read(bytes.subarray(0, length)))).toBe(true);
@@ -140,7 +140,7 @@ describe("a rumour", () => {
     );
   });
 
-  it("is newer by incarnation, then version, and one of two in any case", () => {
+  it("is ordered by incarnation, then version, with a consistent tie-break", () => {
     const base = { ...content, signature };
     expect(compareRumours({ ...base, incarnation: 301, version: 1 }, base)).toBeGreaterThan(0);
     expect(compareRumours({ ...base, version: 6 }, base)).toBeLessThan(0);
@@ -153,8 +153,8 @@ describe("a rumour", () => {
   });
 });
 
-describe("what a whisper says", () => {
-  it("has the bytes of docs/protocol.md section 6", () => {
+describe("the content of an ephemeral message", () => {
+  it("is encoded as specified in docs/protocol.md section 6", () => {
     const rumour = { ...content, signature };
     const presence = encodeWhisperContent({ kind: "presence", rumours: [rumour, rumour] });
     expect(toHex(presence)).toBe("01" + "02" + toHex(bytesOf(rumour)).repeat(2));
@@ -162,7 +162,7 @@ describe("what a whisper says", () => {
     expect(toHex(encodeWhisperContent(awareness))).toBe("02" + "c0".repeat(8) + "0908");
   });
 
-  it("reads as it was written", () => {
+  it("round-trips through its encoding", () => {
     fc.assert(
       fc.property(fc.array(rumours, { maxLength: 8 }), fc.uint8Array(), (all, update) => {
         const presence = { kind: "presence" as const, rumours: all };
@@ -173,7 +173,7 @@ describe("what a whisper says", () => {
     );
   });
 
-  it("is ignored where a later version said it, and refused where it makes no sense", () => {
+  it("is ignored if it is from a newer version, and rejected if it is malformed", () => {
     expect(decodeWhisperContent(Uint8Array.of(13, 1, 2))).toEqual({ kind: "unknown", number: 13 });
     expect(isMalformed(decodeWhisperContent(new Uint8Array()))).toBe(true);
     expect(isMalformed(decodeWhisperContent(Uint8Array.of(1, 5)))).toBe(true);
@@ -185,7 +185,7 @@ describe("what a whisper says", () => {
     );
   });
 
-  it("is refused beyond what a whisper holds", () => {
+  it("is rejected above the size limit", () => {
     const rumour = { ...content, signature };
     const many = Array.from({ length: 200 }, () => rumour);
     expect(() => encodeWhisperContent({ kind: "presence", rumours: many })).toThrow(RangeError);

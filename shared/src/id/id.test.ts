@@ -39,7 +39,7 @@ describe.each(parsers)("a %s id", (kind, parse) => {
 });
 
 describe("ids", () => {
-  it("have the widths of the protocol", () => {
+  it("have the lengths that the protocol specifies", () => {
     expect(idBytes).toMatchObject({
       space: 16,
       replica: 16,
@@ -51,7 +51,7 @@ describe("ids", () => {
     });
   });
 
-  it("sort as text as their bytes do", () => {
+  it("sort in the same order as text and as bytes", () => {
     const low = replicaId(fromHex("09" + "ff".repeat(15)));
     const high = replicaId(fromHex("a0" + "00".repeat(15)));
     expect(low < high).toBe(true);

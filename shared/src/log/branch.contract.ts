@@ -1,6 +1,6 @@
 /**
- * What a store promises about logs that have forked (`LogStore.split`, and branches that begin with a
- * run): the part of `store.contract.ts` that is about branches.
+ * The part of `store.contract.ts` that covers forked logs: `LogStore.split`, and branches that are
+ * created by appending a batch.
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -21,11 +21,11 @@ import type { LogHead, LogStore, SplitOff, VerifiedRun } from "./store.ts";
 
 export interface BranchSubject {
   readonly freshStore: () => Promise<LogStore>;
-  /** For who opens one after the other. */
+  /** For tests that open several stores in sequence. */
   readonly disposeAll: () => Promise<void>;
   /** How many random histories to try. */
   readonly orders: number;
-  /** `reopen`: undefined where nothing outlives the store. */
+  /** `reopen` is undefined for a store that is not durable. */
   readonly fresh: () => Promise<{
     readonly store: LogStore;
     readonly reopen: ((after: "crash") => Promise<LogStore>) | undefined;
@@ -46,7 +46,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     branch: branchOf(log, seq),
     into,
   });
-  /** A run of `log` as one of the branch that begins at `seq`. */
+  /** A batch of `log`, relabelled as part of the branch that starts at `seq`. */
   const asBranch = (run: VerifiedRun, branch: Branch, into = branchId): VerifiedRun => ({
     ...run,
     replica: into,
@@ -58,12 +58,12 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     from,
     branch: { ...branchOf(log, seq), base: log.hashAt(from - 1) },
   });
-  /** What of `log` is held under the branch's id, from `from` on. */
+  /** Checks the entries of `log` stored under the branch's id, starting at `from`. */
   const expectBranch = (store: LogStore, log: TestLog, from: number, into: ReplicaId = branchId) =>
     expectHeld(store, log.under(into), from);
 
   describe("a log that has forked", () => {
-    test("is taken apart at the head before the branch, and goes on with the other one", async () => {
+    test("is split at the last signature before the fork, and continues with the other side", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       await store.append(spaceA, [mine.run(2), mine.run(3)]);
@@ -80,7 +80,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       await expectBranch(store, mine, 6);
     });
 
-    test("leaves what both have in common with the branch where no head lies between", async () => {
+    test("moves shared entries to the branch if no signature separates them from the fork", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       await store.append(spaceA, [mine.run(2), mine.run(6)]);
@@ -90,7 +90,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       await expectBranch(store, mine, 3);
     });
 
-    test("is gone where nothing of it stays, and may come again", async () => {
+    test("is deleted if all its entries move to the branch, and can be created again", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       await store.append(spaceA, [mine.run(4)]);
@@ -106,9 +106,9 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     });
 
     test.each([
-      ["begins where that ends", 6],
-      ["begins before that ends", 3],
-    ])("keeps with what stays a proof that %s", async (_, first) => {
+      ["starts right after them", 6],
+      ["overlaps them", 3],
+    ])("extends its remaining entries with a fork proof that %s", async (_, first) => {
       const { store, reopen } = await fresh();
       const mine = new TestLog(ana);
       await store.append(spaceA, [mine.run(2), mine.run(3)]);
@@ -126,7 +126,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       await expectBranch(again, mine, 6);
     });
 
-    test("begins with a proof where nothing else of it stays", async () => {
+    test("starts with the fork proof if no other entries remain", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       await store.append(spaceA, [mine.run(4)]);
@@ -140,7 +140,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       await expectBranch(store, mine, 1);
     });
 
-    test("keeps no proof that begins behind what stays, or does not continue it", async () => {
+    test("discards a fork proof that leaves a gap or does not chain to the remaining entries", async () => {
       for (const at of [4, 5]) {
         const store = await freshStore();
         const mine = new TestLog(ana);
@@ -155,7 +155,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       }
     });
 
-    test("keeps the base it began after", async () => {
+    test("keeps its pruned start position", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       mine.run(5);
@@ -170,7 +170,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       await expectBranch(store, mine, 6);
     });
 
-    test("stays as it is where it does not hold that entry, or the branch is held", async () => {
+    test("is unchanged if it lacks the forked entry or the branch is already stored", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       mine.run(3);
@@ -188,7 +188,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       await expectHeld(store, mine.until(3), 3);
     });
 
-    test("makes one log of a branch that is held twice, the one that reaches further", async () => {
+    test("keeps the longer copy of a branch that is stored twice", async () => {
       for (const [longer, expected] of [
         [2, 11],
         [0, 9],
@@ -215,7 +215,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     test.each([
       ["some", 3],
       ["none", 0],
-    ])("lets go of what lies below where the branch begins, with %s left", async (_, kept) => {
+    ])("deletes entries below the branch's pruned start, with %s left", async (_, kept) => {
       const { store, reopen } = await fresh();
       const mine = new TestLog(ana);
       if (kept > 0) await store.append(spaceA, [mine.run(kept)]);
@@ -241,7 +241,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       await expectBranch(again, whole, kept + 8);
     });
 
-    test("leaves a branch alone that differs from what it holds", async () => {
+    test("does not modify a stored branch that has different entries", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       await store.append(spaceA, [mine.run(3), mine.run(2)]);
@@ -254,7 +254,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       await expectBranch(store, other, 4);
     });
 
-    test("may fork again, below and within the branch", async () => {
+    test("can fork again, before or within the branch", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       for (let round = 0; round < 9; round++) await store.append(spaceA, [mine.run(1)]);
@@ -272,7 +272,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       await expectBranch(store, mine, 8, otherId);
     });
 
-    test("is taken apart for good", async () => {
+    test("stays split after the store is reopened", async () => {
       const { store, reopen } = await fresh();
       if (reopen === undefined) return;
       const mine = new TestLog(ana);
@@ -286,7 +286,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       await expectBranch(again, mine, 4);
     });
 
-    test("may have any runs and be of any length", async () => {
+    test("can be split at any length and with any batch sizes", async () => {
       const lengths = fc.array(fc.integer({ min: 1, max: 90 }), { minLength: 1, maxLength: 12 });
       await fc.assert(
         fc.asyncProperty(
@@ -319,8 +319,8 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     });
   });
 
-  describe("a branch of which nothing is held", () => {
-    test("begins with its first run, wherever that begins before its own first entry", async () => {
+  describe("a log branch that is not stored yet", () => {
+    test("is created by a batch that starts anywhere before the fork", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       mine.run(9);
@@ -335,7 +335,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       expectAppended(repeated, [{ kind: "held", news: false, head: branchHead(mine, 6, 4) }]);
     });
 
-    test("leaves a gap where the run begins behind it", async () => {
+    test("reports a gap if its first batch starts after the fork", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       mine.run(9);
@@ -344,7 +344,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       expectHeads(await store.heads(spaceA), []);
     });
 
-    test("may begin at 1", async () => {
+    test("can start at the first entry", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       const branch = { signer: ana, seq: 1, hash: mine.run(3).hashes[0] ?? filled(32, 0) };
@@ -355,7 +355,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       expect(read?.branch?.signer).toBe(ana);
     });
 
-    test("may be begun after a base", async () => {
+    test("can be created with a pruned start", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       mine.run(9);

@@ -20,7 +20,7 @@ const sealed = (text: string, distance?: number): Entry => ({
 });
 const entries = [sealed("one"), sealed("two", 1), sealed("three", 2)];
 
-/** H(label, x) by Node. */
+/** H(label, x), computed with Node. */
 const hash = (label: string, hex: string): string =>
   createHash("sha256").update(label).update("\0").update(hex, "hex").digest("hex");
 
@@ -46,8 +46,8 @@ describe("a replica's id", () => {
   });
 });
 
-describe("the chain", () => {
-  it("hashes headers that name the hash before them, as docs/protocol.md section 4 says", () => {
+describe("the hash chain", () => {
+  it("includes the previous hash in each header, as docs/protocol.md section 4 specifies", () => {
     const seq = (number: number) => number.toString(16).padStart(16, "0");
     const start = (number: number, previous: string) =>
       "0101" + space + run.replica + seq(number) + previous + epoch;
@@ -66,7 +66,7 @@ describe("the chain", () => {
     expect(chainHashes(suite, space, run, zeroHash).map(toHex)).toEqual([one, two, three]);
   });
 
-  it("stays whole when a body is dropped", async () => {
+  it("stays valid when an entry's body is erased", async () => {
     const hollow: Entry = {
       epoch,
       writer: { kind: "continues", distance: 1 },
@@ -91,36 +91,36 @@ describe("the chain", () => {
   });
 });
 
-describe("one signature", () => {
+describe("a log signature", () => {
   const otherEpoch = epochId(new Uint8Array(8).fill(0xef));
   const changed: [string, (whole: Run) => Run][] = [
     ["a body", (whole) => ({ ...whole, entries: entries.with(0, sealed("One")) })],
-    ["a distance", (whole) => ({ ...whole, entries: entries.with(2, sealed("three", 1)) })],
+    ["a session offset", (whole) => ({ ...whole, entries: entries.with(2, sealed("three", 1)) })],
     [
-      "an epoch",
+      "a key id",
       (whole) => ({ ...whole, entries: entries.map((e) => ({ ...e, epoch: otherEpoch })) }),
     ],
     ["the order", (whole) => ({ ...whole, entries: entries.toReversed() })],
-    ["a missing end", (whole) => ({ ...whole, entries: entries.slice(0, 2) })],
-    ["a seq", (whole) => ({ ...whole, first: 2 })],
+    ["the number of entries", (whole) => ({ ...whole, entries: entries.slice(0, 2) })],
+    ["a sequence number", (whole) => ({ ...whole, first: 2 })],
     ["a replica", (whole) => ({ ...whole, replica: replicaIdOf(suite, nonce) })],
     ["the signature", (whole) => ({ ...whole, signature: whole.signature.with(0, 0) })],
-    ["no signature", (whole) => ({ ...whole, signature: new Uint8Array(0) })],
+    ["the signature's length", (whole) => ({ ...whole, signature: new Uint8Array(0) })],
   ];
 
-  it("vouches for a whole run", async () => {
+  it("authenticates a whole batch of entries", async () => {
     expect(await holds(run)).toBe(true);
   });
 
-  it.each(changed)("does not bear another value of %s", async (_, change) => {
+  it.each(changed)("fails after a change to %s", async (_, change) => {
     expect(await holds(change(run))).toBe(false);
   });
 
-  it("holds in one space only", async () => {
+  it("is valid in only one space", async () => {
     expect(await holds(run, zeroHash, spaceTag(new Uint8Array(16).fill(0xab)))).toBe(false);
   });
 
-  it("is not that of a body's hash under another label", async () => {
+  it("is invalid if it was made with another domain label", async () => {
     const message = concatBytes(fromHex(space), new Uint8Array(56));
     const signature = await suite.sign(pair.secret, labels.body, message);
     expect(await suite.verify(pair.publicKey, labels.head, message, signature)).toBe(false);

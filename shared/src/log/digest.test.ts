@@ -26,20 +26,20 @@ describe.each([
     expect(toHex(digest.value())).toBe("f00f".repeat(8));
   });
 
-  it("is a copy that later changes leave alone", () => {
+  it("is returned as a copy that later changes do not affect", () => {
     const digest = new Digest();
     const before = digest.value();
     digest.add(new Uint8Array(32).fill(1));
     expect(toHex(before)).toBe("00".repeat(16));
   });
 
-  it("refuses a hash that is too short to be one", () => {
+  it("rejects a hash that is too short", () => {
     expect(() => new Digest().add(new Uint8Array(15))).toThrow(RangeError);
   });
 });
 
 describe("a digest", () => {
-  it("does not depend on the order, and differs where one hash does", () => {
+  it("is independent of order, and changes if one hash changes", () => {
     fc.assert(
       fc.property(hashes, fc.uint8Array({ minLength: 32, maxLength: 32 }), (held, other) => {
         expect(digestOf(held.toReversed())).toBe(digestOf(held));
@@ -49,7 +49,7 @@ describe("a digest", () => {
     );
   });
 
-  it("is kept by steps as if it were computed anew", () => {
+  it("is the same whether updated incrementally or recomputed", () => {
     fc.assert(
       fc.property(hashes, fc.array(fc.nat()), (held, picks) => {
         const digest = new LogDigest();

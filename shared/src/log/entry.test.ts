@@ -40,7 +40,7 @@ const beforeWriter =
   "c0c1c2c3c4c5c6c7"; // epochId
 
 describe("the header of an entry", () => {
-  it("names the distance to the entry that opened its writer session", () => {
+  it("contains the offset to the entry that started its writer session", () => {
     const aad = headerAad(fields);
     expect(toHex(aad)).toBe(
       beforeWriter +
@@ -52,14 +52,14 @@ describe("the header of an entry", () => {
     expect(headerBytes).toBe(headerAadBytes + 32);
   });
 
-  it("carries the nonce where it opens the writer session itself", () => {
+  it("contains the nonce if the entry starts a writer session", () => {
     const opening = headerAad({ ...fields, suite: 0, writer: { kind: "opens", nonce } });
     expect(toHex(opening)).toBe(
       "0100" + beforeWriter.slice(4) + "00000000" + toHex(nonce) + "00010000",
     );
   });
 
-  it("stands at the offsets of the protocol", () => {
+  it("has its fields at the specified offsets", () => {
     const aad = toHex(headerAad({ ...fields, writer: { kind: "opens", nonce } }));
     const at = (offset: number, length: number) => aad.slice(2 * offset, 2 * (offset + length));
     expect(at(2, 16)).toBe(space);
@@ -73,14 +73,14 @@ describe("the header of an entry", () => {
   });
 });
 
-describe("the head that is signed", () => {
-  it("is space, replica, seq and hash", () => {
+describe("a signed log head", () => {
+  it("consists of the space, replica, sequence number and hash", () => {
     const message = headMessage(space, replica, 7, fromHex("f0".repeat(32)));
     expect(toHex(message)).toBe(space + replica + "0000000000000007" + "f0".repeat(32));
   });
 });
 
-describe("a run", () => {
+describe("a batch of entries", () => {
   const sealed: Entry = {
     epoch,
     writer: { kind: "continues", distance: 1 },
@@ -91,10 +91,10 @@ describe("a run", () => {
     body: { kind: "hollow", hash: new Uint8Array(32), length: 5_000 },
   };
 
-  it("knows its last seq, and the bytes of the bodies it carries", () => {
+  it("reports its last sequence number and the total size of its bodies", () => {
     const run = { replica, first: 5, entries: [sealed, hollow, sealed], signature: nonce };
     expect(lastSeq(run)).toBe(7);
-    // A hollow body is not carried.
+    // An erased body does not count.
     expect(bodyBytes(run)).toBe(200);
   });
 });

@@ -49,8 +49,8 @@ const onePost = (length: number): Plain => ({
   operations: [{ kind: 0x30, payload: new Uint8Array(length).fill(9) }],
 });
 
-describe("a plain", () => {
-  it("comes back as it was written", () => {
+describe("an entry's plaintext", () => {
+  it("round-trips through its encoding", () => {
     fc.assert(
       fc.property(somePlain, ([plain, seq]) => {
         const decoded = decodePlain(encodePlain(plain, seq), seq);
@@ -65,7 +65,7 @@ describe("a plain", () => {
     );
   });
 
-  it("has the bytes of the protocol", () => {
+  it("is encoded as the protocol specifies", () => {
     const plain: Plain = {
       deps: [{ replica: replicaPrefix(fromHex("f0f1f2f3f4f5f6f7")), seq: 300 }],
       lamport: 1_005,
@@ -80,7 +80,7 @@ describe("a plain", () => {
     );
   });
 
-  it("is padded from 64 bytes on, to a length that says little", () => {
+  it("is padded to at least 64 bytes, to hide its exact length", () => {
     const lengths = new Set<number>();
     for (let length = 0; length < 4_000; length++)
       lengths.add(encodePlain(onePost(length), 7).length);
@@ -88,14 +88,14 @@ describe("a plain", () => {
     expect([...lengths].filter((length) => length >= paddedFrom).length).toBe(81);
   });
 
-  it("of the greatest length is padded to the limit and no further", () => {
+  it("of the maximum length is not padded beyond the limit", () => {
     const room = plainBytesMax - encodePlain(onePost(0), 7).length - 2;
     expect(encodePlain(onePost(room), 7).length).toBe(plainBytesMax);
     expect(encodePlain(onePost(room - 1_000), 7).length).toBe(plainBytesMax);
     expect(() => encodePlain(onePost(room + 1), 7)).toThrow(RangeError);
   });
 
-  it("fits with the most that head and operations can take", () => {
+  it("fits the size limit with the largest header and operations", () => {
     const payload = new Uint8Array(plainBytesMax - plainHeadBytesMax - operationHeadBytesMax);
     const deps = Array.from({ length: dependenciesMax }, () => ({
       replica: replicaPrefix(fromHex("ff".repeat(8))),
@@ -106,7 +106,7 @@ describe("a plain", () => {
     expect(encodePlain(plain, 0).length).toBe(plainBytesMax);
   });
 
-  it("never has its Lamport time before its seq, more operations or dependencies than allowed", () => {
+  it("cannot have a Lamport time below its sequence number, or too many operations or dependencies", () => {
     const operation = { kind: 1, payload: new Uint8Array(0) };
     const dep = { replica: replicaPrefix(fromHex("00".repeat(8))), seq: 1 };
     const wrong: Partial<Plain>[] = [
@@ -122,22 +122,22 @@ describe("a plain", () => {
   });
 });
 
-describe("decoding a plain", () => {
+describe("decoding an entry's plaintext", () => {
   const head = fromHex("00".repeat(10));
   const decodeAfterHead = (hex: string) => decodePlain(concatBytes(head, fromHex(hex)), 1);
 
   it.each([
     ["no operation at all", ""],
-    ["only an end", "00"],
-    ["an operation that is cut off", "3002aa"],
-    ["something after the end", "3001aa0001"],
+    ["only an end marker", "00"],
+    ["a truncated operation", "3002aa"],
+    ["data after the end marker", "3001aa0001"],
     ["a kind not in its shortest form", "b00000"],
     ["a length beyond its bytes", "30ffff03aa"],
   ])("refuses %s", (_, hex) => {
     expect(isMalformed(decodeAfterHead(hex))).toBe(true);
   });
 
-  it("takes any number of zeros after the end", () => {
+  it("accepts any number of zeros after the end marker", () => {
     for (const zeros of [0, 1, 2, 77]) {
       const plain = decodeAfterHead(`3001aa${"00".repeat(zeros)}`);
       expect(isMalformed(plain) ? plain : plain.operations).toEqual([
@@ -146,7 +146,7 @@ describe("decoding a plain", () => {
     }
   });
 
-  it("takes 256 operations and refuses one more", () => {
+  it("accepts 256 operations and rejects 257", () => {
     expect(isMalformed(decodeAfterHead("3000".repeat(256)))).toBe(false);
     expect(isMalformed(decodeAfterHead("3000".repeat(257)))).toBe(true);
   });
@@ -167,14 +167,14 @@ describe("decoding a plain", () => {
     expect(isMalformed(withDeps(1, "00"))).toBe(true);
   });
 
-  it("refuses a Lamport time above the greatest that a writer may count to", () => {
+  it("rejects a Lamport time above the maximum", () => {
     // 2^48 as a difference to seq.
     const late = fromHex("00" + "80808080808040" + "00".repeat(8) + "3000");
     expect(isMalformed(decodePlain(late, 0))).toBe(false);
     expect(isMalformed(decodePlain(late, 1))).toBe(true);
   });
 
-  it("answers any bytes without throwing", () => {
+  it("never throws for any bytes", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), count, (bytes, seq) => {
         const plain = decodePlain(bytes, seq);
@@ -185,7 +185,7 @@ describe("decoding a plain", () => {
 });
 
 describe("a padded length", () => {
-  it("is the published one", () => {
+  it("matches the published values", () => {
     const published: [number, number][] = [
       [0, 0],
       [9, 9],
@@ -203,7 +203,7 @@ describe("a padded length", () => {
     }
   });
 
-  it("costs at most 12 %, never shrinks, and stays where it is once reached", () => {
+  it("adds at most 12 %, never shrinks, and is unchanged by padding again", () => {
     const wrong: string[] = [];
     let before = 0;
     for (let length = 0; length <= plainBytesMax; length++) {

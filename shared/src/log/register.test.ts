@@ -38,7 +38,7 @@ async function publish(change: Partial<RegisterFields> = {}): Promise<RegisterPa
   return { ...changed, bodyHash, signature, body };
 }
 
-/** What `verifyRegister` has against `bytes`, or undefined. */
+/** The error of `verifyRegister` for `bytes`, or undefined. */
 async function faultOf(bytes: Uint8Array, key = pair.publicKey): Promise<string | undefined> {
   const verdict = await verifyRegister(suite, space, key, bytes);
   return isRefusal(verdict) ? verdict.fault : undefined;
@@ -57,8 +57,8 @@ beforeAll(async () => {
   };
 });
 
-describe("a register", () => {
-  it("has the bytes of docs/protocol.md section 5", async () => {
+describe("a signed register", () => {
+  it("is encoded as specified in docs/protocol.md section 5", async () => {
     const parts = await publish();
     // Assembled by hand.
     const aad =
@@ -82,7 +82,7 @@ describe("a register", () => {
     );
   });
 
-  it("survives its bytes", () => {
+  it("round-trips through its encoding", () => {
     const parts = fc.record({
       suite: fc.constantFrom(0 as const, 1 as const),
       space: fc.constant(space),
@@ -102,7 +102,7 @@ describe("a register", () => {
     );
   });
 
-  it("is refused when cut off anywhere, or with bytes to spare", async () => {
+  it("is rejected if truncated or followed by extra bytes", async () => {
     const bytes = encodeRegister(await publish());
     for (let length = 0; length < bytes.length; length++) {
       expect(isMalformed(parseRegister(bytes.subarray(0, length)))).toBe(true);
@@ -110,7 +110,7 @@ describe("a register", () => {
     expect(isMalformed(parseRegister(concatBytes(bytes, new Uint8Array(1))))).toBe(true);
   });
 
-  it("may be empty, as far as its form goes", async () => {
+  it("can be encoded with an empty body", async () => {
     const empty = { ...(await publish()), body: new Uint8Array(0) };
     const bytes = encodeRegister(empty);
     expect(bytes.length).toBe(registerHeadBytes);
@@ -119,7 +119,7 @@ describe("a register", () => {
 });
 
 describe("verifyRegister", () => {
-  it("gives what a store keeps", async () => {
+  it("returns the record to store for a valid register", async () => {
     const parts = await publish();
     const bytes = encodeRegister(parts);
     expect(await verifyRegister(suite, space, pair.publicKey, bytes)).toEqual({
@@ -150,35 +150,35 @@ describe("verifyRegister", () => {
     ["another body", registerHeadBytes, 0, "forged"],
     ["another signature", 114, 0, "forged"],
     ["another name", 34, 0, "forged"],
-  ])("says what is wrong with %s", async (_, at, byte, fault) => {
+  ])("reports the reason for rejecting %s", async (_, at, byte, fault) => {
     const bytes = encodeRegister(await publish());
     expect(await faultOf(bytes.with(at, byte))).toBe(fault);
   });
 
-  it("refuses a register under another's key", async () => {
+  it("rejects a register signed with another replica's key", async () => {
     const other = await suite.signingPairFromSeed(new Uint8Array(32).fill(2));
     expect(await faultOf(encodeRegister(await publish()), other.publicKey)).toBe("foreign");
     const stolen = await publish({ replica: replicaIdOf(suite, other.publicKey) });
     expect(await faultOf(encodeRegister(stolen), other.publicKey)).toBe("forged");
   });
 
-  it("refuses one that was signed for another space", async () => {
+  it("rejects a register signed for another space", async () => {
     const elsewhere = spaceTag(fromHex("a1".repeat(16)));
     expect(await faultOf(encodeRegister(await publish({ space: elsewhere })))).toBe("foreign");
   });
 });
 
-describe("of two registers", () => {
+describe("comparing register versions", () => {
   const register = (number: number, hash: string) => ({ number, bodyHash: fromHex(hash) });
 
-  it("the greater number is newer, of equal numbers the greater hash", () => {
+  it("prefers the higher number, then the higher hash", () => {
     expect(newerRegister(register(2, "00"), register(1, "ff"))).toBe(true);
     expect(newerRegister(register(1, "ff"), register(2, "00"))).toBe(false);
     expect(newerRegister(register(1, "02"), register(1, "01"))).toBe(true);
     expect(newerRegister(register(1, "01"), register(1, "02"))).toBe(false);
   });
 
-  it("neither is newer when they are the same, and the first is newer than none", () => {
+  it("treats an equal version as not newer, and any version as newer than none", () => {
     expect(newerRegister(register(1, "01"), register(1, "01"))).toBe(false);
     expect(newerRegister(register(0, "00"), undefined)).toBe(true);
   });

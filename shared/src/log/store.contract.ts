@@ -1,7 +1,7 @@
 /**
- * What `store.ts` promises, as tests that every implementation passes: memory, IndexedDB, SQLite.
- * Runs are chained with the real hash of docs/protocol.md; signatures are any 64 bytes, since a
- * store keeps them and never checks them.
+ * The contract of `store.ts`, as tests that every implementation must pass: memory, IndexedDB,
+ * SQLite. Batches are chained with the real hash of docs/protocol.md. Signatures are arbitrary 64
+ * bytes, since a store never checks them.
  */
 import fc from "fast-check";
 import { afterEach, describe, expect, test } from "vitest";
@@ -38,8 +38,8 @@ import {
 export interface StoreUnderTest {
   readonly store: LogStore;
   /**
-   * Opens the same storage anew: after `close`, or as if the process had died without it.
-   * Undefined where nothing outlives the store.
+   * Reopens the same storage, after `close` or as after a crash. Undefined for a store that is not
+   * durable.
    */
   readonly reopen: ((after: "close" | "crash") => Promise<LogStore>) | undefined;
   /** Frees whatever the store and its successors used. The store may be open or closed. */
@@ -47,8 +47,8 @@ export interface StoreUnderTest {
 }
 
 /**
- * @param options `durable`: what is stored outlives the store. `orders`: how many random histories
- * to try, fewer where each opens a file or a database.
+ * @param options `durable`: data survives reopening. `orders`: how many random histories to try;
+ * use fewer if each opens a file or a database.
  */
 export function logStoreContract(
   name: string,
@@ -70,7 +70,7 @@ export function logStoreContract(
     afterEach(disposeAll);
 
     describe("an unknown space", () => {
-      test("holds nothing", async () => {
+      test("is empty", async () => {
         const store = await freshStore();
         expect(await store.heads(spaceA)).toEqual([]);
         expect(await store.registers(spaceA)).toEqual([]);
@@ -78,7 +78,7 @@ export function logStoreContract(
         expect(await store.hashes(spaceA, ana, 1, 10)).toEqual([]);
       });
 
-      test("takes no runs and no registers as such", async () => {
+      test("accepts empty lists of batches and registers", async () => {
         const store = await freshStore();
         expect(await store.append(spaceA, [])).toEqual([]);
         expect(await store.putRegisters(spaceA, [])).toEqual([]);
@@ -87,7 +87,7 @@ export function logStoreContract(
     });
 
     describe("append", () => {
-      test("holds the first run of a log and shows its head", async () => {
+      test("stores the first batch of a log and reports its head", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         const run = log.run(3);
@@ -105,7 +105,7 @@ export function logStoreContract(
         expectHeads(await store.heads(spaceA), [log.head]);
       });
 
-      test("takes the same run twice without writing it twice", async () => {
+      test("stores a repeated batch only once", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         const run = log.run(3);
@@ -115,7 +115,7 @@ export function logStoreContract(
         expectRun(await store.read(spaceA, ana, 1, anyBytes), run);
       });
 
-      test("finds nothing new in a run whose every entry is held in other runs", async () => {
+      test("reports nothing new for a batch whose entries are all stored already", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         await store.append(spaceA, [log.run(3), log.run(3)]);
@@ -124,7 +124,7 @@ export function logStoreContract(
         expectRun(await store.read(spaceA, ana, 1, anyBytes), log.slice(1, 6));
       });
 
-      test("writes only what is new of a run that overlaps", async () => {
+      test("writes only the new entries of an overlapping batch", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         await store.append(spaceA, [log.run(3)]);
@@ -135,7 +135,7 @@ export function logStoreContract(
         expectRun(await store.read(spaceA, ana, 4, anyBytes), log.slice(4, 7));
       });
 
-      test("writes only what is new of a run that begins with all that is held", async () => {
+      test("writes only the new entries of a batch that repeats the whole log", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         await store.append(spaceA, [log.run(2)]);
@@ -145,7 +145,7 @@ export function logStoreContract(
         expectRun(await store.read(spaceA, ana, 3, anyBytes), log.slice(3, 4));
       });
 
-      test("writes nothing of a run that begins after a gap", async () => {
+      test("rejects a batch that starts after a gap", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         const first = log.run(2);
@@ -160,7 +160,7 @@ export function logStoreContract(
         expect(await store.read(spaceA, ana, 3, anyBytes)).toBeUndefined();
       });
 
-      test("keeps what it holds when another entry claims the same seq", async () => {
+      test("keeps the stored entry when another has the same sequence number", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         const run = log.run(3);
@@ -170,7 +170,7 @@ export function logStoreContract(
         expectRun(await store.read(spaceA, ana, 1, anyBytes), run);
       });
 
-      test("writes nothing of a longer run that forks off within what is held", async () => {
+      test("rejects a longer batch that diverges from the stored entries", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         await store.append(spaceA, [log.run(2)]);
@@ -183,7 +183,7 @@ export function logStoreContract(
         expect(await store.read(spaceA, ana, 5, anyBytes)).toBeUndefined();
       });
 
-      test("refuses the next run when it follows another entry than the one held", async () => {
+      test("rejects a batch whose previous hash does not match the last stored entry", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         const fork = new TestLog(ana);
@@ -194,7 +194,7 @@ export function logStoreContract(
         expectHeads(await store.heads(spaceA), [log.head]);
       });
 
-      test("judges each run of one call for itself, in order", async () => {
+      test("validates the batches of one call separately, in order", async () => {
         const store = await freshStore();
         const anas = new TestLog(ana);
         const bens = new TestLog(ben);
@@ -212,7 +212,7 @@ export function logStoreContract(
         ]);
       });
 
-      test("knows what was its end when another run of the same call has moved it", async () => {
+      test("recognises stored entries after an earlier batch of the same call extended the log", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         await store.append(spaceA, [log.run(3)]);
@@ -225,7 +225,7 @@ export function logStoreContract(
         await expectHeld(store, log, 1);
       });
 
-      test("keeps no view of the caller's bytes", async () => {
+      test("does not retain the caller's buffer", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         const run = log.run(2);
@@ -238,7 +238,7 @@ export function logStoreContract(
     });
 
     describe("read", () => {
-      test("gives back every kind of entry as it was", async () => {
+      test("returns every kind of entry unchanged", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         const run = log.runOf([
@@ -256,7 +256,7 @@ export function logStoreContract(
         expectRun(await store.read(spaceA, ana, 1, anyBytes), run);
       });
 
-      test("begins in the middle of a run and ends at its signed head", async () => {
+      test("can start in the middle of a batch, and ends at its signed last entry", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         await store.append(spaceA, [log.run(5)]);
@@ -265,7 +265,7 @@ export function logStoreContract(
         }
       });
 
-      test("joins runs as far as the bytes allow", async () => {
+      test("merges batches up to the byte limit", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         for (let count = 0; count < 4; count++) {
@@ -278,7 +278,7 @@ export function logStoreContract(
         expectRun(await store.read(spaceA, ana, 1, anyBytes), log.slice(1, 8));
       });
 
-      test("gives at least the rest of one run, however large", async () => {
+      test("returns at least the rest of one batch, however large", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         await store.append(spaceA, [log.run(3, { bodyBytes: 5_000 }), log.run(1)]);
@@ -286,7 +286,7 @@ export function logStoreContract(
         expectRun(await store.read(spaceA, ana, 3, 1), log.slice(3, 3));
       });
 
-      test("never joins more entries than a run may have", async () => {
+      test("never returns more entries than a batch may have", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         await store.append(spaceA, [log.run(runEntriesMax - 1), log.run(1), log.run(1)]);
@@ -296,7 +296,7 @@ export function logStoreContract(
         expect(beginsLater?.entries.length).toBe(runEntriesMax);
       });
 
-      test("has nothing where no entry is", async () => {
+      test("returns nothing for a position without an entry", async () => {
         const store = await freshStore();
         await store.append(spaceA, [new TestLog(ana).run(3)]);
         expect(await store.read(spaceA, ana, 0, anyBytes)).toBeUndefined();
@@ -304,7 +304,7 @@ export function logStoreContract(
         expect(await store.read(spaceA, ben, 1, anyBytes)).toBeUndefined();
       });
 
-      test("is the same log, whatever runs it came in and in whatever order", async () => {
+      test("returns the same log for any batching and arrival order", async () => {
         const counts = fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 1, maxLength: 8 });
         const order = fc.infiniteStream(fc.double({ min: 0, max: 1, noNaN: true }));
         await fc.assert(
@@ -327,7 +327,7 @@ export function logStoreContract(
     });
 
     describe("hashes", () => {
-      test("gives those that are held, from the first on", async () => {
+      test("returns the stored hashes from the given position", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         await store.append(spaceA, [log.run(2), log.run(3)]);
@@ -343,8 +343,8 @@ export function logStoreContract(
       });
     });
 
-    describe("a log that begins after a base", () => {
-      test("of which nothing was held is empty, and goes on from there", async () => {
+    describe("pruning the start of a log", () => {
+      test("creates an empty log at that position if none was stored", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         log.run(5);
@@ -363,7 +363,7 @@ export function logStoreContract(
         expect(await store.read(spaceA, ana, 5, anyBytes)).toBeUndefined();
       });
 
-      test("drops what it held up to there, wherever its runs end", async () => {
+      test("deletes the entries up to that position, regardless of batch boundaries", async () => {
         for (let seq = 1; seq <= 9; seq++) {
           const store = await freshStore();
           const log = new TestLog(ana);
@@ -382,7 +382,7 @@ export function logStoreContract(
         }
       });
 
-      test("drops everything where it ends below, and is not asked what that was", async () => {
+      test("deletes all entries without checking them if the log ends before that position", async () => {
         const store = await freshStore();
         const other = new TestLog(ana).run(3);
         const log = new TestLog(ana);
@@ -397,7 +397,7 @@ export function logStoreContract(
         await expectHeld(store, log, 7);
       });
 
-      test("begins there or above already: nothing happens", async () => {
+      test("does nothing if the log is already pruned that far", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         await store.append(spaceA, [log.run(3), log.run(3)]);
@@ -410,7 +410,7 @@ export function logStoreContract(
         await expectHeld(store, log, 5);
       });
 
-      test("may be moved up again and again", async () => {
+      test("can be repeated at higher positions", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         for (let round = 0; round < 4; round++) {
@@ -428,7 +428,7 @@ export function logStoreContract(
         await expectHeld(store, log, log.length - 1);
       });
 
-      test("keeps what it holds when it holds another entry there", async () => {
+      test("deletes nothing if the entry at that position has a different hash", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         await store.append(spaceA, [log.run(3), log.run(3)]);
@@ -447,7 +447,7 @@ export function logStoreContract(
         await expectHeld(store, log, 5);
       });
 
-      test("begins where all do after no entry at all", async () => {
+      test("does nothing at position 0", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         const nothing = { kind: "begun", head: log.head, news: false } as const;
@@ -463,7 +463,7 @@ export function logStoreContract(
         await expectHeld(store, log, 1);
       });
 
-      test("takes of a run that begins below what is new, without looking below its base", async () => {
+      test("makes append skip a batch's pruned entries and store its new ones", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         log.run(4);
@@ -488,7 +488,7 @@ export function logStoreContract(
         await expectHeld(store, log, 5);
       });
 
-      test("takes no run that follows another entry than the base, or leaves a gap", async () => {
+      test("makes append reject a batch that does not chain to the pruned entries or leaves a gap", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         log.run(4);
@@ -511,7 +511,7 @@ export function logStoreContract(
         await expectHeld(store, log, 5);
       });
 
-      test("tells the hash of its base beside those of its entries", async () => {
+      test("keeps the hash of the last pruned entry readable", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         log.run(4);
@@ -530,7 +530,7 @@ export function logStoreContract(
         expect(await store.hashes(spaceA, ana, 3, 8)).toEqual([]);
       });
 
-      test("is judged for itself among others of one call, in order", async () => {
+      test("handles the requests of one call separately, in order", async () => {
         const store = await freshStore();
         const [anas, bens] = [new TestLog(ana), new TestLog(ben)];
         await store.append(spaceA, [anas.run(3), bens.run(3)]);
@@ -549,7 +549,7 @@ export function logStoreContract(
         expectHeads(await store.heads(spaceB), [anas.head]);
       });
 
-      test("keeps no view of the caller's bytes", async () => {
+      test("does not retain the caller's buffer", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         log.run(2);
@@ -562,7 +562,7 @@ export function logStoreContract(
         expect(await store.hashes(spaceA, ana, 2, 2)).toEqual([plain(log.hashAt(2))]);
       });
 
-      test("is the same log from there on, whatever came in whatever order", async () => {
+      test("leaves the same log for any order of appends and prunes", async () => {
         const counts = fc.array(fc.integer({ min: 1, max: 60 }), { minLength: 1, maxLength: 8 });
         const order = fc.infiniteStream(fc.double({ min: 0, max: 1, noNaN: true }));
         const bases = fc.array(fc.integer({ min: 1, max: 300 }), { minLength: 1, maxLength: 3 });
@@ -595,7 +595,7 @@ export function logStoreContract(
     branchContract({ fresh, freshStore, disposeAll, orders });
 
     describe("registers", () => {
-      test("keep the greatest number", async () => {
+      test("keep the highest version number", async () => {
         const store = await freshStore();
         const second = register(ana, names[0], 2);
         expect(await store.putRegisters(spaceA, [second])).toEqual([true]);
@@ -606,7 +606,7 @@ export function logStoreContract(
         expectRegisters(await store.registers(spaceA), [third]);
       });
 
-      test("of equal numbers keep the greater body hash", async () => {
+      test("with equal version numbers keep the greater body hash", async () => {
         const store = await freshStore();
         const smaller = register(ana, names[0], 5, 0x10);
         const greater = register(ana, names[0], 5, 0x90);
@@ -617,7 +617,7 @@ export function logStoreContract(
         expectRegisters(await store.registers(spaceA), [greater]);
       });
 
-      test("are one for each replica and name", async () => {
+      test("are stored once per replica and name", async () => {
         const store = await freshStore();
         const all = [
           register(ana, names[0], 1),
@@ -628,7 +628,7 @@ export function logStoreContract(
         expectRegisters(await store.registers(spaceA), all);
       });
 
-      test("of one call are judged in order", async () => {
+      test("in one call are processed in order", async () => {
         const store = await freshStore();
         const [first, third] = [register(ana, names[0], 1), register(ana, names[0], 3)];
         const second = register(ana, names[0], 2);
@@ -640,14 +640,14 @@ export function logStoreContract(
         expectRegisters(await store.registers(spaceA), [third]);
       });
 
-      test("keep numbers up to 2^53 − 1", async () => {
+      test("support version numbers up to 2^53 − 1", async () => {
         const store = await freshStore();
         const last = register(ana, names[0], Number.MAX_SAFE_INTEGER);
         await store.putRegisters(spaceA, [last]);
         expectRegisters(await store.registers(spaceA), [last]);
       });
 
-      test("keep no view of the caller's bytes", async () => {
+      test("are copied from the caller's buffer", async () => {
         const store = await freshStore();
         const kept = register(ana, names[0], 1);
         const before = structuredClone(kept);
@@ -657,7 +657,7 @@ export function logStoreContract(
       });
     });
 
-    test("two spaces know nothing of each other", async () => {
+    test("two spaces are isolated from each other", async () => {
       const store = await freshStore();
       const inA = new TestLog(ana);
       const inB = new TestLog(ana);
@@ -672,7 +672,7 @@ export function logStoreContract(
       expect(await store.putRegisters(spaceB, [older])).toEqual([true]);
     });
 
-    describe("calls at the same time", () => {
+    describe("concurrent calls", () => {
       test("take effect in the order they were made", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
@@ -682,7 +682,7 @@ export function logStoreContract(
         expectRun(await store.read(spaceA, ana, 1, anyBytes), log.slice(1, 40));
       });
 
-      test("let one of many equal runs be the news", async () => {
+      test("report only one of several identical batches as new", async () => {
         const store = await freshStore();
         const run = new TestLog(ana).run(3);
         const appends = Array.from({ length: 10 }, () => store.append(spaceA, [run]));
@@ -705,7 +705,7 @@ export function logStoreContract(
         expect(plain(head?.hash)).toEqual(plain(branches[winner]?.hash));
       });
 
-      test("of many replicas are all kept", async () => {
+      test("from many replicas are all stored", async () => {
         const store = await freshStore();
         const logs = Array.from({ length: 30 }, (_, index) => new TestLog(replica(index + 1)));
         await Promise.all(
@@ -721,7 +721,7 @@ export function logStoreContract(
     });
 
     describe("close", () => {
-      test("may be called again, and ends everything else", async () => {
+      test("can be called twice, and makes all other calls fail", async () => {
         const store = await freshStore();
         const run = new TestLog(ana).run(1);
         await store.close();
@@ -736,7 +736,7 @@ export function logStoreContract(
     });
 
     for (const after of durable ? (["close", "crash"] as const) : []) {
-      test(`what was answered is still there after a ${after}`, async () => {
+      test(`acknowledged writes survive a ${after}`, async () => {
         const { store, reopen } = await fresh();
         if (reopen === undefined) throw new Error(`${name} is durable but cannot be opened again`);
         const log = new TestLog(ana);

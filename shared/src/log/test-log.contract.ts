@@ -1,6 +1,6 @@
 /**
- * Logs that grow run by run, and what a store was found to hold beside what it should: for the
- * contracts of every store.
+ * Helpers for all store contracts: logs that grow batch by batch, and assertions on a store's
+ * contents.
  */
 import { sha256 } from "@noble/hashes/sha2.js";
 import type fc from "fast-check";
@@ -48,7 +48,7 @@ export const sealed = (length: number): Entry["body"] => ({
   sealed: Uint8Array.from({ length }, (_, index) => (index < 4 ? salt++ >> (8 * index) : index)),
 });
 
-/** A log that grows run by run, with the chain and the heads a verifier would have computed. */
+/** A log that grows batch by batch, with the chain and heads that a verifier would compute. */
 export class TestLog {
   readonly replica: ReplicaId;
   readonly publicKey: Uint8Array;
@@ -82,7 +82,7 @@ export class TestLog {
     return { replica, publicKey, seq, hash: this.hashAt(seq) };
   }
 
-  /** Appends `count` entries and gives them as a run. */
+  /** Appends `count` entries and returns them as a batch. */
   run(count: number, { bodyBytes = 24 } = {}): VerifiedRun {
     return this.runOf(
       Array.from({ length: count }, () => ({
@@ -104,7 +104,7 @@ export class TestLog {
     return this.slice(first, this.length);
   }
 
-  /** Entries `first`..`last` as a run, whatever runs they were made in. */
+  /** Entries `first`..`last` as one batch, regardless of their original batches. */
   slice(first: number, last: number): VerifiedRun {
     return {
       replica: this.replica,
@@ -130,7 +130,7 @@ export class TestLog {
     return until;
   }
 
-  /** The same entries, asked for by another id: a branch. */
+  /** The same entries under another id, as a branch. */
   under(replica: ReplicaId): TestLog {
     const under = new TestLog(replica);
     under.#entries.push(...this.#entries);
@@ -139,7 +139,9 @@ export class TestLog {
   }
 }
 
-/** Not a signature, but one for each head: enough to see that the right one was kept. */
+/**
+ * A fake signature, unique to each head, which is enough to check that the right one was stored.
+ */
 const signatureOf = (hash: Uint8Array): Uint8Array =>
   Uint8Array.from({ length: signatureBytes }, (_, index) => hash[index % hash.length] ?? 0);
 
@@ -159,7 +161,7 @@ export function register(
   };
 }
 
-/** Appends overlapping and repeated slices in an order the dice choose, until the log is whole. */
+/** Appends overlapping and repeated slices in random order until the log is complete. */
 export async function deliver(
   store: LogStore,
   log: TestLog,
@@ -175,7 +177,7 @@ export async function deliver(
   await store.append(spaceA, [log.slice(1, log.length)]);
 }
 
-/** All entries from `first` on, read run by run as a session does. */
+/** Reads all entries from `first`, batch by batch, as a session does. */
 export async function walk(
   store: LogStore,
   owner: ReplicaId,
@@ -193,7 +195,9 @@ export async function walk(
   }
 }
 
-/** Entries and hashes of `log` from `from` on are held, and the hash of the entry before. */
+/**
+ * Checks that the store has the entries and hashes of `log` from `from`, and the preceding hash.
+ */
 export async function expectHeld(store: LogStore, log: TestLog, from: number): Promise<void> {
   const walked = await walk(store, log.replica, 300, from);
   expect(walked.map(plainEntry)).toEqual(log.slice(from, log.length).entries.map(plainEntry));

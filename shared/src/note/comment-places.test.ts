@@ -10,7 +10,7 @@ import {
 
 const place = { from: Uint8Array.of(1), to: Uint8Array.of(2), quote: "beans" };
 
-it("says where comments stand and which are settled, each by itself", () => {
+it("stores each comment's position and resolved state independently", () => {
   const doc = new Y.Doc();
   let told = 0;
   const end = watchComments(doc, () => told++);
@@ -28,7 +28,7 @@ it("says where comments stand and which are settled, each by itself", () => {
   end();
 });
 
-it("takes nothing for a place that is none, and no longer words than anybody reads", () => {
+it("ignores malformed comment positions, and truncates long quotes", () => {
   const doc = new Y.Doc();
   const marks = doc.getMap("comments");
   const values = [null, 1, "x", {}, { form: 2, ...place }, { ...place, form: 1, from: "x" }];

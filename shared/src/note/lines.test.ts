@@ -5,7 +5,7 @@ import { defineNote, noteContent } from "./note-schema.ts";
 
 type Blocks = readonly (readonly [name: string, text: string])[];
 
-/** One who writes in the note; what others do reaches them when they meet. */
+/** An editor of the note, who receives the others' edits on `meet`. */
 class Writer {
   readonly doc = new Y.Doc();
 
@@ -21,7 +21,7 @@ class Writer {
     return this.content.get(index) as Y.XmlElement;
   }
 
-  /** Puts a block of this kind there. */
+  /** Inserts a block of the given kind. */
   put(index: number, name: string, text?: string): Y.XmlElement {
     const element = new Y.XmlElement(name);
     this.content.insert(index, [element]);
@@ -34,7 +34,7 @@ class Writer {
     (this.block(index).get(0) as Y.XmlText).insert(at, text);
   }
 
-  /** Makes another block of it. */
+  /** Converts the block to another kind. */
   turn(index: number, name: string): void {
     const line = this.block(index);
     takeOverLine(this.put(index, name), line);
@@ -67,8 +67,8 @@ beforeEach(() => {
   meet(ana, ben);
 });
 
-describe("a line", () => {
-  it("keeps its place and what others write in it, whatever block it stands in", () => {
+describe("a line in a note", () => {
+  it("keeps its position and concurrent edits when its block type changes", () => {
     ana.turn(0, "heading");
     ben.write(0, 4, "old ");
     meet(ana, ben);
@@ -82,7 +82,7 @@ describe("a line", () => {
     expect(ana.blocks[0]).toEqual(["codeBlock", "the very old bees"]);
   });
 
-  it("has only so many blocks between it and its letters, however often it becomes another", () => {
+  it("has a bounded chain of references to its text after many block type changes", () => {
     for (let time = 0; time < 100; time++) ana.turn(0, time % 2 === 0 ? "heading" : "paragraph");
     let depth = 0;
     for (let block: unknown = ana.content.get(0); block instanceof Y.XmlElement; depth++) {
@@ -103,7 +103,7 @@ describe("a line", () => {
     ]);
   });
 
-  it("stands there as well for who only reads", () => {
+  it("appears in its converted block for a device that only reads", () => {
     ana.turn(0, "heading");
     const [doc, reader] = [new Y.Doc(), new Writer()];
     Y.applyUpdate(doc, Y.encodeStateAsUpdate(ana.doc));
@@ -113,7 +113,7 @@ describe("a line", () => {
     expect(reader.content.toJSON()).toBe(ana.content.toJSON());
   });
 
-  it("stands behind another once they are joined", () => {
+  it("follows the previous line's text once the two are joined", () => {
     takeOverLine(ana.block(0), ana.block(1));
     ben.write(1, 6, " now");
     meet(ana, ben);
@@ -121,14 +121,14 @@ describe("a line", () => {
     expect((ana.block(0).get(1) as Y.XmlText).parent).toBe(ana.block(0));
   });
 
-  it("is there once if two make other blocks of it at once", () => {
+  it("appears once if two people change its block type concurrently", () => {
     ana.turn(0, "heading");
     ben.turn(0, "codeBlock");
     meet(ana, ben);
     expect(ana.blocks.map(([, text]) => text)).toEqual(["the bees", " sleep"]);
   });
 
-  it("is there once also after somebody has made a third block of it", () => {
+  it("still appears once after a third block type change", () => {
     const cleo = new Writer();
     ana.write(1, 0, " and their queen");
     meet(ana, ben, cleo);
@@ -142,7 +142,7 @@ describe("a line", () => {
     expect(ana.blocks.map(([, text]) => text)).toEqual(["the bees hum", " and their queen sleep"]);
   });
 
-  it("is not lost if it is joined to another and that one to it at once", () => {
+  it("is not lost if two lines are concurrently joined to each other", () => {
     takeOverLine(ana.block(0), ana.block(1));
     takeOverLine(ben.block(1), ben.block(0));
     meet(ana, ben);
@@ -152,8 +152,8 @@ describe("a line", () => {
   });
 });
 
-describe("what was taken away", () => {
-  it("is gone for everybody, except for words that came later", () => {
+describe("a deleted block", () => {
+  it("disappears for everyone, except for text that arrives later", () => {
     ana.content.delete(0, 2);
     expect(ana.blocks).toEqual([]);
     ben.write(1, 0, "who else?");
@@ -161,7 +161,7 @@ describe("what was taken away", () => {
     expect(ana.blocks).toEqual([["paragraph", "who else?"]]);
   });
 
-  it("is there again for who writes on in it, also when it is empty", () => {
+  it("is restored when a user keeps typing in it, even if it is empty", () => {
     ana.content.delete(1, 1);
     ben.write(1, 0, "why?");
     meet(ana, ben);
@@ -173,7 +173,7 @@ describe("what was taken away", () => {
     ]);
   });
 
-  it("takes along all that was in it, and leaves lines that stand elsewhere", () => {
+  it("takes its contents with it, but not lines that were moved elsewhere", () => {
     const quote = ana.put(2, "blockquote");
     const inside = ["one", "two"].map((text) => {
       const line = new Y.XmlElement("paragraph");
@@ -192,7 +192,7 @@ describe("what was taken away", () => {
   });
 });
 
-it("who undoes takes back what they did, and no word of others", () => {
+it("undo reverts the user's own edits, and keeps other people's text", () => {
   const undo = new Y.UndoManager(ana.content);
   ana.turn(0, "heading");
   undo.stopCapturing();
@@ -219,8 +219,8 @@ it("who undoes takes back what they did, and no word of others", () => {
   ]);
 });
 
-describe("what nobody honest writes", () => {
-  it("as a line within the block that it names is no line", () => {
+describe("a malformed note", () => {
+  it("ignores a line that refers to its own containing block", () => {
     const [outer, inner] = [ana.put(0, "paragraph"), new Y.XmlElement("paragraph")];
     const text = new Y.XmlText("x");
     outer.insert(0, [inner]);
@@ -231,7 +231,7 @@ describe("what nobody honest writes", () => {
     expect(inner.parent).toBe(outer);
   });
 
-  it("as thousands of blocks in each other throws nowhere", () => {
+  it("does not throw with thousands of nested blocks", () => {
     let inside: Y.XmlFragment = ana.content;
     for (let depth = 0; depth < 4_000; depth++) {
       const quote = new Y.XmlElement("blockquote");
@@ -243,7 +243,7 @@ describe("what nobody honest writes", () => {
   });
 });
 
-/** With one row of three cells. */
+/** A table with one row of three cells. */
 function putTable(): Y.XmlElement {
   const table = ana.put(0, "table");
   const row = new Y.XmlElement("tableRow");
@@ -255,7 +255,7 @@ function putTable(): Y.XmlElement {
   return table;
 }
 
-it("a row of a table that is there for late words has these in their column", () => {
+it("text that arrives late for a deleted table row appears in its original column", () => {
   const table = putTable();
   table.delete(0, 1);
   const [his] = ben.block(0).toArray() as Y.XmlElement[];
@@ -264,7 +264,7 @@ it("a row of a table that is there for late words has these in their column", ()
   (cell.get(0) as Y.XmlElement).insert(0, [late]);
   meet(ana, ben);
   expect((table.get(0) as Y.XmlElement).length).toBe(3);
-  // Who writes on there brings it back.
+  // Typing in the row restores it.
   late.insert(4, "r");
   meet(ana, ben);
   expect((table.get(0) as Y.XmlElement).length).toBe(3);

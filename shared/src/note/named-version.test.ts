@@ -16,7 +16,7 @@ const written = (operations: readonly RawOperation[], replica: ReplicaId, from =
 
 const version = { name: "First draft", atMs: 1_000, content: `["${"long ".repeat(30_000)}"]` };
 
-it("comes in pieces that fit into entries, and is whole once all are there, in any order", () => {
+it("a named version is split into chunks that fit log entries, and reassembled in any order", () => {
   const pieces = encodeNamedVersion(version, series) ?? [];
   expect(pieces.length).toBeGreaterThan(2);
   expect(Math.max(...pieces.map(({ payload }) => payload.length))).toBeLessThan(50_000);
@@ -25,14 +25,14 @@ it("comes in pieces that fit into entries, and is whole once all are there, in a
   expect(namedVersionsIn(operations.toReversed())).toMatchObject([version]);
 });
 
-it("takes no piece from somebody else", () => {
+it("a named version ignores chunks from another author", () => {
   const [first, ...rest] = encodeNamedVersion(version, series) ?? [];
   const forged = first && { ...first, payload: first.payload.slice().fill(0x20, 40) };
   const operations = [...written(forged ? [forged] : [], ben), ...written(rest, ana, 2)];
   expect(namedVersionsIn(operations)).toEqual([]);
 });
 
-it("has the last name that anybody gave it, and is none without one, in whatever order it all comes", () => {
+it("a version takes its latest name in any arrival order, and is hidden without a name", () => {
   const short = { ...version, content: "[]" };
   const pieces = written(encodeNamedVersion(short, series) ?? [], ana);
   const named = (name: string, by: ReplicaId, from: number) =>
@@ -52,7 +52,7 @@ it("has the last name that anybody gave it, and is none without one, in whatever
   ]);
 });
 
-it("does not read what breaks its form", () => {
+it("a malformed named version is rejected", () => {
   const [good] = encodeNamedVersion({ ...version, content: "[]" }, series) ?? [];
   if (good === undefined) throw new Error("no piece");
   for (let length = 0; length < good.payload.length; length++) {
@@ -66,7 +66,7 @@ it("does not read what breaks its form", () => {
   }
 });
 
-it("refuses a note that nobody could take", () => {
+it("a note that is too large cannot be saved as a named version", () => {
   const content = "x".repeat(13_000_000);
   expect(encodeNamedVersion({ ...version, content }, series)).toBeUndefined();
 });

@@ -4,7 +4,7 @@ import { isMalformed } from "../bytes/malformed.ts";
 import { decodeNoteUpdate, encodeNoteUpdate } from "../crdt/engine/note-operation.ts";
 
 describe("the payload of a note's update", () => {
-  it("is the peer and then the interned update", () => {
+  it("consists of the peer id followed by the encoded update", () => {
     const bytes = encodeNoteUpdate({
       peer: { distance: 5, counter: 1 },
       update: fromHex("0000ff"),
@@ -16,7 +16,7 @@ describe("the payload of a note's update", () => {
     });
   });
 
-  it("is void without a whole peer", () => {
+  it("is invalid if the peer id is truncated", () => {
     for (const hex of ["", "05", "80", "ffffffffffff0f00"]) {
       expect(isMalformed(decodeNoteUpdate(fromHex(hex)))).toBe(true);
     }

@@ -23,11 +23,11 @@ interface Peer extends WritingPeer {
   readonly counter: number;
 }
 
-/** A tab with one open note, a clock and a disk that answers when told to. */
+/** A tab with one open note, a manual clock, and a disk whose commits the test completes. */
 class Tab {
   now = 1_000_000;
   readonly effects: NoteEffect<Peer>[] = [];
-  /** What the disk was asked to commit and has not answered. */
+  /** The pending commits. */
   open: readonly NoteOperation<Peer>[] | undefined;
   readonly log: NoteOperation<Peer>[] = [];
   wakeAt: number | undefined;
@@ -65,7 +65,7 @@ class Tab {
     this.session.failed();
   }
 
-  /** Time passes; the timer fires if its time has come. */
+  /** Advances the clock, and fires the timer if it is due. */
   wait(ms: number): void {
     this.now += ms;
     if (this.wakeAt === undefined || this.wakeAt > this.now) return;
@@ -93,7 +93,7 @@ const shown = (session: NoteSession<Peer>): string => String(noteContent(session
 const stateOf = (session: NoteSession<Peer>): string => toHex(canonicalState(session.doc));
 const [ana, ben] = [2 ** 52 + 10, 2 ** 51 + 10] as const;
 
-/** A tab whose note has a first line on disk, some while ago. */
+/** A tab whose note had its first line saved some time ago. */
 function begun(client = ana): Tab {
   const tab = new Tab(client);
   tab.text.insert(0, ".");
@@ -106,7 +106,7 @@ function begun(client = ana): Tab {
 }
 
 describe("typing", () => {
-  it("puts the first key on disk at once and the next ones every 400 ms", () => {
+  it("saves the first keystroke immediately, and later ones every 400 ms", () => {
     const tab = begun();
     tab.type("a");
     expect(tab.open).toHaveLength(1);
@@ -124,7 +124,7 @@ describe("typing", () => {
     expect(tab.session.saved).toBe(true);
   });
 
-  it("is at once again after a pause", () => {
+  it("is saved immediately again after a pause", () => {
     const tab = begun();
     tab.type("a");
     tab.commit();
@@ -133,7 +133,7 @@ describe("typing", () => {
     expect(tab.open).toHaveLength(1);
   });
 
-  it("makes one operation of what gathered while the disk was busy", () => {
+  it("is merged into one operation while the disk is busy", () => {
     const tab = begun();
     tab.type("a");
     for (let key = 0; key < 20; key++) {
@@ -149,7 +149,7 @@ describe("typing", () => {
     expect(shown(other.session)).toBe(shown(tab.session));
   });
 
-  it("does not stop while a clock stands still, or after it has jumped back", () => {
+  it("is still saved when the clock stops or jumps back", () => {
     const tab = begun();
     tab.type("a");
     tab.commit();
@@ -162,7 +162,7 @@ describe("typing", () => {
     expect(tab.open).toHaveLength(1);
   });
 
-  it("reaches the disk at once when the page goes", () => {
+  it("is saved immediately when the page closes", () => {
     const tab = begun();
     tab.type("a");
     tab.commit();
@@ -171,7 +171,7 @@ describe("typing", () => {
     expect(tab.open).toHaveLength(1);
   });
 
-  it("is not saved before the disk has said so", () => {
+  it("does not count as saved until the disk confirms it", () => {
     const tab = begun();
     expect(tab.session.saved).toBe(true);
     tab.type("a");
@@ -182,7 +182,7 @@ describe("typing", () => {
 });
 
 describe("a commit that fails", () => {
-  it("is asked for again, unchanged and before all later ones", () => {
+  it("is retried unchanged, before all later commits", () => {
     const tab = begun();
     tab.type("first");
     const failed = tab.open?.map(({ update }) => toHex(update)) ?? [];
@@ -204,7 +204,7 @@ describe("a commit that fails", () => {
     expect(shown(other.session)).toBe(".firstsecondthird");
   });
 
-  it("leaves a peer that is never continued", () => {
+  it("prevents its Yjs client id from being reused", () => {
     const tab = begun();
     expect(tab.session.resumable()).toEqual({ peer: tab.session.peer, clock: 2 });
     tab.type("lost");
@@ -214,7 +214,7 @@ describe("a commit that fails", () => {
     expect(tab.session.resumable()).toBeUndefined();
   });
 
-  it("keeps snapshots away until the log has caught up", () => {
+  it("blocks snapshots until the log has caught up", () => {
     const tab = begun();
     tab.type("a");
     expect(tab.session.snapshot()).toBeUndefined();
@@ -226,8 +226,8 @@ describe("a commit that fails", () => {
   });
 });
 
-describe("closing", () => {
-  it("takes the last keys along", () => {
+describe("closing a note", () => {
+  it("saves the last keystrokes", () => {
     const tab = begun();
     tab.type("a");
     tab.commit();
@@ -240,7 +240,7 @@ describe("closing", () => {
     expect(shown(other.session)).toBe(".ab");
   });
 
-  it("takes them along behind a commit that is still open", () => {
+  it("saves the last keystrokes after a commit that is still pending", () => {
     const tab = begun();
     tab.type("a");
     tab.type("b");
@@ -251,7 +251,7 @@ describe("closing", () => {
     expect(tab.session.resumable()?.clock).toBe(4);
   });
 
-  it("is final", () => {
+  it("ends the session permanently", () => {
     const tab = begun();
     tab.session.close();
     tab.session.close();
@@ -261,8 +261,8 @@ describe("closing", () => {
   });
 });
 
-describe("what comes from the log", () => {
-  it("shows, and leaves what is being typed alone", () => {
+describe("an update from the log", () => {
+  it("is displayed without disturbing unsaved typing", () => {
     const [here, there] = [begun(), new Tab(ben)];
     there.session.receive(authored(here.log));
     there.text.insert(0, "theirs");
@@ -278,7 +278,7 @@ describe("what comes from the log", () => {
     expect(stateOf(there.session)).toBe(stateOf(here.session));
   });
 
-  it("includes own operations, which change nothing", () => {
+  it("changes nothing if this session wrote it", () => {
     const tab = begun();
     tab.type("abc");
     while (tab.open) tab.commit();
@@ -288,7 +288,7 @@ describe("what comes from the log", () => {
     expect(stateOf(tab.session)).toBe(before);
   });
 
-  it("ends the session when another writes under its peer, and says so once", () => {
+  it("ends the session with one error if another writer used its client id", () => {
     const tab = new Tab(ana);
     const twin = begun(ana);
     tab.type("unsent");
@@ -301,7 +301,7 @@ describe("what comes from the log", () => {
     expect(tab.session.snapshot()).toBeUndefined();
   });
 
-  it("changes the peer when an earlier session of this replica went on elsewhere", () => {
+  it("changes the client id if an earlier session of this replica continued elsewhere", () => {
     const first = begun();
     const tail = authored(first.log);
     const resumed: Peer = { client: ana, counter: 0, clock: 2 };
@@ -322,8 +322,8 @@ describe("what comes from the log", () => {
   });
 });
 
-describe("opening", () => {
-  it("brings a note back from a snapshot and what came after it", () => {
+describe("opening a note", () => {
+  it("restores it from a snapshot and the later updates", () => {
     const tab = begun();
     tab.type("kept");
     while (tab.open) tab.commit();
@@ -340,14 +340,14 @@ describe("opening", () => {
     expect(shown(again.session)).toBe(".kept!");
   });
 
-  it("ends at once on a snapshot that is none", () => {
+  it("fails immediately on a malformed snapshot", () => {
     const tab = new Tab(ana, { snapshot: Uint8Array.from([9, 9]) });
     expect(tab.effects).toEqual([{ kind: "ended", reason: "the note's snapshot is not readable" }]);
     tab.session.flush();
     expect(tab.session.snapshot()).toBeUndefined();
   });
 
-  it("takes in what another tab made of the note, and goes on", () => {
+  it("merges another tab's version of the note, and continues", () => {
     const [here, there] = [begun(), new Tab(ben)];
     there.session.receive(authored(here.log));
     there.text.insert(1, " theirs");
@@ -364,7 +364,7 @@ describe("opening", () => {
     expect(here.effects.filter(({ kind }) => kind === "ended")).toEqual([]);
   });
 
-  it("uses a fresh peer where the derived one is taken already", () => {
+  it("uses a fresh client id if the derived one is taken", () => {
     const tab = begun();
     const again = new Tab(ana, { tail: authored(tab.log) });
     expect(again.session.peer?.counter).toBe(1);
@@ -374,7 +374,7 @@ describe("opening", () => {
 });
 
 describe("large edits", () => {
-  it("fit bodies, a commit of at most 64 at a time, and arrive whole", () => {
+  it("are split into entries, at most 64 per commit, and arrive complete", () => {
     const tab = begun();
     tab.text.insert(1, "0123456789 ".repeat(240_000));
     expect(tab.open).toHaveLength(64);
@@ -388,7 +388,7 @@ describe("large edits", () => {
     expect(theirs && mine && equalBytes(theirs, mine)).toBe(true);
   });
 
-  it("that no operation can carry are taken out again, and the person is told", () => {
+  it("that fit no operation are reverted, and the user is notified", () => {
     const tab = begun();
     tab.session.doc.transact(() => {
       tab.text.insert(1, "kept");
@@ -403,8 +403,8 @@ describe("large edits", () => {
   });
 });
 
-describe("a note of a newer form", () => {
-  it("says so, and a reading view keeps it from what an editor deletes", () => {
+describe("a newer note schema version", () => {
+  it("is reported, and a read-only view protects the note from the editor's deletions", () => {
     const newer = begun();
     newer.session.doc.getMap("meta").set("schema", noteSchemaVersion + 1);
     newer.session.flush();
@@ -423,7 +423,7 @@ describe("a note of a newer form", () => {
     reader.close();
   });
 
-  it("is recognised by a sound number alone", () => {
+  it("is recognised only from a valid version number", () => {
     const tab = begun();
     expect(schemaOf(tab.session.doc)).toBe(1);
     for (const value of ["2", -1, 1.5, null]) {
@@ -432,7 +432,7 @@ describe("a note of a newer form", () => {
     }
   });
 
-  it("is one in which somebody has put what only that form knows, and says so with it", () => {
+  it("is recorded in the same update that adds a block which requires it", () => {
     const tab = begun();
     noteContent(tab.session.doc).push([new Y.XmlElement("paragraph")]);
     tab.wait(flushIntervalMs);
@@ -448,7 +448,7 @@ describe("a note of a newer form", () => {
     expect(schemaOf(other.session.doc)).toBe(2);
   });
 
-  it("is also one in which words have marks that only that form knows", () => {
+  it("is recorded when text gets a formatting mark that requires it", () => {
     const tab = begun();
     tab.text.format(0, 1, { bold: {} });
     expect(schemaOf(tab.session.doc)).toBe(1);
@@ -458,13 +458,13 @@ describe("a note of a newer form", () => {
     expect(schemaOf(tab.session.doc)).toBe(6);
   });
 
-  it("is also one in which somebody has said which letters stand for others", () => {
+  it("is recorded when characters are marked as copies of others", () => {
     const tab = begun();
     noteCopies(tab.session.doc).set("7:0", [1, 0, 1, 0]);
     expect(schemaOf(tab.session.doc)).toBe(5);
   });
 
-  it("is shown by observers that may throw", () => {
+  it("does not end the session if it makes an observer throw", () => {
     const [here, there] = [begun(), new Tab(ben)];
     there.session.doc.on("afterTransaction", (transaction) => {
       if (transaction.origin === remoteOrigin) throw new Error("the editor broke");
@@ -475,8 +475,8 @@ describe("a note of a newer form", () => {
   });
 });
 
-describe("whatever the disk does", () => {
-  it("the log holds what was typed, in order, once", () => {
+describe("with any disk delays and failures", () => {
+  it("the log contains all typed text once, in order", () => {
     const act = fc.oneof(
       { weight: 4, arbitrary: fc.record({ do: fc.constant("type" as const), ms: fc.nat(300) }) },
       { weight: 3, arbitrary: fc.record({ do: fc.constant("commit" as const), ms: fc.nat(300) }) },

@@ -37,7 +37,7 @@ const gossip = (more: Partial<Gossip> = {}): Gossip => ({
   ...more,
 });
 
-/** A device that has said that it is here, and knows these others. */
+/** A device that has announced its presence and knows the given peers. */
 function device(of: number, knows: readonly number[] = []): Gossiper {
   const gossiper = new Gossiper({
     self: replica(of),
@@ -53,7 +53,7 @@ function device(of: number, knows: readonly number[] = []): Gossiper {
   return gossiper;
 }
 
-/** Everything goes to whom it is for, at once, until nobody has anything to say. */
+/** Delivers all messages immediately, until none are left. */
 function talk(gossipers: readonly Gossiper[], now: number): number {
   let whispers = 0;
   for (let isQuiet = false; !isQuiet;) {
@@ -75,8 +75,8 @@ function talk(gossipers: readonly Gossiper[], now: number): number {
 }
 const known = ({ presence }: Gossiper) => [...presence.here()].sort();
 
-describe("a newcomer", () => {
-  it("and those who are here know each other after a question and its answer", () => {
+describe("a newly connected device", () => {
+  it("exchanges presence with the online devices in one round trip", () => {
     const [ana, ben] = [device(1, [2, 3, 4]), device(2, [1, 3, 4])];
     const eve = device(9);
     eve.meet([replica(1)], 1_000);
@@ -87,7 +87,7 @@ describe("a newcomer", () => {
     expect(known(ben)).toEqual([1, 3, 4, 9].map(replica));
   });
 
-  it("hears when those were seen who are gone", () => {
+  it("learns when offline devices were last seen", () => {
     const ana = device(1, [2, 3]);
     const left = [rumour(3, { version: 2, status: "left" })];
     ana.hear(replica(3), { kind: "presence", rumours: left }, left, true, 1_000);
@@ -100,7 +100,7 @@ describe("a newcomer", () => {
     });
   });
 
-  it("goes on asking those whom the relay named, until one knows it", () => {
+  it("keeps querying the devices that the relay listed until one knows it", () => {
     const eve = device(9);
     eve.meet([replica(1)], 0);
     let probes = 0;
@@ -111,7 +111,7 @@ describe("a newcomer", () => {
     expect(probes).toBeGreaterThan(10);
   });
 
-  it("who is alone says nothing", () => {
+  it("sends nothing if it is alone", () => {
     const eve = device(9);
     eve.meet([], 0);
     eve.tick(0);
@@ -122,7 +122,7 @@ describe("a newcomer", () => {
 });
 
 describe("a device that slept", () => {
-  it("tells nobody of those who were here before, until it hears of them again", () => {
+  it("does not report devices as online until it hears of them again", () => {
     const ana = device(1, [2, 3, 4]);
     ana.tick(1_000);
     ana.take();
@@ -132,7 +132,7 @@ describe("a device that slept", () => {
       expect.objectContaining({ replica: replica(1) }),
     ]);
     ana.take();
-    // Somebody new, who knows nobody, and somebody who was there all the time.
+    // A new device that knows no others, and one that was online throughout.
     const [ben, eve] = [device(2, [1]), device(9, [1])];
     ana.hear(replica(9), { kind: "probe", number: 1, gossip: gossip() }, [], false, morning);
     talk([ana, ben, eve], morning);
@@ -140,7 +140,7 @@ describe("a device that slept", () => {
     expect(known(ana)).not.toContain(replica(3));
   });
 
-  it("knows them still after a minute in which its page was hidden", () => {
+  it("still knows the online devices after its page was hidden for a minute", () => {
     const ana = device(1, [2, 3]);
     ana.tick(1_000);
     ana.tick(61_000);
@@ -149,10 +149,10 @@ describe("a device that slept", () => {
   });
 });
 
-describe("news", () => {
+describe("presence updates", () => {
   const crowd = Array.from({ length: 40 }, (_, index) => index + 10);
 
-  it("go to all in one whisper where few are here, and to a few where many are", () => {
+  it("are broadcast in a small group, and sent to a few peers in a large one", () => {
     const own = (gossiper: Gossiper) => {
       gossiper.set({ status: "online", where: undefined, typing: true });
       const said = gossiper.due(100);
@@ -165,7 +165,7 @@ describe("news", () => {
     expect(new Set(told).size).toBe(4);
   });
 
-  it("are passed on once, unless everybody heard them", () => {
+  it("are forwarded once, unless they were broadcast", () => {
     const gossiper = device(1, crowd);
     const hear = (version: number, isForAll: boolean) => {
       const rumours = [rumour(10, { version })];
@@ -180,8 +180,8 @@ describe("news", () => {
   });
 });
 
-describe("bad input", () => {
-  it("in any form ends no device, and gets no more than some kilobytes in answer", () => {
+describe("hostile gossip", () => {
+  it("never crashes a device, and gets at most a few kilobytes in reply", () => {
     const numbers = fc.constantFrom(0, 1, 2, rumourCountMax);
     const ids = fc.nat(20).map(replica);
     const mentions: fc.Arbitrary<Mention> = fc.record({
@@ -214,7 +214,7 @@ describe("bad input", () => {
         const gossiper = device(1, [2, 3, 4, 5]);
         for (const [at, [from, said]] of whispers.entries()) {
           const now = at * 100;
-          // Rumours that nobody signed are hearsay.
+          // Unsigned presence updates are not trusted.
           gossiper.hear(from, said, [], false, now);
           gossiper.tick(now);
           for (const out of gossiper.take()) {
@@ -226,7 +226,7 @@ describe("bad input", () => {
     );
   });
 
-  it("by the flood is not heard beyond some whispers a second", () => {
+  it("is limited to a few messages per second", () => {
     const gossiper = device(1, [2, 3]);
     const flood = (now: number) => {
       let answers = 0;
@@ -238,13 +238,13 @@ describe("bad input", () => {
       return answers;
     };
     expect(flood(5_000)).toBe(64);
-    // Nobody else suffers.
+    // Other senders are unaffected.
     gossiper.hear(replica(3), { kind: "probe", number: 1, gossip: gossip() }, [], false, 5_000);
     expect(gossiper.take()).toHaveLength(1);
     expect(flood(6_000)).toBe(64);
   });
 
-  it("by questions and errands for everybody at once is not heard at all", () => {
+  it("is ignored if it broadcasts queries or probe requests", () => {
     const gossiper = device(1, [2, 3]);
     const more = { number: 1, replica: replica(3), gossip: gossip() };
     for (const kind of ["probe", "answer", "errand", "gossip"] as const) {
@@ -255,7 +255,7 @@ describe("bad input", () => {
     expect(gossiper.take().map(({ to }) => to)).toEqual([replica(3)]);
   });
 
-  it("that calls everybody silent is refuted by everybody", () => {
+  it("that declares all devices unreachable is refuted by each of them", () => {
     const all = [1, 2, 3, 4, 5];
     const gossipers = all.map((of) =>
       device(
@@ -288,7 +288,7 @@ describe("bad input", () => {
     }
   });
 
-  it("in somebody's name, signed by nobody, changes nothing about them", () => {
+  it("cannot change a device's presence without its signature", () => {
     const gossiper = device(1, [2]);
     const forged = rumour(2, { incarnation: rumourCountMax, version: rumourCountMax });
     const content = { kind: "gossip", gossip: gossip({ rumours: [forged] }) } as const;

@@ -16,7 +16,7 @@ const { graceMs, staleMs, cutOffMs } = presenceTimes;
 const { renewTypingMs, typingMs, gapMs, refuteEveryMs } = voiceTimes;
 
 const here: OwnPresence = { status: "online", where: undefined, typing: false };
-/** Signed as far as these tests care: no two devices sign alike. */
+/** A fake signature that differs for each device. */
 const sign = (content: RumourContent): Rumour => ({
   ...content,
   signature: new Uint8Array(64).fill(content.replica.charCodeAt(0)),
@@ -33,7 +33,7 @@ const mention = (of: ReplicaId, more: Partial<Mention> = {}): Mention => ({
   ...more,
 });
 
-/** What a device says at a time, signed and remembered; undefined if nothing is due. */
+/** Signs and records the device's presence update at the given time. Undefined if none is due. */
 function speak({ voice }: Presence, nowMs: number): Rumour | undefined {
   const content = voice.due(nowMs);
   if (content === undefined) return undefined;
@@ -45,7 +45,7 @@ const seen = (presence: Presence, whom: ReplicaId, nowMs: number) =>
   presence.devices(nowMs).find((device) => device.replica === whom);
 
 describe("this device's own presence", () => {
-  it("is said at once, then with every change, and otherwise never again", () => {
+  it("is announced immediately, and then only when it changes", () => {
     const presence = presenceOf(anas, 7);
     expect(speak(presence, 0)).toMatchObject({ incarnation: 7, version: 1, status: "online" });
     expect(speak(presence, 86_400_000)).toBeUndefined();
@@ -56,7 +56,7 @@ describe("this device's own presence", () => {
     expect(speak(presence, 2 * gapMs)).toBeUndefined();
   });
 
-  it("says changes that follow each other closely as one", () => {
+  it("combines rapid changes into one update", () => {
     const presence = presenceOf(anas);
     speak(presence, 0);
     presence.voice.set({ ...here, where: general });
@@ -66,7 +66,7 @@ describe("this device's own presence", () => {
     expect(speak(presence, gapMs)).toMatchObject({ version: 2, where: general, typing: true });
   });
 
-  it("is renewed while somebody types", () => {
+  it("is renewed while the user types", () => {
     const presence = presenceOf(anas);
     presence.voice.set({ status: "online", where: general, typing: true });
     speak(presence, 0);
@@ -74,7 +74,7 @@ describe("this device's own presence", () => {
     expect(speak(presence, renewTypingMs)).toBeDefined();
   });
 
-  it("ends with leaving, and says nothing after that", () => {
+  it("sends no updates after announcing that it left", () => {
     const presence = presenceOf(anas);
     speak(presence, 0);
     presence.voice.set({ ...here, where: general });
@@ -91,8 +91,8 @@ describe("this device's own presence", () => {
   });
 });
 
-describe("others", () => {
-  it("are here as their newest rumour says, for as long as they give a sign", () => {
+describe("other devices", () => {
+  it("have the status of their newest presence update while they keep responding", () => {
     const presence = presenceOf(anas);
     presence.hear([rumour(bens, { status: "away", where: general })], bens, 1_000);
     expect(seen(presence, bens, 86_400_000)).toEqual({
@@ -106,7 +106,7 @@ describe("others", () => {
     expect(presence.wakeAtMs).toBe(Number.POSITIVE_INFINITY);
   });
 
-  it("are gone some seconds after nobody could reach them (invariant 1)", () => {
+  it("go offline a few seconds after becoming unreachable (invariant 1)", () => {
     const presence = presenceOf(anas);
     presence.hear([rumour(bens)], bens, 1_000);
     presence.gaveSign(bens, 5_000);
@@ -114,14 +114,14 @@ describe("others", () => {
     expect(seen(presence, bens, 63_000 + graceMs - 1)?.presence).toBe("online");
     expect(presence.expire(63_000 + graceMs - 1)).toBe(false);
     expect(presence.wakeAtMs).toBe(63_000 + graceMs);
-    // Others had answers until about then.
+    // Other devices got replies until about then.
     const gone = { presence: "offline", where: undefined, heardAtMs: 60_000 };
     expect(seen(presence, bens, 63_000 + graceMs)).toMatchObject(gone);
     expect(presence.expire(63_000 + graceMs)).toBe(true);
     expect(presence.expire(63_000 + graceMs)).toBe(false);
   });
 
-  it("are gone at once when they say so", () => {
+  it("go offline immediately when they announce it", () => {
     const presence = presenceOf(anas);
     presence.hear([rumour(bens)], bens, 0);
     const left = rumour(bens, { version: 2, status: "left" });
@@ -129,7 +129,7 @@ describe("others", () => {
     expect(seen(presence, bens, 2)).toMatchObject({ presence: "offline", heardAtMs: 1 });
   });
 
-  it("follow each other by their ids, in a ring", () => {
+  it("are ordered by id in a ring", () => {
     const presence = presenceOf(bens);
     expect(presence.after(bens)).toBeUndefined();
     presence.hear([rumour(anas), rumour(cleos), rumour(replica("d"))], cleos, 0);
@@ -139,7 +139,7 @@ describe("others", () => {
     expect(presence.after(bens)).toBe(replica("d"));
   });
 
-  it("are news once (invariant 2)", () => {
+  it("have each presence update treated as new only once (invariant 2)", () => {
     const presence = presenceOf(anas);
     const first = rumour(bens);
     expect(presence.isNews(first)).toBe(true);
@@ -152,7 +152,7 @@ describe("others", () => {
     expect(seen(presence, bens, 2)?.via).toBeUndefined();
   });
 
-  it("do not come back by old rumours, not even after they are gone (invariant 3)", () => {
+  it("are not brought back online by old presence updates (invariant 3)", () => {
     const presence = presenceOf(anas);
     presence.hear([rumour(bens, { version: 5 })], bens, 0);
     presence.fellSilent(bens, 0, 0);
@@ -162,7 +162,7 @@ describe("others", () => {
     expect(seen(presence, bens, graceMs)?.presence).toBe("online");
   });
 
-  it("type for no longer than that was renewed", () => {
+  it("stop showing as typing unless they renew it", () => {
     const presence = presenceOf(anas);
     presence.hear([rumour(bens, { where: general, typing: true })], bens, 0);
     expect(seen(presence, bens, typingMs - 1)?.typing).toBe(true);
@@ -171,7 +171,7 @@ describe("others", () => {
     expect(presence.expire(typingMs)).toBe(true);
   });
 
-  it("are forgotten, those longest gone first, when they are too many", () => {
+  it("are evicted above the limit, longest offline first", () => {
     const presence = presenceOf(anas, 1, 2);
     presence.hear([rumour(bens)], bens, 0);
     presence.hear([rumour(cleos, { status: "left" })], cleos, 1);
@@ -180,8 +180,8 @@ describe("others", () => {
   });
 });
 
-describe("what others say of somebody", () => {
-  it("is asked for when it is newer, and answered when it is older", () => {
+describe("a second-hand presence report", () => {
+  it("triggers a request if it is newer, and a correction if it is older", () => {
     const presence = presenceOf(anas);
     expect(presence.hearMention(mention(bens), cleos, 0)).toBe("ask");
     expect(presence.hearMention(mention(bens, { silentS: 5 }), cleos, 0)).toBeUndefined();
@@ -194,10 +194,10 @@ describe("what others say of somebody", () => {
     );
   });
 
-  it("silences only whom it knows best, who may speak up (invariant 5)", () => {
+  it("marks a device offline only at its current version, and can be refuted (invariant 5)", () => {
     const presence = presenceOf(anas);
     presence.hear([rumour(bens, { version: 4 })], bens, 0);
-    // Numbers that nobody has signed change nothing.
+    // Unsigned version numbers change nothing.
     const farFetched = { incarnation: rumourCountMax, version: rumourCountMax, silentS: 1 };
     expect(presence.hearMention(mention(bens, farFetched), cleos, 1)).toBe("ask");
     expect(presence.hearMention(mention(bens, { version: 3, silentS: 1 }), cleos, 1)).toBe("tell");
@@ -217,7 +217,7 @@ describe("what others say of somebody", () => {
     expect(seen(presence, bens, 10_000 + graceMs)?.presence).toBe("online");
   });
 
-  it("tells a newcomer when those were seen who are gone, and no tales", () => {
+  it("gives a new device the last-seen times of offline devices, unless implausible", () => {
     const presence = presenceOf(anas);
     const now = 100 * 86_400_000;
     const hear = (of: ReplicaId, silentS: number) =>
@@ -233,13 +233,13 @@ describe("what others say of somebody", () => {
         ...{ where: undefined, typing: false },
       },
     ]);
-    // What it says itself counts, whatever its numbers.
+    // The device's own update wins, whatever its version numbers.
     presence.hear([rumour(bens)], bens, now);
     expect(seen(presence, bens, now)?.presence).toBe("online");
     expect(presence.devices(now)).toHaveLength(2);
   });
 
-  it("is checked first if it is old: whoever says so may come from beyond a cut", () => {
+  it("is verified first if it is old, since its sender may have been partitioned", () => {
     const presence = presenceOf(anas);
     presence.hear([rumour(bens)], bens, 0);
     const old = mention(bens, { silentS: staleMs / 1_000 + 1 });
@@ -247,7 +247,7 @@ describe("what others say of somebody", () => {
     expect(presence.isHere(bens)).toBe(true);
   });
 
-  it("never makes them seen earlier than they were, nor later than now", () => {
+  it("never moves a last-seen time backwards or into the future", () => {
     const presence = presenceOf(anas);
     presence.hear([rumour(bens)], bens, 9_000);
     presence.hearMention(mention(bens, { silentS: 12 }), cleos, 10_000);
@@ -256,7 +256,7 @@ describe("what others say of somebody", () => {
   });
 });
 
-describe("a device that reaches nobody", () => {
+describe("a disconnected device", () => {
   const cut = () => {
     const presence = presenceOf(anas);
     presence.hear([rumour(bens), rumour(cleos, { status: "left" })], bens, 0);
@@ -265,7 +265,7 @@ describe("a device that reaches nobody", () => {
     return presence;
   };
 
-  it("shows nobody after a while (invariant 1)", () => {
+  it("shows no other device as online after a while (invariant 1)", () => {
     const presence = cut();
     expect(seen(presence, bens, 1_000 + cutOffMs - 1)?.presence).toBe("online");
     expect(presence.wakeAtMs).toBe(1_000 + cutOffMs);
@@ -275,13 +275,13 @@ describe("a device that reaches nobody", () => {
     expect(presence.wakeAtMs).toBe(Number.POSITIVE_INFINITY);
   });
 
-  it("goes on where it was after a short cut", () => {
+  it("keeps its presence list after a short outage", () => {
     const presence = cut();
     expect(presence.reconnected(1_000 + cutOffMs - 1)).toBe(0);
     expect(seen(presence, bens, 1_000 + cutOffMs)?.presence).toBe("online");
   });
 
-  it("believes after a long one that somebody is here when it hears so", () => {
+  it("shows a device as online after a long outage once it hears of it again", () => {
     const presence = cut();
     const later = 1_000 + cutOffMs;
     expect(presence.reconnected(later)).toBe(1);
@@ -304,8 +304,8 @@ describe("a device that reaches nobody", () => {
   });
 });
 
-describe("far-fetched numbers (invariant 4)", () => {
-  it("cannot silence a device: it goes beyond what is told of it", () => {
+describe("inflated presence version numbers (invariant 4)", () => {
+  it("cannot silence a device, which replies with a higher one", () => {
     const presence = presenceOf(anas, 5);
     speak(presence, 0);
     const foreign = rumour(anas, { incarnation: 900, version: 44, status: "left" });
@@ -315,7 +315,7 @@ describe("far-fetched numbers (invariant 4)", () => {
     expect(presence.isNews(foreign)).toBe(false);
   });
 
-  it("are answered even at the end of all numbers", () => {
+  it("are refuted even at the maximum value", () => {
     const presence = presenceOf(anas);
     const last = rumour(anas, { incarnation: rumourCountMax, version: 44 });
     presence.hear([last], bens, 0);
@@ -328,7 +328,7 @@ describe("far-fetched numbers (invariant 4)", () => {
     expect(speak(presence, refuteEveryMs + gapMs)?.version).toBe(rumourCountMax);
   });
 
-  it("are not taken from a device's own echo", () => {
+  it("are not adopted from an echo of the device's own update", () => {
     const presence = presenceOf(anas);
     const said = speak(presence, 0);
     if (said === undefined) throw new Error("nothing said");
@@ -352,7 +352,7 @@ describe("far-fetched numbers (invariant 4)", () => {
     expect(words).toBeLessThan(2 * 60 + 10);
   });
 
-  it("are what a device says that hears of its own silence, once a second at most", () => {
+  it("are sent at most once a second by a device that is reported offline", () => {
     const presence = presenceOf(anas, 5);
     speak(presence, 0);
     const accuse = (now: number) => {
@@ -367,7 +367,7 @@ describe("far-fetched numbers (invariant 4)", () => {
   });
 });
 
-describe("rumours in any order, repeated", () => {
+describe("reordered and repeated presence updates", () => {
   const rumours = fc.array(
     fc.record({
       of: fc.constantFrom(bens, cleos),
@@ -379,7 +379,7 @@ describe("rumours in any order, repeated", () => {
     { maxLength: 12 },
   );
 
-  it("end in the same presence", () => {
+  it("converge to the same presence state", () => {
     const pair = rumours.chain((all) => {
       const said = all.map(({ of, ...more }) => rumour(of, more));
       return fc.tuple(
@@ -414,7 +414,7 @@ describe("members", () => {
   });
   const [ana, ben] = ["a".repeat(32) as MemberId, "b".repeat(32) as MemberId];
 
-  it("are what the best of their devices is, and were last seen by the latest", () => {
+  it("have the status of their most active device, and the latest last-seen time", () => {
     expect(memberPresence([])).toMatchObject({ presence: "offline", heardAtMs: undefined });
     const [phone, desk] = [
       device(bens, { presence: "away", heardAtMs: 20, via: cleos }),
@@ -430,7 +430,7 @@ describe("members", () => {
     expect(memberPresence([phone, desk, newer]).where).toBeUndefined();
   });
 
-  it("type where any of their devices does", () => {
+  it("show as typing wherever any of their devices is typing", () => {
     const types = { presence: "online" as const, where: general, typing: true };
     const all = [device(anas), device(bens, types), device(cleos, types)];
     const owners = new Map([

@@ -108,7 +108,7 @@ beforeAll(async () => {
 interface Claim {
   readonly mode?: Mode;
   readonly chain?: readonly Generation[];
-  /** Whose keys prove it; the newest generation's by default. */
+  /** The keys that sign the proof. Defaults to the newest generation. */
   readonly keys?: Keys;
   readonly key?: "read" | "write" | "admin";
   readonly origin?: string;
@@ -117,7 +117,7 @@ interface Claim {
   readonly replicas?: readonly SigningPair[];
 }
 
-/** The hello of somebody who does it right, but for what `claim` changes. */
+/** A valid hello, with the overrides in `claim`. */
 async function helloOf(claim: Claim = {}): Promise<Hello> {
   const { mode = "write", chain = [first], space = tag } = claim;
   const keys = claim.keys ?? chain.at(-1)?.keys ?? first.keys;
@@ -156,12 +156,12 @@ function judge(
   });
 }
 
-/** "n" of what was accepted, or code and words of the refusal. */
+/** The accepted certificate's "n", or the rejection's code and message. */
 const told = (verdict: HelloVerdict): string =>
   isHelloRefusal(verdict) ? `${verdict.code} ${verdict.words}` : `${verdict.certificate.n}`;
 
 describe("an access certificate", () => {
-  it("has the bytes of docs/protocol.md section 3", () => {
+  it("is encoded as specified in docs/protocol.md section 3", () => {
     const { certificate, bytes } = second;
     const statement =
       "01" + // version
@@ -180,12 +180,12 @@ describe("an access certificate", () => {
     expect(parseAccessCertificate(bytes)).toEqual(certificate);
   });
 
-  it("founds the space whose tag is its hash", () => {
+  it("determines the space id by its hash", () => {
     const hash = createHash("sha256").update("skein/space\0").update(first.bytes.subarray(0, 150));
     expect(tag).toBe(hash.digest("hex").slice(0, 32));
   });
 
-  it("survives its bytes", () => {
+  it("round-trips through its encoding", () => {
     const bytes32 = fc.uint8Array({ minLength: 32, maxLength: 32 });
     const certificates = fc.record({
       suite: fc.constantFrom(0 as const, 1 as const),
@@ -231,7 +231,7 @@ describe("verifyCertificateChain", () => {
     expect(await verify([first.bytes, second.bytes, third.bytes])).toBe(`${tag} 2`);
   });
 
-  it("wants the first one, all of them, and in order", async () => {
+  it("requires a complete, ordered chain from the first certificate", async () => {
     expect(await verify([])).toBe("4401 the certificates do not lead to this space");
     expect(await verify([second.bytes])).toBe("4401 the certificates do not lead to this space");
     const broken = "4401 the certificates do not follow one another";
@@ -239,7 +239,7 @@ describe("verifyCertificateChain", () => {
     expect(await verify([first.bytes, first.bytes])).toBe(broken);
   });
 
-  it("takes the first and the newest where those between are left out", async () => {
+  it("accepts the first and newest certificates when those between are omitted", async () => {
     const fourth = await generation(third, 130);
     expect(await verify([first.bytes, third.bytes])).toBe(`${tag} 2`);
     expect(await verify([first.bytes, third.bytes, fourth.bytes])).toBe(`${tag} 3`);
@@ -251,7 +251,7 @@ describe("verifyCertificateChain", () => {
     expect(await verify([first.bytes, third.bytes, fifth.bytes])).toMatch(/do not follow/);
   });
 
-  it("refuses one that names another before it, or has another number than the next", async () => {
+  it("rejects a certificate with the wrong predecessor or number", async () => {
     const broken = "4401 the certificates do not follow one another";
     const ofAnother = await generation(first, 20, { previous: new Uint8Array(32).fill(1) });
     expect(await verify([first.bytes, ofAnother.bytes])).toBe(broken);
@@ -264,7 +264,7 @@ describe("verifyCertificateChain", () => {
     expect(await verify([odd.bytes])).toBe("4401 the certificates do not follow one another");
   });
 
-  it("refuses what the admin key before it has not signed", async () => {
+  it("rejects a certificate that the previous admin key did not sign", async () => {
     const forged = "4401 a certificate is not signed rightly";
     for (const signer of [second.keys.admin, first.keys.write, first.keys.read]) {
       const usurped = await generation(first, 20, {}, signer);
@@ -278,7 +278,7 @@ describe("verifyCertificateChain", () => {
     }
   });
 
-  it("speaks its own suite only", async () => {
+  it("rejects other cipher suites", async () => {
     const toy = await generation(undefined, 10, { suite: 0 });
     expect(await verify([toy.bytes])).toBe("4406 suite 0 is not spoken here");
     expect(await verify([toy.bytes], { ...suite, id: 0 })).toMatch(/ 0$/);
@@ -290,7 +290,7 @@ describe("verifyCertificateChain", () => {
   });
 });
 
-it("a hello shows the newest certificates, from the last gap on", () => {
+it("a handshake includes only the newest consecutive certificates", () => {
   const all = [first.bytes, second.bytes, third.bytes];
   expect(shownCertificates(all)).toEqual(all);
   expect(shownCertificates([first.bytes, third.bytes])).toEqual([third.bytes]);
@@ -300,7 +300,7 @@ it("a hello shows the newest certificates, from the last gap on", () => {
   expect(shownCertificates(many)).toEqual(many.slice(6));
 });
 
-describe("the proofs", () => {
+describe("handshake proofs", () => {
   const transcript = { origin, ...nonces, space: spaceTag(new Uint8Array(16).fill(0x33)) };
   const written =
     "15" + // 21 bytes of origin
@@ -309,14 +309,14 @@ describe("the proofs", () => {
     "22".repeat(16) +
     "33".repeat(16);
 
-  it("sign origin, both nonces and space; that of access the mode as well", () => {
+  it("sign the origin, both nonces and the space, and the access proof also signs the mode", () => {
     expect(toHex(replicaProofMessage(transcript))).toBe(written);
     expect(toHex(accessProofMessage(transcript, "read"))).toBe(`${written}01`);
     expect(toHex(accessProofMessage(transcript, "write"))).toBe(`${written}02`);
   });
 });
 
-describe("a hello is accepted", () => {
+describe("a handshake is accepted", () => {
   it("with the write key for writing and the read key for reading", async () => {
     for (const mode of ["read", "write"] as const) {
       const verdict = await judge(await helloOf({ mode }));
@@ -350,7 +350,7 @@ describe("a hello is accepted", () => {
     }
   });
 
-  it("with fewer certificates, where they meet the known one", async () => {
+  it("with a partial certificate chain that connects to the known certificate", async () => {
     const newest = await helloOf({ chain: [third] });
     expect(told(await judge(newest, third))).toBe("2");
     expect(told(await judge(newest, second))).toBe("2");
@@ -359,7 +359,7 @@ describe("a hello is accepted", () => {
     expect(told(await judge(lastTwo, second))).toBe("2");
   });
 
-  it("keeps nothing of the frame it came in", async () => {
+  it("without retaining the frame's buffer", async () => {
     const hello = structuredClone(await helloOf({ replicas: [replica] }));
     const verdict = await judge(hello);
     for (const { publicKey } of hello.replicas) publicKey.fill(0);
@@ -370,7 +370,7 @@ describe("a hello is accepted", () => {
     });
   });
 
-  it("without asking for signatures that are known already", async () => {
+  it("without verifying known signatures again", async () => {
     let asked: string[] = [];
     const counting: VerifyingSuite = {
       ...suite,
@@ -389,7 +389,7 @@ describe("a hello is accepted", () => {
   });
 });
 
-describe("a hello is refused", () => {
+describe("a handshake is rejected", () => {
   const unproven = "4401 the proof of access is wrong";
 
   it.each([
@@ -402,7 +402,7 @@ describe("a hello is refused", () => {
     expect(told(await judge(await helloOf(claim)))).toBe(unproven);
   });
 
-  it("with a read proof shown as one for writing", async () => {
+  it("with a read proof presented as a write proof", async () => {
     const hello = await helloOf({ mode: "read" });
     expect(told(await judge({ ...hello, mode: "write" }))).toBe(unproven);
   });
@@ -415,7 +415,7 @@ describe("a hello is refused", () => {
     expect(told(await judge(await helloOf(), undefined, swapped))).toBe(unproven);
   });
 
-  it("with the keys of an older certificate than it shows", async () => {
+  it("with the keys of an older certificate than it presents", async () => {
     const hello = await helloOf({ chain: [first, second], keys: first.keys });
     expect(told(await judge(hello))).toBe(unproven);
   });
@@ -438,11 +438,11 @@ describe("a hello is refused", () => {
     expect(told(await judge(await helloOf({ chain: [foreign, successor] }), first))).toBe(rootless);
   });
 
-  it("with certificates that leave a gap to what the relay knows", async () => {
+  it("with a gap between its certificates and the relay's", async () => {
     const rootless = "4401 the certificates do not lead to this space";
     expect(told(await judge(await helloOf({ chain: [third] }), first))).toBe(rootless);
     expect(told(await judge(await helloOf({ chain: [second] })))).toBe(rootless);
-    // It claims the right parent, but not the number after it.
+    // It has the right parent, but not the next number.
     const ahead = await generation(first, 20, { n: 5 });
     expect(told(await judge(await helloOf({ chain: [ahead] }), first))).toBe(rootless);
   });
@@ -472,7 +472,7 @@ describe("a hello is refused", () => {
     expect(told(await judge({ ...hello, certificates: [] }))).toMatch(/^4401/);
   });
 
-  it("with a tag that is not that of the certificates", async () => {
+  it("with a space id that does not match the certificates", async () => {
     const other = spaceTag(new Uint8Array(16).fill(1));
     expect(told(await judge(await helloOf({ space: other })))).toBe(
       "4401 the certificates do not lead to this space",
@@ -480,13 +480,13 @@ describe("a hello is refused", () => {
   });
 });
 
-describe("of two changes apart from each other", () => {
+describe("after two concurrent key rotations", () => {
   let rival: Generation;
   beforeAll(async () => {
     rival = await generation(first, 80);
   });
 
-  it("a relay follows the one that it knows, whichever it is", async () => {
+  it("a relay keeps the rotation that it already knows", async () => {
     for (const [known, other] of [
       [second, rival],
       [rival, second],
@@ -496,7 +496,7 @@ describe("of two changes apart from each other", () => {
     }
   });
 
-  it("nobody leads it away by a longer row, who may have been removed by the first", async () => {
+  it("a relay does not switch to a longer chain, whose author may have been removed", async () => {
     const next = await generation(rival, 100);
     const hello = await helloOf({ chain: [first, rival, next] });
     expect(told(await judge(hello, second))).toBe(
@@ -506,15 +506,15 @@ describe("of two changes apart from each other", () => {
   });
 });
 
-describe("what the store gives back", () => {
-  it("is a bug if it cannot be read", async () => {
+describe("a stored certificate", () => {
+  it("causes an exception if it cannot be decoded", async () => {
     const broken = { ...known(first), bytes: first.bytes.subarray(1) };
     await expect(judge(await helloOf(), undefined, { known: broken })).rejects.toThrow(
       /stored access certificate is invalid/,
     );
   });
 
-  it("is what is handed on when the same certificate is shown under another signature", async () => {
+  it("is kept when the same certificate is presented with another signature", async () => {
     const forged = { ...first, bytes: first.bytes.with(213, (first.bytes[213] ?? 0) ^ 1) };
     const verdict = await judge(await helloOf({ chain: [forged] }), first);
     expect(verdict).toMatchObject({ certificate: known(first), news: false });

@@ -32,17 +32,17 @@ const plainEntry: Entry = { epoch, writer: continues(1), body: sealed(40) };
 
 const runOf = (...entries: Entry[]): Run => ({ replica, first: 2, entries, signature });
 
-/** "fault: words" of the refusal of `hex`. */
+/** The decoding error for `hex`, as "fault: message". */
 function refusal(hex: string | Uint8Array): string {
   const frame = decodeFrame(typeof hex === "string" ? fromHex(hex) : hex);
   return isMalformed(frame) ? `${frame.fault}: ${frame.message}` : `taken: ${frame.type}`;
 }
 
-describe("a run of one plain entry", () => {
-  it("is an `entry`, which spends 4 bytes beside body and signature", () => {
+describe("a batch of one ordinary entry", () => {
+  it("is encoded as an `entry` frame, with 4 bytes besides the body and signature", () => {
     const bytes = frameOfRun(1, epoch, runOf(plainEntry));
     expect(toHex(bytes)).toBe("13" + "01" + "02" + "01" + "01".repeat(40) + "5e".repeat(64));
-    // Handed over as it was built: not a larger buffer, not a copy of one.
+    // The buffer is returned as built, neither oversized nor copied.
     expect(bytes.buffer.byteLength).toBe(bytes.length);
     expect(decodeFrame(bytes)).toEqual({
       type: "entry",
@@ -55,17 +55,17 @@ describe("a run of one plain entry", () => {
   });
 
   it.each([
-    ["opens its writer session", { ...plainEntry, writer: opens }],
-    ["is hollow", { ...plainEntry, body: { kind: "hollow", hash, length: 40 } }],
-    ["is of another epoch than the alias", { ...plainEntry, epoch: otherEpoch }],
-  ] satisfies [string, Entry][])("is `entries` where it %s", (_, entry) => {
+    ["starts a writer session", { ...plainEntry, writer: opens }],
+    ["is erased", { ...plainEntry, body: { kind: "hollow", hash, length: 40 } }],
+    ["uses another key than the log's default", { ...plainEntry, epoch: otherEpoch }],
+  ] satisfies [string, Entry][])("is encoded as an `entries` frame if it %s", (_, entry) => {
     const frame = decodeFrame(frameOfRun(1, epoch, runOf(entry)));
     expect(frame).toMatchObject({ type: "entries", log: 1, first: 2 });
   });
 });
 
-describe("a run of several entries", () => {
-  it("names an epoch only where it changes", () => {
+describe("a batch of several entries", () => {
+  it("encodes a key id only where the key changes", () => {
     const run = runOf(
       plainEntry,
       { ...plainEntry, epoch: otherEpoch },
@@ -111,8 +111,8 @@ const runs: fc.Arbitrary<Run> = fc
     }),
   }));
 
-describe("a run", () => {
-  it("survives its frame, whatever the epoch of the alias", () => {
+describe("a batch of entries", () => {
+  it("round-trips through a frame, whatever the log's default key id", () => {
     fc.assert(
       fc.property(runs, epochs, (run, alias) => {
         const frame = decodeFrame(frameOfRun(7, alias, run));
@@ -127,7 +127,7 @@ describe("a run", () => {
     );
   });
 
-  it("survives its row in a store, which names its epoch itself", () => {
+  it("round-trips through a stored row, which includes its key id", () => {
     fc.assert(
       fc.property(runs, (run) => {
         const row = encodeItems(run.first, run.entries);
@@ -136,7 +136,7 @@ describe("a run", () => {
     );
   });
 
-  it("takes as many bytes as were counted beforehand", () => {
+  it("encodes to the predicted number of bytes", () => {
     fc.assert(
       fc.property(runs, fc.boolean(), (run, isKnown) => {
         const epochBefore = isKnown ? run.entries[0]?.epoch : undefined;
@@ -147,7 +147,7 @@ describe("a run", () => {
     );
   });
 
-  it("is refused as a row that names no epoch", () => {
+  it("is rejected as a stored row without a key id", () => {
     // One item: no flags, distance 1, no body.
     const row = decodeItems(2, fromHex("01" + "00" + "01" + "00"));
     expect(isMalformed(row) && row.message).toBe("the first item names no epoch");
@@ -167,7 +167,7 @@ describe("a run", () => {
   });
 });
 
-describe("the largest run", () => {
+describe("the largest allowed batch", () => {
   const largest = (bodies: number): Run =>
     runOf(
       ...Array.from({ length: limits.runEntriesMax - 3 }, (_, index): Entry => ({
@@ -188,7 +188,7 @@ describe("the largest run", () => {
     expect(runOfFrame(replica, epoch, frame)).toEqual(run);
   });
 
-  it("has no entry and no byte more", () => {
+  it("cannot be encoded with one more entry or byte", () => {
     const crowded = runOf(...Array.from({ length: limits.runEntriesMax + 1 }, () => plainEntry));
     expect(() => frameOfRun(1, epoch, crowded)).toThrow(RangeError);
     expect(() => frameOfRun(1, epoch, largest(limits.runBytesMax + 1))).toThrow(RangeError);
@@ -198,7 +198,7 @@ describe("the largest run", () => {
     expect(() => frameOfRun(1, epoch, runOf())).toThrow(RangeError);
   });
 
-  it("is refused from others when it has", () => {
+  it("is rejected by the decoder with one more entry or byte", () => {
     // One item of 40 bytes: flags 0, distance 1, length 40.
     const item = "00" + "01" + "28" + "01".repeat(40);
     const entries = (count: string, items: string) =>
@@ -228,19 +228,23 @@ describe("a frame is refused", () => {
   const over = (length: number) => "01".repeat(length);
 
   it.each([
-    ["nothing at all", "", "form: bytes end too early"],
+    ["no bytes", "", "form: bytes end too early"],
     ["type 0", "00", "type: frame of unknown type 0"],
     ["a type between two known ones", "08", "type: frame of unknown type 8"],
-    ["a type above all", "ff", "type: frame of unknown type 255"],
+    ["a type above the highest known one", "ff", "type: frame of unknown type 255"],
 
     [
-      "greet: versions upside down",
+      "greet: a reversed version range",
       "010201" + "0101" + h16 + "00",
       "form: lowest version above the highest",
     ],
     ["greet: party 0", "010101" + "0001" + h16 + "00", "form: party 0"],
     ["greet: party 3", "010101" + "0301" + h16 + "00", "form: party 3"],
-    ["greet: half durable", "010101" + "0102" + h16 + "00", "form: 2 where 0 or 1 must stand"],
+    [
+      "greet: an invalid durability flag",
+      "010101" + "0102" + h16 + "00",
+      "form: 2 where 0 or 1 must stand",
+    ],
 
     ["hello: mode 0", "0201" + id + "00", "form: mode 0"],
     ["hello: mode 3", "0201" + id + "03", "form: mode 3"],
@@ -256,7 +260,11 @@ describe("a frame is refused", () => {
       "size: 9 items where 8 are the most",
     ],
 
-    ["welcome: 21 present", "030101" + "00000000" + "15", "size: 21 items where 20 are the most"],
+    [
+      "welcome: 21 online devices",
+      "030101" + "00000000" + "15",
+      "size: 21 items where 20 are the most",
+    ],
     ["leave: an unknown code", "0401" + "1132" + "00" + "00", "form: code 4402"],
     ["leave: code 0", "0401" + "0000" + "00" + "00", "form: code 0"],
     ["bye: an unknown code", "05" + "1132" + "0000", "form: code 4402"],
@@ -269,13 +277,13 @@ describe("a frame is refused", () => {
     ["done: an unknown code", "2201" + "0001" + "00", "form: code 1"],
 
     ["ping: a token not in shortest form", "068000", "form: varint not in shortest form"],
-    ["ping: bytes to spare", "060000", "form: 1 bytes too many"],
+    ["ping: trailing bytes", "060000", "form: 1 bytes too many"],
 
     ["heads: 3,001 rows", "1101" + h16 + "b917", "size: 3001 items where 3000 are the most"],
     ["heads: a log that ends at 0", "1101" + h16 + "01" + id + "0100" + h32, "form: seq 0"],
     ["heads: a log that begins at 0", "1101" + h16 + "01" + id + "0001" + h32, "form: seq 0"],
     [
-      "heads: a log of less than nothing",
+      "heads: a log of negative length",
       "1101" + h16 + "01" + id + "0705" + h32,
       "form: a log from 7 to 5",
     ],
@@ -298,13 +306,13 @@ describe("a frame is refused", () => {
     ["entries: unknown flags", "140102" + "01" + "080100" + sig, "form: item with flags 8"],
     ["entries: distance 0", "140102" + "01" + "000000" + sig, "form: distance 0 from seq 2"],
     [
-      "entries: a first entry that opens nothing",
+      "entries: a first entry that starts no session",
       "140101" + "01" + "000100" + sig,
       "form: distance 1 from seq 1",
     ],
 
     ["want: seq 0", "1501" + id + "000100", "form: seq 0"],
-    ["want: upside down", "1501" + id + "050400", "form: entries 5 to 4 wanted"],
+    ["want: a reversed range", "1501" + id + "050400", "form: entries 5 to 4 wanted"],
     ["want: form 2", "1501" + id + "010102", "form: 2 where 0 or 1 must stand"],
     ["stored: seq 0", "16010100", "form: seq 0"],
     ["stored: 3,001 rows", "16b917", "size: 3001 items where 3000 are the most"],
@@ -317,13 +325,13 @@ describe("a frame is refused", () => {
     ["hashes: seq 0", "1a01" + id + "00" + "00", "form: seq 0"],
     ["fork: seq 0", "1b01" + id + "00" + h32, "form: seq 0"],
 
-    ["register: shorter than its head", "1801" + h32 + over(177), "form: shorter than its head"],
+    ["register: shorter than its header", "1801" + h32 + over(177), "form: shorter than its head"],
     [
       "register: a body of 65,537 bytes",
       "1801" + h32 + over(178 + 65_537),
       "size: a body of 65537 bytes where 65536 are the most",
     ],
-    ["whisper: shorter than its head", "1901" + h32 + over(181), "form: shorter than its head"],
+    ["whisper: shorter than its header", "1901" + h32 + over(181), "form: shorter than its head"],
     [
       "whisper: a body of 16,385 bytes",
       "1901" + h32 + over(182 + 16_385),
@@ -343,11 +351,11 @@ describe("a frame is refused", () => {
     expect(refusal(hex)).toBe(why);
   });
 
-  it("above 262,144 bytes, before it is looked at", () => {
+  it("above 262,144 bytes, before it is parsed", () => {
     expect(refusal(filled(limits.frameBytesMax + 1, 0x06))).toBe("size: a frame of 262145 bytes");
   });
 
-  it("with the code that says what kind of wrong it was", () => {
+  it("with an error code that matches the fault", () => {
     const code = (hex: string) => {
       const frame = decodeFrame(fromHex(hex));
       return isMalformed(frame) ? codeOfFault(frame.fault) : 0;
@@ -356,7 +364,7 @@ describe("a frame is refused", () => {
   });
 });
 
-describe("a frame at its limits is taken:", () => {
+describe("a frame at its limits is accepted:", () => {
   const rows = Array.from({ length: limits.rowsMax }, () => ({
     replica,
     from: Number.MAX_SAFE_INTEGER,
@@ -409,7 +417,7 @@ describe("a frame at its limits is taken:", () => {
     expect(decodeFrame(encodeFrame(frame))).toEqual(frame);
   });
 
-  it("and the largest hello, with a greet, costs less than may be spent before a proof", () => {
+  it("the largest `hello` and a `greet` fit the byte limit before authentication", () => {
     const greet = 1 + 4 + 16 + 8;
     const hello = frames.find(({ type }) => type === "hello");
     const bytes = hello === undefined ? 0 : encodeFrame(hello).length;
@@ -417,8 +425,8 @@ describe("a frame at its limits is taken:", () => {
   });
 });
 
-describe("a log below a manifest", () => {
-  it("may hold nothing but the hash of its newest entry", () => {
+describe("a log fully covered by a snapshot", () => {
+  it("can be listed with only the hash of its newest entry", () => {
     const frame: Frame = {
       type: "heads",
       space: 1,
@@ -429,34 +437,43 @@ describe("a log below a manifest", () => {
   });
 });
 
-describe("a sender's bug throws:", () => {
+describe("encoding an invalid frame throws:", () => {
   const base = { space: 1, replica, hash } as const;
   const bugs: [string, Frame][] = [
     [
       "a short signature",
       { type: "entry", log: 1, seq: 2, distance: 1, sealed: hash, signature: hash },
     ],
-    ["a distance of 0", { type: "entry", log: 1, seq: 2, distance: 0, sealed: hash, signature }],
     [
-      "a distance out of the log",
+      "a session offset of 0",
+      { type: "entry", log: 1, seq: 2, distance: 0, sealed: hash, signature },
+    ],
+    [
+      "a session offset before the start of the log",
       { type: "entry", log: 1, seq: 2, distance: 2, sealed: hash, signature },
     ],
     [
       "a body too long",
       { type: "entry", log: 1, seq: 2, distance: 1, sealed: filled(65_537), signature },
     ],
-    ["an empty run", { type: "entries", log: 1, first: 1, items: [], signature }],
+    ["an empty batch", { type: "entries", log: 1, first: 1, items: [], signature }],
     ["a short digest", { type: "digest", space: 1, logs: filled(16), registers: filled(15) }],
-    ["a fork at 0", { type: "fork", ...base, seq: 0 }],
-    ["a want upside down", { type: "want", space: 1, replica, first: 2, last: 1, form: "hashes" }],
-    ["a want from 0", { type: "want", space: 1, replica, first: 0, last: 1, form: "hashes" }],
-    ["stored 0", { type: "stored", logs: [{ yourLog: 1, seq: 0 }] }],
+    ["a fork at entry 0", { type: "fork", ...base, seq: 0 }],
     [
-      "a log of less than nothing",
+      "a request for a reversed range",
+      { type: "want", space: 1, replica, first: 2, last: 1, form: "hashes" },
+    ],
+    [
+      "a request from entry 0",
+      { type: "want", space: 1, replica, first: 0, last: 1, form: "hashes" },
+    ],
+    ["an acknowledgement of entry 0", { type: "stored", logs: [{ yourLog: 1, seq: 0 }] }],
+    [
+      "a log of negative length",
       { type: "heads", space: 1, since: filled(16), heads: [{ replica, from: 3, to: 1, hash }] },
     ],
     [
-      "21 present",
+      "21 online devices",
       {
         type: "welcome",
         yourSpace: 1,
@@ -499,7 +516,7 @@ describe("a sender's bug throws:", () => {
       },
     ],
     [
-      "versions upside down",
+      "a reversed version range",
       {
         type: "greet",
         versionMin: 2,
@@ -518,13 +535,13 @@ describe("a sender's bug throws:", () => {
   });
 });
 
-describe("the reason of an ending", () => {
+describe("a close reason", () => {
   const sent = (detail: string) => {
     const frame = decodeFrame(encodeFrame({ type: "bye", code: 1000, retryAfterMs: 0, detail }));
     return isMalformed(frame) || frame.type !== "bye" ? "refused" : frame.detail;
   };
 
-  it("is cut where it is too long, never within a character", () => {
+  it("is truncated at a character boundary if it is too long", () => {
     expect(sent("x".repeat(600))).toBe("x".repeat(512));
     expect(sent("x" + "ü".repeat(300))).toBe("x" + "ü".repeat(255));
     expect(sent("🧚".repeat(200))).toBe("🧚".repeat(128));

@@ -23,12 +23,12 @@ const isTaken = (signal: Signal): boolean => !isMalformed(decodeSignal(encodeSig
 const takenOf = (addresses: readonly string[]): readonly string[] =>
   addresses.filter((address) => isTaken(offer([{ ...host, address }])));
 
-it("takes addresses as browsers write them", () => {
+it("WebRTC signalling accepts addresses in the formats that browsers produce", () => {
   const addresses = ["10.0.0.1", "fd00::2", "::ffff:10.0.0.1", "9748e932-2117.local", "ff0.local"];
   expect(takenOf(addresses)).toEqual(addresses);
 });
 
-it("lets no other name be looked up, and no line be written into a description", () => {
+it("WebRTC signalling rejects arbitrary host names and SDP line injection", () => {
   const addresses = ["tracker.example", "x.local.example", "10.0.0.1\r\na=x", "", " ", "X.local"];
   expect(takenOf(addresses)).toEqual([]);
   expect(isTaken(offer([{ ...host, port: 0 }]))).toBe(false);
@@ -36,12 +36,12 @@ it("lets no other name be looked up, and no line be written into a description",
   expect(isTaken(offer([], { password: "short" }))).toBe(false);
 });
 
-it("sends nobody to all machines of a network at once, or to none", () => {
+it("WebRTC signalling rejects broadcast, multicast and unspecified addresses", () => {
   const addresses = ["224.0.0.251", "255.255.255.255", "::ffff:239.1.2.3", "ff02::fb", "0.0.0.0"];
   expect(takenOf([...addresses, "::"])).toEqual([]);
 });
 
-it("answers with an error whatever is cut off, goes on, or is of no known kind", () => {
+it("WebRTC signalling rejects truncated messages, trailing bytes and unknown kinds", () => {
   const bytes = encodeSignal(offer([host]));
   for (let length = 0; length < bytes.length; length++) {
     expect(isMalformed(decodeSignal(bytes.subarray(0, length)))).toBe(true);

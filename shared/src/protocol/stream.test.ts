@@ -21,7 +21,7 @@ function messagesOf(frames: readonly Uint8Array[]): Uint8Array[] {
   return messages;
 }
 
-it("brings frames of any sizes over, in messages that are full but for the last", () => {
+it("transfers frames of any size, filling every message except the last", () => {
   const lengths = fc.array(fc.oneof(fc.integer({ min: 1, max: 300 }), fc.constant(262_144)), {
     maxLength: 30,
   });
@@ -36,7 +36,7 @@ it("brings frames of any sizes over, in messages that are full but for the last"
         if (isMalformed(whole)) throw whole;
         return whole;
       });
-      // Megabytes, over each of which `toEqual` would take its time.
+      // `toEqual` would be slow on megabytes of data.
       expect(joined.map(({ length }) => length)).toEqual(all);
       expect(frames.findIndex((each, at) => !equalBytes(each, joined[at] ?? none))).toBe(-1);
     }),
@@ -44,19 +44,19 @@ it("brings frames of any sizes over, in messages that are full but for the last"
   );
 });
 
-it("has the bytes that the protocol says", () => {
+it("encodes a stream of frames as the protocol specifies", () => {
   const cutter = new FrameCutter();
   cutter.push(Uint8Array.of(7, 1));
   cutter.push(new Uint8Array(300).fill(9));
   expect(cutter.take()?.subarray(0, 6)).toEqual(Uint8Array.of(2, 7, 1, 0xac, 0x02, 9));
 });
 
-it("holds back a frame of which the end never comes", () => {
+it("does not deliver an incomplete frame", () => {
   const [first = new Uint8Array()] = messagesOf([frame(100)]);
   expect(new FrameJoiner().push(first.subarray(0, 60))).toEqual([]);
 });
 
-it("refuses a frame that is empty or too long before it makes room for it", () => {
+it("rejects an empty or oversized frame before allocating memory for it", () => {
   for (const bytes of [[0], [0x81, 0x80, 0x10], [0xff, 0xff, 0xff, 0x01], [0x80, 0x80, 0x80]]) {
     expect(new FrameJoiner().push(Uint8Array.from(bytes))).toBeInstanceOf(Error);
   }

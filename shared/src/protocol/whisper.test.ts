@@ -31,7 +31,7 @@ const body = new TextEncoder().encode("sealed presence");
 let pair: SigningPair;
 let fields: WhisperFields;
 
-/** A whisper as its replica says it, changed before it is signed. */
+/** An ephemeral message as its replica sends it, modified before signing. */
 async function say(change: Partial<WhisperFields> = {}): Promise<Whisper> {
   const changed = { ...fields, ...change };
   const bodyHash = whisperBodyHash(suite, body);
@@ -52,8 +52,8 @@ beforeAll(async () => {
   fields = { suite: 1, space, from, to, epoch, nonce, counter: 0x0102030405 };
 });
 
-describe("a whisper", () => {
-  it("has the bytes of docs/protocol.md section 6", async () => {
+describe("an ephemeral message", () => {
+  it("is encoded as specified in docs/protocol.md section 6", async () => {
     const whisper = await say();
     // Assembled by hand.
     const aad =
@@ -77,14 +77,14 @@ describe("a whisper", () => {
     );
   });
 
-  it("names nobody with zeros when it is for everybody", async () => {
+  it("has an all-zero recipient if it is a broadcast", async () => {
     const whisper = await say({ to: undefined });
     const bytes = encodeWhisper(whisper);
     expect(toHex(bytes.subarray(34, 50))).toBe("00".repeat(16));
     expect(parseWhisper(bytes)).toEqual(whisper);
   });
 
-  it("survives its bytes", () => {
+  it("round-trips through its encoding", () => {
     const whispers = fc.record({
       suite: fc.constantFrom(0 as const, 1 as const),
       space: fc.constant(space),
@@ -104,7 +104,7 @@ describe("a whisper", () => {
     );
   });
 
-  it("is refused when cut off anywhere, or with bytes to spare", async () => {
+  it("is rejected if truncated or followed by extra bytes", async () => {
     const bytes = encodeWhisper(await say());
     for (let length = 0; length < bytes.length; length++) {
       expect(isMalformed(parseWhisper(bytes.subarray(0, length)))).toBe(true);
@@ -112,13 +112,13 @@ describe("a whisper", () => {
     expect(isMalformed(parseWhisper(concatBytes(bytes, new Uint8Array(1))))).toBe(true);
   });
 
-  it("counts from 1", async () => {
+  it("is numbered from 1", async () => {
     expect(isMalformed(parseWhisper(encodeWhisper(await say({ counter: 0 }))))).toBe(true);
   });
 });
 
 describe("verifyWhisper", () => {
-  it("gives the whisper", async () => {
+  it("returns the decoded message if it is valid", async () => {
     const whisper = await say();
     const verdict = await verifyWhisper(suite, space, pair.publicKey, encodeWhisper(whisper));
     expect(verdict).toEqual(whisper);
@@ -142,12 +142,12 @@ describe("verifyWhisper", () => {
     ["another body", whisperHeadBytes, 0, "forged"],
     ["another signature", 118, 0, "forged"],
     ["another receiver", 34, 0, "forged"],
-  ])("says what is wrong with %s", async (_, at, byte, fault) => {
+  ])("reports the reason for rejecting %s", async (_, at, byte, fault) => {
     const bytes = encodeWhisper(await say());
     expect(await faultOf(bytes.with(at, byte))).toBe(fault);
   });
 
-  it("lets nobody speak for another", async () => {
+  it("rejects a message signed with another replica's key", async () => {
     const other = await suite.signingPairFromSeed(new Uint8Array(32).fill(2));
     expect(await faultOf(encodeWhisper(await say()), other.publicKey)).toBe("foreign");
     const stolen = await say({ from: replicaIdOf(suite, other.publicKey) });
@@ -155,7 +155,7 @@ describe("verifyWhisper", () => {
   });
 });
 
-describe("the window against repetition", () => {
+describe("the replay protection window", () => {
   const from = replicaId(fromHex("01".repeat(16)));
   const ask = (window: WhisperWindow, counter: number, session = nonce, sender = from) =>
     window.accept({ from: sender, nonce: session, counter });
@@ -167,7 +167,7 @@ describe("the window against repetition", () => {
     expect(ask(window, 9)).toBe(true);
   });
 
-  it("reaches 63 back and no further", () => {
+  it("accepts numbers at most 63 below the highest", () => {
     const window = new WhisperWindow();
     ask(window, 100);
     expect(ask(window, 100 - 64)).toBe(false);
@@ -175,7 +175,7 @@ describe("the window against repetition", () => {
     expect(ask(window, 100 - 63)).toBe(false);
   });
 
-  it("forgets nothing it must know across jumps", () => {
+  it("still detects replays after the numbers jump ahead", () => {
     const window = new WhisperWindow();
     ask(window, 1);
     expect(ask(window, 64)).toBe(true);
@@ -187,7 +187,7 @@ describe("the window against repetition", () => {
     expect(ask(window, Number.MAX_SAFE_INTEGER - 63)).toBe(true);
   });
 
-  it("counts writer sessions and replicas apart", () => {
+  it("tracks each writer session and replica separately", () => {
     const window = new WhisperWindow();
     const other = replicaId(fromHex("02".repeat(16)));
     expect(ask(window, 5)).toBe(true);
@@ -206,7 +206,7 @@ describe("the window against repetition", () => {
       ask(window, 1, session, noisy);
     }
     expect(ask(window, 5)).toBe(false);
-    // Of the noisy one itself only the newest sessions are remembered.
+    // Only the newest sessions of the noisy replica are remembered.
     expect(ask(window, 1, new Uint8Array(16), noisy)).toBe(true);
   });
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { manifestModelOf, modelOf } from "./entry-effects.ts";
 
-it("kinds stand where format 1 of the manifest has them: another place is another format", () => {
+it("each operation kind stays in the snapshot section that manifest format 1 assigns it", () => {
   const kinds = Array.from({ length: 0x10_000 }, (_, kind) => kind + 1);
   const of = (model: ReturnType<typeof modelOf>) =>
     kinds.filter((kind) => manifestModelOf(kind) === model);
@@ -11,7 +11,7 @@ it("kinds stand where format 1 of the manifest has them: another place is anothe
   expect(of("whole")).toEqual([0x01, 0x10, 0x11, 0x12, 0x13, 0x14, 0x15, 0x16, 0x17, 0x50]);
 });
 
-it("brings amendments and files of messages to those, and leaves the next kinds to later versions", () => {
+it("stores amendments and attachments with their messages, and defers unknown kinds", () => {
   const kinds = Array.from({ length: 11 }, (_, at) => 0x31 + at);
   expect(kinds.map((kind) => modelOf(kind))).toEqual([
     ...kinds.slice(0, 7).map(() => "amendment"),
@@ -22,7 +22,7 @@ it("brings amendments and files of messages to those, and leaves the next kinds 
   ]);
 });
 
-it("keeps versions of notes and their names whole, and tells of them as of what nobody knows", () => {
+it("stores named note versions unchanged, and lists them as deferred in snapshots", () => {
   for (const kind of [0x41, 0x42]) {
     expect(modelOf(kind)).toBe("whole");
     expect(manifestModelOf(kind)).toBe("parked");

@@ -10,7 +10,7 @@ import { deviceStores } from "../device/stores.ts";
 const [space, channel] = ["00" as SpaceTag, "01" as DocumentId];
 const [ana, ben] = ["a".repeat(32) as ReplicaId, "b".repeat(32) as ReplicaId];
 
-/** One in each entry, at the time of its seq. */
+/** One message per entry, with its seq as the Lamport time. */
 const saidBy = (replica: ReplicaId, count: number): MessageRecord[] =>
   Array.from({ length: count }, (_, at) => {
     const id = { replica, seq: at + 1, index: 0 };
@@ -29,14 +29,14 @@ async function holding(messages: readonly MessageRecord[], isPending = false): P
   return new ReadModels(kv);
 }
 
-it("of many unread messages that came late from long ago the last ones are told of", async () => {
+it("reports only the latest of many old unread messages that arrived late", async () => {
   const models = await holding([...saidBy(ben, 10), ...saidBy(ana, 12_000)]);
   const mark = new Map([[ana, 12_000]]).set(ben, 1);
   const { far, before } = await models.unread(space, channel, mark, new Set(), 999);
   expect([far.map(({ seq }) => seq), before.get(ben)]).toEqual([[3, 4, 5, 6, 7, 8, 9, 10], 2]);
 });
 
-it("what is still on its way is unread only for who was there when it was said", async () => {
+it("a message that is still downloading is unread only for those who were members when it was sent", async () => {
   const models = await holding(saidBy(ben, 3), true);
   const comingSince = async (lamport: number) => {
     const since = timeKey(lamport) as OrderKey;

@@ -1,6 +1,6 @@
 /**
- * Whatever happens on the way, read models are what one leader would have made of the same entries in
- * one go: however they were split, whoever led, whenever the power went or the disk was full.
+ * Read models must equal those from one leader applying the same entries in one batch, regardless
+ * of batching, leader changes, power cuts and full disks.
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -38,7 +38,7 @@ const story = storyOf(authors);
 
 const freshDisk = () => new MemoryDisk(deviceStores, { losesPower: true });
 
-/** A tab that applies `entries` in their order, as far as it leads. */
+/** A tab that applies `entries` in order while it is the leader. */
 class Tab {
   readonly kv: Kv;
   readonly #store: KvDeviceStore;
@@ -69,7 +69,7 @@ class Tab {
     return outcome;
   }
 
-  /** A snapshot of a part of a document's tail, by an engine that lists what it took in. */
+  /** Compacts some of a document's updates into a snapshot, with an engine that lists its input. */
   async compact(document: DocumentId, roll: (below: number) => number): Promise<Application> {
     const state = await new ReadModels(this.kv).document(space, document);
     const before = state.snapshot?.upTo ?? 0;
@@ -84,7 +84,7 @@ const update = ({ payload }: { readonly payload: Uint8Array }): string => textOf
 const listed = (snapshot: Uint8Array | undefined): string[] =>
   snapshot === undefined ? [] : new TextDecoder().decode(snapshot).split("\n");
 
-/** Everything to be read, with documents as their updates from the first, wherever a snapshot is. */
+/** Everything readable, with each document expanded to all its updates, regardless of snapshots. */
 async function readWhole(kv: Kv): Promise<Record<string, unknown>> {
   const { tails: _, ...all } = await readAll(kv);
   for (const document of [documents.note, documents.catalog]) {
@@ -105,7 +105,7 @@ async function wholeAtOnce(entries: readonly ReadyEntry[]): Promise<Record<strin
 }
 
 describe("read models", () => {
-  test("are the same however the entries were split", async () => {
+  test("are the same however the entries were batched", async () => {
     await fc.assert(
       fc.asyncProperty(story, dice, async (entries, stream) => {
         const roll = roller(stream);
@@ -119,7 +119,7 @@ describe("read models", () => {
     );
   });
 
-  test("hold the same in any causal order, and updates after what they depend on", async () => {
+  test("are the same for any causal order, and list updates after their dependencies", async () => {
     await fc.assert(
       fc.asyncProperty(story, dice, async (entries, stream) => {
         const order = shuffled(entries, roller(stream));
@@ -137,7 +137,7 @@ describe("read models", () => {
           const byKey = (state = asTold) =>
             new Map(state?.updates.map((each) => [orderKey(each), each] as const));
           expect(byKey(asApplied)).toEqual(byKey(asTold));
-          // As applied is as the entries came.
+          // The applied order is the arrival order.
           const texts = order.flatMap(({ replica, seq }) =>
             (asApplied?.updates ?? []).filter(({ id }) => id.replica === replica && id.seq === seq),
           );
@@ -148,7 +148,7 @@ describe("read models", () => {
     );
   });
 
-  test("are changed by the newest leader alone, whoever else tries in between", async () => {
+  test("are changed only by the newest leader tab, even if others try", async () => {
     const turn = fc.record({
       tab: fc.nat(2),
       does: fc.constantFrom("lead", "apply", "apply", "apply", "compact", "both"),
@@ -182,7 +182,7 @@ describe("read models", () => {
             } else if (does === "compact") {
               await attempt(tab, async (each) => each.compact(documents.note, roll));
             } else {
-              // All at the same moment, each from what it believes.
+              // All tabs write concurrently, each from its own view of the state.
               await Promise.all(
                 tabs.map(async (_, index) => attempt(index, async (each) => each.apply(count))),
               );
@@ -196,7 +196,7 @@ describe("read models", () => {
       ),
       { numRuns: 100 },
     );
-    // The turns met what they were made for.
+    // Checks that the generated steps reached the intended cases.
     expect(outcomes.fenced).toBeGreaterThan(100);
     expect(outcomes.applied).toBeGreaterThan(100);
   });
@@ -209,7 +209,7 @@ describe("read models", () => {
         const disk = freshDisk();
         let tab = new Tab(disk.open(), entries);
         await tab.lead();
-        // Dice that always fall alike would cut for ever.
+        // A constant random value would cut the power for ever.
         let cutsLeft = 20;
         while (tab.applied < entries.length) {
           const cut = cutsLeft > 0 && roll(4) === 0;
@@ -235,7 +235,7 @@ describe("read models", () => {
     expect(lost).toBeGreaterThan(50);
   });
 
-  test("have nothing of an application for which the disk was full", async () => {
+  test("are unchanged by a transaction that failed on a full disk", async () => {
     let failures = 0;
     await fc.assert(
       fc.asyncProperty(story, dice, async (entries, stream) => {
@@ -268,7 +268,7 @@ describe("read models", () => {
     expect(failures).toBeGreaterThan(50);
   });
 
-  test("count as unread what counting one by one counts", async () => {
+  test("give the same unread count as counting messages one by one", async () => {
     const marks = fc.dictionary(fc.constantFrom<string>(...authors), fc.nat({ max: 30 }));
     const place = fc.option(fc.nat({ max: 40 }), { nil: undefined });
     await fc.assert(

@@ -1,4 +1,4 @@
-/** What entries become in the read models, as tests over every `Kv` a device may run on. */
+/** Tests how entries are projected into read models, over every `Kv` a device may run on. */
 import { afterEach, describe, expect, test } from "vitest";
 import { type OrderKey, orderKey } from "../crdt/order-key.ts";
 import { segmentLimits } from "../chat/segment.ts";
@@ -39,7 +39,7 @@ import { encodeAmendment } from "../chat/amendment.ts";
 import { stores } from "../device/stores.ts";
 import { TestLog } from "../log/test-log.contract.ts";
 
-/** A leader that applies what it is given, as it comes. */
+/** A leader that applies entries in the order given. */
 class Applying {
   readonly models: ReadModels;
   readonly store: KvDeviceStore;
@@ -82,7 +82,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
     });
 
     describe("a channel", () => {
-      test("keeps each post with its author, times and place", async () => {
+      test("stores each post with its author, times and log position", async () => {
         const device = await leader();
         const told = new TestSpace();
         const entry = told.write(ana, documents.channel, [post("hi", 123), post("there", 124)]);
@@ -107,7 +107,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         });
       });
 
-      test("stands in the order of Lamport time, whatever came first", async () => {
+      test("is sorted by Lamport time, in any arrival order", async () => {
         const device = await leader();
         const told = new TestSpace();
         const early = told.write(cleo, documents.channel, [post("early")]);
@@ -124,7 +124,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         });
       });
 
-      test("is empty until its first message, and knows nothing of other channels", async () => {
+      test("is empty until its first message, and excludes other channels' messages", async () => {
         const device = await leader();
         await device.apply(new TestSpace().write(ana, documents.channel, [post("hi")]));
         const { otherChannel } = documents;
@@ -138,7 +138,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect([...(await models.channels(space)).keys()]).toEqual([documents.channel]);
       });
 
-      test("forgets posts whose bytes break their form", async () => {
+      test("ignores malformed posts", async () => {
         const device = await leader();
         const broken: Operation = { kind: 0x30, payload: filled(3, 0xff) };
         await device.apply(new TestSpace().write(ana, documents.channel, [broken]));
@@ -185,10 +185,10 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(await models.message(space, documents.channel, nobody)).toBeUndefined();
       });
 
-      test("takes messages into the middle of a long past", async () => {
+      test("inserts messages into the middle of a long history", async () => {
         const device = await leader();
         const told = new TestSpace();
-        // Nobody has seen anybody: three pasts of the same Lamport times.
+        // Three concurrent histories with the same Lamport times.
         for (const author of [ana, ben, cleo]) {
           for (let number = 0; number < 250; number++) {
             told.write(author, documents.channel, [post(`${number}`)]);
@@ -212,7 +212,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(await device.models.channel(space, documents.channel)).toMatchObject({ count: 750 });
       });
 
-      test("counts by seq also an author whose Lamport time goes back", async () => {
+      test("counts messages by sequence number, even if an author's Lamport time decreases", async () => {
         const device = await leader();
         const told = new TestSpace();
         const [first, second] = [post("first"), post("second")].map((said) =>
@@ -228,7 +228,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(await together.models.channel(space, documents.channel)).toEqual(counts);
       });
 
-      test("looks for unread messages no further back than they can be", async () => {
+      test("scans for unread messages no further back than necessary", async () => {
         const device = await leader();
         const told = new TestSpace();
         told.write(ben, documents.channel, [post("the only one of ben")]);
@@ -283,7 +283,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(read).toBeLessThanOrEqual(rows.length + 1);
       });
 
-      test("knows of unread messages that lie too far back to be looked for", async () => {
+      test("reports unread messages that are beyond the scan limit", async () => {
         const device = await leader();
         const told = new TestSpace();
         const long = "x".repeat(16_000);
@@ -320,7 +320,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(await unread([[ben, 3]])).toEqual([[], [cleos]]);
       });
 
-      test("counts what others wrote beyond a read mark, and finds the first of it", async () => {
+      test("counts other people's messages after a read marker, and finds the first", async () => {
         const device = await leader();
         const told = new TestSpace();
         const all = [ana, ben, cleo];
@@ -370,7 +370,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
     });
 
     describe("a note or the catalog", () => {
-      test("keeps each update with what its peer id derives from", async () => {
+      test("stores each update with the data needed to derive its peer id", async () => {
         const device = await leader();
         const told = new TestSpace();
         told.write(ana, documents.membership, [clock(99_000)]);
@@ -396,7 +396,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         });
       });
 
-      test("keeps apart the writer sessions of one author", async () => {
+      test("distinguishes the writer sessions of one author", async () => {
         const device = await leader();
         const told = new TestSpace();
         const nonces = [filled(16, 0x71), filled(16, 0x72)];
@@ -406,7 +406,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         }
         const { updates } = await device.models.document(space, documents.note);
         expect(updates.map(({ nonce }) => nonce)).toEqual(nonces);
-        // Neither told a time.
+        // Neither entry recorded a time.
         expect(updates.map(({ timeMs }) => timeMs)).toEqual([undefined, undefined]);
       });
 
@@ -430,7 +430,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(rows.length).toBeLessThan(10);
       });
 
-      test("says when its tail wants a snapshot", async () => {
+      test("reports when it has enough updates to need a snapshot", async () => {
         const device = await leader();
         const { store, epoch, models } = device;
         await writeNote(device, 500, 100);
@@ -440,7 +440,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(await wants()).toEqual([false]);
       });
 
-      test("gives what came after a number", async () => {
+      test("returns the updates after a given number", async () => {
         const device = await leader();
         const texts = await writeNote(device, 150, 40);
         for (const after of [0, 1, 63, 64, 65, 149, 150]) {
@@ -452,7 +452,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         }
       });
 
-      test("is a snapshot and the updates after it, wherever that cuts", async () => {
+      test("is read as a snapshot plus later updates, wherever the snapshot ends", async () => {
         for (const upTo of [1, 40, 64, 65, 128, 149, 150]) {
           const device = await leader();
           const texts = await writeNote(device, 150, 40);
@@ -477,7 +477,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         }
       });
 
-      test("goes on after a snapshot, and takes the next", async () => {
+      test("accepts more updates and another snapshot after a snapshot", async () => {
         const device = await leader();
         const { store, epoch, models } = device;
         const told = new TestSpace();
@@ -508,7 +508,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         ).rejects.toThrow(/snapshot 5 is beyond the last update 4/);
       });
 
-      test("forgets updates that name no writer session, or break their form", async () => {
+      test("ignores updates that are malformed or have no writer session", async () => {
         const device = await leader();
         const told = new TestSpace();
         told.write(ana, documents.note, [noteUpdate("fine", 0)]);
@@ -525,7 +525,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(updates.map(({ id }) => id.index)).toEqual([0, 4]);
       });
 
-      test("paints from a model that only newer ones replace", async () => {
+      test("has a cached view that only a newer one replaces", async () => {
         const device = await leader();
         const { store, epoch, models } = device;
         const model = { notes: [{ title: "Welcome" }], __proto__: null };
@@ -541,7 +541,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
     });
 
     describe("operations of small documents", () => {
-      test("are kept whole, in the total order", async () => {
+      test("are stored unchanged, in a total order", async () => {
         const device = await leader();
         const told = new TestSpace();
         const introduce = told.write(ana, documents.membership, [
@@ -573,7 +573,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(await device.models.operations(space, documents.note)).toEqual([]);
       });
 
-      test("know the time their author last told", async () => {
+      test("carry the time that their author last recorded", async () => {
         const device = await leader();
         const told = new TestSpace();
         await device.apply(told.write(ana, documents.membership, [membership(0x11, "a")]));
@@ -599,7 +599,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
       });
     });
 
-    test("know the times of many authors at once", async () => {
+    test("carry the right times when many authors are applied together", async () => {
       const device = await leader();
       const told = new TestSpace();
       const many = Array.from({ length: 9 }, (_, index) => replica(index + 1));
@@ -612,7 +612,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
       expect(kept.map(({ timeMs }) => timeMs)).toEqual(many.map((_, at) => 1_000 + at));
     });
 
-    test("what becomes of a message stands beside it, once, and pins by channel", async () => {
+    test("stores each amendment once with its message, and pins by channel", async () => {
       const device = await leader();
       const told = new TestSpace();
       const first = told.write(ana, documents.channel, [post("one"), post("two")]);
@@ -626,7 +626,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
       const written = told.write(ana, documents.channel, ops.map(encodeAmendment));
       const answer: Amendment = { kind: "answer", message };
       const answering = told.write(ben, documents.channel, [post("?"), encodeAmendment(answer)]);
-      // Broken ones leave nothing.
+      // Malformed amendments store nothing.
       told.write(ben, documents.channel, [{ kind: 0x31, payload: filled(4, 0xff) }]);
       await device.apply(...told.entries);
       const kept = ops.map((op, index) => ({
@@ -650,7 +650,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
       expect(await models.channel(space, channel)).toMatchObject({ count: 4 });
     });
 
-    test("an answer is found from what it answers, also one that was applied before there were such rows", async () => {
+    test("finds replies by parent message, including those applied before the reply index existed", async () => {
       const device = await leader();
       const { kv, models } = device;
       const { channel } = documents;
@@ -658,11 +658,11 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
       const { seq, lamport } = told.write(ana, channel, [post("?")]);
       const answered = { id: { replica: ana, seq, index: 0 }, lamport };
       const answer = (message: Stamp) => encodeAmendment({ kind: "answer", message });
-      // More than are gone through in one step lie before it.
+      // More rows precede it than one step scans.
       const reaction = encodeAmendment({ kind: "react", message: answered, emoji: "👍" });
       for (let entry = 0; entry < 4; entry++) told.write(ana, channel, Array(251).fill(reaction));
       const yes = told.write(ana, channel, [post("Yes"), answer(answered)]);
-      // Neither is an answer: of no message, and to one that is not earlier.
+      // Neither is a reply: one belongs to no message, and the other's parent is not earlier.
       told.write(ana, channel, [answer(answered), post("!"), answer({ ...answered, lamport: 99 })]);
       await device.apply(...told.entries);
       const row = { id: { replica: ana, seq: yes.seq, index: 0 }, lamport: yes.lamport, answered };
@@ -684,7 +684,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
     });
 
     describe("operations of unknown kinds", () => {
-      test("are parked, listed, and nothing else", async () => {
+      test("are deferred and listed, with no other effect", async () => {
         const device = await leader();
         const told = new TestSpace();
         for (const kind of [0x3f, 0x4f, 0x0f, 0x99, 70_000]) {
@@ -703,7 +703,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(await device.models.parked(space)).toEqual(parked);
       });
 
-      test("come to life in a version that knows them, as if they had never been parked", async () => {
+      test("are applied by a version that knows them, as if they had never been deferred", async () => {
         const device = await leader();
         const told = new TestSpace();
         const entries = [
@@ -713,13 +713,13 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         ];
         const unknown = { kind: 0x99, payload: utf8("still unknown") };
         entries.push(told.write(ana, documents.note, [unknown]));
-        // The log they stand in: it tells the nonces of writer sessions.
+        // Their log, which provides the nonces of the writer sessions.
         const log = new TestLog(ana);
         const [first] = log.run(1).entries;
         if (first === undefined) throw new Error("a run of one entry has one");
         const opens = { ...first, writer: { kind: "opens" as const, nonce: nonceOf(ana) } };
         await new DeviceLog(device.kv, testSuite).append(space, [new TestLog(ana).runOf([opens])]);
-        // As a version that knew none of the kinds had left them.
+        // The state that a version which knew none of these kinds would have left.
         await device.apply(
           ...entries.map((entry) => ({
             ...entry,
@@ -775,7 +775,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
 
 const all = { from: Number.NEGATIVE_INFINITY, before: ["\uffff\uffff"] };
 
-/** `kv`, noting each range of messages that is read. */
+/** Wraps `kv` to record each range of messages that is read. */
 const countingRanges = (kv: Kv, ranges: string[]): Kv => ({
   read: async (names, body) =>
     kv.read(names, async (tx) =>

@@ -30,7 +30,7 @@ function newDisk() {
 const time = fc.nat(40);
 const span = fc.tuple(time, fc.nat(8)).map(([from, more]) => ({ from, to: from + more }));
 
-test("a stretch stays until one of its times changes or another takes its place (1, 2)", async () => {
+test("keeps a search index range until a message in it changes or it is replaced (invariants 1, 2)", async () => {
   const steps = fc.array(fc.oneof(span, span, fc.array(time, { maxLength: 5 })), {
     size: "medium",
   });
@@ -54,7 +54,7 @@ test("a stretch stays until one of its times changes or another takes its place 
   );
 });
 
-test("what was read before its channel changed, or before somebody else began, is not kept (3)", async () => {
+test("discards a search index range if its channel changed or another indexer began (invariant 3)", async () => {
   const { kept, change, spans } = newDisk();
   const stretch = { from: 0, to: 9, words: "plums" };
   expect(await kept.keep(channel, "never taken", stretch)).toBe(false);

@@ -16,7 +16,7 @@ const member = (letter: string) => letter.repeat(32) as MemberId;
 const replica = (name: string) => name.padEnd(32, "0") as ReplicaId;
 const [me, ben, cleo] = [member("a"), member("b"), member("c")];
 const [self, myPhone] = [replica("a1"), replica("a2")];
-/** Where this device's own entries go on after its log has forked. */
+/** The branch in which this device's entries continue after its log has forked. */
 const branch = replica("a3");
 const [bens, bensPhone, cleos] = [replica("b1"), replica("b2"), replica("c1")];
 const general = "11".repeat(8) as DocumentId;
@@ -52,8 +52,8 @@ const message = (seq: number, more: Partial<Inquiry> = {}): Inquiry => ({
 });
 const upTo = (seq: number, whose = self) => new Map([[whose, seq]]);
 
-describe("a receipt", () => {
-  it("is saving until the entry is committed, then waiting", () => {
+describe("a message's delivery status", () => {
+  it("is 'saving' until the entry is committed, and then 'waiting'", () => {
     const ledger = ledgerOf();
     expect(ledger.receipt(roster, message(1, { durable: false })).level).toBe("saving");
     expect(ledger.receipt(roster, message(1))).toEqual({
@@ -65,7 +65,7 @@ describe("a receipt", () => {
     });
   });
 
-  it("is sent when a relay has stored the entry, and what came before it", () => {
+  it("is 'sent' once a relay has stored the entry and all earlier ones", () => {
     const ledger = ledgerOf();
     ledger.noteStored(self, 5, 1_000);
     expect(ledger.receipt(roster, message(5)).level).toBe("sent");
@@ -73,7 +73,7 @@ describe("a receipt", () => {
     expect(ledger.receipt(roster, message(6)).level).toBe("waiting");
   });
 
-  it("counts members, by the best of their devices", () => {
+  it("counts each member by their most up-to-date device", () => {
     const ledger = ledgerOf();
     ledger.noteClock(bensPhone, upTo(3), 1_000);
     expect(ledger.receipt(roster, message(3))).toMatchObject({
@@ -86,7 +86,7 @@ describe("a receipt", () => {
     expect(receipt).toMatchObject({ level: "sent", delivered: 1, read: 1 });
   });
 
-  it("is delivered, then read, when that is true of everyone", () => {
+  it("is 'delivered' once everyone has it, and 'read' once everyone has read it", () => {
     const ledger = ledgerOf();
     ledger.noteClock(bens, upTo(3), 1_000);
     ledger.noteMark(general, cleos, upTo(3), 2_000);
@@ -95,27 +95,27 @@ describe("a receipt", () => {
     expect(ledger.receipt(roster, message(3))).toMatchObject({ level: "read", read: 2 });
   });
 
-  it("is read when everyone has it and all who tell that have read it (4)", () => {
+  it("is 'read' once everyone has it and all who send read receipts have read it (invariant 4)", () => {
     const ledger = ledgerOf();
     ledger.noteMark(general, bens, upTo(3), 1_000);
     expect(ledger.receipt(withoutCleo, message(3))).toMatchObject({ level: "sent", sharing: 1 });
     ledger.noteClock(cleos, upTo(3), 2_000);
     expect(ledger.receipt(roster, message(3))).toMatchObject({ level: "delivered", sharing: 2 });
     expect(ledger.receipt(withoutCleo, message(3))).toMatchObject({ level: "read", read: 1 });
-    // She tells again: what was shown stays.
+    // She turns read receipts on again, and the displayed status stays.
     expect(ledger.receipt(roster, message(3))).toMatchObject({ level: "read", sharing: 2 });
     const [, hers] = ledger.info(withoutCleo, message(3)).members;
     expect(hers).toMatchObject({ reach: "delivered", sharesReads: false });
   });
 
-  it("is delivered and no more where nobody tells what they read (4)", () => {
+  it("stays 'delivered' if no member sends read receipts (invariant 4)", () => {
     const ledger = ledgerOf();
     for (const each of [bens, cleos]) ledger.noteClock(each, upTo(3), 1_000);
     const silent: Roster = { ...roster, sharesReads: () => false };
     expect(ledger.receipt(silent, message(3))).toMatchObject({ level: "delivered", sharing: 0 });
   });
 
-  it("waits for nobody who has left, and never goes back when they do", () => {
+  it("does not wait for members who left, and never regresses when one leaves", () => {
     const ledger = ledgerOf();
     const cleoLeft: Roster = { ...roster, hasLeft: (whom) => whom === cleo };
     ledger.noteMark(general, bens, upTo(3), 1_000);
@@ -126,33 +126,33 @@ describe("a receipt", () => {
     expect(ledger.receipt(cleoLeft, toCleo)).toMatchObject({ level: "delivered", of: 1 });
   });
 
-  it("takes no read mark of another document for this one", () => {
+  it("ignores read markers of other documents", () => {
     const ledger = ledgerOf();
     ledger.noteMark(random, bens, upTo(3), 1_000);
     expect(ledger.receipt(roster, message(3))).toMatchObject({ read: 0, delivered: 0 });
   });
 
-  it("is sent, and nobody's receipt, when another device of mine has it", () => {
+  it("is only 'sent' when another of the author's devices has it", () => {
     const ledger = ledgerOf();
     ledger.noteClock(myPhone, upTo(3), 1_000);
     const receipt = ledger.receipt(roster, message(3));
     expect(receipt).toMatchObject({ level: "sent", delivered: 0, read: 0 });
   });
 
-  it("never takes this device for another party", () => {
+  it("never counts the local device as a recipient", () => {
     const ledger = ledgerOf();
     ledger.noteClock(self, upTo(3), 1_000);
     ledger.noteMark(general, self, upTo(3), 1_000);
     expect(ledger.receipt(roster, message(3)).level).toBe("waiting");
   });
 
-  it("is sent from the start where another device of mine wrote it", () => {
+  it("starts as 'sent' if another of the user's devices wrote it", () => {
     const written = message(2, { author: myPhone });
     expect(ledgerOf().receipt(roster, written).level).toBe("sent");
     expect(ledgerOf().receipt(roster, { ...written, durable: false }).level).toBe("saving");
   });
 
-  it("is not delivered to everyone where there is nobody else", () => {
+  it("is not 'delivered' if there are no other members", () => {
     const ledger = ledgerOf();
     ledger.noteStored(self, 1, 1_000);
     expect(ledger.receipt(roster, message(1, { audience: [me] }))).toMatchObject({
@@ -161,7 +161,7 @@ describe("a receipt", () => {
     });
   });
 
-  it("leaves out who left, whatever they had", () => {
+  it("excludes members who left, even if they received it", () => {
     const ledger = ledgerOf();
     ledger.noteClock(bens, upTo(1), 1_000);
     expect(ledger.receipt(roster, message(1, { audience: [me, ben] })).level).toBe("delivered");
@@ -171,7 +171,7 @@ describe("a receipt", () => {
     });
   });
 
-  it("does not believe a device that claims what is not written yet", () => {
+  it("ignores a receipt for entries that are not written yet", () => {
     const head = { seq: 3 };
     const ledger = new ReceiptLedger({ ...owner, head: () => head.seq });
     ledger.noteClock(bens, upTo(1_000), 1_000);
@@ -182,14 +182,14 @@ describe("a receipt", () => {
     expect(ledger.receipt(roster, message(4))).toMatchObject({ level: "waiting", delivered: 0 });
   });
 
-  it("nor when the claim is read again after more was written", () => {
+  it("still ignores a premature receipt when it is reread after more entries were written", () => {
     const ledger = ledgerOf();
     ledger.noteClock(bens, upTo(1_000), 1_000);
     ledger.noteMark(general, bens, upTo(1_000), 1_000);
     expect(ledger.receipt(roster, message(100))).toMatchObject({ level: "waiting", delivered: 0 });
   });
 
-  it("does not call read or delivered what nobody has whom it was for", () => {
+  it("is not 'read' or 'delivered' unless an intended recipient has it", () => {
     const ledger = ledgerOf();
     ledger.noteClock(cleos, upTo(3), 1_000);
     ledger.noteMark(general, bens, upTo(3), 1_000);
@@ -202,14 +202,14 @@ describe("a receipt", () => {
     ]);
   });
 
-  it("knows for a day when something was stored, however much is stored since", () => {
+  it("remembers for a day when an entry was stored, however many follow", () => {
     const ledger = new ReceiptLedger({ ...owner, head: () => 1_000 });
     const minuteMs = 60_000;
     for (let seq = 1; seq <= 720; seq++) ledger.noteStored(self, seq, 2 * seq * minuteMs);
     expect(ledger.storedByMs(self, 1)).toBeLessThanOrEqual(62 * minuteMs);
   });
 
-  it("keeps nothing about the logs of others", () => {
+  it("stores no state for other members' logs", () => {
     const ledger = ledgerOf();
     const before = ledger.state;
     ledger.noteStored(bens, 3, 1_000);
@@ -219,8 +219,8 @@ describe("a receipt", () => {
   });
 });
 
-describe("a tick", () => {
-  it("does not go back when a relay lost its store or a device its clock", () => {
+describe("a displayed delivery status", () => {
+  it("does not regress when a relay loses its store or a device its version vector", () => {
     const ledger = ledgerOf();
     ledger.noteStored(self, 5, 1_000);
     ledger.noteClock(bens, upTo(5), 1_000);
@@ -232,7 +232,7 @@ describe("a tick", () => {
     expect(ledger.receipt(roster, message(5)).level).toBe("delivered");
   });
 
-  it("does not go back when one more member turns out to have been there", () => {
+  it("does not regress when an additional recipient becomes known", () => {
     const ledger = ledgerOf();
     ledger.noteClock(bens, upTo(5), 1_000);
     const smaller = message(5, { audience: [me, ben] });
@@ -242,11 +242,11 @@ describe("a tick", () => {
       delivered: 1,
       of: 2,
     });
-    // What was written later was never shown as delivered to everyone.
+    // The later message was never shown as delivered to everyone.
     expect(ledger.receipt(roster, message(6)).level).toBe("waiting");
   });
 
-  it("outlives a restart", () => {
+  it("survives a restart", () => {
     const before = ledgerOf();
     before.noteStored(self, 7, 1_000);
     before.noteClock(bens, upTo(5), 1_000);
@@ -264,7 +264,7 @@ describe("a tick", () => {
     expect(after.receipt(roster, message(6)).level).toBe("sent");
   });
 
-  it("says when there is something to save", () => {
+  it("reports when it has unsaved changes", () => {
     const ledger = ledgerOf();
     ledger.noteClock(bens, upTo(5), 1_000);
     const { revision } = ledger;
@@ -276,7 +276,7 @@ describe("a tick", () => {
 });
 
 describe("message info", () => {
-  it("tells per member and device how far it came, and by when that was known", () => {
+  it("lists the delivery status and its time for each member and device", () => {
     const ledger = ledgerOf();
     ledger.noteClock(myPhone, upTo(3), 500);
     ledger.noteStored(self, 9, 1_000);
@@ -313,17 +313,17 @@ describe("message info", () => {
     });
   });
 
-  it("counts the device that wrote it among my others, when it is looked at on another one", () => {
+  it("lists the authoring device among the user's other devices when viewed on another one", () => {
     expect(ledgerOf().info(roster, message(3, { author: myPhone })).myOtherDevices).toEqual([
       { replica: myPhone, reach: "delivered", byMs: undefined },
     ]);
   });
 });
 
-describe("a trail", () => {
+describe("the history of receipt times", () => {
   const step = fc.record({ seq: fc.nat(300), atMs: fc.nat(10_000) });
 
-  it("stays small, never goes back, and never names an earlier time than was true", () => {
+  it("stays small, never regresses, and never reports a time that is too early", () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         let trail: Trail = [];
@@ -345,7 +345,7 @@ describe("a trail", () => {
     );
   });
 
-  it("of a day is right to the hour for that long, and never makes younger what is older", () => {
+  it("is accurate to the hour for a day, and never reports an older receipt as recent", () => {
     const hourMs = 3_600_000;
     const pauses = fc.array(fc.nat(hourMs), { minLength: 100, maxLength: 150 });
     fc.assert(
@@ -375,7 +375,7 @@ describe("a trail", () => {
   });
 });
 
-// Random evidence
+// Random receipts
 
 type Event =
   | { kind: "stored"; seq: number }
@@ -406,8 +406,8 @@ const event: fc.Arbitrary<Event> = fc.oneof(
 
 const rank = (level: Level) => levels.indexOf(level);
 
-describe("under any evidence, in any order, lost, repeated and taken back", () => {
-  it("ticks never go back, and read ≤ delivered ≤ of", () => {
+describe("with reordered, lost, repeated and retracted receipts", () => {
+  it("the status never regresses, and read ≤ delivered ≤ recipients", () => {
     let highest = 0;
     fc.assert(
       fc.property(fc.array(event, { maxLength: 40 }), (events) => {
@@ -449,7 +449,7 @@ describe("under any evidence, in any order, lost, repeated and taken back", () =
     expect(highest).toBe(rank("read"));
   });
 
-  it("claims nothing that no device said, as long as the audience only grows at its end", () => {
+  it("the status claims only what devices reported, if new members get only later messages", () => {
     fc.assert(
       fc.property(fc.array(event, { maxLength: 40 }), (events) => {
         const ledger = ledgerOf();
@@ -461,7 +461,7 @@ describe("under any evidence, in any order, lost, repeated and taken back", () =
           const key = `${each.by} ${each.author}`;
           said.set(key, Math.max(said.get(key) ?? 0, each.seq));
           for (let at = 1; at <= 12; at++) {
-            // Cleo came in with message 6.
+            // Cleo joined at message 6.
             const audience = at < 6 ? [me, ben] : [me, ben, cleo];
             const { level } = ledger.receipt(roster, message(at, { audience }));
             const has = (who: MemberId) =>

@@ -1,4 +1,7 @@
-/** Who holds keys that are not theirs, and who lacks some, as the log tells. */
+/**
+ * Tests which members hold keys that they should not have, and which lack keys, according to the
+ * log.
+ */
 import { beforeEach, describe, expect, it } from "vitest";
 import type { Role } from "../crypto/access-keys.ts";
 import type { DeviceId } from "../id/id.ts";
@@ -20,7 +23,7 @@ beforeEach(() => {
   story.join(cleos, cleo, reading);
 });
 
-/** Keys that came right after all that has happened. */
+/** Keys created right after all events so far. */
 const changed = (held: Readonly<Record<string, Role>>): Epoch => ({
   ...{ certificate: new Uint8Array(), hash: "01", previous: "00", salt: "", n: 1, grants: [] },
   authors: new Set(),
@@ -30,41 +33,41 @@ const changed = (held: Readonly<Record<string, Role>>): Epoch => ({
 const holding = (epoch?: Epoch) => holdingOf(story.membership, epoch);
 const nobody = { gone: [], above: [], isOwners: false, lacking: [] };
 
-describe("under the first keys", () => {
-  it("everybody holds what they came with", () => {
+describe("before any key rotation", () => {
+  it("every member holds the keys that they joined with", () => {
     expect(holding()).toEqual(nobody);
   });
 
-  it("who was removed or has left holds keys that are not theirs", () => {
+  it("a member who was removed or left holds keys that they should not have", () => {
     story.remove(anas, ben);
     expect(holding()).toEqual({ ...nobody, gone: [ben] });
     story.remove(cleos, cleo);
     expect(holding()).toEqual({ ...nobody, gone: [ben, cleo] });
   });
 
-  it("who rises lacks some, and who falls has too many", () => {
+  it("a promoted member lacks keys, and a demoted member has too many", () => {
     story.appoint(anas, cleo, "owner");
     expect(holding().lacking).toMatchObject([{ device: device(cleos), role: "owner" }]);
     story.appoint(anas, ben, "reader");
     expect(holding()).toMatchObject({ above: [ben], isOwners: false });
   });
 
-  it("an owner who goes holds an owner's", () => {
+  it("a departed owner still holds owner keys", () => {
     story.appoint(anas, ben, "owner");
     story.remove(bens, ana);
     expect(holding()).toMatchObject({ gone: [ana], isOwners: true });
   });
 });
 
-describe("under later ones", () => {
+describe("after a key rotation", () => {
   const all = { [anas]: "owner", [bens]: "editor", [cleos]: "reader" } as const;
 
-  it("everybody holds what they were given", () => {
+  it("every member holds the keys that they were granted", () => {
     expect(holding(changed(all))).toEqual(nobody);
     expect(holding(changed({ ...all, [cleos]: "editor" })).above).toEqual([cleo]);
   });
 
-  it("who was forgotten lacks them, unless they came later", () => {
+  it("a member without a grant lacks the keys, unless they joined later", () => {
     const { [cleos]: _, ...others } = all;
     expect(holding(changed(others)).lacking).toMatchObject([{ device: device(cleos) }]);
     const epoch = changed(all);
@@ -75,7 +78,7 @@ describe("under later ones", () => {
     expect(holding(epoch).gone).toEqual([member("d")]);
   });
 
-  it("who has made them holds them, also if they were not for them", () => {
+  it("the member who created the keys holds them, even without a grant", () => {
     story.appoint(anas, ben, "owner");
     const { [bens]: _, ...others } = all;
     const epoch = { ...changed(others), authors: new Set([bens]) };
@@ -83,7 +86,7 @@ describe("under later ones", () => {
     expect(holding(epoch)).toMatchObject({ gone: [ben], isOwners: true });
   });
 
-  it("who had gone before holds none, and lacks them when they are let in again", () => {
+  it("a member who left earlier holds no keys, and lacks them when readmitted", () => {
     story.remove(anas, ben);
     const { [bens]: _, ...others } = all;
     const epoch = changed(others);

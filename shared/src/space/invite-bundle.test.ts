@@ -47,22 +47,22 @@ beforeAll(async () => {
   sealedKeys = await sealKeys(suite, random, token, keys);
 });
 
-/** A bundle of any plain, sealed as the protocol says. */
+/** Encrypts arbitrary plaintext as a bundle, as the protocol specifies. */
 async function sealedAs(label: string, plain: Uint8Array): Promise<Uint8Array> {
   const nonce = random.bytes(12);
   const key = await suite.deriveKey(token.secret, label, token.code);
   return concatBytes(nonce, await suite.seal(key, nonce, plain, new Uint8Array(0)));
 }
 
-describe("an invite's bundle", () => {
-  it("opens to what was sealed", async () => {
+describe("an invite's key bundle", () => {
+  it("decrypts to its original content", async () => {
     expect(await openPreview(suite, token, sealedPreview)).toEqual(preview);
     expect(await openKeys(suite, token, sealedKeys)).toEqual(keys);
     const endless = await sealPreview(suite, random, token, { ...preview, expiresMs: undefined });
     expect(await openPreview(suite, token, endless)).toEqual({ ...preview, expiresMs: undefined });
   });
 
-  it("holds the seeds of its role", async () => {
+  it("contains the key seeds for its role", async () => {
     const { read, write } = owner;
     for (const seeds of [
       { role: "reader", read },
@@ -74,7 +74,7 @@ describe("an invite's bundle", () => {
     }
   });
 
-  it("opens with its own link alone, and only as what it is", async () => {
+  it("decrypts only with its own link, and only as its own type", async () => {
     const halfs = [
       { code: token.code, secret: other.secret },
       { code: other.code, secret: token.secret },
@@ -87,7 +87,7 @@ describe("an invite's bundle", () => {
     expect(await openKeys(suite, token, sealedPreview)).toBe("damaged");
   });
 
-  it("is damaged when any byte of it is wrong, or missing", async () => {
+  it("is reported as damaged if any byte is wrong or missing", async () => {
     for (let at = 0; at < sealedPreview.length; at++) {
       const tampered = sealedPreview.map((byte, index) => (index === at ? byte ^ 1 : byte));
       expect(await openPreview(suite, token, tampered), `byte ${at}`).toBe("damaged");
@@ -99,14 +99,14 @@ describe("an invite's bundle", () => {
     }
   });
 
-  it("of another format belongs to a newer version", async () => {
+  it("in an unknown format is reported as coming from a newer version", async () => {
     const later = Uint8Array.of(3, 1, 2, 3);
     const { preview: ofPreview, keys: ofKeys } = inviteLabels;
     expect(await openPreview(suite, token, await sealedAs(ofPreview, later))).toBe("newer version");
     expect(await openKeys(suite, token, await sealedAs(ofKeys, later))).toBe("newer version");
   });
 
-  it("of the wrong form is damaged, though it was sealed rightly", async () => {
+  it("is reported as damaged if it decrypts to malformed content", async () => {
     const one = Uint8Array.of(1);
     const header = Uint8Array.of(1, 2, 1);
     const certificate = new Uint8Array(214);
@@ -139,7 +139,7 @@ describe("an invite's bundle", () => {
     }
   });
 
-  it("is never larger than a relay takes", async () => {
+  it("never exceeds the relay's size limit", async () => {
     const many = <T>(length: number, each: T) => Array.from({ length }, () => each);
     const certificate = new Uint8Array(214).fill(4);
     const tooMuch: Partial<InviteKeys>[] = [
@@ -166,7 +166,7 @@ describe("an invite's bundle", () => {
     expect(await openKeys(suite, token, sealed)).toEqual(full);
   });
 
-  it("lies at the relay under a name that tells nothing of the secret", () => {
+  it("is stored at the relay under an id that does not reveal the secret", () => {
     const name = inviteCodeHash(suite, token.code);
     expect(name.length).toBe(16);
     expect(inviteCodeHash(suite, token.code)).toEqual(name);

@@ -16,7 +16,7 @@ const reasonOf = (text: string) => {
 };
 
 describe("an invite link", () => {
-  it("comes back as it was made", () => {
+  it("round-trips through formatting and parsing", () => {
     const bytes = (length: number) => fc.uint8Array({ minLength: length, maxLength: length });
     fc.assert(
       fc.property(bytes(8), bytes(16), (someCode, someSecret) => {
@@ -37,7 +37,7 @@ describe("an invite link", () => {
   it.each([
     ["white space around it", `  ${link}\n`],
     ["words around it", `Come and join us at ${link} when you like`],
-    ["the end of a sentence", `It is at ${link}.`],
+    ["punctuation after it", `It is at ${link}.`],
     ["brackets", `(${link})`],
     ["angle brackets, as in mails", `<${link}>`],
     ["quotation marks", `"${link}",`],
@@ -51,7 +51,7 @@ describe("an invite link", () => {
 
   it.each([
     ["the fragment", `#/join/${token}`],
-    ["the fragment without its sign", `/join/${token}`],
+    ["the fragment without its #", `/join/${token}`],
     ["the token", token],
     ["the token with space around it", ` ${token}\n`],
   ])("is found without a host: %s", (_, text) => {
@@ -65,11 +65,11 @@ describe("an invite link", () => {
     ["another address with a dot", "notes.example"],
     ["the app itself", "https://notes.example:8443/"],
     ["an address of another kind", `ftp://notes.example/#/join/${token}`],
-  ])("is not seen in %s", (_, text) => {
+  ])("is not found in %s", (_, text) => {
     expect(reasonOf(text)).toBe("not a link");
   });
 
-  it("that was cut anywhere behind its host is incomplete", () => {
+  it("is reported as incomplete if truncated anywhere after its host", () => {
     for (let length = link.indexOf("/join") + 5; length < link.length; length++) {
       expect(reasonOf(link.slice(0, length)), `cut to ${length}`).toBe("incomplete");
     }
@@ -78,10 +78,10 @@ describe("an invite link", () => {
   });
 
   it.each([
-    ["letters that no invite has", link.replace(codeText, `${codeText.slice(0, -1)}ä`)],
-    ["a letter too many in its code", link.replace(codeText, `${codeText}A`)],
-    ["a letter missing in its code", link.replace(codeText, codeText.slice(1))],
-    ["a letter too many at its end", `${link}A`],
+    ["invalid characters", link.replace(codeText, `${codeText.slice(0, -1)}ä`)],
+    ["an extra character in its code", link.replace(codeText, `${codeText}A`)],
+    ["a missing character in its code", link.replace(codeText, codeText.slice(1))],
+    ["an extra character at its end", `${link}A`],
     ["something appended", `${link}&utm_source=mail`],
     ["a third part", `${link}.${codeText}`],
     ["unused bits that are set", link.replace(secretText, `${secretText.slice(0, -1)}_`)],
@@ -90,21 +90,21 @@ describe("an invite link", () => {
   });
 
   it.each([
-    ["a host without end", `https://${"a".repeat(1_000_000)}`],
-    ["host after host", "https://".repeat(100_000)],
+    ["a very long host", `https://${"a".repeat(1_000_000)}`],
+    ["many hosts in a row", "https://".repeat(100_000)],
     ["many links that lead elsewhere", "https://a#".repeat(100_000)],
     ["slashes", `https://a${"/".repeat(1_000_000)}`],
-  ])("is looked for in time that grows with the text alone: %s", (_, text) => {
-    // Looked for from every letter on, each of these would take minutes.
+  ])("is searched for in linear time: %s", (_, text) => {
+    // A search that restarts at every character would take minutes on each of these.
     expect(reasonOf(text)).toBe("not a link");
   });
 
-  it("is stripped of what follows it in one pass", () => {
+  it("has trailing characters removed in one pass", () => {
     expect(reasonOf(`#/join/${".".repeat(1_000_000)}A`)).toBe("damaged");
     expect(parseInviteLink(`${link}${".".repeat(1_000_000)}`)).toEqual(found);
   });
 
-  it("is looked for in any text without throwing", () => {
+  it("is searched for in any text without throwing", () => {
     fc.assert(
       fc.property(fc.string(), fc.string(), (before, after) => {
         parseInviteLink(before + link + after);

@@ -87,7 +87,7 @@ it("ignores a checkpoint that is signed with an earlier admin key", async () => 
   expect(await retiredIn(...epochs, forged)).toEqual([]);
 });
 
-it("retires no real key through invented descendants", async () => {
+it("does not retire a real key because of forged successor certificates", async () => {
   const invented = await chainAfter({ ...numbered(6), admin: random.bytes(32) }, 3);
   const forged = await checkpoint(invented.at(-1) ?? founding);
   expect(await retiredIn(...epochs, ...invented.map(epoch), forged)).toEqual([]);
@@ -98,7 +98,7 @@ it("is not stopped by a copy of a certificate with a wrong signature", async () 
   expect(await retiredIn(copy, ...epochs, signed)).toEqual([1, 2, 3]);
 });
 
-it("passes a certificate that the log lacks only if the checkpoint has it", async () => {
+it("skips over a certificate missing from the log only if the checkpoint has it", async () => {
   const logged = epochs.toSpliced(1, 1);
   const bridged = await checkpoint(numbered(6), [numbered(2).certificate]);
   expect(await retiredIn(...logged, signed)).toEqual([3]);
@@ -124,7 +124,7 @@ it("gives the same operations in any order of arrival and any steps", async () =
   );
 });
 
-it("keeps a checkpoint whose bridges a later one lacks", async () => {
+it("keeps a key checkpoint whose linking certificates a later one lacks", async () => {
   const later = await chainAfter(numbered(6), 3);
   const early = logOf([
     ...epochs.slice(2),

@@ -13,7 +13,7 @@ it("splits keys into pages of 1,024", () => {
   expect(keyPages(keys).map(decodeKeyPage)).toEqual([keys.slice(0, -1), keys.slice(-1)]);
 });
 
-it("reads the documented bytes with their padding, and nothing else", () => {
+it("decodes a key page only in the documented format, with its padding", () => {
   const page = Uint8Array.of(1, 1, ...key(7));
   expect(encodeKeyPage([key(7)])).toEqual(page);
   expect(decodeKeyPage(Uint8Array.of(...page, 0))).toEqual([key(7)]);

@@ -14,9 +14,9 @@ const all = (byte: number): Random => ({
   fraction: () => 0,
 });
 
-describe("what people carry from one device to another", () => {
+describe("a device linking secret", () => {
   it.each([0, 0x5a, 0xff])(
-    "comes back from a link and from words, of dice that show %i",
+    "round-trips through a link and through words, with random bytes of %i",
     (byte) => {
       const secret = newLinkingSecret(all(byte));
       const link = formatLinkingLink("https://tea.local:8443", secret);
@@ -32,7 +32,7 @@ describe("what people carry from one device to another", () => {
     },
   );
 
-  it("never takes a person's own words for a place to meet", () => {
+  it("is never confused with a user's recovery words", () => {
     const seed = newMemberSeed(all(0xff));
     expect(isLinkingSecret(seed)).toBe(false);
     expect(parseCarried(wordsOf(seed))).toEqual({ kind: "recovery", seed });
@@ -41,7 +41,7 @@ describe("what people carry from one device to another", () => {
     });
   });
 
-  it("says what is wrong with the words", () => {
+  it("reports why the entered words are invalid", () => {
     const words = wordsOf(newLinkingSecret(all(9))).split(" ");
     const [one, two, ...rest] = words;
     if (one === undefined || two === undefined) throw new Error("no words");

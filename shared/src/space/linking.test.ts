@@ -86,7 +86,7 @@ const tell = (message: LinkingMessage) => encodeLinkingMessage(message);
 const digits = ({ state }: Party) => (state.kind === "comparing" ? state.digits : undefined);
 const ended = (why: string): LinkingState => ({ kind: "ended", why }) as LinkingState;
 
-/** Each hears what the other says, several times over, as they do over a relay. */
+/** Delivers each side's messages to the other repeatedly, as a relay does. */
 async function talk(host: LinkingHost, guest: LinkingGuest, rounds = 4): Promise<void> {
   for (let round = 0; round < rounds; round++) {
     for (let time = 0; time < 2; time++) await guest.hear(hostId as never, said(host));
@@ -95,7 +95,7 @@ async function talk(host: LinkingHost, guest: LinkingGuest, rounds = 4): Promise
 }
 
 describe("linking a device", () => {
-  it("shows the same digits on both, and hands everything over once both people have said so", async () => {
+  it("shows the same digits on both devices, and transfers the keys once both confirm", async () => {
     const [host, guest] = [newHost(), await newGuest()];
     await talk(host, guest);
     expect(digits(host)).toMatch(/^\d{6}$/);
@@ -110,7 +110,7 @@ describe("linking a device", () => {
     expect(kept).toEqual([expect.objectContaining({ name: "Ana", seed: ana.seed, personal })]);
   });
 
-  it("hands nothing over while only the new device was asked", async () => {
+  it("transfers nothing while only the new device has confirmed", async () => {
     const [host, guest] = [newHost(), await newGuest()];
     await talk(host, guest);
     await guest.compared(true);
@@ -119,7 +119,7 @@ describe("linking a device", () => {
     expect(kept).toEqual([]);
   });
 
-  it("shows other digits when somebody stands between, whatever they choose last", async () => {
+  it("shows different digits under a man-in-the-middle attack, even if the attacker chooses last", async () => {
     const [host, guest] = [newHost(), await newGuest()];
     const seed = newMemberSeed(env.random);
     const eveAsHost = newHost({ seed, member: await memberOfSeed(suite, seed) });
@@ -135,7 +135,7 @@ describe("linking a device", () => {
     expect(kept).toEqual([]);
   });
 
-  it("does not let the new device choose its keys after it has heard the other's nonce", async () => {
+  it("does not let the new device choose its keys after receiving the other's nonce", async () => {
     const [host, guest, other] = [newHost(), await newGuest(), await newGuest()];
     await host.hear(guestId, said(guest));
     await other.hear(hostId, said(host));
@@ -144,7 +144,7 @@ describe("linking a device", () => {
     expect(host.state).toEqual(ended("forged"));
   });
 
-  it("ends for good when a third device speaks, and says so", async () => {
+  it("aborts and reports it when a third device sends a message", async () => {
     const [host, guest, eve] = [newHost(), await newGuest(), await newGuest()];
     await talk(host, guest);
     await host.hear(eveId, said(eve));
@@ -156,7 +156,7 @@ describe("linking a device", () => {
     expect(spoken(host).kind).toBe("end");
   });
 
-  it("takes nothing that was handed to another device, or in another conversation", async () => {
+  it("rejects data meant for another device or linking session", async () => {
     const [host, guest, eve] = [newHost(), await newGuest(), await newGuest()];
     await talk(host, guest);
     await host.compared(true);
@@ -168,7 +168,7 @@ describe("linking a device", () => {
     expect(kept).toEqual([]);
   });
 
-  it("takes no certificate of another member than the one who was compared", async () => {
+  it("rejects a certificate of a member other than the verified one", async () => {
     const seed = newMemberSeed(env.random);
     const other = { seed, member: await memberOfSeed(suite, seed) };
     const host = new LinkingHost({
@@ -191,17 +191,20 @@ describe("linking a device", () => {
       "a reveal before the commitment",
       () => tell({ kind: "reveal", nonce: key(1), device: { signing: key(1), agreement: key(2) } }),
     ],
-    ["done before anything", () => tell({ kind: "done" })],
-    ["an answer", () => tell({ kind: "answer", nonce: key(1), member: publicKeysOf(ana.member) })],
+    ["a premature completion message", () => tell({ kind: "done" })],
+    [
+      "an unexpected answer",
+      () => tell({ kind: "answer", nonce: key(1), member: publicKeysOf(ana.member) }),
+    ],
     ["noise", () => Uint8Array.of(1, 99)],
-    ["more than there should be", (_, guest) => concatBytes(said(guest), Uint8Array.of(0))],
-  ])("ends at %s", async (_name, message) => {
+    ["a message with extra data", (_, guest) => concatBytes(said(guest), Uint8Array.of(0))],
+  ])("aborts on %s", async (_name, message) => {
     const [host, guest] = [newHost(), await newGuest()];
     await host.hear(guestId, message(host, guest));
     expect(host.state).toEqual(ended("forged"));
   });
 
-  it("says what two devices are that cannot be linked, on both", async () => {
+  it("reports on both devices if both are new or both are already set up", async () => {
     const [one, two] = [newHost(), newHost()];
     await one.hear(guestId, said(two));
     await two.hear(hostId, said(one));
@@ -212,7 +215,7 @@ describe("linking a device", () => {
     expect([new1.state, new2.state]).toEqual([ended("both new"), ended("both new")]);
   });
 
-  it("ends after ten minutes, and asks for a newer app where it is spoken to by one", async () => {
+  it("times out after ten minutes, and asks for an update if the other app is newer", async () => {
     const [host, guest] = [newHost(), await newGuest()];
     now += linkingLifeMs;
     await host.hear(guestId, said(guest));
@@ -220,7 +223,7 @@ describe("linking a device", () => {
     await newHostHears(Uint8Array.of(2, 1), "newer version");
   });
 
-  it("keeps nothing of a failure to itself", async () => {
+  it("reports a storage failure to the caller and to the other device", async () => {
     const host = newHost();
     const guest = new LinkingGuest({
       ...{ env, suite, space, onChanged: () => {} },

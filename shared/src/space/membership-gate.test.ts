@@ -50,13 +50,13 @@ const random = {
 };
 const suite = nobleSuite(random);
 
-/** Somebody with a device and a replica in the space. */
+/** A person with a device and a replica in the space. */
 interface Person {
   readonly identity: Identity;
   readonly member: MemberId;
   readonly replica: ReplicaId;
   readonly introduction: Uint8Array;
-  /** Of the replica. */
+  /** The replica's key pair. */
   readonly pair: SigningPair;
 }
 
@@ -148,8 +148,8 @@ beforeAll(async () => {
   invitePair = await suite.newSigningPair();
 });
 
-describe("the membership gate", () => {
-  it("admits founder and joiner by what they signed", async () => {
+describe("the membership check", () => {
+  it("admits the founder and a joining member by their signatures", async () => {
     const gate = await gateAfter(await founding(), entry(ana, 2, [invite()]), await joining());
     expect(gate.admitted(ana.replica)).toBe(true);
     expect(gate.admitted(ben.replica)).toBe(true);
@@ -157,7 +157,7 @@ describe("the membership gate", () => {
     expect(gate.unfounded).toEqual([]);
   });
 
-  it("admits the joiner when the invite arrives last, and nobody before", async () => {
+  it("admits a joining member only once their invite has arrived", async () => {
     const gate = await gateAfter(await joining(), await founding());
     expect(gate.admitted(ben.replica)).toBe(false);
     expect(gate.membership.strangers.get(ben.replica)).toBe(ben.member);
@@ -171,7 +171,7 @@ describe("the membership gate", () => {
     expect(gate.membership.memberByReplica.get(tablet.replica)).toBe(ana.member);
   });
 
-  it("is not moved by signatures of others, for others, or for elsewhere", async () => {
+  it("ignores signatures by the wrong key, for another member or for another space", async () => {
     const eve = await person();
     const elsewhere = "00".repeat(16) as SpaceTag;
     const signed = await sign(invitePair, "skein/join", ben);
@@ -179,11 +179,11 @@ describe("the membership gate", () => {
     broken[10] = (broken[10] ?? 0) ^ 1;
     const attempts: [string, ExaminedEntry][] = [
       [
-        "a genesis by the invite's key",
+        "a space creation signed with the invite's key",
         entry(eve, 1, [introduce(eve), genesis(await sign(invitePair, "skein/genesis", eve))]),
       ],
       [
-        "a genesis taken from Ana's log",
+        "a space creation copied from Ana's log",
         entry(eve, 1, [introduce(eve), genesis(await sign(admin, "skein/genesis", ana))]),
       ],
       ["a join taken from Ben's log", entry(eve, 1, [introduce(eve), join(signed)])],
@@ -192,11 +192,11 @@ describe("the membership gate", () => {
         entry(eve, 1, [introduce(eve), join(await sign(invitePair, "skein/join", eve, elsewhere))]),
       ],
       [
-        "a join signed as a genesis",
+        "a join signed as a space creation",
         entry(eve, 1, [introduce(eve), join(await sign(invitePair, "skein/genesis", eve))]),
       ],
       [
-        "a join by an invite of one's own",
+        "a join with a self-issued invite",
         entry(eve, 1, [
           introduce(eve),
           join(await sign(admin, "skein/join", eve), admin.publicKey),
@@ -211,7 +211,7 @@ describe("the membership gate", () => {
         "a join in another document",
         entry(ben, 1, [introduce(ben), join(signed)], "00".repeat(8) as DocumentId),
       ],
-      ["a void entry", { ...entry(ben, 1, []), plain: undefined }],
+      ["an invalid entry", { ...entry(ben, 1, []), plain: undefined }],
     ];
     for (const [what, attempt] of attempts) {
       const gate = await gateAfter(await founding(), entry(ana, 2, [invite()]), attempt);
@@ -220,7 +220,7 @@ describe("the membership gate", () => {
     }
   });
 
-  it("believes one introduction in a log, so that nobody joins as somebody else", async () => {
+  it("accepts only one identity proof per log, which prevents joining as someone else", async () => {
     const alias = await person(undefined, ben.pair);
     const signed = await sign(invitePair, "skein/join", alias);
     const twice = entry(ben, 1, [introduce(ben), introduce(alias), join(signed)]);
@@ -229,7 +229,7 @@ describe("the membership gate", () => {
     expect(gate.membership.strangers).toEqual(new Map([[ben.replica, ben.member]]));
   });
 
-  it("says why an operation was not believed", async () => {
+  it("reports why an operation was rejected", async () => {
     const broken = { kind: 0x17, payload: Uint8Array.of(9) };
     const gate = await gateAfter(entry(ben, 2, [introduce(ben), broken]));
     const words = gate.unfounded.map(({ seq, index, words: why }) => [seq, index, why]);
@@ -239,7 +239,7 @@ describe("the membership gate", () => {
     ]);
   });
 
-  it("leaves what a later version will understand alone", async () => {
+  it("skips operations meant for a later version", async () => {
     const epoch = {
       kind: 0x14,
       payload: concatBytes(new Uint8Array(214), Uint8Array.of(0)),
@@ -252,7 +252,7 @@ describe("the membership gate", () => {
     ]);
   });
 
-  it("comes back from what the device kept as it was", async () => {
+  it("restores the same state from the device's storage", async () => {
     const revoke = encodeMembershipOperation({ kind: "revoke", publicKey: invitePair.publicKey });
     const signed = await sign(invitePair, "skein/join", ben);
     const deps = [{ replica: prefixOf(ana.replica), seq: 3 }];
@@ -278,7 +278,7 @@ describe("the membership gate", () => {
     expect(restored.membership).toEqual(gate.membership);
   });
 
-  describe("where an owner who was removed signs another past", () => {
+  describe("when a removed owner forks their log to rewrite history", () => {
     const branch = "bb".repeat(16) as ReplicaId;
     const inBranch = (each: ExaminedEntry) => ({ ...each, replica: branch });
     const at = (
@@ -290,7 +290,10 @@ describe("the membership gate", () => {
       return { ...rest, plain: plain && { ...plain, lamport, deps } };
     };
 
-    /** Cleo has come by the link that Ben made in his entry 2, when he had written three; then Ana has removed him. */
+    /**
+     * Ben wrote three entries, and created an invite in entry 2. Cleo joined with it, and then Ana
+     * removed Ben.
+     */
     async function story() {
       const [cleo, link] = [await person(), await suite.newSigningPair()];
       const owner = encodeMembershipOperation({ kind: "role", member: ben.member, role: "owner" });
@@ -333,12 +336,16 @@ describe("the membership gate", () => {
     type Told = Awaited<ReturnType<typeof story>>;
     const nothing = { kind: 0x7e, payload: new Uint8Array() };
     const forgeries: Record<string, (told: Told) => readonly RawOperation[]> = {
-      "a removal of who removed him": ({ against }) => against,
-      "the same, at another place of the entry": ({ against }) => [nothing, nothing, ...against],
-      "a revoke of his link": ({ link }) => [
+      "removing the owner who removed them": ({ against }) => against,
+      "removing that owner at another index in the entry": ({ against }) => [
+        nothing,
+        nothing,
+        ...against,
+      ],
+      "revoking their invite": ({ link }) => [
         encodeMembershipOperation({ kind: "revoke", publicKey: link.publicKey }),
       ],
-      "a leaving before his link": () => [
+      "leaving before their invite": () => [
         encodeMembershipOperation({
           kind: "remove",
           member: ben.member,
@@ -348,7 +355,7 @@ describe("the membership gate", () => {
     };
 
     it.each(Object.entries(forgeries))(
-      "%s does nothing, and whom he let in stays",
+      "%s has no effect, and the member they invited stays",
       async (_, forge) => {
         const told = await story();
         const { truly, gateWith, here } = told;
@@ -365,7 +372,7 @@ describe("the membership gate", () => {
       },
     );
 
-    it("what a snapshot claims takes the place of nothing that a log has said", async () => {
+    it("a snapshot's claims do not override operations read from a log", async () => {
       const { truly, gateWith, here } = await story();
       const gate = await gateWith(...truly);
       const [{ hash }, id] = [entry(ben, 2, [nothing]), { replica: ben.replica, seq: 2, index: 0 }];
@@ -373,7 +380,7 @@ describe("the membership gate", () => {
       expect(here(gate)).toEqual([true, false, true]);
     });
 
-    it("nor does it make his log somebody else's", async () => {
+    it("the fork cannot assign their log to another member", async () => {
       const { truly, gateWith, here } = await story();
       const other = await person(undefined, ben.pair);
       const gate = await gateWith(...truly, inBranch(entry(other, 1, [introduce(other)])));
@@ -381,7 +388,7 @@ describe("the membership gate", () => {
       expect(gate.membership.memberByReplica.get(ben.replica)).toBe(ben.member);
     });
 
-    it("nor does anybody wait for his true entries, which stand in a branch that nobody has named", async () => {
+    it("delivery is not blocked by their original entries, now in an unreferenced branch", async () => {
       const { others, truly, gateWith } = await story();
       const begins = { signer: ben.replica, seq: 2, hash: new Uint8Array(32) };
       const his = [
@@ -396,7 +403,7 @@ describe("the membership gate", () => {
       expect(delivery.take(100)).toHaveLength(others.length + his.length);
     });
 
-    it("and what he writes in a new log brings nothing out", async () => {
+    it("their entries in a new log release no held-back entries", async () => {
       const { truly, gateWith } = await story();
       const tablet = await person(ben.identity);
       const gate = await gateWith(...truly, entry(tablet, 1, [introduce(tablet)]));
@@ -407,7 +414,7 @@ describe("the membership gate", () => {
     });
   });
 
-  describe("knows who may only read by a register", () => {
+  describe("a read-only member's join register", () => {
     const said = async (lamport: number, ...more: RawOperation[]): Promise<Plain> => ({
       ...{ deps: [], lamport, document: record },
       operations: [introduce(ben), join(await sign(invitePair, "skein/join", ben)), ...more],
@@ -415,7 +422,7 @@ describe("the membership gate", () => {
     const role = (given: Role) =>
       encodeMembershipOperation({ kind: "role", member: ben.member, role: given });
 
-    it("which admits them as a reader, whatever the invite gives, and counts no entry of theirs", async () => {
+    it("admits them as a reader whatever the invite's role, and their entries are ignored", async () => {
       const gate = await gateAfter(await founding(), entry(ana, 2, [invite()]));
       await gate.meet(ben.replica, 1, await said(3, role("owner"), invite()));
       expect(gate.membership.members.get(ben.member)).toMatchObject({
@@ -425,14 +432,14 @@ describe("the membership gate", () => {
       expect(gate.membership.memberByReplica.get(ben.replica)).toBe(ben.member);
       expect(gate.admitted(ben.replica)).toBe(false);
       expect(gate.membership.invites).toHaveLength(1);
-      // After all that was there, and before what anybody writes next.
+      // Ordered after all existing entries, and before any new one.
       const audience = (lamport: number) =>
         membersAt(gate.membership, { lamport, id: { replica: ana.replica, seq: 9, index: 0 } });
       expect(audience(3)).toEqual([ana.member]);
       expect(audience(4)).toEqual([ana.member, ben.member]);
     });
 
-    it("of which the newest version counts, in whatever order they come", async () => {
+    it("takes effect in its newest version, in any arrival order", async () => {
       const leaving = { kind: "remove", member: ben.member, cut: [] } as const;
       const versions = [await said(3), await said(3, encodeMembershipOperation(leaving))] as const;
       for (const order of [
@@ -445,7 +452,7 @@ describe("the membership gate", () => {
       }
     });
 
-    it("until they may write: then their log counts from its introduction on", async () => {
+    it("is superseded by their log once they may write", async () => {
       const gate = await gateAfter(await founding(), entry(ana, 2, [invite()]));
       await gate.meet(ben.replica, 1, await said(3));
       await gate.examine([entry(ana, 3, [role("editor")])]);
@@ -456,7 +463,7 @@ describe("the membership gate", () => {
     });
   });
 
-  it("takes an entry twice as once", async () => {
+  it("ignores a duplicate entry", async () => {
     const gate = await gateAfter(await founding(), entry(ana, 2, [invite()]), await joining());
     const before = gate.membership;
     await gate.examine([await joining(), entry(ana, 2, [invite()])]);

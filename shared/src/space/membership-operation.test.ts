@@ -22,8 +22,8 @@ const encoded = (operation: MembershipOperation) => {
 };
 const understood = (kind: number, payload: Uint8Array) => understandMembership({ kind, payload });
 
-describe("an operation of the membership record", () => {
-  it("has the bytes of docs/protocol.md section 4.2", () => {
+describe("a membership operation", () => {
+  it("is encoded as specified in docs/protocol.md section 4.2", () => {
     const introduction = new Uint8Array(340).fill(7);
     expect(encoded({ kind: "introduce", payload: introduction })).toEqual([0x01, hex("07", 340)]);
     expect(
@@ -60,7 +60,7 @@ describe("an operation of the membership record", () => {
     expect(encoded({ kind: "name", spaceName: "Garn" })).toEqual([0x17, "04" + "4761726e"]);
   });
 
-  it("reads as it was written", () => {
+  it("round-trips through its encoding", () => {
     const bytes = (length: number) =>
       fc.nat(255).map((byte) => new Uint8Array(length).fill(byte, 1));
     const unit = fc.constantFrom("a", " ", "é", "漢", "😀", "\u0000", "\u202e");
@@ -123,7 +123,7 @@ describe("an operation of the membership record", () => {
     );
   });
 
-  it("is void when its bytes break the form, whatever they are", () => {
+  it("is ignored if its bytes are malformed", () => {
     const join = encodeMembershipOperation({ kind: "join", publicKey: key, name: "B", signature });
     expect(understood(join.kind, join.payload.subarray(1)).kind).toBe("void");
     expect(understood(join.kind, concatBytes(join.payload, Uint8Array.of(0))).kind).toBe("void");
@@ -145,7 +145,7 @@ describe("an operation of the membership record", () => {
     );
   });
 
-  it("is parked when its meaning is for a later version, and void when even its form is wrong", () => {
+  it("is deferred if it is for a later version, and ignored if it is malformed", () => {
     const certificate = new Uint8Array(214);
     const grant = concatBytes(new Uint8Array(16), key, Uint8Array.of(2, 9, 9));
     const payload = concatBytes(certificate, Uint8Array.of(2), grant, grant);
@@ -154,7 +154,7 @@ describe("an operation of the membership record", () => {
     expect(understood(0x1a, Uint8Array.of(1)).kind).toBe("parked");
   });
 
-  it("is not made of names that nobody would read", () => {
+  it("cannot be encoded with a name that the decoder would reject", () => {
     const named = (spaceName: string) => () =>
       encodeMembershipOperation({ kind: "name", spaceName });
     expect(named(" ")).toThrow(RangeError);
@@ -163,7 +163,7 @@ describe("an operation of the membership record", () => {
     expect(named("é".repeat(128))).not.toThrow();
   });
 
-  it("knows an invite by its public key", () => {
+  it("identifies an invite by its public key", () => {
     expect(inviteId(key)).toBe(hex("a1", 32));
     expect(() => inviteId(key.subarray(1))).toThrow(RangeError);
   });

@@ -1,4 +1,4 @@
-/** Removal and roles, where people do things at once: docs/protocol.md section 4.2, "Who is a member". */
+/** Concurrent removals and role changes: docs/protocol.md section 4.2, "Who is a member". */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Role } from "../crypto/access-keys.ts";
@@ -15,7 +15,7 @@ const [anas, bens, cleos, dans, eves] = ["a1", "b1", "c1", "d1", "e1"].map(repli
   ...[ReplicaId, ReplicaId, ReplicaId, ReplicaId, ReplicaId],
 ];
 
-/** Ana founded it; then Ben, Cleo and Dan came in, in that order. */
+/** Ana founded the space. Ben, Cleo and Dan then joined, in that order. */
 function space(bensRole: Role = "owner", others: Role = "owner"): Story {
   const story = new Story();
   story.found(anas, ana);
@@ -27,7 +27,7 @@ function space(bensRole: Role = "owner", others: Role = "owner"): Story {
   return story;
 }
 
-/** Who is here, and as what. */
+/** The current members and their roles. */
 const here = ({ members }: Membership) =>
   Object.fromEntries(
     [...members.values()]
@@ -35,8 +35,8 @@ const here = ({ members }: Membership) =>
       .map(({ id, role }) => [id.slice(0, 1), role]),
   );
 
-describe("removal", () => {
-  it("ends somebody's rights, and leaves what they did before", () => {
+describe("removing a member", () => {
+  it("ends their rights, and keeps their earlier actions", () => {
     const story = space();
     story.invite(bens, invite("1"), "editor");
     story.join(eves, eve, invite("1"));
@@ -47,11 +47,11 @@ describe("removal", () => {
     expect(here(membership)).toEqual({ a: "owner", c: "owner", d: "owner", e: "editor" });
     expect(membership.members.get(ben)).toMatchObject({ hasLeft: true, removedBy: ana });
     expect(membership.spaceName).toBe("Garden");
-    // His name still stands at what he wrote.
+    // His name is still shown on what he wrote.
     expect(membership.memberByReplica.get(bens)).toBe(ben);
   });
 
-  it("is for owners alone, and not against themselves", () => {
+  it("is allowed only for owners, who cannot remove themselves", () => {
     const story = space("editor");
     story.remove(bens, dan);
     story.remove(cleos, eve);
@@ -61,7 +61,7 @@ describe("removal", () => {
     expect(mayRemove(story.membership, ana, ana)).toBe(false);
   });
 
-  it("beats what the removed did at the same time: invites, roles and removals", () => {
+  it("overrides their concurrent invites, role changes and removals", () => {
     const story = space();
     story.apart(() => {
       story.invite(bens, invite("1"), "editor");
@@ -71,7 +71,7 @@ describe("removal", () => {
       story.remove(anas, ben);
     });
     expect(here(story.membership)).toEqual({ a: "owner", c: "owner", d: "owner" });
-    // Also where the one who came last removed the founder.
+    // This also holds if the newest member removed the founder.
     const late = space();
     late.apart(() => {
       late.remove(anas, ben);
@@ -80,7 +80,7 @@ describe("removal", () => {
     expect(here(late.membership)).toEqual({ b: "owner", c: "owner", d: "owner" });
   });
 
-  it("takes no notice of what somebody who was removed dates back", () => {
+  it("invalidates operations that they backdate", () => {
     const story = space();
     const removal = story.remove(anas, ben);
     const logs = [{ replica: anas, seq: removal.id.seq }];
@@ -90,15 +90,15 @@ describe("removal", () => {
       { ...early, op: { kind: "removed", member: cleo, logs } as const },
     ];
     expect(here(evaluateMembership(facts))).toEqual({ a: "owner", c: "owner", d: "owner" });
-    // Nor of a device that nobody had heard of.
+    // The same holds for a previously unknown device.
     story.introduce(replica("b2"), ben);
     story.remove(replica("b2"), cleo);
     expect(here(story.membership)).toEqual({ a: "owner", c: "owner", d: "owner" });
     expect(story.membership.reach.get(replica("b2"))).toBe(1);
   });
 
-  it("is not undone by two who were both sent away", () => {
-    // Ben was removed by Cleo, who is no owner any more since. He says that she is one, since before she came.
+  it("cannot be undone by a removed owner and a demoted owner together", () => {
+    // Cleo removed Ben, and was demoted later. Ben backdates her promotion to before she joined.
     const story = space();
     story.remove(cleos, ben);
     const lowering = story.appoint(anas, cleo, "editor");
@@ -112,7 +112,7 @@ describe("removal", () => {
     expect(here(evaluateMembership(facts))).toEqual({ a: "owner", c: "editor", d: "owner" });
   });
 
-  it("of two people at once is that of both", () => {
+  it("concurrently with another member removes both", () => {
     const story = space("owner", "editor");
     story.apart(() => {
       story.remove(anas, cleo);
@@ -121,7 +121,7 @@ describe("removal", () => {
     expect(here(story.membership)).toEqual({ a: "owner", b: "owner" });
   });
 
-  it("of each other leaves the more senior one, whoever was quicker", () => {
+  it("keeps the more senior of two owners who remove each other, in either order", () => {
     for (const order of [0, 1]) {
       const story = space();
       story.apart(() => {
@@ -133,18 +133,18 @@ describe("removal", () => {
     }
   });
 
-  it("in a circle leaves somebody, and what they have said", () => {
+  it("in a cycle of removals leaves an owner, whose operations stay valid", () => {
     const story = space();
     story.apart(() => {
       story.remove(bens, cleo);
       story.remove(cleos, dan);
       story.remove(dans, ben);
     });
-    // Ben is the most senior of them: Cleo goes, so Dan stays, and Dan's word against Ben holds.
+    // Ben is the most senior: Cleo is removed, so Dan stays, and Dan's removal of Ben is valid.
     expect(here(story.membership)).toEqual({ a: "owner", d: "owner" });
   });
 
-  it("is taken back by who knows of it, and by nobody else", () => {
+  it("can be undone only by someone who has seen the removal", () => {
     const story = space("editor");
     story.apart(() => {
       story.remove(anas, ben);
@@ -161,7 +161,7 @@ describe("removal", () => {
     });
   });
 
-  it("is followed by a new invite, but not by one of the time before", () => {
+  it("lets them rejoin with a new invite, but not with an older one", () => {
     const story = space("editor");
     story.invite(anas, invite("old"), "editor");
     story.remove(anas, ben);
@@ -172,7 +172,7 @@ describe("removal", () => {
     expect(here(story.membership)["b"]).toBe("reader");
   });
 
-  it("revokes the invites of who is removed", () => {
+  it("revokes their invites", () => {
     const story = space("editor");
     story.invite(bens, invite("1"), "editor");
     const removal = story.remove(anas, ben);
@@ -183,7 +183,10 @@ describe("removal", () => {
 });
 
 describe("a closed invite", () => {
-  /** Ben, an owner, let Eve in by a link, and is removed. Then somebody new comes by it, as if long before. */
+  /**
+   * Ben, an owner, invited Eve and is removed. A new person then uses his link with a backdated
+   * join.
+   */
   const closed = (close: (story: Story) => void) => {
     const story = space("owner", "owner");
     story.invite(bens, invite("Ben's"), "owner");
@@ -210,7 +213,7 @@ describe("a closed invite", () => {
   const [nines, tens] = [replica("91"), replica("92")];
   const memberOfLog = (log: ReplicaId) => member(log.slice(1, 2));
 
-  it("brings nobody back who was removed, whatever they say they knew", () => {
+  it("readmits no removed member, whatever dependencies they claim", () => {
     const links = [invite("Ben's"), invite("for Ben")];
     const { story, membership } = closed((each) => {
       const closing = { kind: "close", invites: links.toReversed(), members: [ben, eve] };
@@ -228,19 +231,19 @@ describe("a closed invite", () => {
       [false, false],
       [true, true],
     ]);
-    // Who was not known yet, and did nothing wrong, is let in by an owner.
+    // An owner can admit an honest person whose join was not known yet.
     story.appoint(cleos, memberOfLog(nines), "editor");
     expect(here(story.membership)).toEqual({ ...before, 1: "editor" });
   });
 
-  it("is closed by owners alone, and never against themselves", () => {
+  it("can be closed only by owners, and never excludes the owner who closes it", () => {
     const story = space("editor", "owner");
     story.close(bens, [invite("for others")], []);
     story.close(cleos, [invite("for others")], []);
     expect(here(story.membership)).toEqual({ a: "owner", b: "editor", c: "owner" });
   });
 
-  it("leaves somebody who came in by another one", () => {
+  it("does not affect a member who joined with another invite", () => {
     const story = space("editor", "editor");
     story.invite(anas, invite("more"), "reader");
     story.join(replica("d2"), dan, invite("more"));
@@ -249,8 +252,8 @@ describe("a closed invite", () => {
   });
 });
 
-describe("who has left", () => {
-  it("has no say any more, on any of their devices, until they are back", () => {
+describe("a member who has left", () => {
+  it("has no rights on any of their devices until they rejoin", () => {
     const story = space("owner", "editor");
     story.introduce(replica("b2"), ben);
     story.invite(replica("b2"), invite("before"), "editor");
@@ -265,16 +268,16 @@ describe("who has left", () => {
     expect(here(membership)).toEqual({ a: "owner", c: "editor", d: "editor" });
     expect(membership.spaceName).toBe("Garden");
     expect(membership.invites.some(({ revoked }) => revoked)).toBe(false);
-    // What he did before stands, also where somebody uses it later.
+    // His earlier operations stay valid, even if they are used later.
     story.join(replica("e2"), eve, invite("before"));
     expect(here(story.membership)["e"]).toBe("editor");
-    // Any link brings him back.
+    // He can rejoin with any link.
     story.join(replica("b3"), ben, invite("for others"));
     story.remove(replica("b3"), cleo);
     expect(here(story.membership)).toEqual({ a: "owner", b: "owner", d: "editor", e: "editor" });
   });
 
-  it("has none by dating it back, nor by letting themselves in", () => {
+  it("regains no rights by backdating operations or inviting themselves", () => {
     const story = space("owner", "editor");
     story.remove(bens, ben);
     const early = { lamport: 2, id: { replica: bens, seq: 9, index: 0 } };
@@ -286,7 +289,7 @@ describe("who has left", () => {
     expect(members.get(ben)?.hasLeft).toBe(true);
   });
 
-  it("keeps what they did where their leaving names no logs", () => {
+  it("keeps their earlier operations if their departure lists no log positions", () => {
     const story = space("owner", "editor");
     story.introduce(replica("b2"), ben);
     story.invite(replica("b2"), invite("before"), "editor");
@@ -299,8 +302,8 @@ describe("who has left", () => {
   });
 });
 
-describe("a register", () => {
-  /** What stands in the first entry of a log, said once more. */
+describe("a membership register", () => {
+  /** Repeats the operations of a log's first entry. */
   const again = (story: Story, log: ReplicaId, lamport: number) =>
     story.facts
       .filter(
@@ -308,7 +311,7 @@ describe("a register", () => {
       )
       .map((fact, index) => ({ ...fact, id: { replica: log, seq: 0, index }, lamport }));
 
-  it("that says its author left long ago takes back nothing that they did", () => {
+  it("that backdates its author's departure undoes none of their operations", () => {
     const story = space("owner", "editor");
     story.appoint(bens, ana, "reader");
     const op = { kind: "removed", member: ana, logs: [] } as const;
@@ -317,7 +320,7 @@ describe("a register", () => {
     expect(here(membership)).toMatchObject({ b: "owner", c: "editor", d: "editor" });
   });
 
-  it("uses no link once more, and gives nobody another first name", () => {
+  it("does not use an invite again or change a member's original name", () => {
     const story = space("editor");
     const renamed = again(story, bens, 100).map((fact) =>
       fact.op.kind === "joined" ? { ...fact, op: { ...fact.op, name: "Cleo" } } : fact,
@@ -326,13 +329,13 @@ describe("a register", () => {
     expect([invites[0]?.usesMade, members.get(ben)?.name]).toEqual([1, "member b on b1"]);
   });
 
-  it("of who was made an editor since is their only coming", () => {
+  it("adds no second join event for a member who has since become an editor", () => {
     const story = space("editor");
     const { events } = evaluateMembership([...story.facts, ...again(story, bens, 3)]);
     expect(events.filter(({ member: who }) => who === ben)).toHaveLength(1);
   });
 
-  it("that is dated ahead is overtaken by the next keys, or they would change for ever", () => {
+  it("with a future time is superseded by the next key rotation, which prevents endless rotations", () => {
     const story = space("editor");
     story.introduce(replica("b2"), ben);
     const facts = story.facts.filter(({ id }) => id.replica !== replica("b2"));
@@ -343,7 +346,7 @@ describe("a register", () => {
 });
 
 describe("a role", () => {
-  it("is given and taken by owners, of others", () => {
+  it("can be changed only by owners, and only for other members", () => {
     const story = space("editor");
     story.appoint(anas, ben, "owner");
     story.appoint(bens, ana, "editor");
@@ -355,7 +358,7 @@ describe("a role", () => {
     expect(mayGiveRole(story.membership, ben, ben)).toBe(false);
   });
 
-  it("that is taken leaves what was done with it", () => {
+  it("can be revoked without undoing earlier actions", () => {
     const story = space();
     story.invite(bens, invite("1"), "owner");
     story.join(eves, eve, invite("1"));
@@ -364,7 +367,7 @@ describe("a role", () => {
     expect(here(story.membership)).toEqual({ a: "owner", b: "reader", c: "owner", e: "owner" });
   });
 
-  it("is the least that was given at once", () => {
+  it("resolves to the lowest of concurrent assignments", () => {
     const story = space("editor");
     story.apart(() => {
       story.appoint(anas, ben, "owner");
@@ -375,7 +378,7 @@ describe("a role", () => {
     expect(here(story.membership)["b"]).toBe("owner");
   });
 
-  it("of the last owner who leaves goes to the most senior of who is still there", () => {
+  it("passes from the last owner who leaves to the most senior remaining member", () => {
     const story = space("owner", "editor");
     story.apart(() => {
       story.remove(anas, ana);
@@ -387,7 +390,7 @@ describe("a role", () => {
     expect(here(story.membership)).toEqual({});
   });
 
-  it("of who became an owner because all had left is taken like any other", () => {
+  it("inherited because all owners left can be revoked like any other", () => {
     const story = space("owner", "editor");
     story.remove(anas, ana);
     story.remove(bens, ben);
@@ -400,10 +403,11 @@ describe("a role", () => {
   });
 });
 
-describe("the entries of who may not write any more", () => {
-  it("count as far as anybody who may write had seen them", () => {
+describe("the entries of a member who lost write access", () => {
+  it("are valid as far as any member with write access had seen them", () => {
     const story = space("editor");
-    // He says in time that he has seen himself go on, and so does somebody who goes after him.
+    // Before his removal he claims to have seen his own later entries, as does a member who is
+    // removed after him.
     story.see(bens, { replica: bens, seq: 99 });
     story.see(dans, { replica: bens, seq: 98 });
     story.remove(anas, ben, [{ replica: bens, seq: 5 }]);
@@ -416,14 +420,14 @@ describe("the entries of who may not write any more", () => {
     expect(story.membership.reach.has(bens)).toBe(false);
   });
 
-  it("count up to when an editor became a reader", () => {
+  it("are valid up to their demotion from editor to reader", () => {
     const story = space("editor");
     story.appoint(anas, ben, "reader");
     expect(story.membership.reach).toEqual(new Map([[bens, 1]]));
   });
 });
 
-// Anybody does anything, in twos and threes apart from each other
+// Random operations, in concurrent groups of two or three
 
 const letters = ["a", "b", "c", "d", "e"];
 const someone = fc.nat(letters.length - 1);
@@ -463,7 +467,7 @@ const storyOf = (
 describe("any history of removals and roles", () => {
   const rounds = fc.array(fc.array(doing, { maxLength: 5 }), { maxLength: 6 });
 
-  it("means the same in whatever order its facts arrive, and leaves an owner", () => {
+  it("gives the same members in any arrival order, and leaves an owner", () => {
     let [full, empty] = [0, 0];
     fc.assert(
       fc.property(rounds, fc.nat(), (all, seed) => {

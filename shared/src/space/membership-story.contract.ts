@@ -1,6 +1,6 @@
 /**
- * Facts of the membership record as a story, for tests: everybody writes into their own log, in the order of
- * the lines, and has seen all lines before, unless they are apart from each other.
+ * Builds membership histories for tests. Each call writes to its author's log, and has seen all
+ * earlier calls unless they are marked as concurrent.
  */
 import type { Stamp } from "../crdt/crdt.ts";
 import type { Role } from "../crypto/access-keys.ts";
@@ -10,11 +10,11 @@ import type { InviteId, SeenLog } from "./membership-operation.ts";
 import { evaluateMembership } from "./membership-evaluation.ts";
 import type { Membership } from "./membership.ts";
 
-/** Facts as a story: everybody writes into their own log, in the order of the lines. */
+/** A membership history. Each call appends to its author's log. */
 export class Story {
   readonly facts: MembershipFact[] = [];
   readonly #seqs = new Map<ReplicaId, number>();
-  /** How far logs had come when their writers were last together. */
+  /** The log positions when the writers were last in sync. */
   #together: ReadonlyMap<ReplicaId, number> | undefined;
   #lamport = 0;
 
@@ -47,7 +47,7 @@ export class Story {
     return this.#say(replica, { kind: "revoked", invite });
   }
 
-  /** @param members who came through these. */
+  /** @param members the members who joined with these invites. */
   close(replica: ReplicaId, invites: readonly InviteId[], members: readonly MemberId[]): Stamp {
     return this.#knowingly(replica, { kind: "closed", invites, members });
   }
@@ -63,7 +63,7 @@ export class Story {
     return this.#knowingly(replica, { kind: "appointed", member: whom, role });
   }
 
-  /** @param logs otherwise than they were seen. */
+  /** @param logs overrides the log positions that were seen. */
   remove(replica: ReplicaId, whom: MemberId, logs = this.#seenBy(replica)): Stamp {
     return this.#say(replica, { kind: "removed", member: whom, logs });
   }
@@ -72,7 +72,7 @@ export class Story {
     return this.#say(replica, { kind: "seen", logs });
   }
 
-  /** What is written in there nobody sees who writes in there, but each their own. */
+  /** Makes the callback's writes concurrent: each author sees only their own. */
   apart(write: () => void): void {
     this.#together = new Map(this.#seqs);
     write();
@@ -94,7 +94,7 @@ export class Story {
     return stamp;
   }
 
-  /** @param sameEntry 0 for an operation of the entry before. */
+  /** @param sameEntry 0 to add the operation to the previous entry. */
   #say(replica: ReplicaId, op: MembershipClaim, sameEntry = 1): Stamp {
     const seq = (this.#seqs.get(replica) ?? 0) + sameEntry;
     const index = sameEntry === 0 ? 1 : 0;

@@ -40,7 +40,7 @@ describe("the membership record", () => {
     });
   });
 
-  it("admits who joins by an invite, with its role, and says through whom", () => {
+  it("admits an invited member with the invite's role, and records the inviter", () => {
     const story = founded();
     story.invite(anas, invite("1"), "editor");
     story.join(bens, ben, invite("1"));
@@ -56,22 +56,25 @@ describe("the membership record", () => {
   it.each([
     ["left", bens],
     ["was removed", anas],
-  ])("has who %s and came back among those whom it was for while they were there", (_, by) => {
-    const story = founded();
-    story.invite(anas, invite("1"), "editor");
-    const times = [story.name(anas, "before")];
-    story.join(bens, ben, invite("1"));
-    times.push(story.name(anas, "there"));
-    story.remove(by, ben);
-    times.push(story.name(anas, "away"));
-    story.appoint(anas, ben, "editor");
-    times.push(story.name(anas, "back"));
-    const isFor = times.map((time) => membersAt(story.membership, time).includes(ben));
-    expect(isFor).toEqual([false, true, false, true]);
-  });
+  ])(
+    "counts a member who %s and rejoined as a recipient only while they were a member",
+    (_, by) => {
+      const story = founded();
+      story.invite(anas, invite("1"), "editor");
+      const times = [story.name(anas, "before")];
+      story.join(bens, ben, invite("1"));
+      times.push(story.name(anas, "there"));
+      story.remove(by, ben);
+      times.push(story.name(anas, "away"));
+      story.appoint(anas, ben, "editor");
+      times.push(story.name(anas, "back"));
+      const isFor = times.map((time) => membersAt(story.membership, time).includes(ben));
+      expect(isFor).toEqual([false, true, false, true]);
+    },
+  );
 
   it.each([100, 2 ** 40])(
-    "lets nobody take back or move their log by a register of time %d",
+    "does not let a register with time %d retract or reassign its author's log",
     (lamport) => {
       const story = founded();
       story.invite(anas, invite("1"), "editor");
@@ -87,7 +90,7 @@ describe("the membership record", () => {
     },
   );
 
-  it("admits whom an owner names, before anything of theirs is there, and nobody else's word", () => {
+  it("admits a member whom an owner appoints before their log arrives, and ignores non-owners", () => {
     const story = founded();
     const named = story.appoint(anas, ben, "owner");
     const written = story.name(anas, "Orchard");
@@ -98,14 +101,14 @@ describe("the membership record", () => {
     expect(membersAt(story.membership, written)).toEqual([ana, ben]);
     story.introduce(bens, ben);
     expect(story.membership.memberByReplica.get(bens)).toBe(ben);
-    // He is an owner as well; those whom he names as less are not.
+    // He is an owner too, but those he appoints to lower roles are not.
     story.appoint(bens, eve, "editor");
     story.introduce(eves, eve);
     story.appoint(eves, dan, "reader");
     expect(rolesOf(story.membership)).toEqual({ a: "owner", b: "owner", e: "editor" });
   });
 
-  it("knows who has left by their own word, until an owner names them again", () => {
+  it("marks a member who leaves as departed until an owner appoints them again", () => {
     const story = founded();
     story.appoint(anas, ben, "owner");
     story.introduce(bens, ben);
@@ -126,7 +129,7 @@ describe("the membership record", () => {
     expect(story.membership.strangers).toEqual(new Map());
   });
 
-  it("lets owners invite as anything, editors as editors and readers, readers nobody", () => {
+  it("lets owners invite any role, editors invite editors and readers, and readers invite no one", () => {
     const roles = ["owner", "editor", "reader"] as const;
     const allowed = roles.map((own) => roles.map((given) => mayInvite(own, given)));
     expect(allowed).toEqual([
@@ -151,7 +154,7 @@ describe("the membership record", () => {
     expect(story.membership.members.has(member("f"))).toBe(false);
   });
 
-  it("counts what a stranger says for nothing", () => {
+  it("ignores operations from non-members", () => {
     const story = founded();
     const before = story.membership;
     story.introduce(eves, eve);
@@ -163,7 +166,7 @@ describe("the membership record", () => {
     expect(after.strangers.size).toBe(2);
   });
 
-  it("has a device say once what it had applied of somebody who turns out to be a stranger", () => {
+  it("has a device report once which entries it applied from an author who is not a member", () => {
     const story = founded();
     story.join(bens, ben, invite("1"));
     const applied = new Map([[bens, 2]]);
@@ -190,7 +193,7 @@ describe("the membership record", () => {
     ]);
   });
 
-  it("gives who was admitted twice the greater role, the newer name and the earlier day", () => {
+  it("gives a member who was admitted twice the higher role, newer name and earlier join date", () => {
     const story = founded();
     const first = story.invite(anas, invite("1"), "reader");
     story.invite(anas, invite("2"), "editor");
@@ -203,7 +206,7 @@ describe("the membership record", () => {
     expect(compareStamps(first, joined)).toBeLessThan(0);
   });
 
-  it("lets who becomes an owner invite owners, also by what they published before", () => {
+  it("lets a new owner invite owners, even with invites published before the promotion", () => {
     const story = founded();
     story.invite(anas, invite("1"), "owner");
     story.invite(anas, invite("2"), "editor");
@@ -217,7 +220,7 @@ describe("the membership record", () => {
     expect(rolesOf(story.membership)).toEqual({ a: "owner", b: "owner", d: "owner", e: "owner" });
   });
 
-  it("admits a member's further device by its introduction alone", () => {
+  it("admits a member's additional device by its identity proof alone", () => {
     const story = founded();
     story.introduce(replica("a2"), ana);
     expect(story.membership.memberByReplica.get(replica("a2"))).toBe(ana);
@@ -235,7 +238,7 @@ describe("the membership record", () => {
     expect(rolesOf(story.membership)).toEqual({ a: "owner", b: "editor", d: "editor" });
   });
 
-  it("voids a join whose entry names the revoke, and admits one that did not know", () => {
+  it("rejects a join that had seen the invite's revocation, and admits a concurrent one", () => {
     const story = founded();
     story.invite(anas, invite("1"), "editor");
     const revoke = story.revoke(anas, invite("1"));
@@ -264,7 +267,7 @@ describe("the membership record", () => {
     expect(revoked.map(({ invite: id }) => id)).toEqual([invite("3")]);
   });
 
-  it("settles two who revoke the invites by which the other came", () => {
+  it("resolves two members revoking each other's invites", () => {
     const story = founded();
     story.invite(anas, invite("1"), "owner");
     story.invite(anas, invite("2"), "owner");
@@ -274,11 +277,12 @@ describe("the membership record", () => {
     const againstBen = story.revoke(replica("d2"), invite("1"));
     story.join(bens, ben, invite("1"), againstBen);
     story.join(dans, dan, invite("2"), againstDan);
-    // Either could have revoked, had nobody been revoked: both joins knew, both are void.
+    // Each revocation would be valid without the other. Both joins had seen one, so both are
+    // invalid.
     expect(rolesOf(story.membership)).toEqual({ a: "owner" });
   });
 
-  it("takes its name from the owner who named it last", () => {
+  it("takes the space's name from the latest rename by an owner", () => {
     const story = founded();
     story.invite(anas, invite("1"), "editor");
     story.join(bens, ben, invite("1"));
@@ -287,7 +291,7 @@ describe("the membership record", () => {
     expect(story.membership.spaceName).toBe("Orchard");
   });
 
-  it("begins with the earlier of two founders, who are owners both", () => {
+  it("starts with the earlier of two founders, and makes both owners", () => {
     const story = founded();
     story.found(bens, ben, "Another");
     const { founding, members, spaceName } = story.membership;
@@ -296,7 +300,7 @@ describe("the membership record", () => {
     expect(spaceName).toBe("Another");
   });
 
-  it("evaluates again only when a fact is new", () => {
+  it("is recomputed only when an operation is new", () => {
     const record = new MembershipRecord();
     const { facts } = founded();
     for (const fact of facts) record.apply(fact);
@@ -305,7 +309,7 @@ describe("the membership record", () => {
     expect(record.value).toBe(before);
   });
 
-  it("hears nobody who names a time that there cannot be yet, nor what stands behind it in their log", () => {
+  it("ignores an operation with an impossibly high Lamport time, and the rest of its log", () => {
     const story = founded();
     story.invite(anas, invite("1"), "owner");
     story.join(bens, ben, invite("1"));
@@ -324,7 +328,7 @@ describe("the membership record", () => {
     expect(record.value.spaceName).toBe("Ben's");
   });
 
-  it("says after which time one speaks, so that nothing comes true that somebody said without the right to", () => {
+  it("reports the Lamport time to write after, so that unauthorised operations never become valid", () => {
     const story = founded();
     story.invite(anas, invite("1"), "editor");
     story.join(bens, ben, invite("1"));
@@ -343,7 +347,7 @@ describe("a member", () => {
     return found && displayName(found, (id) => profiles[id]);
   };
 
-  it("is called by the newest profile, or as they came in", () => {
+  it("has the name from their newest profile, or else the name they joined with", () => {
     expect(called({})).toBe("member a at first");
     expect(called({ [anas]: { number: 3, name: "Ana" } })).toBe("Ana");
     const both = {
@@ -355,7 +359,7 @@ describe("a member", () => {
     expect(called({ [anas]: { number: 9, name: "  " } })).toBe("member a at first");
   });
 
-  it("is in the audience of what is written after they could come in", () => {
+  it("is a recipient of messages written after they could have joined", () => {
     const club = founded();
     const before = club.name(anas, "before");
     club.invite(anas, invite("1"), "editor");
@@ -367,7 +371,7 @@ describe("a member", () => {
     expect(membersAt(club.membership, after)).toEqual([ana, ben]);
   });
 
-  it("counts from the invite on if the join says it was earlier, as one without any past does", () => {
+  it("counts as joined from the invite's time if the join claims an earlier time", () => {
     const club = founded();
     const early = club.join(bens, ben, invite("1"));
     const before = club.name(anas, "before");
@@ -411,7 +415,7 @@ const line: fc.Arbitrary<Line> = fc.oneof(
   fc.record({ kind: fc.constant("name" as const), by: who }),
 );
 
-/** Anybody does anything, also what they have no right to. */
+/** Random operations, including unauthorised ones. */
 function storyOf(lines: readonly Line[]): Story {
   const story = founded();
   const replicasOf = new Map<number, ReplicaId[]>([[0, [anas]]]);
@@ -454,7 +458,7 @@ function storyOf(lines: readonly Line[]): Story {
 
 const lines = fc.array(line, { maxLength: 40 });
 
-/** The rules once more, as slowly and plainly as they can be said. */
+/** A simple, slow reference implementation of the rules. */
 function naiveRoles(facts: readonly MembershipFact[]): Map<MemberId, Role> {
   const authors = new Map<ReplicaId, MemberId>();
   for (const { id, op } of facts) {
@@ -501,7 +505,7 @@ function naiveRoles(facts: readonly MembershipFact[]): Map<MemberId, Role> {
 }
 
 describe("any membership history", () => {
-  it("means the same in whatever order its facts arrive", () => {
+  it("gives the same members in any arrival order", () => {
     const shuffled = lines.chain((all) => {
       const { facts } = storyOf(all);
       return fc.tuple(
@@ -523,7 +527,7 @@ describe("any membership history", () => {
     );
   });
 
-  it("gives the roles that the rules give when read slowly", () => {
+  it("gives the same roles as the reference implementation", () => {
     let [voided, plain] = [0, 0];
     fc.assert(
       fc.property(lines, (all) => {
@@ -538,11 +542,11 @@ describe("any membership history", () => {
       }),
       { numRuns: 500, seed: 20_261_120 },
     );
-    // The generator reaches both who is admitted and who is not.
+    // The generator must produce both admitted and rejected people.
     expect(Math.min(voided, plain)).toBeGreaterThan(50);
   });
 
-  it("is not changed by what somebody states who is no member", () => {
+  it("is not changed by operations from non-members", () => {
     const noise = fc.array(line, { minLength: 1, maxLength: 15 });
     fc.assert(
       fc.property(lines, noise, (all, added) => {
@@ -565,7 +569,7 @@ describe("any membership history", () => {
     );
   });
 
-  it("takes nobody in and lets nobody rise for nothing while it grows", () => {
+  it("never drops or demotes a member as more invites and joins arrive", () => {
     const rank = { reader: 1, editor: 2, owner: 3 };
     fc.assert(
       fc.property(lines, (all) => {

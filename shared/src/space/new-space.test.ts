@@ -14,13 +14,13 @@ const counting = (next = 1): Random => ({
 const suite = nobleSuite(counting());
 
 describe("a new space", () => {
-  it("has a certificate that every relay accepts, for the address it names", async () => {
+  it("has a certificate that relays accept for its space id", async () => {
     const { tag, certificate } = await newSpace(suite, counting());
     const verdict = await verifyCertificateChain(suite, [certificate]);
     expect(verdict.kind === "valid" ? verdict.space : verdict.words).toBe(tag);
   });
 
-  it("names in it the keys of the seeds", async () => {
+  it("has a certificate with the public keys derived from its seeds", async () => {
     const { tag, certificate, seeds } = await newSpace(suite, counting());
     const parsed = parseAccessCertificate(certificate);
     if (isMalformed(parsed)) throw parsed;
@@ -31,7 +31,7 @@ describe("a new space", () => {
     expect(spaceTagOf(suite, parsed)).toBe(tag);
   });
 
-  it("shares nothing with another one", async () => {
+  it("shares no ids or keys with another space", async () => {
     const [one, two] = [await newSpace(suite, counting(1)), await newSpace(suite, counting(50))];
     expect(one.tag).not.toBe(two.tag);
     const secrets = [one, two].flatMap(({ seeds, contentKey }) =>
@@ -41,8 +41,8 @@ describe("a new space", () => {
   });
 });
 
-describe("an admission", () => {
-  it("holds for its space, member, replica and way in alone", async () => {
+describe("an admission signature", () => {
+  it("is valid only for its space, member, replica and way of joining", async () => {
     const { tag: space, seeds } = await newSpace(suite, counting());
     const { tag: elsewhere } = await newSpace(suite, counting(50));
     const { publicKey, secret } = await suite.signingPairFromSeed(seeds.admin);

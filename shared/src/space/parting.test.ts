@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { after, isDeletedLocally, type Listed, nextStep, type Stay } from "./parting.ts";
 
-/** The list as one device has it; the greater time wins, then the greater writer. */
+/** One device's copy of the list. The later time wins, then the greater writer. */
 interface Written {
   readonly listed: Listed;
   readonly time: number;
@@ -16,9 +16,9 @@ interface Device {
 interface World {
   readonly devices: readonly Device[];
   readonly wishesLeft: number;
-  /** What the person wished last, if all earlier wishes had been dealt with on that device by then. */
+  /** The user's last choice, if that device had processed all earlier choices by then. */
   readonly wish: "in" | "out" | undefined;
-  /** The device on which they last wished to be in or out. */
+  /** The device on which the user last chose to join or leave. */
   readonly wishedOn: number;
 }
 
@@ -26,7 +26,7 @@ const isLater = (a: Written, b: Written) => (a.time - b.time || a.by - b.by) > 0
 const isIn = ({ held }: Device) =>
   held !== undefined && held.left !== "leaving" && held.left !== "gone";
 
-/** One step of own-spaces.ts; the same device if there is nothing to do. */
+/** One step of own-spaces.ts. Returns the same device if there is nothing to do. */
 function looked(device: Device, by: number): Device {
   const { held, list } = device;
   const written = (listed: Listed) => ({ listed, time: list.time + 1, by });
@@ -46,7 +46,7 @@ function looked(device: Device, by: number): Device {
   }
 }
 
-/** As leaving.ts ends it (invariant 3). */
+/** The final step of leaving.ts (invariant 3). */
 function finished(device: Device): Device {
   const { held, list } = device;
   const waits = held?.left === "putting away" && (list.listed !== "in" || held.isAnew === true);
@@ -59,7 +59,7 @@ const put = (world: World, at: number, device: Device): World => ({
   devices: world.devices.with(at, device),
 });
 
-/** What may happen next without the person. */
+/** The possible next states without user action. */
 function* byItself(world: World): Generator<World> {
   for (const [at, device] of world.devices.entries()) {
     const heard = world.devices.flatMap(({ list }) =>
@@ -95,13 +95,13 @@ function* byWish(world: World): Generator<World> {
   }
 }
 
-it("1, 2: devices agree on what the person wished last, in whichever order things happen", () => {
+it("devices agree on the user's last choice to join or leave, in any event order (invariants 1, 2)", () => {
   const nothing: Written = { listed: "nothing", time: 0, by: 0 };
   const devices = [{ isAnew: true }, undefined].map((held) => ({ held, list: nothing }));
   const first: World = { devices, wishesLeft: 4, wish: "in", wishedOn: 0 };
   const wayByWorld = new Map([[JSON.stringify(first), ""]]);
   const ends = new Set<string>();
-  // A map goes through what is added to it meanwhile. Devices that wrote for ever would fill it.
+  // Map iteration includes keys added meanwhile. Devices that never stopped writing would fill it.
   for (const [key, way] of wayByWorld) {
     if (wayByWorld.size > 200_000) throw new Error(`no end:${way}`);
     const world = JSON.parse(key) as World;
@@ -122,7 +122,7 @@ it("1, 2: devices agree on what the person wished last, in whichever order thing
   expect([...ends]).toEqual(expect.arrayContaining(["in ,", "in away,", "out gone,gone"]));
 });
 
-it("a conversation comes back with its space, and none comes where that is not", () => {
+it("a conversation is rejoined with its parent space, but not while the user has left that space", () => {
   const away: Stay = { left: "away" };
   const gone: Stay = { left: "gone", isLeftTold: true };
   const stepsWithin = (within: Stay) =>

@@ -5,7 +5,7 @@ import { removersForGood } from "./permanent-removal.ts";
 const [ana, ben, cleo, dan] = [member("a"), member("b"), member("c"), member("d")];
 const [anas, bens, cleos, dans] = [replica("a1"), replica("b1"), replica("c1"), replica("d1")];
 
-/** Three owners in their order, and an editor. */
+/** Three owners in order of seniority, and an editor. */
 function garden(): Story {
   const story = new Story();
   story.found(anas, ana);
@@ -20,13 +20,13 @@ function garden(): Story {
   return story;
 }
 
-it("any owner removes an editor for good, the most senior one other owners, and nobody that one", () => {
+it("any owner can permanently remove an editor, but only the most senior can remove other owners", () => {
   const { membership } = garden();
   const removers = [ana, ben, cleo, dan].map((who) => removersForGood(membership, who, true));
   expect(removers).toEqual([[], [ana], [ana], [ana, ben, cleo]]);
 });
 
-it("nobody removes for good who was a more senior owner than all who are, or could found the space again", () => {
+it("a member cannot be permanently removed if senior to all owners or able to found the space again", () => {
   const story = garden();
   expect(removersForGood(story.membership, ben, false)).toEqual([]);
   story.appoint(bens, ana, "editor");

@@ -1,4 +1,4 @@
-/** New keys of a space, from whom makes them to who is given them, or is not. */
+/** Tests key rotation, from creating the keys to which devices receive them. */
 import { beforeAll, describe, expect, it } from "vitest";
 import { equalBytes, fromHex } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
@@ -60,8 +60,8 @@ const newestOf = ({ certificates }: { readonly certificates: readonly Uint8Array
   return newest;
 };
 
-describe("new keys", () => {
-  it("follow the space's certificates, once or twice", async () => {
+describe("rotated keys", () => {
+  it("extend the space's certificate chain by one or two certificates", async () => {
     for (const twice of [false, true]) {
       const { certificates } = await change(twice);
       const verdict = await verifyCertificateChain(suite, [space.certificate, ...certificates]);
@@ -70,7 +70,7 @@ describe("new keys", () => {
     }
   });
 
-  it("reach each device by its role, and nobody else", async () => {
+  it("are granted only to the listed devices, according to their roles", async () => {
     const keys = await change();
     const grants = await sealGrants(suite, space.tag, keys, recipients);
     expect(grants.map(roleOfGrant)).toEqual(["owner", "reader"]);
@@ -86,7 +86,7 @@ describe("new keys", () => {
     expect(await open("a", ben)).toBe("none");
   });
 
-  it("are taken by nobody who is given others than the certificate stands for", async () => {
+  it("are rejected if they do not match the certificate", async () => {
     const keys = await change();
     const others = await change();
     const handed = [
@@ -97,7 +97,7 @@ describe("new keys", () => {
       const grants = await sealGrants(suite, space.tag, wrong, recipients);
       const bens = own("b", ben);
       expect(await openGrants(suite, space.tag, bens, newestOf(keys), grants)).toBe("wrong");
-      // Beside the right ones they change nothing.
+      // Wrong keys have no effect next to the right ones.
       const right = await sealGrants(suite, space.tag, keys, recipients);
       const both = [...grants, ...right];
       expect(await openGrants(suite, space.tag, bens, newestOf(keys), both)).toMatchObject({
@@ -106,7 +106,7 @@ describe("new keys", () => {
     }
   });
 
-  it("of certificate 0 are its content key and no other", async () => {
+  it("are accepted for certificate 0 only with its own content key", async () => {
     const { certificate, seeds, contentKey } = space;
     const given = async (key: Uint8Array) => {
       const grants = await sealGrants(suite, space.tag, { seeds, contentKey: key }, recipients);
@@ -116,7 +116,7 @@ describe("new keys", () => {
     expect(await given(new Uint8Array(32))).toBe("wrong");
   });
 
-  it("are sealed to no key of small order, and to all others", async () => {
+  it("are encrypted to every recipient except those with small-order keys", async () => {
     const [first] = recipients;
     if (first === undefined) throw new Error("nobody");
     const odd = { device: device("d"), agreement: new Uint8Array(32), role: "owner" } as const;
@@ -125,7 +125,7 @@ describe("new keys", () => {
   });
 });
 
-describe("a record for a relay", () => {
+describe("a key rotation record for a relay", () => {
   const sealed = async () => {
     const anas = { device: device("a"), agreement: ana.publicKey };
     const keys = await change();
@@ -140,7 +140,7 @@ describe("a record for a relay", () => {
     return { record, handed, keys };
   };
 
-  it("is opened by who holds the content key of before, and says who is gone", async () => {
+  it("decrypts with the previous content key, and lists who was removed", async () => {
     const { record, handed, keys } = await sealed();
     const rotation = await verifyRotation(suite, space.tag, record);
     if (isRefusal(rotation)) throw new Error(rotation.words);
@@ -150,7 +150,7 @@ describe("a record for a relay", () => {
     const open = (of: OwnKeys) => openOlder(suite, space.tag, of, handed.older);
     expect(await open(own("a", ana))).toEqual([space.contentKey, keys.contentKey]);
     expect(await open(own("b", ben))).toEqual([]);
-    // No id of anybody's device stands there for the relay to read.
+    // The relay can read no device id in it.
     const text = Buffer.from(record).toString("hex");
     for (const { device: id } of recipients) expect(text).not.toContain(id);
   });
@@ -166,7 +166,7 @@ describe("a record for a relay", () => {
     expect(isMalformed(parseRotation(record.subarray(1)))).toBe(true);
   });
 
-  it("comes in several where there are more devices than one holds", async () => {
+  it("is split if there are too many devices for one record", async () => {
     const keys = await change();
     const [grant] = await sealGrants(suite, space.tag, keys, recipients);
     if (grant === undefined) throw new Error("no grant");
@@ -180,7 +180,7 @@ describe("a record for a relay", () => {
   });
 });
 
-it("knows which content key came with a certificate", async () => {
+it("identifies the content key that belongs to a certificate", async () => {
   const keys = await change();
   const all = [space.contentKey, (await change()).contentKey, keys.contentKey];
   expect(contentKeyOf(suite, space.certificate, all)).toBe(space.contentKey);
@@ -189,7 +189,7 @@ it("knows which content key came with a certificate", async () => {
   expect(contentKeyOf(suite, newestOf(await change()), all)).toBeUndefined();
 });
 
-it("an epoch survives its bytes", async () => {
+it("a key rotation operation round-trips through its encoding", async () => {
   const keys = await change();
   const grants = await sealGrants(suite, space.tag, keys, recipients);
   const epoch = { certificate: newestOf(keys), grants };

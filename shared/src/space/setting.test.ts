@@ -9,12 +9,12 @@ import { encodeSetting, setKind, understandSetting } from "./setting.ts";
 const understood = (payload: Uint8Array) => understandSetting({ kind: setKind, payload });
 
 describe("a setting", () => {
-  it("has the bytes of docs/protocol.md section 4.2", () => {
+  it("is encoded as specified in docs/protocol.md section 4.2", () => {
     const { kind, payload } = encodeSetting({ key: "é", value: Uint8Array.of(1, 2) });
     expect([kind, toHex(payload)]).toEqual([0x50, "02c3a9" + "020102"]);
   });
 
-  it("reads as it was written", () => {
+  it("round-trips through its encoding", () => {
     const setting = fc.record({
       key: fc.string({ minLength: 1, maxLength: 30 }),
       value: fc.option(fc.uint8Array({ minLength: 1, maxLength: 30 }), { nil: undefined }),
@@ -32,7 +32,7 @@ describe("a setting", () => {
     expect(understandSetting(empty)).toMatchObject({ op: { key: "theme", value: undefined } });
   });
 
-  it("outlives the bytes it was read from", () => {
+  it("does not depend on the input buffer after decoding", () => {
     const raw = encodeSetting({ key: "theme", value: Uint8Array.of(7) });
     const read = understandSetting(raw);
     const settings = new LwwMap<Uint8Array>();
@@ -42,7 +42,7 @@ describe("a setting", () => {
     expect(settings.value).toEqual(new Map([["theme", Uint8Array.of(7)]]));
   });
 
-  it("is void when its bytes break the form, and parked when of another kind", () => {
+  it("is ignored if malformed, and deferred if of an unknown kind", () => {
     const { payload } = encodeSetting({ key: "k", value: Uint8Array.of(1) });
     expect(understood(payload.subarray(0, -1)).kind).toBe("void");
     expect(understood(concatBytes(payload, Uint8Array.of(0))).kind).toBe("void");
@@ -51,7 +51,7 @@ describe("a setting", () => {
     expect(understandSetting({ kind: 0x51, payload }).kind).toBe("parked");
   });
 
-  it("is not made of what no reader would take", () => {
+  it("cannot be encoded with values that the decoder would reject", () => {
     const value = new Uint8Array();
     expect(() => encodeSetting({ key: "", value })).toThrow(RangeError);
     expect(() => encodeSetting({ key: "\udc00", value })).toThrow(RangeError);

@@ -1,4 +1,4 @@
-/** Which content key is written under, when several owners change keys apart from each other. */
+/** Tests which content key is used for writing when several owners rotate keys concurrently. */
 import { beforeEach, expect, it } from "vitest";
 import { toHex } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
@@ -37,7 +37,7 @@ beforeEach(async () => {
   epochs = new Epochs(suite);
 });
 
-/** Keys that follow those before, and are handed to all of `to`. */
+/** Rotates the given keys, and grants the new ones to all of `to`. */
 async function change(
   before: Pick<NewKeys, "certificates" | "seeds">,
   to: string,
@@ -52,7 +52,7 @@ async function change(
     sealed: new Uint8Array(145),
   }));
   const [newest = space.certificate] = keys.certificates;
-  // Story's devices have ids that no bytes have: what the log says is put together by hand.
+  // Story's device ids cannot be encoded as bytes, so the log's state is built by hand.
   const payload = encodeEpoch(newest, []);
   const said: Stamp = story.name(log("a"), "Garden");
   epochs.take(said, payload);
@@ -70,7 +70,7 @@ function withContentKey(keys: NewKeys, contentKey: Uint8Array): NewKeys {
   return { ...keys, contentKey, certificates: [certificate] };
 }
 
-/** Those keys are another one's, who said so at that time. */
+/** Attributes the keys to another author, at the given time. */
 function saidBy(name: Name, { contentKey }: Pick<NewKeys, "contentKey">, since: Stamp) {
   const epoch = epochs.all.find(({ salt }) => salt === toHex(saltOf(suite, contentKey)));
   Object.assign(epoch ?? {}, { since, authors: new Set([log(name)]) });
@@ -83,7 +83,7 @@ const writes = (...keys: readonly { readonly contentKey: Uint8Array }[]) => {
 };
 const remove = (by: Name, whom: MemberId) => story.remove(log(by), whom);
 
-it("is the first one until there is another, then the newest", async () => {
+it("writes with the initial key until a rotation, and then with the newest", async () => {
   expect(writes()).toEqual(space.contentKey);
   remove("a", people.d);
   const one = await change(first(), "abc");
@@ -93,42 +93,42 @@ it("is the first one until there is another, then the newest", async () => {
   expect(writes(one, two)).toEqual(two.contentKey);
 });
 
-it("is none that somebody holds who has gone, while there is another", async () => {
+it("avoids a key that a former member holds if another is available", async () => {
   const one = await change(first(), "abcd");
   remove("a", people.d);
   const other = await change(first(), "abc");
   expect(writes(one, other)).toEqual(other.contentKey);
 });
 
-it("follows from all together where each is held by somebody who has gone", async () => {
+it("combines all keys if each is held by some former member", async () => {
   remove("a", people.d);
   const one = await change(first(), "abc");
   remove("b", people.c);
   const other = await change(first(), "abd");
   const joined = writes(one, other);
   expect([space, one, other].map(({ contentKey }) => contentKey)).not.toContainEqual(joined);
-  // Whatever order they came in; and who writes or reads has the same.
+  // The result is independent of arrival order, and the same for writers and readers.
   expect(writes(other, one)).toEqual(joined);
   const all = [space, one, other].map(({ contentKey }) => contentKey);
   expect(joinedKeys(suite, epochs.all, all)).toEqual([joined]);
-  // Who was removed holds one of them and comes to nothing.
+  // A removed member holds only one of the keys, and cannot derive the result.
   expect(joinedKeys(suite, epochs.all, all.slice(0, 2))).toEqual([]);
   const last = await change(one, "ab");
   expect(writes(one, other, last)).toEqual(last.contentKey);
 });
 
-it("follows from all together where one was made by who may be handing it to somebody removed since", async () => {
+it("combines all keys if one's creator may be sharing it with a member who was removed since", async () => {
   const other = await change(first(), "ab");
   remove("a", people.d);
   const one = await change(first(), "abc");
   expect(writes(one, other)).toEqual(one.contentKey);
-  // Nobody who has gone is known to hold the other one, and yet.
+  // This applies although no former member is known to hold the other key.
   story.remove(log("c"), people.c);
   const joined = writes(one, other);
   expect([one, other].map(({ contentKey }) => contentKey)).not.toContainEqual(joined);
 });
 
-it("is none that somebody removed knows, though who removed them is no owner any more", async () => {
+it("avoids a key that a removed member knows, even if their remover is no longer an owner", async () => {
   const known = await change(first(), "abcd");
   const removal = remove("b", people.d);
   const own = await change(first(), "abc");
@@ -139,7 +139,7 @@ it("is none that somebody removed knows, though who removed them is no owner any
   const all = [space, known, own].map(({ contentKey }) => contentKey);
   expect(joinedKeys(suite, epochs.all, all)).toEqual([joined]);
 
-  // An owner's keys that were made without them do as well.
+  // Keys that an owner created without the removed member also work.
   const later = await change(known, "abc");
   remove("a", people.c);
   expect(writes(known, own, later)).toEqual(later.contentKey);
@@ -169,7 +169,7 @@ it("substitutes a key made after the removal for a newer one made before it", as
   expect([writes(one, newest, other)]).toEqual(joinedKeys(suite, epochs.all, all));
 });
 
-it("follows from the one against who was removed, however many newer ones they know", async () => {
+it("derives the write key from one that excludes a removed member, even if they know newer keys", async () => {
   const known: NewKeys[] = [];
   for (let at = 0; at < 4; at++) {
     const one = await change(first(), "abcd");
@@ -183,7 +183,7 @@ it("follows from the one against who was removed, however many newer ones they k
   expect(joinedKeys(suite, epochs.all, theirs, 12)).not.toContainEqual(writes(...known, own));
 });
 
-it("is no older one where nobody is an owner any more who made the newest", async () => {
+it("keeps writing with the newest key after its creator stops being an owner", async () => {
   epochs.take(story.name(log("a"), "Garden"), encodeEpoch(space.certificate, []));
   const one = await change(first(), "abc");
   saidBy("b", one, story.name(log("b"), "Orchard"));
@@ -192,12 +192,12 @@ it("is no older one where nobody is an owner any more who made the newest", asyn
 
   const two = await change(one, "abc");
   saidBy("b", two, story.name(log("b"), "Orchard"));
-  // Of the one before nobody has said anything: it came by a relay.
+  // The previous key is not in any log: a relay delivered it.
   Object.assign(epochs.all[1] ?? {}, { authors: new Set() });
   expect(writes(one, two)).toEqual(two.contentKey);
 });
 
-it("is not joined with those before it where others made what stands between", async () => {
+it("does not combine a key with its ancestors when others created the keys in between", async () => {
   epochs.take(story.name(log("a"), "Garden"), encodeEpoch(space.certificate, []));
   const one = await change(first(), "abcd");
   saidBy("b", one, story.name(log("b"), "Orchard"));
@@ -207,7 +207,7 @@ it("is not joined with those before it where others made what stands between", a
   expect(writes(one, two)).toEqual(two.contentKey);
 });
 
-it("is to be newer where somebody was removed of whom its maker may not have heard, while time goes on", async () => {
+it("requires a rotation after a removal that the key's creator may have missed, if time can advance", async () => {
   await change(first(), "abc");
   remove("a", people.d);
   const [newest] = epochs.all;
@@ -217,7 +217,7 @@ it("is to be newer where somebody was removed of whom its maker may not have hea
   const since = { ...newest.since, lamport: newest.since.lamport + 2 };
   expect(isSplit(membership, [{ ...newest, since }], newest)).toBe(false);
 
-  // Somebody means harm: no change of keys could ever have a later time than this removal.
+  // A malicious removal: no rotation could ever have a later time.
   const lastTime = <Said extends Stamp>(said: Said): Said => ({ ...said, lamport: lamportMax });
   const atTheEnd = { ...membership, events: membership.events.map(lastTime) };
   expect(isSplit(atTheEnd, [newest], newest)).toBe(true);
@@ -225,7 +225,7 @@ it("is to be newer where somebody was removed of whom its maker may not have hea
   expect(isSplit(atTheEnd, [last], last)).toBe(false);
 });
 
-it("joins every set that somebody may have known of, and none of what follows one another", async () => {
+it("derives a combined key for every set of concurrent keys, but not for successive ones", async () => {
   const apart = [
     await change(first(), "abc"),
     await change(first(), "abd"),
@@ -236,13 +236,14 @@ it("joins every set that somebody may have known of, and none of what follows on
   const later = await change(one, "a");
   const keys = [space, ...apart, later].map(({ contentKey }) => contentKey);
   const joined = joinedKeys(suite, epochs.all, keys);
-  // Of the three: three pairs and all; with what follows the first: two pairs and one of three.
+  // The three keys give three pairs and a triple. The first key's successor adds two pairs and a
+  // triple.
   expect(new Set(joined.map(toHex)).size).toBe(7);
   const epochOf = ({ hash }: Epoch) => hash;
   expect(epochs.all.map(epochOf)).toHaveLength(4);
 });
 
-it("is not led astray by what somebody left behind who is gone, or invented who is no owner", async () => {
+it("ignores keys planted by a former member or forged by a non-owner", async () => {
   remove("a", people.d);
   const real = await change(first(), "abc");
   const [newest] = epochs.all;
@@ -267,7 +268,7 @@ it("is not led astray by what somebody left behind who is gone, or invented who 
   }
 });
 
-it("is found at once, however often keys have changed", async () => {
+it("selects the write key quickly after many rotations", async () => {
   const count = 3_000;
   const hashOf = (n: number) => n.toString(16).padStart(64, "0");
   const keys = Array.from({ length: count }, (_, n) => suite.hash("key", Uint8Array.of(n, n >> 8)));
@@ -316,13 +317,16 @@ const writesRevoked = (...keys: readonly NewKeys[]) =>
     [space, ...keys].map(({ contentKey }) => contentKey),
   );
 
-it.each([0, 1] as const)("is rival %i if that one denies a revoked device", async (at) => {
-  const rivals = [await change(first(), "abc"), await change(first(), "abc")] as const;
-  denied("a", rivals[at]);
-  expect(writesRevoked(...rivals)).toEqual(rivals[at].contentKey);
-});
+it.each([0, 1] as const)(
+  "selects concurrent key %i if it excludes a revoked device",
+  async (at) => {
+    const rivals = [await change(first(), "abc"), await change(first(), "abc")] as const;
+    denied("a", rivals[at]);
+    expect(writesRevoked(...rivals)).toEqual(rivals[at].contentKey);
+  },
+);
 
-it("is a revoked device's key only until another denies it, however long its chain", async () => {
+it("uses a revoked device's key only until another key excludes it, however long its chain", async () => {
   const one = await change(first(), "abc");
   const two = await change(one, "abc");
   const three = await change(two, "abc");
@@ -333,7 +337,7 @@ it("is a revoked device's key only until another denies it, however long its cha
   expect(writesRevoked(one, two, three, safe)).toEqual(safe.contentKey);
 });
 
-it("trusts no denial by the revoked device or a non-owner, and no revocation of another member's device", async () => {
+it("ignores exclusions by the revoked device or a non-owner, and revocations by another member", async () => {
   const keys = await change(first(), "abc");
   const membership = { ...withRevoked(), owners: [people.a, people.d] };
   const exposed = (["a", "b", "d"] as const).map((by) => isExposed(membership, denied(by, keys)));
@@ -375,7 +379,7 @@ it("excludes the last of six removed members while the newest key is not in the 
   expectSecret(theirs, secret.contentKey, all);
 });
 
-it("keeps a key that denies a revoked device beside a descendant that does not", async () => {
+it("keeps a key that excludes a revoked device alongside a successor that does not", async () => {
   const one = await change(first(), "abc");
   denied("a", one);
   const two = await change(one, "abc");
@@ -443,7 +447,7 @@ it("does not trust a combination of old keys that is announced as a new key", as
   expectSecret([...theirs, joined], one.contentKey);
 });
 
-it("does not trust a denial for a reused key from before the revocation", async () => {
+it("does not trust that a key reused from before a revocation excludes the device", async () => {
   const old = await change(first(), "abc");
   const one = await change(old, "abc");
   const { denials } = denied("a", one) as Epoch;

@@ -3,7 +3,7 @@ import type { VerifiedRun } from "../log/store.ts";
 import { codes } from "../protocol/codes.ts";
 import { Author, newEnv, ownAppend, settle, TestParty } from "./parties.contract.ts";
 
-/** A relay that checks heads when it is told to, an author who has proven the key, and a reader. */
+/** A relay whose signature checks the test triggers, an authenticated author, and a reader. */
 async function begin() {
   const env = newEnv();
   const author = await Author.make();
@@ -25,15 +25,15 @@ async function begin() {
   writer.connect(relay);
   reader.connect(relay);
   await settle();
-  /** As the author's device would if its memory, or its owner, had spoilt the signature. */
+  /** Sends a batch with a wrong signature, as a faulty or malicious device would. */
   const sayForged = async (run: VerifiedRun): Promise<void> => {
     await ownAppend(writer, { ...run, signature: run.signature.map((byte) => byte ^ 1) });
   };
   return { env, author, relay, writer, reader, kept, sayForged, check: () => check() };
 }
 
-describe("what an author says who has proven the key", () => {
-  it("reaches others before its head is checked, and is stored and told to newcomers after", async () => {
+describe("entries from an authenticated author", () => {
+  it("are forwarded before the signature check, but stored and offered to new clients only after it", async () => {
     const { env, author, relay, writer, reader, check } = await begin();
     await ownAppend(writer, await author.write(1));
     await settle();
@@ -52,7 +52,7 @@ describe("what an author says who has proven the key", () => {
     expect(newcomer.exchange.holdings.to(author.replica)).toBe(1);
   });
 
-  it("is covered by one signature, as much as has come until its turn", async () => {
+  it("that arrive while a check is queued are verified with one signature", async () => {
     const { author, writer, reader, kept, check } = await begin();
     for (let count = 0; count < 5; count++) {
       await ownAppend(writer, await author.write(1));
@@ -65,7 +65,7 @@ describe("what an author says who has proven the key", () => {
     expect(writer.stored).toEqual([[author.replica, 5]]);
   });
 
-  it("is stored in as many runs as it takes, where more comes than one may hold", async () => {
+  it("are stored in several batches if they exceed the batch limit", async () => {
     const { author, relay, writer, kept, check } = await begin();
     for (const count of [1, 600, 600, 3]) await ownAppend(writer, await author.write(count));
     await settle();
@@ -77,7 +77,7 @@ describe("what an author says who has proven the key", () => {
     );
   });
 
-  it("under a wrong signature ends the author's session, is kept by nobody and ends no other", async () => {
+  it("with a wrong signature are not stored, and end only the author's session", async () => {
     const { author, relay, writer, reader, sayForged, check } = await begin();
     await ownAppend(writer, await author.write(2));
     await settle();
@@ -93,7 +93,7 @@ describe("what an author says who has proven the key", () => {
     }
   });
 
-  it("and not well, but is followed by a good signature, is stored and reaches everybody", async () => {
+  it("with a wrong signature are stored and delivered if a valid signature follows", async () => {
     const { author, relay, writer, reader, sayForged, check } = await begin();
     await sayForged(await author.write(1));
     await settle();
@@ -109,14 +109,14 @@ describe("what an author says who has proven the key", () => {
     expect(writer.stored.at(-1)).toEqual([author.replica, 2]);
   });
 
-  it("does not go ahead again once it did not hold", async () => {
+  it("are no longer forwarded early after a failed signature check", async () => {
     const { author, relay, writer, reader, sayForged, check } = await begin();
     await sayForged(await author.write(1));
     await settle();
     check();
     await settle();
     expect(writer.endings).toHaveLength(1);
-    // Comes back, has mended nothing, and is not believed any more.
+    // The author reconnects with the same fault, and is no longer trusted.
     let heard = 0;
     relay.tap = (frame) => {
       if (frame[0] === 0x13 || frame[0] === 0x14) heard++;

@@ -11,7 +11,7 @@ import { Forks, type Suspect } from "./forks.ts";
 import { Holdings } from "./holdings.ts";
 import { Author, newEnv, ownAppend, settle, suite, tag, TestParty } from "./parties.contract.ts";
 
-/** Two copies of one device, with what both have in common. */
+/** Two copies of one device, and their shared entries. */
 async function copies(common: readonly number[] = [2]) {
   const pair = await suite.newSigningPair();
   const [one, two] = [new Author(pair), new Author(pair)];
@@ -31,7 +31,7 @@ const held = (party: TestParty) =>
     .map(({ replica, to, hash }) => `${replica}:${to}:${Buffer.from(hash).toString("hex")}`)
     .sort();
 
-/** The log and the branch that two runs lead to, which begin with the entries that differ. */
+/** The log and branch that result from two batches whose first entries conflict. */
 function expected(replica: ReplicaId, one: VerifiedRun, two: VerifiedRun) {
   const [a, b] = [one.hashes[0], two.hashes[0]];
   if (a === undefined || b === undefined) throw new Error("a run is never empty");
@@ -41,7 +41,7 @@ function expected(replica: ReplicaId, one: VerifiedRun, two: VerifiedRun) {
   return { stays, goes, branch: branchIdOf(suite, { signer: replica, hash }) };
 }
 
-/** As a version greets that knows of no branches. */
+/** Greets like a version without branch support. */
 const oldGreeting = () =>
   encodeFrame({
     type: "greet",
@@ -53,7 +53,7 @@ const oldGreeting = () =>
     capabilities: 0,
   });
 
-/** All compare again and again, a while apart. */
+/** Makes all parties compare their logs repeatedly, at intervals. */
 const until = async (parties: readonly TestParty[]): Promise<void> => {
   for (let round = 0; round < 8; round++) {
     await settle();
@@ -75,7 +75,7 @@ const firstHash = ({ hashes: [hash] }: VerifiedRun): Uint8Array => {
   return hash;
 };
 
-/** Runs of both, of so many entries; that of the first one stays in the log. */
+/** A batch of the given length from each copy. The first one returned stays in the log. */
 async function smaller(
   one: Author,
   two: Author,
@@ -85,7 +85,7 @@ async function smaller(
   return staysInLog(firstHash(a), firstHash(b)) ? [a, b] : [b, a];
 }
 
-/** A run of so many entries that would take the place of `other` in the log. */
+/** A batch of the given length that would replace `other` in the log. */
 async function smallerThan(
   author: Author,
   other: VerifiedRun,
@@ -100,7 +100,7 @@ async function smallerThan(
   }
 }
 
-/** The same entries as one run. */
+/** The same entries as one batch. */
 function joined(...runs: readonly VerifiedRun[]): VerifiedRun {
   const [first, last] = [runs[0], runs.at(-1)];
   if (first === undefined || last === undefined) throw new Error("nothing to join");
@@ -112,7 +112,7 @@ function joined(...runs: readonly VerifiedRun[]): VerifiedRun {
   };
 }
 
-/** Holds `run` as one of the branch that begins with `first`; its id. */
+/** Stores `run` in the branch that starts with `first`, and returns the branch's id. */
 async function holdBranch(
   party: TestParty,
   run: VerifiedRun,
@@ -125,7 +125,7 @@ async function holdBranch(
   return replica;
 }
 
-/** Of a log nothing is held up to the end of `run`. */
+/** Prunes the log up to the end of `run`. */
 async function beginAt(
   party: TestParty,
   { pair: { publicKey }, replica }: Author,
@@ -138,7 +138,7 @@ async function beginAt(
   party.exchange.began(begun.head);
 }
 
-/** A disk takes a while. */
+/** Simulates disk latency. */
 class SlowStore extends MemoryLogStore {
   override async append(...of: Parameters<MemoryLogStore["append"]>) {
     for (let turn = 0; turn < 6; turn++) await new Promise((done) => setImmediate(done));
@@ -146,7 +146,7 @@ class SlowStore extends MemoryLogStore {
   }
 }
 
-/** Time passes, less than after which who hears nothing compares. */
+/** Advances time by less than the idle period that triggers a comparison. */
 const halfAMinute = async (
   env: ReturnType<typeof newEnv>,
   parties: readonly TestParty[],
@@ -161,36 +161,39 @@ const halfAMinute = async (
   await settle();
 };
 
-describe("forks heal:", () => {
+describe("syncing a forked log", () => {
   it.each([
     [3, 3],
     [3, 4],
     [4, 3],
-  ])("nobody waits for a silence to find one: %i entries against %i", async (atRelay, ofOther) => {
-    for (const isLonger of [false, true]) {
-      for (let round = 0; round < 4; round++) {
-        const env = newEnv();
-        const { one, two, runs, replica } = await copies([2]);
-        const relay = new TestParty("relay", env);
-        const a = new TestParty("device", env, [replica]);
-        const b = new TestParty("device", env, [replica]);
-        for (const party of [a, b]) await holdAll(party, runs);
-        await ownAppend(a, await one.write(atRelay));
-        await ownAppend(b, await two.write(ofOther));
-        a.connect(relay);
-        await settle();
-        b.connect(relay);
-        // Written when the lists have been compared, or not quite.
-        if (isLonger) await ownAppend(b, await two.write(1));
-        await halfAMinute(env, [a, b, relay]);
-        for (const party of [a, b]) expect(held(party)).toEqual(held(relay));
-        expect(held(relay).length).toBe(2);
-        expect([...a.endings, ...b.endings, ...relay.endings]).toEqual([]);
+  ])(
+    "detects the fork without waiting for an idle timeout: %i entries against %i",
+    async (atRelay, ofOther) => {
+      for (const isLonger of [false, true]) {
+        for (let round = 0; round < 4; round++) {
+          const env = newEnv();
+          const { one, two, runs, replica } = await copies([2]);
+          const relay = new TestParty("relay", env);
+          const a = new TestParty("device", env, [replica]);
+          const b = new TestParty("device", env, [replica]);
+          for (const party of [a, b]) await holdAll(party, runs);
+          await ownAppend(a, await one.write(atRelay));
+          await ownAppend(b, await two.write(ofOther));
+          a.connect(relay);
+          await settle();
+          b.connect(relay);
+          // Written just before or after the lists have been compared.
+          if (isLonger) await ownAppend(b, await two.write(1));
+          await halfAMinute(env, [a, b, relay]);
+          for (const party of [a, b]) expect(held(party)).toEqual(held(relay));
+          expect(held(relay).length).toBe(2);
+          expect([...a.endings, ...b.endings, ...relay.endings]).toEqual([]);
+        }
       }
-    }
-  });
+    },
+  );
 
-  it("two copies of a device and their relay end with both branches as logs", async () => {
+  it("leaves both branches on two copies of a device and their relay", async () => {
     for (let round = 0; round < 4; round++) {
       const env = newEnv();
       const { one, two, runs, replica } = await copies([2, 3]);
@@ -221,7 +224,7 @@ describe("forks heal:", () => {
     }
   });
 
-  it("whoever holds one branch takes its log apart, and passes both on", async () => {
+  it("makes a peer with one branch split its log and forward both branches", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([4]);
     const [left, right] = [new TestParty("relay", env), new TestParty("relay", env)];
@@ -243,7 +246,7 @@ describe("forks heal:", () => {
     expect(held(late)).toEqual(held(device));
   });
 
-  it("a branch goes on growing, and so does the log", async () => {
+  it("continues for new entries in both the branch and the original log", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([2]);
     const relay = new TestParty("relay", env);
@@ -261,7 +264,7 @@ describe("forks heal:", () => {
     expect(held(late)).toEqual(held(device));
     const { stays, branch } = expected(replica, ours, theirs);
     expect(device.exchange.holdings.to(branch)).toBe(stays === ours ? 83 : 73);
-    // Who writes on a branch still, writes on it for everybody.
+    // Further entries on the branch reach every party.
     const [writer, copy] = stays === ours ? [two, late] : [one, relay];
     const run = await writer.write(2);
     const signed = copy.exchange.holdings.head(branch)?.branch;
@@ -272,7 +275,7 @@ describe("forks heal:", () => {
     expect(device.exchange.holdings.to(branch)).toBe(stays === ours ? 85 : 75);
   });
 
-  it("three copies end with two branches, in whatever order they meet", async () => {
+  it("gives three copies of a device two extra branches, in any connection order", async () => {
     for (let round = 0; round < 6; round++) {
       const env = newEnv();
       const { one, two, runs, replica } = await copies([3]);
@@ -282,7 +285,7 @@ describe("forks heal:", () => {
       const relays: TestParty[] = [];
       for (const [index, author] of authors.entries()) {
         const relay = new TestParty("relay", env);
-        // One of them left a little later.
+        // One copy diverged a little later.
         const common = index === round % 3 ? runs : [...runs, await author.write(1)];
         await holdAll(relay, [...common, await author.write(2 + index)]);
         relays.push(relay);
@@ -301,7 +304,7 @@ describe("forks heal:", () => {
     }
   });
 
-  it("far back, past what two have in common", async () => {
+  it("finds a fork far back in a long history", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([50, 1, 1, 200]);
     const [relay, device] = [new TestParty("relay", env), new TestParty("device", env)];
@@ -316,7 +319,7 @@ describe("forks heal:", () => {
     expect([...device.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("nothing is taken apart on another's word alone", async () => {
+  it("never splits a log on a peer's claim without proof", async () => {
     const env = newEnv();
     const { one, runs, replica } = await copies([3]);
     const [relay, liar] = [new TestParty("relay", env), new TestParty("device", env, [replica])];
@@ -343,7 +346,7 @@ describe("forks heal:", () => {
     expect(held(liar)).toEqual(held(relay));
   });
 
-  it("a branch that nobody has left is not taken for one", async () => {
+  it("rejects a claimed branch that does not diverge from the log", async () => {
     const env = newEnv();
     const { one, runs, replica } = await copies([3]);
     const run = await one.write(2);
@@ -364,7 +367,7 @@ describe("forks heal:", () => {
     expect(relay.endings).toEqual([]);
   });
 
-  it("whoever cannot take logs apart is told of no branch, and gets on with the rest", async () => {
+  it("sends no branch to a peer that cannot split logs, and syncs the rest", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([2]);
     const relay = new TestParty("relay", env);
@@ -379,7 +382,7 @@ describe("forks heal:", () => {
     expect(old.splits).toEqual([]);
   });
 
-  it("says a branch only to those who understand it", async () => {
+  it("announces a branch only to peers that support branches", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([2]);
     const relay = new TestParty("relay", env);
@@ -417,7 +420,7 @@ describe("forks heal:", () => {
     expect(old.exchange.holdings.to(branch)).toBe(0);
   });
 
-  it("one branch that is taken in under two ids at once becomes one log", async () => {
+  it("merges a branch that arrives under two ids concurrently", async () => {
     for (const lag of [0, 1, 2]) {
       const env = newEnv();
       const { one, two, runs, replica } = await copies([5]);
@@ -439,7 +442,7 @@ describe("forks heal:", () => {
     }
   });
 
-  it("a relay that missed the word of another on its store takes what the store says", async () => {
+  it("uses the shared store's state if a relay missed another relay's split notification", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([5]);
     const [stays, goes] = await smaller(one, two, 4);
@@ -470,7 +473,7 @@ describe("forks heal:", () => {
     expect([...device.endings.slice(1), ...deaf.endings]).toEqual([]);
   });
 
-  it("where the other party's log begins above", async () => {
+  it("works when the other peer's log is pruned", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([50, 50, 50, 50]);
     const [stays, goes] = await smaller(one, two, 150);
@@ -490,7 +493,7 @@ describe("forks heal:", () => {
     expect(held(device)).toHaveLength(2);
   });
 
-  it("what shows a branch can be sent, however large what both have in common is", async () => {
+  it("can send the fork proof however large the shared entries are", async () => {
     const env = newEnv();
     const { one, two } = await copies([]);
     const common = await one.write(5, 35_000);
@@ -511,7 +514,7 @@ describe("forks heal:", () => {
     expect(held(left)).toEqual(held(right));
   });
 
-  it("a second word of it sets nothing aside that is as it was", async () => {
+  it("continues after a redundant split notification for an unchanged log", async () => {
     const env = newEnv();
     const author = await Author.make();
     const [relay, device] = [
@@ -528,7 +531,7 @@ describe("forks heal:", () => {
     expect(relay.exchange.holdings.to(author.replica)).toBe(4);
   });
 
-  it("a search ends though the log it is about becomes another one meanwhile", async () => {
+  it("ends the search for the fork even if the log is replaced meanwhile", async () => {
     const { one, two, runs, replica } = await copies(Array.from({ length: 14 }, () => 1));
     const [theirs, ours] = [[...runs], [...runs]];
     for (let count = 14; count < 200; count++) theirs.push(await one.write(1));
@@ -561,7 +564,7 @@ describe("forks heal:", () => {
     forks.suspect(suspect, replica);
     for (let turn = 0; turn < 60 && asked.length > turn; turn++) {
       const first = asked[turn] ?? 0;
-      // Taken apart meanwhile, by another relay on the same store.
+      // Another relay on the same store splits the log meanwhile.
       if (turn === 1) hold(theirs.slice(0, 180));
       const run = joined(...theirs.slice(first - 1, first - 1 + 22));
       await forks.look(suspect, publicKey, run);
@@ -569,7 +572,7 @@ describe("forks heal:", () => {
     expect(outcomes).toEqual(["common"]);
   });
 
-  it("a branch that has left the log beneath where that begins here", async () => {
+  it("accepts a branch that diverged within the locally pruned range", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([3]);
     const [stays, goes] = await smaller(one, two, 900);
@@ -588,7 +591,7 @@ describe("forks heal:", () => {
   });
 
   it.each(["entries of the log itself", "shown by another log"])(
-    "nothing beneath where a log begins is taken for a branch that is not shown: %s",
+    "rejects an unproven branch within the pruned range: %s",
     async (what) => {
       const env = newEnv();
       const { one, two, runs, replica } = await copies([3]);
@@ -609,7 +612,7 @@ describe("forks heal:", () => {
     },
   );
 
-  it("a branch that has forked above is not left without an entry of its own", async () => {
+  it("leaves a branch at least one entry of its own when it forks again", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([3, 2]);
     const [stays, goes] = await smaller(one, two, 2);
@@ -619,7 +622,7 @@ describe("forks heal:", () => {
     const [keeps, leaves] = await smaller(copy, writer, 17);
     const [left, right] = [new TestParty("relay", env), new TestParty("relay", env)];
     await holdAll(left, [...runs, stays]);
-    // As one run: the branch could be cut only below its own first entry.
+    // As one batch, so that the branch could only be split below its own first entry.
     const [, common] = runs;
     if (common === undefined) throw new Error("nothing is in common");
     await holdBranch(left, joined(common, goes, leaves), replica, goes);
@@ -638,7 +641,7 @@ describe("forks heal:", () => {
     expect([device, left, right].flatMap(({ endings }) => endings)).toEqual([]);
   });
 
-  it("what is signed for a branch's id and is none of it costs nobody else their session", async () => {
+  it("ends no other peer's session when entries are falsely signed for a branch's id", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([3]);
     const evil = new Author(one.pair);
@@ -666,7 +669,7 @@ describe("forks heal:", () => {
     expect(newcomer.endings).toEqual([]);
   });
 
-  it("of one key at most so many branches are taken", async () => {
+  it("limits the number of branches per signing key", async () => {
     const env = newEnv();
     const { one, runs, replica } = await copies([2]);
     const relay = new TestParty("relay", env);

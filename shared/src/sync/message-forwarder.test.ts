@@ -40,7 +40,7 @@ function room() {
   return { heard, neighbour, take, toAll, toAna, toBen, relay, pass };
 }
 
-it("hands on what one neighbour whispers to another, and keeps what is for this device or for all", () => {
+it("forwards messages between two peers, but not broadcasts or those for this device", () => {
   const { heard, take, toAna } = room();
   expect(take(toAna, whisper(ana, ben))).toBe(true);
   expect(heard).toEqual([ben]);
@@ -49,14 +49,14 @@ it("hands on what one neighbour whispers to another, and keeps what is for this 
   expect(heard).toEqual([ben]);
 });
 
-it("lets go of what was handed on before, and of what is for nobody in reach", () => {
+it("drops messages that were already forwarded or whose recipient is unreachable", () => {
   const { heard, take, toAna } = room();
   expect(take(toAna, whisper(eva, ben))).toBe(true);
   expect(take(toAna, whisper(ana, eva))).toBe(true);
   expect(heard).toEqual([]);
 });
 
-it("hands on no flood, and goes on with others", () => {
+it("rate-limits forwarding for a flooding peer, without affecting others", () => {
   const { heard, take, toAna, toBen, pass } = room();
   for (let count = 0; count < 5_000; count++) take(toAna, whisper(ana, ben));
   expect(heard.length).toBeLessThanOrEqual(100);
@@ -68,12 +68,12 @@ it("hands on no flood, and goes on with others", () => {
   expect(heard).toEqual([ana, ben]);
 });
 
-it("hands on what is for everybody where not all are neighbours and no relay does it", () => {
+it("forwards broadcasts if not all peers are directly connected and no relay does it", () => {
   const { neighbour, toAll, toAna, toBen, relay } = room();
   const toEva = neighbour(eva);
   expect(toAll([toAna, toBen, toEva], 9)).toEqual([ben, eva]);
   expect(toAll([toAna, toBen, toEva, neighbour(id(5))], 4)).toEqual([]);
-  // One of a few may have no way to another one.
+  // Even in a small group, two peers may have no direct connection.
   expect(toAll([toAna, toBen], 2)).toEqual([ben]);
   expect(toAll([toAna, toBen, relay], 9)).toEqual([]);
   for (let count = 0; count < 5_000; count++) toAll([toAna, toBen], 9);

@@ -1,7 +1,7 @@
 /// <reference types="node" />
 /**
- * Relays and devices with nothing around them but a store each, joined by wires in memory: what the
- * tests of sessions are played with. Time is told by hand, `settle` lets everything else happen.
+ * Minimal relays and devices for session tests, each with a store, connected in memory. Tests
+ * advance the clock manually, and `settle` runs all other pending work.
  */
 import type { Env } from "../env.ts";
 import { quickSuite } from "../crypto/quick-suite.contract.ts";
@@ -61,18 +61,18 @@ export class TestParty implements ConnectionHost, ExchangeHost {
   readonly endings: Ending[] = [];
   readonly stored: [ReplicaId, number][] = [];
   readonly forks: ReplicaId[] = [];
-  /** Logs that were taken apart, with the ids of their branches. */
+  /** Logs that were split, with the ids of their branches. */
   readonly splits: [ReplicaId, ReplicaId][] = [];
   readonly failures: unknown[] = [];
-  /** Sees every frame that this party sends; what it answers false to is held back. */
+  /** Called with every frame that this party sends. Returning false withholds the frame. */
   tap: (frame: Uint8Array) => boolean = () => true;
-  /** Public keys that it proves to whom it connects to. */
+  /** The public keys that it proves when connecting. */
   proves: readonly Uint8Array[] = [];
-  /** What it asks to be let in for. */
+  /** The access mode that it requests. */
   mode: "read" | "write" = "write";
-  /** Of a relay: when the next head is checked that can wait. */
+  /** For a relay: schedules the next deferrable signature check. */
   turnToCheck: () => Promise<void> | undefined = () => undefined;
-  /** When what has come is stored. */
+  /** Schedules the storing of received entries. */
   turnToStore: () => Promise<void> | undefined = () => undefined;
   readonly #party: Party;
   readonly #own: Set<ReplicaId>;
@@ -80,7 +80,7 @@ export class TestParty implements ConnectionHost, ExchangeHost {
   session: Session | undefined;
   /** Blobs by id, as if durable. */
   readonly blobs = new Map<BlobId, Uint8Array>();
-  /** What others have listed of theirs. */
+  /** The lists received from other parties. */
   readonly listed: Listed[] = [];
   readonly shelf: BlobShelf = {
     keep: (ids) => Promise.resolve(ids.filter((id) => !this.blobs.has(id))),
@@ -129,7 +129,7 @@ export class TestParty implements ConnectionHost, ExchangeHost {
     for (const replica of own) this.exchange.ownLogs.add(replica);
   }
 
-  /** @param lag turns of the event loop that a frame is under way. */
+  /** @param lag the number of event loop turns that a frame is in transit. */
   connect(other: TestParty, lag = 0): { ours: Connection; theirs: Connection; cut: () => void } {
     const toOther: Uint8Array[] = [];
     const toUs: Uint8Array[] = [];
@@ -305,7 +305,7 @@ export async function ownAppend(party: TestParty, run: VerifiedRun): Promise<voi
   party.exchange.ownHeld(outcome.head);
 }
 
-/** A register of `author`, signed and otherwise of no meaning. */
+/** A signed register of `author` with arbitrary content. */
 export async function register(
   author: Author,
   index: number,

@@ -15,7 +15,7 @@ const untilMs = (retry: Retry): number =>
   retry.state.kind === "waiting" ? retry.state.untilMs : Number.NaN;
 
 describe("retrying a connection", () => {
-  it("doubles the ceiling of the wait up to half a minute", () => {
+  it("doubles the maximum delay, up to 30 seconds", () => {
     const { retry } = setup(0.999);
     const waits = Array.from({ length: 9 }, () => {
       retry.ended(lost);
@@ -25,7 +25,7 @@ describe("retrying a connection", () => {
     expect(waits.at(-1)).toBe(29_970);
   });
 
-  it("comes back soon after a connection that lasted, and begins anew if that fails", () => {
+  it("reconnects quickly after a long-lived connection, and restarts the backoff if that fails", () => {
     const { retry, advance } = setup(0.5);
     retry.ended(lost);
     retry.ended(lost);
@@ -38,7 +38,7 @@ describe("retrying a connection", () => {
     expect(waits).toEqual([50, 250, 500]);
   });
 
-  it("waits longer each time for one that breaks as soon as it is there", () => {
+  it("keeps backing off if each connection drops immediately", () => {
     const { retry } = setup(0.5);
     const waits = Array.from({ length: 3 }, () => {
       retry.connected();
@@ -48,7 +48,7 @@ describe("retrying a connection", () => {
     expect(waits).toEqual([250, 500, 1_000]);
   });
 
-  it("waits at least as long as it was told", () => {
+  it("waits at least as long as the server requested", () => {
     const { retry } = setup(0);
     retry.ended({ code: codes.tooFast, retryAfterMs: 7_000, detail: "" });
     expect(untilMs(retry)).toBe(7_000);

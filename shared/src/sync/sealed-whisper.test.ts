@@ -36,8 +36,8 @@ async function verified(bytes: Uint8Array): Promise<Whisper> {
   return whisper;
 }
 
-describe("a whisper", () => {
-  it("holds before everybody, and opens to what it said", async () => {
+describe("an encrypted ephemeral message", () => {
+  it("can be verified by anyone, and decrypts to its original content", async () => {
     const to = replicaId(fromHex("99".repeat(16)));
     for (const change of [{}, { to, counter: 2 }, { plain: new Uint8Array(0), counter: 3 }]) {
       const whisper = await verified(await sealWhisper(sealer, { ...draft, ...change }));
@@ -52,7 +52,7 @@ describe("a whisper", () => {
     }
   });
 
-  it("holds as much as a frame's limit and no more", async () => {
+  it("holds content up to the frame's size limit", async () => {
     const most = new Uint8Array(whisperPlainBytesMax).fill(1);
     const whisper = await verified(await sealWhisper(sealer, { ...draft, plain: most }));
     expect(whisper.body.length).toBe(16_384);
@@ -61,7 +61,7 @@ describe("a whisper", () => {
     await expect(sealWhisper(sealer, { ...draft, plain: more })).rejects.toThrow(RangeError);
   });
 
-  it("of an unknown epoch or another space says nothing", async () => {
+  it("cannot be decrypted with an unknown key or in another space", async () => {
     const later = new Keyring(suite, space, fromHex("55".repeat(32)));
     later.use(later.add(fromHex("66".repeat(32))));
     const whisper = await verified(await sealWhisper({ ...sealer, keyring: later }, draft));
@@ -83,7 +83,7 @@ describe("a whisper", () => {
     }
   });
 
-  it("opens to nothing under another header", async () => {
+  it("fails to decrypt with a different header", async () => {
     const whisper = await verified(await sealWhisper(sealer, draft));
     const someone = replicaId(fromHex("99".repeat(16)));
     for (const change of [

@@ -16,7 +16,7 @@ import {
   TestParty,
 } from "./parties.contract.ts";
 
-/** The log of `author` begins at `party` after what it has now. */
+/** Makes `party` start the log of `author` after the entries written so far. */
 async function beginAt(party: TestParty, author: Author): Promise<void> {
   const { replica, seq, hash, pair } = author;
   const base = { replica, publicKey: pair.publicKey, seq, hash };
@@ -25,8 +25,8 @@ async function beginAt(party: TestParty, author: Author): Promise<void> {
   party.exchange.began(begun.head);
 }
 
-describe("a log that begins above 1", () => {
-  it("at a newcomer is continued, and nothing below is sent", async () => {
+describe("a pruned log", () => {
+  it("on a new device receives only the entries after the pruned range", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, newcomer] = [new TestParty("relay", env), new TestParty("device", env)];
@@ -48,7 +48,7 @@ describe("a log that begins above 1", () => {
     expect(newcomer.exchange.holdings.to(ana.replica)).toBe(54);
   });
 
-  it("at a relay is not sent to who lacks what lies below, and its list says so", async () => {
+  it("on a relay is listed as pruned, and not sent to a device that lacks the pruned entries", async () => {
     const env = newEnv();
     const [ana, ben] = [await Author.make(), await Author.make()];
     const [relay, away] = [new TestParty("relay", env), new TestParty("device", env)];
@@ -66,7 +66,7 @@ describe("a log that begins above 1", () => {
     expect([...away.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("is equal to one that begins at 1, and tells a fork all the same", async () => {
+  it("compares equal to the complete log, and still detects a fork", async () => {
     const env = newEnv();
     const pair = await suite.newSigningPair();
     const [ana, other] = [new Author(pair), new Author(pair)];
@@ -88,7 +88,7 @@ describe("a log that begins above 1", () => {
     expect([...stranger.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("is begun under way: what was coming goes on from there", async () => {
+  it("continues syncing from its new start if it is pruned during a transfer", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, newcomer] = [new TestParty("relay", env), new TestParty("device", env)];
@@ -104,8 +104,8 @@ describe("a log that begins above 1", () => {
   });
 });
 
-describe("a party that holds back", () => {
-  it("is sent nothing until it tells what it holds, and hears lists and registers", async () => {
+describe("a device that postpones downloading logs", () => {
+  it("receives log lists and registers, but no entries until it sends its log positions", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, newcomer] = [new TestParty("relay", env), new TestParty("device", env)];
@@ -122,7 +122,7 @@ describe("a party that holds back", () => {
     expect(newcomer.exchange.holdings.to(ana.replica)).toBe(30);
   });
 
-  it("hears what registers say meanwhile, at once", async () => {
+  it("receives register updates immediately", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, newcomer] = [new TestParty("relay", env), new TestParty("device", env)];
@@ -138,7 +138,7 @@ describe("a party that holds back", () => {
     expect(held?.number).toBe(2);
   });
 
-  it("still brings its own", async () => {
+  it("still uploads its own entries", async () => {
     const env = newEnv();
     const [ana, ben] = [await Author.make(), await Author.make()];
     const relay = new TestParty("relay", env);
@@ -171,7 +171,7 @@ describe("blobs", () => {
     return { env, relay, device, ask: (request) => session.askForBlob(request) };
   }
 
-  it("are kept, asked for and given back, a hundred at once", async () => {
+  it("can be stored, queried and downloaded, a hundred at once", async () => {
     const { relay, ask } = await pair();
     const all = Array.from({ length: 100 }, () => random.bytes(1_000));
     const ids = all.map((bytes) => blobIdOf(suite, bytes));
@@ -193,13 +193,13 @@ describe("blobs", () => {
     expect(got.type === "blob" && got.bytes).toEqual(bytes);
   });
 
-  it("that are not there are said to be lacking", async () => {
+  it("are reported as missing if they are not stored", async () => {
     const { ask } = await pair();
     const blob = blobIdOf(suite, random.bytes(3));
     expect(await ask({ type: "get", blob })).toMatchObject({ type: "lacking", blobs: [blob] });
   });
 
-  it("are never under way in great number", async () => {
+  it("have a limited number of requests in flight", async () => {
     const { relay, ask } = await pair();
     let asked = 0;
     let most = 0;
@@ -222,7 +222,7 @@ describe("blobs", () => {
     expect(most).toBe(limits.blobRequestsMax);
   });
 
-  it("asked for in greater number than allowed end the connection", async () => {
+  it("close the connection if too many are requested", async () => {
     const { relay, device } = await pair();
     Object.assign(relay.shelf, { get: () => new Promise(() => {}) });
     const blob = blobIdOf(suite, random.bytes(3));
@@ -233,7 +233,7 @@ describe("blobs", () => {
     expect(relay.endings).toEqual([expect.objectContaining({ by: "us", code: codes.tooFast })]);
   });
 
-  it("that nobody asked for end the connection", async () => {
+  it("close the connection if they arrive unrequested", async () => {
     const { relay, device } = await pair();
     const bytes = random.bytes(3);
     relay.session?.connection.sendEncoded(
@@ -243,7 +243,7 @@ describe("blobs", () => {
     expect(device.endings).toEqual([expect.objectContaining({ by: "us", code: codes.outOfTurn })]);
   });
 
-  it("are answered `unanswered` when the wire breaks, or nobody answers in a minute", async () => {
+  it("resolve as `unanswered` after a disconnect or a one-minute timeout", async () => {
     const { env, relay, device, ask } = await pair();
     Object.assign(relay.shelf, { get: () => new Promise(() => {}) });
     const blob = blobIdOf(suite, random.bytes(3));

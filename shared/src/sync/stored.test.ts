@@ -1,10 +1,13 @@
-/** What a session says to be stored at the other party: people are told "Sent" by it. */
+/**
+ * Tests which entries a session reports as stored by the other party. The "Sent" status depends on
+ * this.
+ */
 import { describe, expect, it } from "vitest";
 import type { ReplicaId } from "../id/id.ts";
 import { Author, newEnv, ownAppend, settle, suite, tag, TestParty } from "./parties.contract.ts";
 import type { Session } from "./session.ts";
 
-/** Notes what it would tell people whenever it might. */
+/** Records every status that could be shown to the user. */
 class Teller extends TestParty {
   readonly told: number[] = [];
   override onCompared(session?: Session): void {
@@ -32,7 +35,7 @@ async function forked() {
   return { env, own, device, relay };
 }
 
-/** A device and a relay that have not met. */
+/** A device and a relay that have not connected yet. */
 async function apart() {
   const env = newEnv();
   const ana = await Author.make();
@@ -40,8 +43,8 @@ async function apart() {
   return { env, ana, device, relay: new TestParty("relay", env) };
 }
 
-describe("what is said to be stored", () => {
-  it("is no entry of another branch, however often that is listed", async () => {
+describe("the log position reported as stored remotely", () => {
+  it("excludes entries of a different branch, however often the relay lists it", async () => {
     const { env, own, device, relay } = await forked();
     await ownAppend(device, await own.write(1));
     device.connect(relay);
@@ -55,10 +58,10 @@ describe("what is said to be stored", () => {
     expect(device.told.filter((seq) => seq > 2)).toEqual([]);
   });
 
-  it("is no entry that was typed after a longer list came", async () => {
+  it("excludes an entry written after the relay listed a longer log", async () => {
     const { own, device, relay } = await forked();
     await ownAppend(device, await own.write(1));
-    // Nothing of theirs arrives but the list.
+    // Only the other party's list arrives.
     relay.tap = (frame) => frame[0] !== 0x13 && frame[0] !== 0x14;
     device.connect(relay);
     await settle();
@@ -67,12 +70,12 @@ describe("what is said to be stored", () => {
     expect(device.told.filter((seq) => seq > 2)).toEqual([]);
   });
 
-  it("is what both have in common, once its hash was read", async () => {
+  it("includes the shared entries once their hash is checked", async () => {
     const { ana, device, relay } = await apart();
     const [first, second] = [await ana.write(3), await ana.write(2)];
     for (const run of [first, second]) await ownAppend(device, run);
     await ownAppend(relay, first);
-    // What is pushed does not arrive.
+    // Pushed entries are dropped.
     device.tap = (frame) => frame[0] !== 0x13 && frame[0] !== 0x14;
     device.connect(relay);
     await settle();
@@ -80,7 +83,7 @@ describe("what is said to be stored", () => {
     expect(device.told.at(-1)).toBe(3);
   });
 
-  it("falls with what they say to lack", async () => {
+  it("decreases when the other side reports missing entries", async () => {
     const { ana, device, relay } = await apart();
     await ownAppend(device, await ana.write(4));
     device.connect(relay);
@@ -94,7 +97,7 @@ describe("what is said to be stored", () => {
     expect(device.session?.storedTo(replica)).toBe(2);
   });
 
-  it("is not made a number without end by a fork that nobody can see", async () => {
+  it("stays finite after an unverifiable fork report", async () => {
     const { env, ana, device, relay } = await apart();
     await ownAppend(device, await ana.write(2));
     device.connect(relay);

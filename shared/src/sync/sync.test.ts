@@ -16,11 +16,11 @@ import {
   TestParty,
 } from "./parties.contract.ts";
 
-/** Takes no log apart: forks are only told. */
+/** Never splits a log, and only reports forks. */
 const told = { heals: false };
 
 describe("two devices and a relay", () => {
-  it("converge, and the author hears that the relay has stored", async () => {
+  it("converge, and the author gets the relay's storage acknowledgement", async () => {
     const env = newEnv();
     const [ana, ben] = [await Author.make(), await Author.make()];
     const relay = new TestParty("relay", env);
@@ -43,11 +43,11 @@ describe("two devices and a relay", () => {
     expect(b.session?.equal).toBe(true);
   });
 
-  it("do not wait for what somebody has written who may only read by now", async () => {
+  it("do not wait for the entries of a member who is now read-only", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const relay = new TestParty("relay", env);
-    // Her app knows of it, and sends none of her entries.
+    // Her app knows that she is read-only, and sends none of her entries.
     const a = new TestParty("device", env);
     [a.mode, a.proves] = ["read", [ana.pair.publicKey]];
     await ownAppend(a, await ana.write(3));
@@ -58,7 +58,7 @@ describe("two devices and a relay", () => {
     expect(relay.session?.missing).toBe(0);
   });
 
-  it("catch up over a long log through the window, after a cut", async () => {
+  it("catch up on a long log under flow control after a disconnect", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const relay = new TestParty("relay", env);
@@ -80,7 +80,7 @@ describe("two devices and a relay", () => {
     expect(b.exchange.holdings.to(ana.replica)).toBe(1_200);
   });
 
-  it("confirm to the author what a relay had from another one before them", async () => {
+  it("acknowledge entries to their author that the relay first got from another source", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const run = await ana.write(2);
@@ -107,7 +107,7 @@ describe("two devices and a relay", () => {
     expect(author.endings).toEqual([]);
   });
 
-  it("store together what comes while a device has others to do", async () => {
+  it("store entries in one batch if they arrive while a device is busy", async () => {
     const env = newEnv();
     const [ana, ben] = [await Author.make(), await Author.make()];
     const relay = new TestParty("relay", env);
@@ -139,7 +139,7 @@ describe("two devices and a relay", () => {
     expect(reader.exchange.idle).toBe(true);
   });
 
-  it("end the session of whoever brings a wrong signature, and store nothing", async () => {
+  it("end the session of a peer that sends a wrong signature, and store nothing", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const relay = new TestParty("relay", env);
@@ -160,7 +160,7 @@ describe("two devices and a relay", () => {
     expect(relay.exchange.holdings.to(ana.replica)).toBe(0);
   });
 
-  it("tell a fork from a wrong signature, end nobody's session and overwrite nothing", async () => {
+  it("distinguish a fork from a wrong signature, end no session and overwrite nothing", async () => {
     const env = newEnv();
     const pair = await suite.newSigningPair();
     const [one, two] = [new Author(pair), new Author(pair)];
@@ -179,7 +179,7 @@ describe("two devices and a relay", () => {
     expect([...a.endings, ...b.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("bring other logs past a fork, however long the branch that nobody wants", async () => {
+  it("keep syncing other logs despite a fork, however long the rejected branch is", async () => {
     const env = newEnv();
     const pair = await suite.newSigningPair();
     const [long, short] = [new Author(pair), new Author(pair)];
@@ -199,7 +199,7 @@ describe("two devices and a relay", () => {
     expect([...b.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("confirm nothing of a branch that they do not hold", async () => {
+  it("acknowledge no entries of a branch that they have not stored", async () => {
     const env = newEnv();
     const pair = await suite.newSigningPair();
     const [one, two] = [new Author(pair), new Author(pair)];
@@ -213,7 +213,7 @@ describe("two devices and a relay", () => {
     b.connect(relay, 5);
     await settle();
     await settle();
-    // Both write at once, so that neither has heard of the other's.
+    // Both write concurrently, so that neither has seen the other's entry.
     const [ours, theirs] = [await one.write(1), await two.write(1)];
     await Promise.all([ownAppend(a, ours), ownAppend(b, theirs)]);
     await settle();
@@ -234,7 +234,7 @@ describe("two devices and a relay", () => {
     expect([...a.endings, ...b.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("tell everybody who brought an entry that it is stored, and read nothing back", async () => {
+  it("acknowledge an entry to every sender without reading it back from the store", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const relay = new TestParty("relay", env);
@@ -266,7 +266,7 @@ describe("two devices and a relay", () => {
     expect(reads).toBe(0);
   });
 
-  it("bring again what a device lost to its disk, while others go on writing", async () => {
+  it("resend entries that a device's disk lost, while others keep writing", async () => {
     const env = newEnv();
     const [ana, ben] = [await Author.make(), await Author.make()];
     const relay = new TestParty("relay", env);
@@ -292,7 +292,7 @@ describe("two devices and a relay", () => {
     expect(b.exchange.holdings.to(ana.replica)).toBe(1);
   });
 
-  it("bring what the relay could not read at once, while others go on writing", async () => {
+  it("deliver entries that the relay failed to read at first, while others keep writing", async () => {
     const env = newEnv();
     const [ana, ben] = [await Author.make(), await Author.make()];
     const relay = new TestParty("relay", env);
@@ -316,7 +316,7 @@ describe("two devices and a relay", () => {
     expect(b.exchange.holdings.to(ben.replica)).toBe(5);
   });
 
-  it("go on when one confirms what the relay has passed on and could not keep", async () => {
+  it("keep syncing when a device acknowledges an entry that the relay forwarded but failed to store", async () => {
     const env = newEnv();
     const [ana, ben] = [await Author.make(), await Author.make()];
     const relay = new TestParty("relay", env);
@@ -338,7 +338,7 @@ describe("two devices and a relay", () => {
     await settle();
     relay.store.append = keep;
     expect(relay.failures).toHaveLength(1);
-    // They compare, and the relay learns that the entry it has passed on is not held there yet.
+    // They compare, and the relay learns that the entry it forwarded is not stored there yet.
     const own = await ben.write(1);
     await keepSlowly(tag, [own]);
     const { replica, publicKey } = own;
@@ -354,7 +354,7 @@ describe("two devices and a relay", () => {
     expect(b.exchange.holdings.to(ana.replica)).toBe(1);
   });
 
-  it("answer a frame out of turn, a malformed one and a flood before proof with their codes", async () => {
+  it("answer an unexpected frame, a malformed one and an unauthenticated flood with error codes", async () => {
     const env = newEnv();
     const outcome = async (feed: (connection: Connection) => void): Promise<number | undefined> => {
       const relay = new TestParty("relay", env);
@@ -418,7 +418,7 @@ describe("two devices and a relay", () => {
 describe("registers", () => {
   const [registerType, pongType] = [0x18, 0x07];
 
-  it("wait for a slow reader to have read those before them, and come in their newest version", async () => {
+  it("are held until a slow client has read earlier ones, and then sent in their newest version", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const relay = new TestParty("relay", env);
@@ -452,7 +452,7 @@ describe("registers", () => {
     expect([...device.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("wait no longer once their session has ended", async () => {
+  it("are no longer queued once their session has ended", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const relay = new TestParty("relay", env);

@@ -6,7 +6,7 @@ import { Database } from "./database.ts";
 
 const sockets = new Set<Socket>();
 
-/** Lets everybody in, and says no more: what a machine leaves that dies at that moment. */
+/** Accepts every login and then stops responding, like a machine that dies at that moment. */
 const server = createServer((socket) => {
   sockets.add(socket);
   socket.on("error", () => {});
@@ -18,7 +18,7 @@ afterEach(() => {
   server.close();
 });
 
-test("a database that falls silent as soon as it has let us in fails calls by their deadline", async () => {
+test("calls fail by their deadline when the database stops responding after login", async () => {
   await once(server.listen(0, "127.0.0.1"), "listening");
   const { port } = server.address() as AddressInfo;
   const url = `postgresql://skein@127.0.0.1:${port}/skein`;

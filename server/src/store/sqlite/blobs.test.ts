@@ -1,4 +1,4 @@
-/** What becomes of blobs where their rows and their files do not agree, and where there were no files yet. */
+/** Tests blobs whose rows and files disagree, and databases from before blobs were files. */
 import {
   existsSync,
   mkdirSync,
@@ -36,7 +36,7 @@ afterEach(async () => {
 
 describe("a blob whose file", () => {
   test.each(["spoilt", "cut short", "gone"])(
-    "is %s is lacking, and can come again",
+    "is %s counts as missing, and can be uploaded again",
     async (how) => {
       const { store, folder, lost } = await openFresh();
       const { id, bytes } = blob(1, 1_000);
@@ -56,12 +56,12 @@ describe("a blob whose file", () => {
   );
 });
 
-describe("taking stock", () => {
-  test("finds files that nobody named for a day, and blobs whose files have gone", async () => {
+describe("the blob consistency check", () => {
+  test("finds files unreferenced for a day, and blobs whose files are missing", async () => {
     const { store, folder, lost } = await openFresh();
     const blobs = Array.from({ length: 12 }, (_, index) => blob(index, 10));
     for (const { id, bytes } of blobs) await store.putBlob(space, id, bytes, now + 9 * day);
-    // As a crash leaves them between file and row, today and long ago.
+    // Files left by a crash between writing the file and its row: one recent, one old.
     const [old, young] = [blob(100, 10), blob(101, 10)].map(({ id, bytes }, index) => {
       const written: Env = { ...env, clock: { now: () => now - (index === 0 ? 2 * day : 0) } };
       const path = join(folder, "blobs", id.slice(0, 2), newCopyName(id, written));
@@ -84,7 +84,7 @@ describe("taking stock", () => {
     const ids = blobs.map(({ id }) => id);
     expect(await store.keepBlobs(space, ids, now)).toEqual([blobs[4]?.id]);
     expect(filesIn(folder)).toHaveLength(12);
-    // And begins anew.
+    // The scan then starts again.
     now += 2 * day;
     while ((await stocktaking.slice(1_000)) >= 1_000);
     expect([existsSync(young), filesIn(folder).length]).toEqual([false, 11]);
@@ -92,7 +92,7 @@ describe("taking stock", () => {
   });
 });
 
-describe("a file of version 4, with the bytes of blobs in it,", () => {
+describe("a version 4 database with inline blobs", () => {
   const [shared, empty, third] = [blob(1, 300), blob(2, 0), blob(3, 40)];
   const openOld = async () => {
     const folder = newFolder();
@@ -110,7 +110,7 @@ describe("a file of version 4, with the bytes of blobs in it,", () => {
     return (await Promise.all([...all, other])).map((bytes) => bytes?.length);
   };
 
-  test("is opened with all of them, which move into files while it is used", async () => {
+  test("opens with all blobs, and moves them into files while in use", async () => {
     const { folder, store } = await openOld();
     expect(filesIn(folder)).toEqual([]);
     expect(await lengths(store)).toEqual([300, 0, 40, 300]);
@@ -131,7 +131,7 @@ describe("a file of version 4, with the bytes of blobs in it,", () => {
     database.close();
   });
 
-  test("keeps their leases, and lets go of them before or after they have moved", async () => {
+  test("keeps blob leases, and deletes blobs before or after they have moved", async () => {
     for (const moved of [false, true]) {
       const { folder, store } = await openOld();
       if (moved) await moveOut(store);
@@ -147,7 +147,7 @@ describe("a file of version 4, with the bytes of blobs in it,", () => {
   });
 });
 
-test("a store whose folder of blobs is missing is not opened, unless an empty one is made", async () => {
+test("a store with a missing blob folder does not open until an empty one is created", async () => {
   const { store, folder } = await openFresh();
   const { id, bytes } = blob(1, 100);
   await store.putBlob(space, id, bytes, now + day);

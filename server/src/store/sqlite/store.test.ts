@@ -34,7 +34,7 @@ relayStoreContract("SQLite", { durable: true, orders: 5 }, async (bounds) => {
   return {
     store: first,
     reopen: async (after) => {
-      // What a crash leaves is what the file system holds while the store is open.
+      // Simulates a crash by using the files as they are while the store is open.
       const at = after === "crash" ? copyOf(folder) : folder;
       folders.push(at);
       const again = await openStore({ folder: at });
@@ -49,7 +49,7 @@ relayStoreContract("SQLite", { durable: true, orders: 5 }, async (bounds) => {
 });
 
 describe("the SQLite store", () => {
-  test("commits what waits together and answers each for itself", async () => {
+  test("commits queued calls together, and returns a result for each", async () => {
     const store = await freshStore();
     const logs = Array.from({ length: 40 }, (_, index) => new TestLog(replica(index + 1)));
     const forks = logs.map((log) => new TestLog(log.replica));
@@ -62,7 +62,7 @@ describe("the SQLite store", () => {
     expect(await store.usage(space)).toMatchObject({ entries: 80 });
   });
 
-  test("answers a write only when it is committed", () => {
+  test("acknowledges a write only after it is committed", () => {
     const folder = newFolder();
     const { database, close } = openFile(folder);
     cleanups.push(close);
@@ -77,7 +77,7 @@ describe("the SQLite store", () => {
     expect(seen).toEqual([{ last: 1 }]);
   });
 
-  test("lets one call that cannot be done spoil no other of its transaction", async () => {
+  test("commits the other calls of a transaction when one call fails", async () => {
     const store = await freshStore();
     const wrong = { ...new TestLog(replica(1)).run(1), previous: new Uint8Array(32).fill(9) };
     const [good, bad, alsoGood] = await Promise.allSettled([
@@ -94,7 +94,7 @@ describe("the SQLite store", () => {
     expect(heads.map((head) => head.replica).sort()).toEqual([replica(2), replica(3)]);
   });
 
-  test("lets what is written all the time wait for more of it, and nobody who asks", async () => {
+  test("delays frequent writes to batch them, but never delays a read", async () => {
     const store = await freshStore({ paceMs: 3_600_000 });
     const log = new TestLog(replica(1));
     await store.append(space, [log.run(1)]);
@@ -107,7 +107,7 @@ describe("the SQLite store", () => {
     expect(await store.heads(space)).toMatchObject([{ to: 2 }]);
   });
 
-  test("turns calls away as busy when too many wait", async () => {
+  test("rejects calls as busy when too many are queued", async () => {
     const store = await freshStore({ waitingCallsMax: 4 });
     const log = new TestLog(replica(1));
     const settled = await Promise.allSettled(
@@ -120,7 +120,7 @@ describe("the SQLite store", () => {
     await expect(store.ping()).resolves.toBeUndefined();
   });
 
-  test("turns calls away as busy when too many bytes wait, and recovers", async () => {
+  test("rejects calls as busy when too many bytes are queued, and recovers", async () => {
     const store = await freshStore({ waitingBytesMax: 10_000 });
     const log = new TestLog(replica(1));
     const large = [log.run(1, { bodyBytes: 6_000 }), log.run(1, { bodyBytes: 6_000 })] as const;
@@ -130,7 +130,7 @@ describe("the SQLite store", () => {
     expect(await store.append(space, [large[1]])).toMatchObject([{ kind: "held", news: true }]);
   });
 
-  test("answers what was asked before it was closed", async () => {
+  test("completes calls made before close", async () => {
     const store = await freshStore();
     const append = store.append(space, [new TestLog(replica(1)).run(1)]);
     const closed = store.close();
@@ -140,11 +140,11 @@ describe("the SQLite store", () => {
   });
 
   describe("when the disk fails", () => {
-    test("says so to whoever needed room, and goes on with the others", () => {
+    test("fails the calls that need disk space, and completes the others", () => {
       const { database, run } = openBatches();
       const [ana, ben] = [new TestLog(replica(1)), new TestLog(replica(2))];
       const large = packRun(ana.run(1, { bodyBytes: 60_000 }));
-      // A limit of pages answers exactly as a full disk does.
+      // A page limit gives the same error as a full disk.
       const pages = Number(database.prepare("PRAGMA page_count").get()?.["page_count"]);
       database.exec(`PRAGMA max_page_count = ${pages + 3}`);
       expect(run(append(1, large), append(2, packRun(ben.run(1))))).toEqual([
@@ -194,14 +194,14 @@ describe("the SQLite store", () => {
   });
 
   describe("opening", () => {
-    test("makes the folder and keeps it to its owner", async () => {
+    test("creates the folder with owner-only permissions", async () => {
       const folder = join(newFolder(), "deep", "inside");
       const store = await openStore({ folder });
       await store.close();
       expect(statSync(folder).mode & 0o777).toBe(0o700);
     });
 
-    test("writes so that a commit is on the disk before it is answered", () => {
+    test("configures commits to reach the disk before they are acknowledged", () => {
       const { database, close } = openFile(newFolder());
       cleanups.push(close);
       expect(database.prepare("PRAGMA journal_mode").get()).toEqual({ journal_mode: "wal" });
@@ -219,7 +219,7 @@ describe("the SQLite store", () => {
       await second.close();
     });
 
-    test("refuses a file that is no database", async () => {
+    test("refuses a file that is not a database", async () => {
       const folder = newFolder();
       writeFileSync(join(folder, "skein.db"), "Dear diary, ".repeat(1_000));
       expect(await refusal(folder)).toMatch(/skein\.db is damaged or not a database/);
@@ -243,7 +243,7 @@ describe("the SQLite store", () => {
       expect(await refusal(folder)).toMatch(/written by a newer Skein \(its format is 99/);
     });
 
-    test("brings a file of version 1 to today's form, with all that is in it", async () => {
+    test("migrates a version 1 database to the current schema with all its data", async () => {
       const folder = newFolder();
       const old = new DatabaseSync(join(folder, "skein.db"));
       old.exec(readFileSync(new URL("../fixtures/version-1.sql", import.meta.url), "utf8"));
@@ -261,7 +261,7 @@ describe("the SQLite store", () => {
       expect(await store.registers(space)).toHaveLength(1);
       const codeHash = new Uint8Array(16).fill(0xc0);
       expect(await store.peekInvite(codeHash, 0)).toMatchObject({ kind: "open" });
-      // What only today's form can keep.
+      // Data that only the current schema can store.
       const [hash] = await store.hashes(space, replica(1), 4, 4);
       if (hash === undefined) throw new Error("the log has 5 entries");
       const begun = await store.begin(space, [{ ...head, seq: 4, hash }]);
@@ -274,7 +274,7 @@ describe("the SQLite store", () => {
       expect(split).toMatchObject({ kind: "split", branch: { from: 5, to: 5, branch } });
     });
 
-    test("refuses a database that was cut short", async () => {
+    test("refuses a truncated database", async () => {
       const folder = newFolder();
       const store = await openStore({ folder });
       const log = new TestLog(replica(1));

@@ -90,7 +90,7 @@ const reasonOf = (change: Uint8Array): string => {
   return read instanceof Malformed ? read.message : "accepted";
 };
 
-/** A reload is where Automerge notices what it should not have taken. */
+/** Automerge detects an invalid change only on reload. */
 function expectSound(document: AutomergeDocument): void {
   expect(document.damage).toBeUndefined();
   const again = new AutomergeDocument(genesis, document.snapshot());
@@ -99,8 +99,8 @@ function expectSound(document: AutomergeDocument): void {
   expect(shown(again)).toEqual(shown(document));
 }
 
-describe("what is edited here", () => {
-  it("comes out as one change that others can apply", () => {
+describe("a local Automerge edit", () => {
+  it("produces one change that other replicas can apply", () => {
     const [here, there] = [writing(ana), writing(ben)];
     const change = edited(here, (handle) => {
       const made = handle.putObject(things, "x", {});
@@ -111,12 +111,12 @@ describe("what is edited here", () => {
     expect(there.heads).toEqual(here.heads);
   });
 
-  it("is the same bytes for the same edit, actor and time", () => {
+  it("produces the same bytes for the same edit, actor and time", () => {
     const [one, two] = [writing(ana), writing(ana)].map((document) => set(document, "k", "v"));
     expect(toHex(one?.change ?? new Uint8Array())).toBe(toHex(two?.change ?? new Uint8Array(1)));
   });
 
-  it("is nothing when nothing changes, and nothing remains when the edit throws", () => {
+  it("produces no change if it is a no-op, and is rolled back if it throws", () => {
     const here = writing(ana);
     expect(here.edit(timeMs, () => {})).toBeUndefined();
     expect(() =>
@@ -129,7 +129,7 @@ describe("what is edited here", () => {
     expect(shown(here)).toEqual({ things: {}, others: {} });
   });
 
-  it("cannot be more than one change holds", () => {
+  it("cannot exceed the size limit of one change", () => {
     const here = writing(ana);
     const fill = (count: number) => (): unknown =>
       here.edit(timeMs, (handle) => {
@@ -139,7 +139,7 @@ describe("what is edited here", () => {
     expect(fill(changeOperationsMax)).not.toThrow();
   });
 
-  it("is refused without an actor, and under sealed objects", () => {
+  it("is rejected without an actor, or inside a read-only object", () => {
     const document = new AutomergeDocument(genesis);
     expect(() => document.edit(timeMs, () => {})).toThrow(/without an actor/);
     const here = writing(ana);
@@ -167,7 +167,7 @@ describe("what is edited here", () => {
     expectSound(reader);
   });
 
-  it("shows as patches", () => {
+  it("is reported as patches", () => {
     const [here, there] = [writing(ana), writing(ben)];
     const change = set(here, "k", "v");
     const patch = { action: "put", path: ["things", "k"] };
@@ -179,7 +179,7 @@ describe("what is edited here", () => {
 });
 
 describe("changes from the log", () => {
-  it("are known when they were made here or are in the snapshot", () => {
+  it("are recognised as duplicates if made locally or included in the snapshot", () => {
     const here = writing(ana);
     const change = set(here, "k", "v");
     expect(here.unlogged).toBe(1);
@@ -190,14 +190,14 @@ describe("changes from the log", () => {
     expect(kinds(again, [change])).toEqual(["known"]);
   });
 
-  it("are void under a foreign actor", () => {
+  it("are ignored if they use another writer's actor id", () => {
     const { change } = set(writing(ana), "k", "v");
     expect(writing(cem).apply([{ actor: ben, change }])).toEqual([
       { kind: "void", reason: "written under a foreign actor" },
     ]);
   });
 
-  it("wait for what they build on, with all that follows from their author", () => {
+  it("wait for their dependencies, as do their author's later changes", () => {
     const [here, there] = [writing(ana), writing(ben)];
     const first = set(here, "k", "1");
     there.apply([first]);
@@ -217,7 +217,7 @@ describe("changes from the log", () => {
     expectSound(early);
   });
 
-  it("are void when they repeat or skip a number of their actor", () => {
+  it("are ignored if they repeat or skip an actor's sequence number", () => {
     const [here, twin] = [writing(ana), writing(ana)];
     const first = set(here, "k", "one");
     const again = set(twin, "k", "other");
@@ -233,7 +233,7 @@ describe("changes from the log", () => {
     expectSound(document);
   });
 
-  it("end the document when they come under its own actor while it has changes of its own", () => {
+  it("mark the document damaged if they use its actor id while it has unsaved changes", () => {
     const [here, twin] = [writing(ana), writing(ana)];
     set(here, "k", "unlogged");
     expect(kinds(here, [set(twin, "k", "theirs")])).toEqual(["damaged"]);
@@ -241,7 +241,7 @@ describe("changes from the log", () => {
     expect(() => here.snapshot()).toThrow(/damaged/);
   });
 
-  it("make it take another actor when it has none", () => {
+  it("that use the document's actor id make it switch ids if it has no unsaved changes", () => {
     const [here, twin] = [writing(ana), writing(ana)];
     expect(kinds(here, [set(twin, "k", "theirs")])).toEqual(["applied"]);
     expect(here.actor?.actor).not.toBe(ana);
@@ -251,8 +251,8 @@ describe("changes from the log", () => {
   });
 });
 
-describe("actors", () => {
-  it("are continued only at the change that was recorded", () => {
+describe("Automerge actor ids", () => {
+  it("are reused only if their last change matches the recorded one", () => {
     const first = writing(ana);
     const log = [set(first, "k", "1"), set(first, "k", "2")];
     const offer = (seq: number): string | undefined => {
@@ -269,7 +269,7 @@ describe("actors", () => {
 });
 
 describe("a snapshot", () => {
-  it("that is none damages the document, which then takes nothing", () => {
+  it("that is malformed marks the document damaged, so that it accepts no changes", () => {
     const { change, actor } = set(writing(ana), "k", "v");
     const whole = new AutomergeDocument(genesis).snapshot();
     for (const bytes of [
@@ -285,7 +285,9 @@ describe("a snapshot", () => {
   });
 });
 
-/** A document with a thing that has a title and a place, and a change to be forged on top of it. */
+/**
+ * A document with one record that has a title and a position, and a change to forge on top of it.
+ */
 function victim(): { document: AutomergeDocument; base: AuthoredChange; change: Uint8Array } {
   const here = writing(ana);
   const base = edited(here, (handle) => {
@@ -316,13 +318,13 @@ const at = (decoded: Decoded, index: number): Decoded["ops"][number] => {
 
 describe("a change that Automerge would not have written", () => {
   it.each<[string, (decoded: Decoded) => void]>([
-    ["replaces a value that never was", (d) => (at(d, 0).pred = [`900@${ana}`])],
+    ["replaces a value that never existed", (d) => (at(d, 0).pred = [`900@${ana}`])],
     ["replaces a value of an unknown actor", (d) => (at(d, 0).pred = [`5@${actorOf(0xef)}`])],
     ["replaces a value of another key", (d) => (at(d, 0).pred = [`5@${ana}`])],
-    ["leaves out what it replaces", (d) => (at(d, 0).pred = [])],
-    ["deletes something and does not say what", (d) => (at(d, -1).pred = [])],
+    ["omits the value that it replaces", (d) => (at(d, 0).pred = [])],
+    ["has a deletion without a target", (d) => (at(d, -1).pred = [])],
     ["deletes a value twice", (d) => at(d, -1).pred.push(...at(d, -1).pred)],
-    ["deletes what never was too", (d) => at(d, -1).pred.push(`900@${ana}`)],
+    ["also deletes a value that never existed", (d) => at(d, -1).pred.push(`900@${ana}`)],
     ["deletes nothing", (d) => Object.assign(at(d, -1), { key: "nothing", pred: [] })],
     ["writes into a text", (d) => (at(d, 0).obj = `4@${ana}`)],
     ["writes into an object of a later change", (d) => (at(d, 0).obj = `900@${ana}`)],
@@ -335,19 +337,19 @@ describe("a change that Automerge would not have written", () => {
       "names a key that is a prototype",
       (d) => d.ops.splice(0, Infinity, { ...at(d, 0), key: "__proto__", pred: [] }),
     ],
-    ["sets a sealed key", (d) => (at(d, 0).obj = "_root")],
-    ["counts from below its past", (d) => (d.startOp = 1)],
-    ["counts from above its past", (d) => (d.startOp = 1_000)],
-    ["uses the counters up", (d) => (d.startOp = 2 ** 31)],
-    ["skips a number", (d) => (d.seq = 2)],
-    ["has no past", (d) => (d.deps = [])],
+    ["sets a read-only key", (d) => (at(d, 0).obj = "_root")],
+    ["starts its counter too low for its dependencies", (d) => (d.startOp = 1)],
+    ["starts its counter too high for its dependencies", (d) => (d.startOp = 1_000)],
+    ["exhausts the operation counter", (d) => (d.startOp = 2 ** 31)],
+    ["skips a sequence number", (d) => (d.seq = 2)],
+    ["has no dependencies", (d) => (d.deps = [])],
     ["increments", (d) => Object.assign(at(d, 0), { action: "inc", value: 1 })],
     ["makes a text", (d) => Object.assign(at(d, 0), { action: "makeText" })],
     ["makes a list", (d) => Object.assign(at(d, 0), { action: "makeList" })],
     ["inserts", (d) => Object.assign(at(d, 0), { insert: true })],
-    ["is under a longer actor", (d) => (d.actor = "ab".repeat(20))],
-    ["is under no actor", (d) => (d.actor = "")],
-  ])("is void when it %s", (_, forge) => {
+    ["has an actor id that is too long", (d) => (d.actor = "ab".repeat(20))],
+    ["has no actor id", (d) => (d.actor = "")],
+  ])("is ignored when it %s", (_, forge) => {
     const { document, change } = victim();
     const before = shown(document);
     const bytes = forged(change, forge);
@@ -360,7 +362,7 @@ describe("a change that Automerge would not have written", () => {
     expectSound(document);
   });
 
-  it("is taken when it deletes any of the values of a conflict, also the winner alone", () => {
+  it("is accepted when it deletes any values of a conflict, even just the winner", () => {
     const dan = actorOf(0xdd);
     const conflict = [ana, ben, cem].map((actor) => set(writing(actor), "k", actor.slice(0, 1)));
     const values = [ana, ben, cem].map((actor) => `3@${actor}`);
@@ -370,7 +372,7 @@ describe("a change that Automerge would not have written", () => {
       const { actor, change } = edited(author, (handle) => handle.delete(things, "k"));
       const pred = values.filter((_, index) => (subset & (1 << index)) !== 0);
       const some = forged(change, (decoded) => (at(decoded, 0).pred = pred));
-      // Somebody who knows of one value alone writes at the same time.
+      // A replica that knows only one of the values writes concurrently.
       late.apply(conflict.slice(0, 1));
       const beside = set(late, "k", "e");
       for (const order of [
@@ -389,7 +391,7 @@ describe("a change that Automerge would not have written", () => {
     }
   });
 
-  it("waits when it writes into an object that nobody has made yet", () => {
+  it("is deferred when it writes into an object that does not exist yet", () => {
     const { document, change } = victim();
     const bytes = forged(change, (decoded) => {
       decoded.ops = [{ ...at(decoded, 0), obj: `2@${actorOf(0xdd)}`, pred: [] }];
@@ -401,22 +403,25 @@ describe("a change that Automerge would not have written", () => {
   it.each<[string, Uint8Array | ((change: Uint8Array) => Uint8Array)]>([
     ["nothing", new Uint8Array()],
     ["noise", Uint8Array.of(1, 2, 3)],
-    ["a chunk cut short", (change) => change.subarray(0, -1)],
-    ["a chunk that goes on", (change) => Uint8Array.of(...change, 0)],
-    ["a false checksum", (change) => change.map((byte, index) => (index === 4 ? byte ^ 1 : byte))],
+    ["a truncated chunk", (change) => change.subarray(0, -1)],
+    ["a chunk with trailing bytes", (change) => Uint8Array.of(...change, 0)],
+    [
+      "a chunk with a wrong checksum",
+      (change) => change.map((byte, index) => (index === 4 ? byte ^ 1 : byte)),
+    ],
     ["a document", () => getBackend(init()).save()],
     [
       "a compressed change",
       (change) => sealed(change.map((byte, index) => (index === 8 ? 2 : byte))),
     ],
-  ])("is void when it is %s", (_, bytes) => {
+  ])("is ignored when it is %s", (_, bytes) => {
     const { document, change } = victim();
     const garbage = typeof bytes === "function" ? bytes(change) : bytes;
     expect(kinds(document, [{ actor: ben, change: garbage }])).toEqual(["void"]);
     expectSound(document);
   });
 
-  it("is void when 60 bytes claim a million operations", () => {
+  it("is ignored when 60 bytes claim a million operations", () => {
     // Columns of one run each: key "a", insert, action set, value null, no predecessors.
     const run = (count: number): number[] => [
       (count & 0x7f) | 0x80,
@@ -444,7 +449,7 @@ describe("a change that Automerge would not have written", () => {
     expect(reasonOf(bomb(changeOperationsMax))).not.toBe("too many operations");
   });
 
-  it("never keeps a document from being loaded again, whichever byte is wrong", () => {
+  it("never prevents reloading the document, whichever byte is corrupted", () => {
     const { base, change } = victim();
     const mutation = fc
       .array(fc.tuple(fc.integer({ min: 11, max: change.length - 1 }), fc.nat(255)), {

@@ -15,7 +15,7 @@ const document = documentId(new Uint8Array(8).fill(2));
 const nonce = new Uint8Array(16).fill(3);
 
 describe("peer ids", () => {
-  it("hash exactly the bytes that the protocol names", () => {
+  it("hash exactly the bytes that the protocol specifies", () => {
     const input = `${"01".repeat(16)}${"02".repeat(8)}${"03".repeat(16)}00000004`;
     const label = new TextEncoder().encode("skein/peer/1\0");
     const expected = sha256(concatBytes(label, fromHex(input)));
@@ -43,7 +43,7 @@ describe("peer ids", () => {
     expect(bits("0123456789abcdef")).toBe(Number(0x0123_4567_89ab_cdefn >> 11n));
   });
 
-  it("reads a seed that is a view into a larger buffer", () => {
+  it("can be derived from a seed that is a view into a larger buffer", () => {
     const seed = new Uint8Array(40).subarray(8);
     seed[6] = 0x08;
     expect(yjsClientId(seed)).toBe(1);
@@ -53,13 +53,13 @@ describe("peer ids", () => {
     expect(automergeActor(fromHex("ab".repeat(32)))).toBe("ab".repeat(16));
   });
 
-  it("are named in payloads by distance and counter", () => {
+  it("are encoded in payloads as a session offset and a counter", () => {
     const bytes = writePeer(new Writer(), { distance: 300, counter: 2 }).finish();
     expect(toHex(bytes)).toBe("ac0202");
     expect(decode(bytes, readPeer)).toEqual({ distance: 300, counter: 2 });
   });
 
-  it("refuse a distance or counter beyond the header's 32 bits", () => {
+  it("reject a session offset or counter above 32 bits", () => {
     for (const [distance, counter] of [
       [2 ** 32, 0],
       [0, 2 ** 32],

@@ -26,7 +26,7 @@ function writing(client: number, options: YjsDocumentOptions = {}): YjsDocument 
   return document;
 }
 
-/** What `document` edited since the last call, as its log would hold it. */
+/** The edits of `document` since the last call, as its log would store them. */
 const taken = (document: YjsDocument, bytesMax = roomy): AuthoredUpdate[] =>
   document.take(bytesMax).updates.map(({ peer, update }) => ({ client: peer.client, update }));
 
@@ -41,7 +41,7 @@ const kinds = (document: YjsDocument, updates: readonly AuthoredUpdate[]): strin
   document.apply(updates).map(({ kind }) => kind);
 const stateOf = (document: YjsDocument): string => toHex(canonicalState(document.doc));
 
-/** An update that no honest document makes: `edit` under `client`, whatever its clocks. */
+/** Forges an update: runs `edit` as `client`, ignoring that client's clocks. */
 function forged(client: number, edit: (doc: Y.Doc) => void, base?: Uint8Array): AuthoredUpdate {
   const doc = new Y.Doc();
   if (base) Y.applyUpdate(doc, base);
@@ -112,8 +112,8 @@ describe("formatting marks", () => {
     expect(new Set(results).size).toBe(1);
   });
 
-  it("would end up visibly different if Yjs cleaned up, which is why it may not", () => {
-    // If this fails after an update of Yjs, it has changed its ways: read newDocument again.
+  it("would diverge visibly if Yjs's formatting cleanup were enabled", () => {
+    // If this fails after a Yjs upgrade, its behaviour has changed: review newDocument.
     const make = (client: number): Y.Doc => {
       const doc = new Y.Doc();
       doc.clientID = client;
@@ -130,8 +130,8 @@ describe("formatting marks", () => {
   });
 });
 
-describe("what is edited here", () => {
-  it("comes out as one update that others can apply", () => {
+describe("a local Yjs edit", () => {
+  it("produces one update that other replicas can apply", () => {
     const [here, there] = [writing(ana), writing(ben)];
     for (const key of "typed key by key") textOf(here).insert(textOf(here).length, key);
     textOf(here).delete(0, 6);
@@ -141,7 +141,7 @@ describe("what is edited here", () => {
     expect(stateOf(there)).toBe(stateOf(here));
   });
 
-  it("joins keys typed one by one into one struct", () => {
+  it("merges consecutive keystrokes into one struct", () => {
     const here = writing(ana);
     textOf(here).insert(0, "x");
     one(here);
@@ -149,7 +149,7 @@ describe("what is edited here", () => {
     expect(one(here).update).toHaveLength(13);
   });
 
-  it("comes out once", () => {
+  it("is emitted only once", () => {
     const here = writing(ana);
     textOf(here).insert(0, "once");
     one(here);
@@ -157,7 +157,7 @@ describe("what is edited here", () => {
     expect(taken(here)).toEqual([]);
   });
 
-  it("holds nothing that others wrote, and only its own deletions", () => {
+  it("contains no inserts or deletions from other replicas", () => {
     const [here, there] = [writing(ana), writing(ben)];
     textOf(there).insert(0, "theirs");
     here.apply([one(there)]);
@@ -171,7 +171,7 @@ describe("what is edited here", () => {
     expect(ds.clients.size).toBe(0);
   });
 
-  it("says when the document was edited, after it has come to rest", () => {
+  it("triggers a notification once the document has settled", () => {
     const seen: boolean[] = [];
     const here = writing(ana, { edited: () => seen.push(here.doc._transaction === null) });
     here.doc.transact(() => {
@@ -184,14 +184,14 @@ describe("what is edited here", () => {
     expect(seen).toEqual([true]);
   });
 
-  it("is refused where no peer was handed out", () => {
+  it("is rejected if no client id was assigned", () => {
     const document = new YjsDocument();
     textOf(document).insert(0, "x");
     expect(document.damage).toMatch(/nobody handed out/);
     expect(() => document.take(roomy)).toThrow(/damaged/);
   });
 
-  it("is written under the peer even if somebody changed the client id between edits", () => {
+  it("uses the assigned client id even if the id was changed between edits", () => {
     const here = writing(ana);
     here.doc.clientID = 5;
     textOf(here).insert(0, "x");
@@ -207,7 +207,7 @@ describe("what is edited here", () => {
     expect(() => taken(here)).toThrow(/client id 5/);
   });
 
-  it("reads the same here as elsewhere when half a character was typed", () => {
+  it("gives the same text on all replicas when a lone surrogate is typed", () => {
     const [here, there] = [writing(ana), writing(ben)];
     textOf(here).insert(0, "\ud83d");
     const updates = taken(here);
@@ -217,7 +217,7 @@ describe("what is edited here", () => {
     expect(stateOf(here)).toBe(stateOf(there));
   });
 
-  it("keeps a character whole when an edit that changes nothing begins in its middle", () => {
+  it("keeps a surrogate pair intact when a no-op edit starts inside it", () => {
     // Yjs alone would show two U+FFFD here, and the balloon everywhere else.
     const here = writing(ana);
     textOf(here).insert(0, "🎈");
@@ -227,7 +227,7 @@ describe("what is edited here", () => {
     expect(textOf(here).toJSON()).toBe("🎈");
   });
 
-  it("cuts a character in two, and joins it again, the same way for everybody", () => {
+  it("splits and rejoins a surrogate pair identically on all replicas", () => {
     const [here, there] = [writing(ana), writing(ben)];
     textOf(here).insert(0, "🎈");
     kinds(there, taken(here));
@@ -241,7 +241,7 @@ describe("what is edited here", () => {
     expect([stateOf(there), stateOf(again)]).toEqual([stateOf(here), stateOf(here)]);
   });
 
-  it("leaves out the content of what was deleted before it was sent", () => {
+  it("omits content that was deleted before it was sent", () => {
     const here = writing(ana);
     const undo = new Y.UndoManager(textOf(here));
     textOf(here).insert(0, "a secret that was taken back");
@@ -254,7 +254,7 @@ describe("what is edited here", () => {
 });
 
 describe("large edits", () => {
-  it("are cut into updates that each fit, in causal order", () => {
+  it("are split into updates within the size limit, in causal order", () => {
     const [here, there] = [writing(ana), writing(ben)];
     textOf(here).insert(0, "before after");
     kinds(there, taken(here));
@@ -269,14 +269,14 @@ describe("large edits", () => {
     expect(stateOf(there)).toBe(stateOf(here));
   });
 
-  it("are never cut within a character", () => {
+  it("are never split within a character", () => {
     const [here, there] = [writing(ana), writing(ben)];
     textOf(here).insert(0, `.${"🥊".repeat(1_000)}`);
     kinds(there, taken(here, 200));
     expect(textOf(there).toJSON()).toBe(`.${"🥊".repeat(1_000)}`);
   });
 
-  it("cut a list of values too", () => {
+  it("are split within a list of values", () => {
     const [here, there] = [writing(ana), writing(ben)];
     here.doc.getArray("a").insert(
       0,
@@ -289,7 +289,7 @@ describe("large edits", () => {
     expect(stateOf(there)).toBe(stateOf(here));
   });
 
-  it("cut many deletions", () => {
+  it("are split when they contain many deletions", () => {
     const [here, there] = [writing(ana), writing(ben)];
     textOf(here).insert(0, "ab".repeat(2_000));
     kinds(there, taken(here));
@@ -306,7 +306,7 @@ describe("large edits", () => {
   it.each([
     ["too large for any update", { src: "x".repeat(60_000) }, /bytes in one piece/],
     ["nested too deeply", JSON.parse("[".repeat(40) + "]".repeat(40)), /nested too deeply/],
-  ])("lose a value that is %s, and say so", (_, embed: object, reason) => {
+  ])("drop and report a value that is %s", (_, embed: object, reason) => {
     const [here, there] = [writing(ana), writing(ben)];
     here.doc.transact(() => {
       textOf(here).insert(0, "kept");
@@ -323,8 +323,8 @@ describe("large edits", () => {
   });
 });
 
-describe("peers", () => {
-  it("are asked for until one is free", () => {
+describe("Yjs client ids", () => {
+  it("are requested until an unused one is found", () => {
     const used = writing(ana);
     textOf(used).insert(0, "x");
     const document = new YjsDocument();
@@ -334,7 +334,7 @@ describe("peers", () => {
     expect(document.peer?.client).toBe(ben);
   });
 
-  it("are continued only at the clock that was recorded", () => {
+  it("are reused only if their clock matches the recorded one", () => {
     const first = writing(ana);
     textOf(first).insert(0, "four");
     const log = taken(first);
@@ -354,7 +354,7 @@ describe("peers", () => {
     expect(textOf(first).toJSON()).toBe("four!");
   });
 
-  it("change when somebody else continues them, before Yjs takes a random id", () => {
+  it("are replaced when another writer uses them, before Yjs picks a random id", () => {
     const elsewhere = writing(ana);
     textOf(elsewhere).insert(0, "a");
     const log = taken(elsewhere);
@@ -372,7 +372,7 @@ describe("peers", () => {
     expect(one(here).client).toBe(ben);
   });
 
-  it("that collide with edits not yet sent end the document instead of diverging", () => {
+  it("that collide with unsent edits mark the document damaged instead of diverging", () => {
     const here = writing(ana);
     textOf(here).insert(0, "unsent");
     const theirs = forged(ana, (doc) => doc.getText("t").insert(0, "sent"));
@@ -380,8 +380,8 @@ describe("peers", () => {
     expect(() => taken(here)).toThrow(/same peer/);
   });
 
-  it("end the document when an update under them is applied past it", () => {
-    // Yjs says so on the console alone, and goes on under a random id.
+  it("mark the document damaged when an update that uses them is applied directly to Yjs", () => {
+    // Yjs only logs this to the console, and continues with a random id.
     const here = writing(ana);
     const other = new Y.Doc();
     other.clientID = ana;
@@ -406,8 +406,8 @@ describe("peers", () => {
   });
 });
 
-describe("updates out of turn", () => {
-  it("that repeat clocks are skipped, so that a reused client id diverges nowhere", () => {
+describe("out-of-order or invalid updates", () => {
+  it("that repeat clocks are skipped, so that a reused client id causes no divergence", () => {
     const first = forged(ana, (doc) => doc.getText("t").insert(0, "one"));
     const again = forged(ana, (doc) => doc.getText("t").insert(0, "other"));
     const document = writing(ben);
@@ -415,7 +415,7 @@ describe("updates out of turn", () => {
     expect(textOf(document).toJSON()).toBe("one");
   });
 
-  it("that leave a gap are skipped, and never pend inside Yjs", () => {
+  it("that leave a gap are skipped, and never stay pending inside Yjs", () => {
     const base = new Y.Doc();
     base.clientID = ana;
     base.getText("t").insert(0, "gap");
@@ -429,14 +429,14 @@ describe("updates out of turn", () => {
     expect(document.doc.store.pendingStructs).toBeNull();
   });
 
-  it("that are malformed or foreign say why", () => {
+  it("that are malformed or use another writer's id are rejected with a reason", () => {
     const document = writing(ben);
     const { update } = forged(ana, (doc) => doc.getText("t").insert(0, "x"));
     const broken = { client: ana, update: update.subarray(0, 5) };
     expect(document.apply([broken])).toEqual([{ kind: "void", reason: "bytes end too early" }]);
   });
 
-  it("wait for structs outside their causal past, with all that follows from their author", () => {
+  it("wait for undeclared dependencies, as do their author's later updates", () => {
     const honest = writing(ana);
     textOf(honest).insert(0, "base");
     const base = one(honest);
@@ -447,7 +447,7 @@ describe("updates out of turn", () => {
     stranger.doc.getMap("m").set("k", 1);
     const following = one(stranger);
 
-    // Entries of honest members name what they saw; these claim to have seen nothing.
+    // Honest entries declare their dependencies. These declare none.
     const early = writing(cem);
     expect(kinds(early, [dangling, following])).toEqual(["waiting", "waiting"]);
     expect(early.doc.store.pendingStructs).toBeNull();
@@ -460,7 +460,7 @@ describe("updates out of turn", () => {
     expect(stateOf(early)).toBe(stateOf(late));
   });
 
-  it("wait the same way when they only delete", () => {
+  it("wait for their dependencies even if they only delete", () => {
     const honest = writing(ana);
     textOf(honest).insert(0, "base");
     const base = one(honest);
@@ -475,7 +475,7 @@ describe("updates out of turn", () => {
     expect(textOf(document).toJSON()).toBe("be");
   });
 
-  it("wait by the ten thousand without each making the next one dearer", () => {
+  it("can be queued by the ten thousand in linear time", () => {
     const late = (clock: number): AuthoredUpdate => {
       const bytes = new Writer().varint(1).varint(1).varint(ben).varint(clock);
       bytes.u8(0x84).varint(ana).varint(clock).text("a").varint(0);
@@ -484,12 +484,12 @@ describe("updates out of turn", () => {
       return { client: ben, update };
     };
     const document = new YjsDocument();
-    // Copied for each that joins it, a queue of so many would take minutes.
+    // Copying a queue of this size on each insert would take minutes.
     document.apply(Array.from({ length: 50_000 }, (_, clock) => late(clock)));
     expect(document.waiting).toBe(50_000);
   });
 
-  it("cannot slip past one that waits by repeating its clocks", () => {
+  it("cannot overtake a queued update by repeating its clocks", () => {
     const honest = writing(ana);
     textOf(honest).insert(0, "base");
     const base = one(honest);
@@ -506,7 +506,7 @@ describe("updates out of turn", () => {
     expect(stateOf(early)).toBe(stateOf(late));
   });
 
-  it("damage the document, and no more, when Yjs itself fails", () => {
+  it("only mark the document damaged when Yjs throws", () => {
     const document = writing(ben);
     const deep = new YjsDocument();
     deep.write(() => ({ client: ana, clock: 0 }));
@@ -527,14 +527,15 @@ describe("updates out of turn", () => {
     expect(kinds(document, [root])).toEqual(["damaged"]);
   });
 
-  it("damage it likewise when Yjs fails again while it clears up what it left half done", () => {
+  it("mark the document damaged when Yjs throws again during its cleanup", () => {
     const document = writing(ben);
     const nested = writing(ana);
     nested.doc.getArray<unknown>("deep").insert(0, [Y.Array.from([new Y.Array()])]);
     kinds(document, taken(nested));
     nested.doc.getArray("deep").delete(0);
     const deletion = taken(nested);
-    // Where the stack ends depends on what has been compiled: here, between a parent and its child.
+    // Where the stack overflows depends on JIT compilation. Here it is between a parent and its
+    // child.
     const exhausted = vi.spyOn(Y.ContentType.prototype, "delete").mockImplementation(() => {
       throw new RangeError("Maximum call stack size exceeded");
     });
@@ -543,7 +544,7 @@ describe("updates out of turn", () => {
     expect(document.damage).toMatch(/stack/);
   });
 
-  // Editors throw the latter for places that are not there, as an exhausted stack does.
+  // Editors throw the latter for invalid positions, as a stack overflow does.
   it.each([new Error("the editor broke"), new RangeError("Position 9 out of range")])(
     "report an observer that throws (%s), and keep the document",
     (broken) => {
@@ -561,7 +562,7 @@ describe("updates out of turn", () => {
   );
 });
 
-describe("several units under one key, which no editor writes", () => {
+describe("several values in one struct under one map key", () => {
   const client = ana;
   /** A map in the root, and under one key of it the values "a", "b", "c" in one struct. */
   const run = new Writer().varint(1).varint(2).varint(client).varint(0);
@@ -580,7 +581,7 @@ describe("several units under one key, which no editor writes", () => {
       new Writer().varint(0).varint(1).varint(client).varint(1).varint(clock).varint(1).finish(),
     );
 
-  it("leave the last one, and a document that is the same when it is loaded again", () => {
+  it("resolve to the last value, also after a reload", () => {
     const document = new YjsDocument();
     document.apply([runUnderKey, deleted(2)]);
     const map = document.doc.getArray("root").get(0) as Y.Map<string>;
@@ -590,7 +591,7 @@ describe("several units under one key, which no editor writes", () => {
     expect(stateOf(loaded)).toBe(stateOf(document));
   });
 
-  it("do not break the document when one of them is deleted and then all of their parent", () => {
+  it("do not break the document when one is deleted and then their parent is", () => {
     const document = new YjsDocument();
     for (const each of [runUnderKey, deleted(2), deleted(0)]) {
       expect(kinds(document, [each])).toEqual(["applied"]);
@@ -600,7 +601,7 @@ describe("several units under one key, which no editor writes", () => {
 });
 
 describe("a snapshot", () => {
-  it("brings back the document, and with its tail the whole of it", () => {
+  it("restores the document, together with the later updates", () => {
     const here = writing(ana);
     textOf(here).insert(0, "one two");
     textOf(here).format(0, 3, { bold: true });
@@ -615,7 +616,7 @@ describe("a snapshot", () => {
     expect(stateOf(again)).toBe(stateOf(here));
   });
 
-  it("knows an update it covers", () => {
+  it("recognises an update that it already includes", () => {
     const here = writing(ana);
     textOf(here).insert(0, "x");
     const update = one(here);
@@ -624,7 +625,7 @@ describe("a snapshot", () => {
     expect(kinds(again, [update])).toEqual(["known"]);
   });
 
-  it("keeps what waits", () => {
+  it("keeps updates that are waiting for dependencies", () => {
     const honest = writing(ana);
     textOf(honest).insert(0, "base");
     const base = one(honest);
@@ -640,13 +641,13 @@ describe("a snapshot", () => {
     expect(stateOf(again)).toBe(stateOf(stranger));
   });
 
-  it("is never made of edits that are in no log", () => {
+  it("never includes edits that are not in a log yet", () => {
     const here = writing(ana);
     textOf(here).insert(0, "x");
     expect(() => here.snapshot()).toThrow(/in no log/);
   });
 
-  it("is taken in by a document that lacks some of it and has edits of its own", () => {
+  it("can be merged into a document that is behind and has local edits", () => {
     const [here, there] = [writing(ana), writing(ben)];
     textOf(here).insert(0, "shared ");
     kinds(there, taken(here));
@@ -659,7 +660,7 @@ describe("a snapshot", () => {
     expect(stateOf(there)).toBe(stateOf(here));
   });
 
-  it("ends the waiting of what it brings, or brings the past of", () => {
+  it("releases queued updates if it contains them or their dependencies", () => {
     const honest = writing(ana);
     textOf(honest).insert(0, "base");
     const base = one(honest);
@@ -676,7 +677,7 @@ describe("a snapshot", () => {
     }
   });
 
-  it("that is none, breaks off or has a wrong bit changes nothing", () => {
+  it("changes nothing if it is malformed, truncated or corrupted", () => {
     const here = writing(ana);
     textOf(here).insert(0, "x");
     one(here);
@@ -703,8 +704,8 @@ describe("a snapshot", () => {
   });
 });
 
-describe("a reading view", () => {
-  it("follows the document, and what an editor deletes in it stays out of the log", () => {
+describe("a read-only view", () => {
+  it("follows the document, and does not log deletions that an editor makes in it", () => {
     const here = writing(ana);
     const other = writing(ben);
     textOf(other).insert(0, "hello");
@@ -759,7 +760,7 @@ function edit(doc: Y.Doc, what: number, at: number): void {
   }
 }
 
-/** What is on the screen: half a character shows as U+FFFD. */
+/** The displayed text, in which a lone surrogate appears as U+FFFD. */
 function shownIn(document: YjsDocument): string {
   const text = String(document.doc.getXmlFragment("content").toJSON());
   return new TextDecoder().decode(new TextEncoder().encode(text));

@@ -45,8 +45,8 @@ const reasonOf = (bytes: Uint8Array, own = ana): string => {
   return update instanceof Malformed ? update.message : "accepted";
 };
 
-describe("an interned update", () => {
-  it("resolves to the bytes it was made of", () => {
+describe("a Yjs update with interned client ids", () => {
+  it("decodes to the original bytes", () => {
     const doc = docOf(ana);
     doc.getText("t").insert(0, "base");
     doc.clientID = ben;
@@ -73,7 +73,7 @@ describe("an interned update", () => {
     expect(round.needs).toEqual(new Map([[ana, 3]]));
   });
 
-  it("names each foreign client once, in order of first use", () => {
+  it("lists each other client once, in order of first use", () => {
     const doc = docOf(ana);
     doc.getText("t").insert(0, "ab");
     doc.clientID = cem;
@@ -87,7 +87,7 @@ describe("an interned update", () => {
     expect(toHex(interned(update, ben))).toMatch(new RegExp(`^${toHex(table)}`));
   });
 
-  it("takes a dozen bytes for a lone key in one's own text, and as many for three", () => {
+  it("takes about a dozen bytes for one or three keystrokes in the author's own text", () => {
     const doc = docOf(ana);
     const text = doc.getText("t");
     text.insert(0, "A sentence that I wrote myself, in the middle of which I am");
@@ -101,7 +101,7 @@ describe("an interned update", () => {
     expect(lone.length).toBeGreaterThan(30);
   });
 
-  it("says up to which clocks it needs the work of others", () => {
+  it("reports the clocks of other clients that it depends on", () => {
     const doc = docOf(ana);
     doc.getText("t").insert(0, "abcdef");
     doc.clientID = ben;
@@ -113,7 +113,7 @@ describe("an interned update", () => {
     });
   });
 
-  it("holds structs of its own peer alone", () => {
+  it("contains only its author's structs", () => {
     const doc = docOf(ana);
     const update = updateOf(doc, () => doc.getText("t").insert(0, "a"));
     expect(internUpdate(update, ben)).toBeInstanceOf(Malformed);
@@ -122,7 +122,7 @@ describe("an interned update", () => {
     expect(internUpdate(Y.encodeStateAsUpdate(doc), ben)).toBeInstanceOf(Malformed);
   });
 
-  it("resolves under another peer to the same edit by that peer", () => {
+  it("decodes under another client id to the same edit by that client", () => {
     const doc = docOf(ana);
     const bytes = interned(
       updateOf(doc, () => doc.getText("t").insert(0, "hello")),
@@ -147,18 +147,18 @@ const repeat = (times: number, bytes: readonly number[]): number[] =>
   Array.from({ length: times }, () => bytes).flat();
 const ascii = (text: string): number[] => [text.length, ...new TextEncoder().encode(text)];
 
-describe("the border guard", () => {
+describe("Yjs update validation", () => {
   it.each([
     ["nothing", new Uint8Array()],
     ["an empty update", u(0, 0)],
     ["trailing bytes", u(1, 1, 0, 0, ...root, 1, 0x61, 0, 9)],
     ["structs of two clients", u(2, 1, 0, 0, 0, 1, 1, 0, 1, 0, 1, 0)],
-    ["two sections of nothing", u(2, 1, 0, 1, 0, 1)],
+    ["two empty sections", u(2, 1, 0, 1, 0, 1)],
     ["a section without structs", u(1, 0, 0, 0, 0)],
-    ["structs under a foreign id", t([ben], 1, 1, 1, 0, 0, 1, 0)],
+    ["structs with another client's id", t([ben], 1, 1, 1, 0, 0, 1, 0)],
     ["a table entry that nothing uses", t([ben], 1, 1, 0, 0, ...root, 1, 0x61, 0)],
     ["a table with a client twice", t([ben, ben], 0, 2, 1, 1, 0, 1, 2, 1, 0, 1)],
-    ["a table that lists its own peer", t([ana], 0, 1, 1, 1, 0, 1)],
+    ["a table that lists the author's own id", t([ana], 0, 1, 1, 1, 0, 1)],
     ["a table out of order of first use", t([ben, cem], 0, 2, 2, 1, 0, 1, 1, 1, 0, 1)],
     [
       "a table used from its second entry on",
@@ -173,22 +173,22 @@ describe("the border guard", () => {
     ["a client count beyond the bytes", u(0, 0xff, 0xff, 0x7f)],
     ["a gap", u(1, 1, 0, 0, 10, 5, 0)],
     ["a gap in disguise", u(1, 1, 0, 0, 0x8a, 0, 0, 5, 0)],
-    ["a document within the document", u(1, 1, 0, 0, 9, 1, 1, 0x74, 1, 0x67, 118, 0, 0)],
+    ["a subdocument", u(1, 1, 0, 0, 9, 1, 1, 0x74, 1, 0x67, 118, 0, 0)],
     ["legacy JSON", u(1, 1, 0, 0, 2, 1, 1, 0x74, 1, 1, 0x31, 0)],
-    ["content of no kind", u(1, 1, 0, 0, 11, 1, 1, 0x74, 0)],
-    ["a type of no kind", u(1, 1, 0, 0, 7, 1, 1, 0x74, 7, 0)],
+    ["an unknown content type", u(1, 1, 0, 0, 11, 1, 1, 0x74, 0)],
+    ["an unknown shared type", u(1, 1, 0, 0, 7, 1, 1, 0x74, 7, 0)],
     ["an empty run of deleted structs", u(1, 1, 0, 0, 0, 0, 0)],
     ["empty text", u(1, 1, 0, 0, ...root, 0, 0)],
     ["no values", u(1, 1, 0, 0, 8, 1, 1, 0x74, 0, 0)],
     ["a clock that overflows", u(1, 1, 0, 0, 0, 255, 255, 255, 255, 255, 255, 255, 15, 0, 0)],
     ["a span that overflows", u(1, 1, 0, 1, 0, 255, 255, 255, 255, 255, 255, 255, 15, 0)],
-    ["an origin in its own future", u(1, 1, 0, 0, 0x84, 0, 0, 1, 0x61, 0)],
-    ["a parent in its own future", u(1, 1, 0, 0, 4, 0, 0, 3, 1, 0x61, 0)],
-    ["a parent of no form", u(1, 1, 0, 5, 4, 2, 0, 3, 1, 0x61, 0)],
+    ["an origin with a later clock of the same client", u(1, 1, 0, 0, 0x84, 0, 0, 1, 0x61, 0)],
+    ["a parent with a later clock of the same client", u(1, 1, 0, 0, 4, 0, 0, 3, 1, 0x61, 0)],
+    ["a malformed parent", u(1, 1, 0, 5, 4, 2, 0, 3, 1, 0x61, 0)],
     ["text that is not UTF-8", u(1, 1, 0, 0, ...root, 1, 0xff, 0)],
-    ["text that is half a pair", u(1, 1, 0, 0, ...root, 3, 0xed, 0xa0, 0x80, 0)],
+    ["text with a lone surrogate", u(1, 1, 0, 0, ...root, 3, 0xed, 0xa0, 0x80, 0)],
     ["text in an overlong form", u(1, 1, 0, 0, ...root, 2, 0xc1, 0x81, 0)],
-    ["text that ends in the middle", u(1, 1, 0, 0, ...root, 2, 0xf0, 0x9f, 0)],
+    ["text with a truncated character", u(1, 1, 0, 0, ...root, 2, 0xf0, 0x9f, 0)],
     ["a mark that is not JSON", u(1, 1, 0, 0, 6, 1, 1, 0x74, 1, 0x62, ...ascii("{"), 0)],
     ["an embed without value", u(1, 1, 0, 0, 5, 1, 1, 0x74, 0, 0)],
     [
@@ -199,8 +199,8 @@ describe("the border guard", () => {
       "a key that is a prototype",
       u(1, 1, 0, 0, 8, 1, 1, 0x74, 1, 118, 1, ...ascii("__proto__"), 126, 0),
     ],
-    ["a value of no kind", u(1, 1, 0, 0, 8, 1, 1, 0x74, 1, 115, 0)],
-    ["an integer without end", u(1, 1, 0, 0, 8, 1, 1, 0x74, 1, 125, ...repeat(12, [0xff]), 1, 0)],
+    ["an unknown value type", u(1, 1, 0, 0, 8, 1, 1, 0x74, 1, 115, 0)],
+    ["an unterminated integer", u(1, 1, 0, 0, 8, 1, 1, 0x74, 1, 125, ...repeat(12, [0xff]), 1, 0)],
     ["deletions out of order", u(0, 1, 0, 2, 5, 1, 0, 1)],
     ["deletions that overlap", u(0, 1, 0, 2, 0, 5, 3, 1)],
     ["an empty deletion", u(0, 1, 0, 1, 0, 0)],
@@ -211,7 +211,7 @@ describe("the border guard", () => {
     expect(reasonOf(bytes)).not.toBe("accepted");
   });
 
-  it("accepts the smallest of what it refuses above, made right", () => {
+  it("accepts minimal valid versions of the rejected updates", () => {
     expect(reasonOf(u(1, 1, 0, 0, ...root, 1, 0x61, 0))).toBe("accepted");
     expect(reasonOf(u(1, 1, 0, 0, 0, 1, 0))).toBe("accepted");
     expect(reasonOf(u(1, 1, 0, 3, 0x84, 0, 2, 1, 0x61, 0))).toBe("accepted");
@@ -238,14 +238,14 @@ describe("the border guard", () => {
     expect(reasonOf(nested(33))).toBe("value nested too deeply");
   });
 
-  it("counts text as Yjs does", () => {
+  it("measures text length as Yjs does", () => {
     const text = "aß€👍";
     const doc = docOf(ana);
     const update = updateOf(doc, () => doc.getText("t").insert(0, text));
     expect(resolved(interned(update, ana), ana).span).toEqual({ start: 0, end: text.length });
   });
 
-  it("gives one answer for any bytes, and hands Yjs only what it can take", () => {
+  it("is deterministic for any bytes, and accepts only updates that Yjs can apply", () => {
     // Mutations of real updates find more than random bytes do.
     const doc = docOf(ana);
     doc.getText("t").insert(0, "some text to change");
@@ -288,12 +288,13 @@ describe("the border guard", () => {
   });
 
   it.each([
-    // github.com/yjs/yjs/issues/687: `Y.mergeUpdatesV2` with anything never returns, so we do not ask.
+    // github.com/yjs/yjs/issues/687: `Y.mergeUpdatesV2` never returns for these bytes, so it is not
+    // called.
     ["27 bytes that hang mergeUpdatesV2", "00010000000001000100010200001602000001fdffffffff7f0000"],
-    // github.com/yjs/yjs/issues/479 and 498: bytes that sent lib0's reader round and round.
+    // github.com/yjs/yjs/issues/479 and 498: bytes that sent lib0's reader into an infinite loop.
     ["the word garbagedoc read as base64", "81aadb81a83a75ca1c"],
     ["an empty update", ""],
-    ["a client id without end", "0101ffffffffffffffffffffffffffffff"],
+    ["an unterminated client id", "0101ffffffffffffffffffffffffffffff"],
     ["2^53 − 1 structs", "01ffffffffffffff0f020004010174016100"],
     ["2^53 − 1 clients in the delete set", "00ffffffffffffff0f"],
     ["2^53 − 1 values", "0101020008010174ffffffffffffff0f00"],
@@ -304,8 +305,9 @@ describe("the border guard", () => {
     expect(internUpdate(fromHex(hex), 2)).toBeInstanceOf(Malformed);
   });
 
-  it("leaves no gap for Yjs to keep: each update that waits would make the next ones dearer", () => {
-    // What Yjs cannot integrate it merges, decoded anew, with all that waits already: n² for n updates.
+  it("passes Yjs no update with a gap, since pending updates take quadratic time", () => {
+    // Yjs decodes and merges all pending updates for each one that it cannot integrate: n² for n
+    // updates.
     const gap = new Writer().varint(1).varint(2).varint(2).varint(0);
     gap.u8(10).varint(5).u8(4).varint(1).text("t").text("a").varint(0);
     const skipped = gap.finish();

@@ -32,7 +32,7 @@ describe("a causal context", () => {
   });
   const dots = fc.array(dot, { maxLength: 16 });
 
-  it("means the set of its dots, in whatever pieces they came", () => {
+  it("represents the same set of event ids (dots), however they were batched", () => {
     fc.assert(
       fc.property(dots, dots, dots, fc.array(dot), (a, b, c, asked) => {
         const whole = contextOf([...a, ...b, ...c]);
@@ -48,7 +48,7 @@ describe("a causal context", () => {
     );
   });
 
-  it("keeps a vector, and dots beyond a gap until the gap closes", () => {
+  it("keeps a version vector, plus the event ids after a gap until the gap closes", () => {
     const of = (...counters: number[]) =>
       contextOf(counters.map((counter) => ({ replica: ana, counter })));
     expect(of(1, 2, 3)).toEqual({ vector: new Map([[ana, 3]]), cloud: new Map() });
@@ -67,7 +67,7 @@ describe("a causal context", () => {
     expect(mergeContexts(of(6, 5, 4), of(3, 2, 1))).toEqual(of(1, 2, 3, 4, 5, 6));
   });
 
-  it("never gives out a dot twice, nor one beyond 2^53 − 1", () => {
+  it("never issues an event id twice, or one above 2^53 − 1", () => {
     expect(nextDot(noContext, ana)).toEqual({ replica: ana, counter: 1 });
     const later = contextOf([{ replica: ana, counter: 5 }]);
     expect(nextDot(later, ana)).toEqual({ replica: ana, counter: 6 });
@@ -81,7 +81,7 @@ const counts = mvRegister(countValue);
 
 type Sees = (change: { readonly sees: ReadonlySet<unknown> }) => boolean;
 
-/** Those of `changes` that no other of them, of which `takes` holds, has seen. */
+/** The `changes` that no other change matching `takes` has seen. */
 const standing = <Command>(
   changes: readonly Happened<Command>[],
   takes: (command: Command) => boolean = () => true,
@@ -91,7 +91,7 @@ const standing = <Command>(
     return !changes.some((other) => takes(other.command) && sawIt(other));
   });
 
-/** By replica, as dots stand. */
+/** Sorted by replica, like dots. */
 const inOrder = <Command>(changes: readonly Happened<Command>[]) =>
   changes.toSorted((a, b) => (a.stamp.id.replica < b.stamp.id.replica ? -1 : 1));
 
@@ -152,7 +152,7 @@ deltaLaws("observed-remove set", {
 describe("an observed-remove set", () => {
   const everybody = () => [new Replicated(orSet), new Replicated(orSet)] as const;
 
-  it("keeps an element that was added again while somebody removed it", () => {
+  it("keeps an element that was added again concurrently with its removal", () => {
     const [one, other] = everybody();
     other.merge(one.change((state) => orSet.add(state, ana, "x")));
     const removal = other.change((state) => orSet.remove(state, "x"));
@@ -163,7 +163,7 @@ describe("an observed-remove set", () => {
     expect([[...one.value], [...other.value]]).toEqual([["x"], ["x"]]);
   });
 
-  it("remembers any number of removals in a number per replica", () => {
+  it("stores any number of removals as one number per replica", () => {
     const set = new Replicated(orSet);
     const bare = new Replicated(orSet);
     for (let round = 0; round < 1_000; round++) {
@@ -174,13 +174,13 @@ describe("an observed-remove set", () => {
     expect(orSet.encode(set.state).length).toBeLessThan(orSet.encode(bare.state).length);
   });
 
-  it("keeps one dot of an element that is added over and over", () => {
+  it("keeps one event id for an element that is added repeatedly", () => {
     const set = new Replicated(orSet);
     for (let round = 0; round < 5; round++) set.change((state) => orSet.add(state, ana, "x"));
     expect(set.state.store).toEqual(new Map([["x", [{ replica: ana, counter: 5 }]]]));
   });
 
-  it("does not take a removed element from a delta that comes late", () => {
+  it("does not restore a removed element from a late delta", () => {
     const [one, other] = everybody();
     const addition = one.change((state) => orSet.add(state, ana, "x"));
     const removal = one.change((state) => orSet.remove(state, "x"));
@@ -191,7 +191,7 @@ describe("an observed-remove set", () => {
   });
 });
 
-/** A tally lives from one count of its replica to the next, unless a removal has seen it. */
+/** A replica's total carries over to its next increment, unless a removal has seen it. */
 function countedUnder(changes: readonly Happened<MapCommand>[], key: string): number | undefined {
   const removals = changes.filter(
     ({ command }) => command.kind === "remove" && command.key === key,
@@ -307,12 +307,12 @@ deltaLaws("map of maps of sets", {
   },
 });
 
-describe("a map of data types", () => {
+describe("a map of CRDTs", () => {
   const names = orMap(words);
   const writing = (who: ReplicaId, key: string, text: string) => (state: typeof names.bottom) =>
     names.update(state, key, (register) => words.write(register, who, text));
 
-  it("keeps what was changed under a key while somebody removed it", () => {
+  it("keeps a change made concurrently with the removal of its key", () => {
     const [one, other] = [new Replicated(names), new Replicated(names)];
     other.merge(one.change(writing(ana, "title", "old")));
     const removal = other.change((state) => names.remove(state, "title"));
@@ -323,7 +323,7 @@ describe("a map of data types", () => {
     expect(other.value).toEqual(one.value);
   });
 
-  it("brings back beside a key that was added again what others changed under the old one", () => {
+  it("merges a concurrent change into a key that was removed and added again", () => {
     const [one, other] = [new Replicated(names), new Replicated(names)];
     other.merge(one.change(writing(ana, "title", "first")));
     const meanwhile = other.change(writing(ben, "title", "meanwhile"));
@@ -334,7 +334,7 @@ describe("a map of data types", () => {
     expect(one.value).toEqual(new Map([["title", ["second", "meanwhile"]]]));
   });
 
-  it("keeps the whole of a total that was counted on while somebody removed it", () => {
+  it("keeps a counter's whole total if it was incremented concurrently with its removal", () => {
     const [one, other] = [new Replicated(tallies), new Replicated(tallies)];
     const counting = (by: number) => (state: typeof tallies.bottom) =>
       tallies.update(state, "likes", (inner) => embeddedCounter.add(inner, ana, by));
@@ -345,7 +345,7 @@ describe("a map of data types", () => {
     expect(one.value).toEqual(new Map([["likes", 6]]));
   });
 
-  it("has no key under which nothing is left", () => {
+  it("omits keys whose value is empty", () => {
     const sets = orMap(orSet);
     const map = new Replicated(sets);
     map.change((state) => sets.update(state, "tags", (set) => orSet.add(set, ana, "x")));
@@ -353,7 +353,7 @@ describe("a map of data types", () => {
     expect(map.value).toEqual(new Map());
   });
 
-  it("refuses keys that no reader would take", () => {
+  it("rejects keys that the decoder would reject", () => {
     const long = "k".repeat(stateLimits.keyBytesMax + 1);
     expect(() => orSet.add(orSet.bottom, ana, long)).toThrow(RangeError);
     expect(() => writing(ana, long, "x")(names.bottom)).toThrow(RangeError);
@@ -376,8 +376,8 @@ describe("an embedded counter", () => {
   });
 });
 
-describe("a causal state in bytes", () => {
-  it("names its replicas once", () => {
+describe("an encoded causal CRDT state", () => {
+  it("lists each replica once", () => {
     const set = new Replicated(orSet);
     for (let at = 0; at < 50; at++) set.change((state) => orSet.add(state, ana, `${at}`));
     expect(toHex(orSet.encode(set.state)).split(ana)).toHaveLength(2);
@@ -390,44 +390,48 @@ describe("a causal state in bytes", () => {
   };
 
   it.each([
-    ["a replica without a dot", "01" + "01" + row("00", "00") + "00", "a replica without a dot"],
     [
-      "replicas that descend",
+      "a replica without an event id",
+      "01" + "01" + row("00", "00") + "00",
+      "a replica without a dot",
+    ],
+    [
+      "replicas in descending order",
       "01" + "02" + ben + "0100" + ana + "0100" + "00",
       "replicas not in ascending order",
     ],
     [
-      "a dot above 2^53 − 1",
+      "an event id above 2^53 − 1",
       "01" + "01" + row("feffffffffffff0f", "01" + "0000") + "00",
       "a dot above 2^53 − 1",
     ],
     [
-      "a dot its context has not seen",
+      "an event id that is not in its context",
       "01" + "01" + row("01", "00") + "01" + "0161" + "01" + "0002",
       "a dot that its own context has not seen",
     ],
     [
-      "a dot of number 0",
+      "an event id of 0",
       "01" + "01" + row("01", "00") + "01" + "0161" + "01" + "0000",
       "a dot that its own context has not seen",
     ],
     [
-      "a dot in a gap of the cloud",
+      "an event id in a gap of its context",
       "01" + "01" + row("01", "01" + "0000") + "01" + "0161" + "01" + "0002",
       "a dot that its own context has not seen",
     ],
     [
-      "a dot twice",
+      "a duplicate event id",
       "01" + "01" + row("01", "00") + "01" + "0161" + "02" + "0001" + "0001",
       "dots not in ascending order",
     ],
     [
-      "a dot of a replica beyond the table",
+      "an event id whose replica is not in the table",
       "01" + "01" + row("01", "00") + "01" + "0161" + "01" + "0101",
       "a replica that is not in the table",
     ],
     [
-      "an element without dots",
+      "an element without event ids",
       "01" + "01" + row("01", "00") + "01" + "0161" + "00",
       "a key with nothing under it",
     ],

@@ -54,7 +54,7 @@ deltaLaws("max register", {
   promised: (changes) => Math.max(0, ...changes.map(({ command }) => command)),
 });
 
-/** An operation has one value: here it is spelled out of the operation's stamp. */
+/** The value is derived from the stamp, so that an operation always has the same value. */
 const written: fc.Arbitrary<LwwState<string>> = fc.option(
   fc
     .record({ lamport: fc.nat(3), replica, seq: fc.nat(2), index: fc.nat(1) })
@@ -69,7 +69,7 @@ stateBasedLaws("last-writer-wins register", {
 });
 codecLaws("last-writer-wins register", textRegister, written);
 
-/** The change of the greatest stamp. */
+/** The change with the greatest stamp. */
 function newest<Command>(changes: readonly Happened<Command>[]): Happened<Command> | undefined {
   return changes
     .toSorted(({ stamp: a }, { stamp: b }) =>
@@ -92,12 +92,12 @@ describe("a last-writer-wins register", () => {
     value,
   });
 
-  it("keeps what was written later in Lamport time", () => {
+  it("keeps the value with the later Lamport time", () => {
     expect(mergeLww(at(7, 0, "new"), at(6, 3, "old"))?.value).toBe("new");
     expect(mergeLww(at(6, 3, "old"), at(7, 0, "new"))?.value).toBe("new");
   });
 
-  it("settles equal times by the replica, and one entry's operations by their place", () => {
+  it("breaks ties by replica id, then by position within the entry", () => {
     expect(mergeLww(at(7, 2, "greater"), at(7, 1, "smaller"))?.value).toBe("greater");
     expect(mergeLww(at(7, 1, "first", 0), at(7, 1, "second", 1))?.value).toBe("second");
   });
@@ -124,14 +124,14 @@ describe("a counter", () => {
   const most = Number.MAX_SAFE_INTEGER;
   const full = gCounter.increment(gCounter.bottom, ana, most);
 
-  it("counts to 2^53 − 1 on a replica and refuses to go on", () => {
+  it("counts up to 2^53 − 1 per replica, and rejects further increments", () => {
     expect(gCounter.valueOf(full)).toBe(most);
     expect(() => gCounter.increment(full, ana)).toThrow(RangeError);
     expect(() => pnCounter.add({ added: full, taken: full }, ana, -1)).toThrow(RangeError);
     expect(gCounter.increment(full, ana, 0)).toEqual(full);
   });
 
-  it("reads as the nearest number where the sum of all is beyond, and comes back from there", () => {
+  it("rounds a total above 2^53 − 1, and is exact again once it falls below", () => {
     const two = gCounter.merge(full, gCounter.increment(gCounter.bottom, ben, most));
     const none = gCounter.bottom;
     expect(gCounter.valueOf(two)).toBe(most);
@@ -141,13 +141,13 @@ describe("a counter", () => {
     expect(pnCounter.valueOf({ added: two, taken: two })).toBe(0);
   });
 
-  it.each([0.5, Number.NaN, Infinity, 2 ** 53])("does not count %d", (by) => {
+  it.each([0.5, Number.NaN, Infinity, 2 ** 53])("rejects an increment of %d", (by) => {
     expect(() => gCounter.increment(gCounter.bottom, ana, by)).toThrow(RangeError);
     expect(() => pnCounter.add(pnCounter.bottom, ana, by)).toThrow(RangeError);
     expect(() => pnCounter.add(pnCounter.bottom, ana, -by)).toThrow(RangeError);
   });
 
-  it("that only grows does not go back", () => {
+  it("that is grow-only cannot be decremented", () => {
     expect(() => gCounter.increment(gCounter.bottom, ana, -1)).toThrow(RangeError);
   });
 });
@@ -177,8 +177,8 @@ deltaLaws("last-writer-wins map", {
   },
 });
 
-describe("keys", () => {
-  it("stand in the order of their bytes", () => {
+describe("CRDT keys", () => {
+  it("are sorted by their bytes", () => {
     const text = fc.string({ unit: anyLetter, maxLength: 4 });
     const near = fc.array(fc.constantFrom("a", "\u07ff", "\ud7ff", "\ue000", "\uffff", "🧚", "🧛"));
     const any = fc.oneof(
@@ -196,14 +196,14 @@ describe("keys", () => {
   const stamp: Stamp = { id: { replica: ana, seq: 1, index: 0 }, lamport: 1 };
 
   it.each([
-    ["half a character", "\ud83e"],
-    ["more bytes than a reader takes", "é".repeat(stateLimits.keyBytesMax / 2 + 1)],
-  ])("are never %s", (_, bad) => {
+    ["a lone surrogate", "\ud83e"],
+    ["more bytes than the decoder accepts", "é".repeat(stateLimits.keyBytesMax / 2 + 1)],
+  ])("are rejected if they contain %s", (_, bad) => {
     expect(() => gSet.add(gSet.bottom, bad)).toThrow(RangeError);
     expect(() => countsByText.set(stamp, bad, 1)).toThrow(RangeError);
   });
 
-  it("are as long as a reader takes", () => {
+  it("may have the maximum length that the decoder accepts", () => {
     const set = gSet.add(gSet.bottom, "é".repeat(stateLimits.keyBytesMax / 2));
     expect(gSet.decode(gSet.encode(set))).toEqual(set);
   });
@@ -211,9 +211,14 @@ describe("keys", () => {
 
 const refusal = (result: unknown) => (isMalformed(result) ? result.message : result);
 
-describe("a state in bytes is refused with", () => {
+describe("an encoded CRDT state is rejected with", () => {
   it.each([
-    ["keys that descend", gSet, "01" + "02" + "0162" + "0161", "keys not in ascending order"],
+    [
+      "keys in descending order",
+      gSet,
+      "01" + "02" + "0162" + "0161",
+      "keys not in ascending order",
+    ],
     ["a key twice", gSet, "01" + "02" + "0161" + "0161", "keys not in ascending order"],
     [
       "more elements than bytes",
@@ -235,7 +240,7 @@ describe("a state in bytes is refused with", () => {
       "a replica that is not in the table",
     ],
     [
-      "a flag that is neither",
+      "a flag that is neither 0 nor 1",
       countsByText,
       "01" + "01" + ana + "01" + "0161" + "01" + "00" + "01" + "00" + "02" + "05",
       "a flag is 2, not 0 or 1",
@@ -259,7 +264,7 @@ describe("a state in bytes is refused with", () => {
 });
 
 describe("a last-writer-wins map", () => {
-  it("costs its replica ids once", () => {
+  it("encodes each replica id only once", () => {
     const map = new Replicated(countsByText);
     for (let at = 0; at < 100; at++) {
       const stamp: Stamp = { id: { replica: ana, seq: at + 1, index: 0 }, lamport: at + 1 };

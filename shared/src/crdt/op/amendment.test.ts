@@ -27,19 +27,19 @@ const after = (...amendments: Delivered<Amendment>[]) =>
 const textsOf = (amended: AmendedMessage) => amended.versions.map(({ text }) => text);
 
 describe("a message that was amended", () => {
-  it("shows the newest edit, and keeps those before it (1)", () => {
+  it("shows the newest edit, and keeps the earlier ones (rule 1)", () => {
     const [early, late] = [by(phone, 5, edit("early")), by(laptop, 6, edit("late"))];
     expect(textsOf(after(late, early))).toEqual(["hello", "early", "late"]);
     expect(textsOf(after())).toEqual(["hello"]);
   });
 
-  it("stays deleted, whoever edits it then (2)", () => {
+  it("stays deleted after later edits (rule 2)", () => {
     const gone = by(phone, 5, { kind: "delete", message });
     expect(after(gone, by(laptop, 9, edit("back"))).isDeleted).toBe(true);
     expect(after(by(laptop, 9, edit("back"))).isDeleted).toBe(false);
   });
 
-  it("keeps a reaction that was not seen by who took it back (3)", () => {
+  it("keeps a reaction that its removal had not seen (rule 3)", () => {
     const seen = by(phone, 5, react("👍"));
     const unseen = by(laptop, 5, react("👍"));
     const removal = by(phone, 6, { kind: "unreact", message, emoji: "👍", observed: [seen.id] });
@@ -48,7 +48,7 @@ describe("a message that was amended", () => {
     expect(after(seen, unseen).additionsOf(anaMember, "👍")).toEqual([seen.id, unseen.id]);
   });
 
-  it("counts an emoji once, with or without the sign that asks for colour", () => {
+  it("counts an emoji once, with or without a variation selector", () => {
     const [plain, coloured] = [by(ben, 5, react("👍")), by(phone, 6, react("👍\uFE0F"))];
     expect(after(plain, coloured).reactions).toEqual([
       { emoji: "👍", members: [benMember, anaMember] },
@@ -68,7 +68,7 @@ describe("a message that was amended", () => {
     ]);
   });
 
-  it("says what it answers, if that was said with it (4)", () => {
+  it("is a reply only if the link to its parent was written together with it (rule 4)", () => {
     const answered: Stamp = { id: { replica: ben, seq: 8, index: 0 }, lamport: 2 };
     const op: Amendment = { kind: "answer", message: answered };
     const id = { ...hello.id, index: 1 };
@@ -77,7 +77,7 @@ describe("a message that was amended", () => {
     expect(after({ id: { ...id, seq: 2 }, lamport: 4, op }).answers).toBeUndefined();
   });
 
-  it("does nothing of what others try (5)", () => {
+  it("ignores edits, deletions and reaction removals by other members (rule 5)", () => {
     const seen = by(phone, 5, react("👍"));
     const amended = after(
       seen,
@@ -91,7 +91,7 @@ describe("a message that was amended", () => {
     expect(amended.reactions).toHaveLength(1);
   });
 
-  it("is found where its log became a branch of another", () => {
+  it("is still matched after its log has forked", () => {
     const moved = { ...hello, id: { ...hello.id, replica: log("a1f") } };
     expect(textsOf(new AmendedMessage(moved, [by(phone, 5, edit("new"))], authors))).toEqual([
       "hello",
@@ -99,7 +99,7 @@ describe("a message that was amended", () => {
     ]);
   });
 
-  it("has nothing to do with what names another one, or a time at which it was not said", () => {
+  it("ignores changes that refer to another message id or Lamport time", () => {
     const other = { ...message, id: { ...message.id, seq: 99 } };
     const never = { ...message, lamport: 4 };
     for (const each of [other, never]) {
@@ -108,7 +108,7 @@ describe("a message that was amended", () => {
   });
 });
 
-it("a message is pinned as the newest of pins and unpins says (6)", () => {
+it("the newest pin or unpin decides whether a message is pinned (rule 6)", () => {
   const other: Stamp = { ...message, lamport: 9 };
   const pin = by(ben, 5, { kind: "pin", message });
   const unpin = by(phone, 6, { kind: "unpin", message });

@@ -3,13 +3,15 @@ import { dayMs, expiresAtMs } from "./expiry.ts";
 
 const now = 1_000 * dayMs;
 
-/** In how many days a message of seven days goes that was written then and comes now. */
+/**
+ * The days until a seven-day message expires, if it was written at the given time and arrives now.
+ */
 const left = (writtenMs: number) => (expiresAtMs({ writtenMs, days: 7 }, now) - now) / dayMs;
 
-it("a message goes by its author's clock, within what this device's own allows", () => {
+it("a message expires by its author's clock, within bounds set by the local clock", () => {
   expect(left(now)).toBe(7);
   expect(left(now - 2 * dayMs)).toBe(5);
-  // It was on its way for weeks, or its author's clock is years behind.
+  // It was in transit for weeks, or its author's clock is years behind.
   expect([left(now - 20 * dayMs), left(0)]).toEqual([1, 1]);
   // Years ahead.
   expect(left(5 * now)).toBe(7);

@@ -80,7 +80,7 @@ class DrivenChannel extends Channel {
   }
 }
 
-/** Replicas that begin alike are one person's: two devices of one, of several. */
+/** Replicas with the same id prefix belong to one person, so that some people have two devices. */
 const personOf = (log: ReplicaId) => (log < replica("80") ? "one" : "other") as MemberId;
 const authors: Authors = { memberOf: personOf, signerOf: (log) => log };
 const someMessage = fc.nat(4);
@@ -122,7 +122,7 @@ describe("a channel", () => {
     op: { kind: "known", op: { kind: "post", timeMs: 1_000 - lamport, text } },
   });
 
-  it("shows messages by Lamport time, author, seq and place, whatever order they came in", () => {
+  it("sorts messages by Lamport time, author, sequence number and index, in any arrival order", () => {
     const messages = [
       delivered(1, "bb", "first"),
       delivered(2, "aa", "same time, smaller replica", 7),
@@ -142,7 +142,7 @@ describe("a channel", () => {
     }
   });
 
-  it("keeps operations of unknown kinds as they came, to be applied once they are known", () => {
+  it("stores operations of unknown kinds unchanged, for a later version to apply", () => {
     const channel = new Channel();
     const payload = new TextEncoder().encode("later");
     const id = { replica: replica("aa"), seq: 4, index: 0 };
@@ -178,7 +178,7 @@ agreementLaws("counter", {
   mutate: (state, by, { id }) => pnCounter.add(state, id.replica, by),
 });
 
-describe("a counter of operations", () => {
+describe("an operation-based counter", () => {
   const counted = (...amounts: number[]) => {
     const counter = new Counter();
     amounts.forEach((by, seq) => {
@@ -187,7 +187,7 @@ describe("a counter of operations", () => {
     return counter.value;
   };
 
-  it("reads as the nearest number beyond 2^53 − 1 and loses nothing there", () => {
+  it("rounds its value above 2^53 − 1, but keeps the exact total", () => {
     const most = Number.MAX_SAFE_INTEGER;
     expect(counted(most, most, 1)).toBe(most);
     expect(counted(-most, -most)).toBe(-most);
@@ -217,7 +217,9 @@ agreementLaws("observed-remove set", {
     kind === "add" ? orSet.add(state, id.replica, element) : orSet.remove(state, element),
 });
 
-/** What `authors` wrote, each in order and otherwise in any order, whatever it claims to have seen. */
+/**
+ * Interleaves the operations of `authors`, keeping each author's order but ignoring dependencies.
+ */
 const anyOrder = <Op>(authors: readonly (readonly Delivered<Op>[])[]) =>
   fc
     .shuffledSubarray(
@@ -229,11 +231,11 @@ const anyOrder = <Op>(authors: readonly (readonly Delivered<Op>[])[]) =>
       return turns.flatMap((author) => rest[author]?.shift() ?? []);
     });
 
-describe("an observed-remove set of operations", () => {
+describe("an operation-based observed-remove set", () => {
   const at = (author: string, seq: number): OpId => ({ replica: replica(author), seq, index: 0 });
   const by = (id: OpId, op: OrSetOperation): Delivered<OrSetOperation> => ({ id, lamport: 1, op });
 
-  it("ends alike where somebody removes what they could not have seen", () => {
+  it("converges when a replica removes an element that it could not have seen", () => {
     const add = { kind: "add", element: "x", observed: [] } as const;
     const all = [at("aa", 1), at("aa", 2), at("aa", 3)];
     const logs = [
@@ -253,7 +255,7 @@ describe("an observed-remove set of operations", () => {
     );
   });
 
-  it("remembers nothing of what was removed by two at once", () => {
+  it("keeps no state for an element that two replicas removed concurrently", () => {
     const set = new OrSet();
     set.apply(by(at("aa", 1), set.add("x")));
     const removal = set.remove("x");
@@ -269,7 +271,7 @@ describe("an observed-remove set of operations", () => {
     expect(set.remove("x")?.observed).toEqual([at("aa", 5)]);
   });
 
-  it("has nothing to say about removing what is not there", () => {
+  it("produces no operation for removing an absent element", () => {
     expect(new OrSet().remove("x")).toBeUndefined();
   });
 });
@@ -318,7 +320,7 @@ stateBasedLaws("last-writer-wins map of operations", {
   states: mapStates,
 });
 
-describe("a last-writer-wins map of operations", () => {
+describe("an operation-based last-writer-wins map", () => {
   const set = (lamport: number, value: number | undefined): Delivered<SetOperation<number>> => ({
     id: { replica: replica("aa"), seq: lamport, index: 0 },
     lamport,
@@ -338,7 +340,7 @@ describe("a last-writer-wins map of operations", () => {
 
 type ListCommand = { readonly kind: "insert" | "delete"; readonly at: number };
 
-/** Every element says who put it there and how often they had done so before. */
+/** Each element records its author and that author's insert count. */
 class DrivenList
   extends List<string>
   implements OpBasedReplica<ListOperation<string>, ListCommand>
@@ -382,7 +384,7 @@ function expectSame(a: unknown, b: unknown): void {
   expect(a).toEqual(b);
 }
 
-/** The plainest list there is: who wrote sees at once what they meant. */
+/** The model is a plain list: an author immediately sees the intended edit. */
 class CheckedList implements OpBasedReplica<PlacedOp, ListCommand> {
   readonly list: DrivenList;
   readonly #author: ReplicaId;
@@ -421,7 +423,7 @@ opBasedLaws("list, as its author reads it,", {
   commands: listCommand,
 });
 
-/** Lists of one set of operations, each with some of them in some order, causal or not. */
+/** Lists that each applied a subset of the same operations, in any order, causal or not. */
 const listStates = fc
   .tuple(
     fc.array(fc.tuple(fc.nat(2), listCommand), { maxLength: 14 }),
@@ -456,7 +458,7 @@ codecLaws(
   listStates.map(([state]) => state),
 );
 
-describe("a list", () => {
+describe("a list CRDT", () => {
   const typed = (author: string, list: List<string>, at: number, text: string, backwards = false) =>
     Array.from(text, (letter, step): Delivered<ListOperation<string>> => {
       const op = list.insert(backwards ? at : at + step, letter);
@@ -473,7 +475,7 @@ describe("a list", () => {
   it.each([
     ["forwards", false, "onetwo"],
     ["backwards", true, "enoowt"],
-  ])("never interleaves what two people type at one place, %s", (_, backwards, whole) => {
+  ])("never interleaves text that two people type at one position, %s", (_, backwards, whole) => {
     const [one, two] = [new List<string>(), new List<string>()];
     const ofOne = typed("aa", one, 0, "one", backwards);
     const ofTwo = typed("bb", two, 0, "two", backwards);
@@ -482,7 +484,7 @@ describe("a list", () => {
     expect([shown(one), shown(two)]).toEqual([whole, whole]);
   });
 
-  it("never interleaves two runs typed into the middle", () => {
+  it("never interleaves two strings typed into the middle", () => {
     const [one, two] = [new List<string>(), new List<string>()];
     for (const operation of typed("cc", one, 0, "()")) two.apply(operation);
     const ofOne = typed("bb", one, 1, "one");
@@ -493,7 +495,7 @@ describe("a list", () => {
     expect(shown(two)).toBe(shown(one));
   });
 
-  it("ends alike in every order of its operations, also those that causality rules out", () => {
+  it("converges for every order of its operations, even non-causal ones", () => {
     const list = new List<string>();
     const operations = [...typed("aa", list, 0, "abc"), ...typed("bb", list, 1, "xyz", true)];
     const first = list.delete(0);
@@ -512,7 +514,7 @@ describe("a list", () => {
     );
   });
 
-  it("orders what many put at one place by who they are", () => {
+  it("orders concurrent inserts at one position by author", () => {
     const authors = ["10", "20", "30", "40", "50", "60", "70"];
     fc.assert(
       fc.property(fc.shuffledSubarray(authors), fc.constantFrom("left", "right"), (some, side) => {
@@ -529,7 +531,7 @@ describe("a list", () => {
     );
   });
 
-  it("keeps what waits for a parent that never comes, and shows it to nobody", () => {
+  it("keeps but hides an element whose parent never arrives", () => {
     const list = new List<string>();
     const id = { replica: replica("aa"), seq: 1, index: 0 };
     const [one, other] = [
@@ -545,7 +547,7 @@ describe("a list", () => {
     expect(list.waiting).toBe(3);
   });
 
-  it("puts everything at its root on one side, whatever an operation says", () => {
+  it("puts all children of the root on one side, whatever side an operation specifies", () => {
     const list = new List<string>();
     const id = { replica: replica("aa"), seq: 1, index: 0 };
     const op = { kind: "insert", parent: undefined, side: "left", value: "x" } as const;
@@ -567,27 +569,23 @@ describe("a list", () => {
       "the first element without an id",
     ],
     [
-      "an id that could be left out",
+      "a redundant id",
       one + "02" + x + "06" + "000101" + "0179" + "00",
       "flags of another element",
     ],
     [
-      "a next entry that could be left out",
+      "a redundant next-entry id",
       one + "02" + x + "06" + "000200" + "0179" + "00",
       "flags of another element",
     ],
     [
-      "a place that could be left out",
+      "a redundant position",
       one + "02" + x + "08" + "000100" + "0179" + "00",
       "flags of another element",
     ],
+    ["unknown flags", one + "01" + "26" + "000100" + "0178" + "00", "flags of another element"],
     [
-      "flags that mean nothing",
-      one + "01" + "26" + "000100" + "0178" + "00",
-      "flags of another element",
-    ],
-    [
-      "a third way to spell an id",
+      "an unknown id encoding",
       one + "02" + x + "07" + "000300" + "0179" + "00",
       "flags of another element",
     ],
@@ -602,7 +600,7 @@ describe("a list", () => {
       one + "01" + x + "01" + "000100",
       "an element deleted twice",
     ],
-    ["a replica it has no use for", table("aa", "bb") + "01" + x + "00", "a replica without a use"],
+    ["an unused replica", table("aa", "bb") + "01" + x + "00", "a replica without a use"],
     [
       "a seq above 2^53 − 1",
       one + "02" + "06" + "00" + "ffffffffffffff0f" + "00" + "0178" + "05" + "0179" + "00",
@@ -613,12 +611,12 @@ describe("a list", () => {
       one + "02" + "06" + "0001" + "ffffffffffffff0f" + "0178" + "04" + "0179" + "00",
       "an id above 2^53 − 1",
     ],
-  ])("is refused in bytes with %s", (_, hex, why) => {
+  ])("fails to decode with %s", (_, hex, why) => {
     const read = texts.decode(fromHex("01" + hex));
     expect(isMalformed(read) ? read.message : read).toBe(why);
   });
 
-  it("takes a run as long as a book", () => {
+  it("handles a book-length sequence of inserts", () => {
     const list = new List<string>();
     let parent: OpId | undefined;
     const operations: Delivered<ListOperation<string>>[] = [];
@@ -632,7 +630,7 @@ describe("a list", () => {
     expect(list.value).toHaveLength(50_000);
   });
 
-  it("takes any number of elements that wait for one", () => {
+  it("handles any number of elements that wait for one parent", () => {
     const list = new List<string>();
     const parent = { replica: replica("aa"), seq: 1, index: 0 };
     const op = { kind: "insert", side: "right", value: "." } as const;
@@ -644,7 +642,7 @@ describe("a list", () => {
     expect(list.value).toHaveLength(150_001);
   });
 
-  it("refuses places beyond its end", () => {
+  it("rejects positions beyond its end", () => {
     const list = new List<string>();
     expect(() => list.insert(1, "x")).toThrow(RangeError);
     expect(() => list.delete(0)).toThrow(RangeError);

@@ -78,8 +78,8 @@ function told(): TestSpace {
   return story;
 }
 
-describe("a checkpoint", () => {
-  it("keeps what became of messages where versions that do not know it have it", async () => {
+describe("a local snapshot (checkpoint)", () => {
+  it("stores message amendments as deferred operations, as older versions do", async () => {
     const story = new TestSpace();
     const { seq, lamport } = story.write(ana, documents.channel, [post("hello")]);
     const message = { id: { replica: ana, seq, index: 0 }, lamport };
@@ -94,7 +94,7 @@ describe("a checkpoint", () => {
     expect(hello?.text).toBe("hello");
   });
 
-  it("has nothing of what is to disappear, whether it is gone here or not", async () => {
+  it("excludes disappearing messages, whether or not they have expired", async () => {
     const story = new TestSpace();
     const expire = encodeAmendment({ kind: "expire", writtenMs: 5_000, days: 7 });
     story.write(ana, documents.channel, [clock(1_000), post("stays")]);
@@ -124,7 +124,7 @@ describe("a checkpoint", () => {
     expect(digestOf(await other.reach(history.vector))).toBe(digestOf(manifest));
   });
 
-  it("is what the entries add up to", async () => {
+  it("equals the result of applying its entries", async () => {
     const { entries } = told();
     const history = await SealedHistory.of(entries);
     const device = new Checkpointer(history);
@@ -182,7 +182,7 @@ describe("a checkpoint", () => {
     );
   });
 
-  it("is the same whatever the order, the steps and the base", async () => {
+  it("is the same for any entry order, step size and starting snapshot", async () => {
     await fc.assert(
       fc.asyncProperty(storyOf(writers, { size: "max" }), fc.integer(), async (entries, seed) => {
         const roll = fairRoller(seed);
@@ -190,7 +190,7 @@ describe("a checkpoint", () => {
         const atOnce = await new Checkpointer(history).reach(history.vector);
         const device = new Checkpointer(history);
         for (let turn = 0; turn < 4; turn++) {
-          // Wherever in the logs: steps end where causality lets them.
+          // Any position in the logs: steps end where causality allows.
           const target = new Map(
             [...history.vector].map(([replica, seq]) => [replica, roll(seq + 1)] as const),
           );
@@ -199,7 +199,7 @@ describe("a checkpoint", () => {
         const inSteps = await device.reach(history.vector, 1 + roll(20));
         expect(digestOf(inSteps)).toBe(digestOf(atOnce));
         expect(vectorOf(inSteps)).toEqual(history.vector);
-        // All that it names is there, and what it says of itself is read again.
+        // Every referenced object exists, and the manifest can be decoded again.
         for (const id of blobsOf(inSteps)) expect(device.blobs.has(id)).toBe(true);
         expect(decodeManifest(suite, space, encodeManifest(inSteps))).toEqual(inSteps);
       }),
@@ -207,7 +207,7 @@ describe("a checkpoint", () => {
     );
   });
 
-  it("is another when one message differs, or one session, or one operation", async () => {
+  it("differs if one message, session or operation differs", async () => {
     const digests = new Set<string>();
     const variants: ((entry: ReadyEntry) => ReadyEntry)[] = [
       (entry) => entry,
@@ -228,7 +228,7 @@ describe("a checkpoint", () => {
     expect(digests.size).toBe(variants.length);
   });
 
-  it("opens and seals what was touched, and carries over all else", async () => {
+  it("re-encrypts only the changed parts, and reuses the rest", async () => {
     const story = told();
     const history = await SealedHistory.of(story.entries);
     const device = new Checkpointer(history);
@@ -236,7 +236,7 @@ describe("a checkpoint", () => {
     await history.add(story.write(ben, documents.otherChannel, [post("elsewhere")]));
     device.reads = 0;
     const after = await device.reach(history.vector);
-    // The sessions, which every step asks.
+    // The one read is of the sessions, which every step needs.
     expect(device.reads).toBe(1);
     expect(after.parts).toHaveLength(before.parts.length + 1);
     for (const part of before.parts) expect(after.parts).toContain(part);
@@ -244,7 +244,7 @@ describe("a checkpoint", () => {
     expect(await device.reach(history.vector)).toBe(after);
   });
 
-  it("ends a step after so many entries, at a cut that is causally closed", async () => {
+  it("ends a step after the entry limit, at a causally consistent position", async () => {
     const { entries } = told();
     const history = await SealedHistory.of(entries);
     const device = new Checkpointer(history);
@@ -262,7 +262,7 @@ describe("a checkpoint", () => {
     }
   });
 
-  it("goes on from logs that hold nothing below its base", async () => {
+  it("can be built from logs that were pruned up to the previous snapshot", async () => {
     const story = told();
     const history = await SealedHistory.of(story.entries);
     const device = new Checkpointer(history);
@@ -275,7 +275,7 @@ describe("a checkpoint", () => {
     expect(digestOf(after)).toBe(digestOf(await new Checkpointer(whole).reach(whole.vector)));
   });
 
-  it("of nothing holds nothing", async () => {
+  it("is empty if there are no entries", async () => {
     const history = await SealedHistory.of([]);
     const manifest = await new Checkpointer(history).reach(new Map());
     expect(manifest).toMatchObject({ logs: [], parts: [], frontier: [], lamport: 0 });
@@ -294,7 +294,7 @@ const withOperation = (
   operations: entry.operations.map((each) => (each.kind === kind ? operation : each)),
 });
 
-describe("a checkpoint is stuck", () => {
+describe("building a checkpoint stops", () => {
   const stuck = async (device: Checkpointer, history: Pick<SealedHistory, "vector">) => {
     let outcome = await device.step(history.vector);
     while (outcome.kind === "advanced" && outcome.manifest !== undefined) {
@@ -306,7 +306,7 @@ describe("a checkpoint is stuck", () => {
     return new Map(outcome.logs.map(({ replica, seq, because }) => [replica, { seq, because }]));
   };
 
-  it("at an author who is no member, and at all who build on them", async () => {
+  it("at a non-member's entries, and at all entries that depend on them", async () => {
     const history = await SealedHistory.of(told().entries);
     const device = new Checkpointer(history);
     device.admitted.delete(ben);
@@ -321,7 +321,7 @@ describe("a checkpoint is stuck", () => {
     expect((await device.step(history.vector)).kind).toBe("advanced");
   });
 
-  it("at a key that was not given yet", async () => {
+  it("at an entry whose key has not arrived", async () => {
     const story = told();
     const history = await SealedHistory.of(story.entries);
     const rich = new Keyring(suite, space, filled(32, 0x77));
@@ -358,7 +358,7 @@ describe("a checkpoint is stuck", () => {
     expect(logs.get(cleo)).toEqual({ seq: 1, because: { kind: "damaged", last: 2 } });
   });
 
-  it("at a log that goes another way than its base", async () => {
+  it("at a log that diverges from the previous snapshot", async () => {
     const story = told();
     const history = await SealedHistory.of(story.entries);
     const device = new Checkpointer(history);
@@ -372,8 +372,8 @@ describe("a checkpoint is stuck", () => {
   });
 });
 
-describe("a checkpoint fails", () => {
-  it("without the blobs of its base, and says which", async () => {
+describe("building a checkpoint fails", () => {
+  it("if blobs of the previous snapshot are missing, and lists them", async () => {
     const story = told();
     const history = await SealedHistory.of(story.entries);
     const device = new Checkpointer(history);
@@ -387,7 +387,7 @@ describe("a checkpoint fails", () => {
     expect(await device.step(history.vector)).toEqual({ kind: "lacking", ids: [id] });
   });
 
-  it("when an object of its base holds something else", async () => {
+  it("if an object of the previous snapshot has the wrong content", async () => {
     const story = told();
     const history = await SealedHistory.of(story.entries);
     const device = new Checkpointer(history);
@@ -398,7 +398,7 @@ describe("a checkpoint fails", () => {
     expect((await device.step(history.vector)).kind).toBe("unusable");
   });
 
-  it("when an engine cannot make a document: nothing is made of the rest", async () => {
+  it("entirely if a CRDT engine cannot build one document", async () => {
     const history = await SealedHistory.of(told().entries);
     const device = new Checkpointer(history, { engines: { advance: async () => undefined } });
     expect(await device.step(history.vector)).toEqual({

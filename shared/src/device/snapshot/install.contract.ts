@@ -41,7 +41,7 @@ import { SnapshotStore } from "./stored-snapshots.ts";
 
 const [ana, ben, cleo] = writers;
 
-/** Twelve messages, which make several segments, a note, members, and something unknown. */
+/** Twelve messages in several segments, a note, members, and an unknown operation. */
 function told(): TestSpace {
   const story = new TestSpace();
   story.write(ana, documents.membership, [clock(1_000), membership(0x10, "genesis")]);
@@ -66,7 +66,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
     return { kv, store, models: new ReadModels(kv), epoch: await store.takeLeadership() };
   };
 
-  describe(`${name} that begins with a snapshot`, () => {
+  describe(`${name} when installing a snapshot`, () => {
     let story: TestSpace;
     let history: SealedHistory;
     let manifest: Manifest;
@@ -115,7 +115,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       for (const subject of opened.splice(0)) await subject.dispose();
     });
 
-    test("keeps what the next snapshot goes on from, and whose word it stands on", async () => {
+    test("records the snapshot as the base for the next one, and who vouched for it", async () => {
       const { kv, store, epoch } = await prepared();
       const outcome = await store.install(space, epoch, nothingApplied, installation());
       expect(outcome).toBe("applied");
@@ -130,7 +130,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await shelf.checkpoint()).toEqual(encodeManifest(manifest));
     });
 
-    test("has its state, its logs, its sessions and its counters at once", async () => {
+    test("sets the state, logs, sessions and counters immediately", async () => {
       const { store, models, epoch } = await prepared();
       const outcome = await store.install(space, epoch, nothingApplied, installation());
       expect(outcome).toBe("applied");
@@ -157,7 +157,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await store.isPartial(otherSpace)).toBe(false);
     });
 
-    test("says of what is still to come that it is, and takes it in any order", async () => {
+    test("reports missing parts as pending, and accepts them in any order", async () => {
       const { store, models, epoch } = await prepared();
       const segment = newestSegment();
       await store.install(space, epoch, nothingApplied, installation(given(segment)));
@@ -205,7 +205,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(parked).toMatchObject({ kind: 0x99, payload: filled(2, 9), appliedAtMs: 60 });
     });
 
-    test("takes no bytes that the manifest does not mean", async () => {
+    test("rejects bytes that do not match the manifest", async () => {
       const { kv, store, models, epoch } = await prepared();
       const segment = newestSegment();
       const [first] = channelPart().segments;
@@ -231,7 +231,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await dump(kv)).toEqual(installed);
     });
 
-    test("takes no object that breaks its form, however its hash fits", async () => {
+    test("rejects a malformed object even if its hash matches", async () => {
       const { store, epoch } = await prepared();
       const members = manifest.parts.find(({ kind }) => kind === "operations");
       if (members?.kind !== "operations") throw new Error("there are members");
@@ -253,7 +253,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await outcome).toBe("refused");
     });
 
-    test("takes no messages in a place that is another's", async () => {
+    test("rejects messages that belong to another segment", async () => {
       const { store, epoch } = await prepared();
       const channel = channelPart();
       const [first, second] = channel.segments;
@@ -278,7 +278,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       }
     });
 
-    test("counts as unread what is on its way, and finds none of it", async () => {
+    test("counts messages that are still downloading as unread, but does not return them", async () => {
       const { store, models, epoch } = await prepared();
       const segment = newestSegment();
       await store.install(space, epoch, nothingApplied, installation(given(segment)));
@@ -297,7 +297,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(page.messages.map(({ text }) => text)).not.toContain("from long ago");
     });
 
-    test("counts what is on its way also when all that was here has disappeared", async () => {
+    test("counts messages that are still downloading even if all local ones have expired", async () => {
       const { kv, store, models, epoch } = await prepared();
       await store.install(space, epoch, nothingApplied, installation());
       const before = await models.channel(space, documents.channel);
@@ -311,7 +311,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await models.channel(space, documents.channel)).toMatchObject({ count: 12 });
     });
 
-    test("belongs to the leader, and to the state it was made for", async () => {
+    test("requires the current leader tab and the expected state", async () => {
       const { kv, store, epoch, models } = await prepared();
       const next = await store.takeLeadership();
       const before = await dump(kv);
@@ -326,7 +326,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await store.fill(space, epoch, part, new Uint8Array(), 1)).toBe("fenced");
     });
 
-    test("is strict, and leaves nothing where it fails", async () => {
+    test("commits durably, and changes nothing on failure", async () => {
       await prepared();
       const kv = await freshKv();
       const durabilities: Durability[] = [];
@@ -342,7 +342,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       const { store, epoch } = await leading(noting);
       const before = await dump(kv);
       const install = async () => store.install(space, epoch, nothingApplied, installation());
-      // As many writes as it may have: far more than the first, and the last of all.
+      // Fails the transaction at several of its writes, from the first to the last.
       for (const writes of [0, 3, 8, 12, 16]) {
         limit.writes = writes;
         await expect(install()).rejects.toBeInstanceOf(KvFailure);
@@ -354,7 +354,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(durabilities).toEqual(["strict"]);
     });
 
-    test("keeps of its logs what reaches beyond, and applies it on top", async () => {
+    test("keeps log entries that are newer than the snapshot, and applies them on top", async () => {
       const { store, models, epoch } = await prepared();
       const more = [
         story.write(ana, documents.channel, [post("later")], [ben]),
@@ -374,7 +374,8 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       const state = await store.applied(space);
       const begun = appliedStateOf(manifest, applied.version + 1);
       const { frontier, lamport } = applied;
-      // What is written before all is applied again comes after all that was.
+      // An entry written before reapplying finishes is ordered after everything that had been
+      // applied.
       expect(state).toEqual({ ...begun, frontier: [...begun.frontier, ...frontier], lamport });
       const heads = await store.heads(space);
       expect(heads.find(({ replica }) => replica === ana)).toEqual({ ...own.head, from: 8 });
@@ -384,7 +385,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
 
       await store.apply(space, epoch, state, sealed(more), advanced(state, sealed(more)));
       expect(await models.channel(space, documents.channel)).toMatchObject({ count: 14 });
-      // Who had the note open is told to read it anew, and then to wait for its snapshot.
+      // A tab with the note open is told to reload it, and then to wait for its snapshot.
       expect(await models.updatesAfter(space, documents.note, upTo)).toBeUndefined();
       const note = await models.document(space, documents.note);
       expect(note).toMatchObject({ pending: true, upTo: upTo + 2 });
@@ -394,7 +395,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(replaced).toBe("moved");
     });
 
-    test("numbers also what no manifest names above all that was there", async () => {
+    test("keeps update numbers increasing, even for documents that are not in the manifest", async () => {
       const { store, models, epoch } = await prepared();
       const more = story.write(cleo, documents.catalog, [noteUpdate("beyond")]);
       await history.add(more);
@@ -408,7 +409,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect([snapshot, updates.length, upTo, pending]).toEqual([undefined, 1, 3, false]);
     });
 
-    test("wants no snapshot of a long tail whose beginning is to come", async () => {
+    test("does not request compaction of a document whose snapshot is still downloading", async () => {
       const { store, models, epoch } = await prepared();
       await store.install(space, epoch, nothingApplied, installation());
       const more = Array.from({ length: 500 }, () =>
@@ -429,7 +430,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       });
     });
 
-    test("changes nothing where its log is another", async () => {
+    test("changes nothing if a local log conflicts with the snapshot", async () => {
       const { kv, store, epoch } = await prepared();
       const other = new TestSpace();
       for (let at = 0; at < 9; at++) other.write(ben, documents.channel, [post(`other ${at}`)]);
@@ -440,7 +441,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await dump(kv)).toEqual(before);
     });
 
-    test("changes nothing where what it has of a log has become a branch", async () => {
+    test("changes nothing if its copy of a log has become a branch of a fork", async () => {
       const { kv, store, epoch } = await prepared();
       await store.append(space, history.runs);
       const [hash] = await store.hashes(space, ben, 1, 1);
@@ -452,7 +453,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await dump(kv)).toEqual(before);
     });
 
-    test("keeps own entries that lie below where their branch begins", async () => {
+    test("keeps its own entries from before the stored start of their branch", async () => {
       const { store, epoch } = await prepared();
       await store.append(space, history.runs);
       const own = (await store.heads(space)).find(({ replica }) => replica === ben);
@@ -470,11 +471,11 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await takeApart(false)).toMatchObject({ kind: "split", branch: { from: to + 4 } });
     });
 
-    test("brings in what was parked and is known by now", async () => {
+    test("applies deferred operations that this version understands", async () => {
       const { kv, store, models, epoch } = await prepared();
       const parked = manifest.parts.find(({ kind }) => kind === "parked");
       if (parked?.kind !== "parked") throw new Error("something is parked");
-      // As a version that did not know posts had made it.
+      // The snapshot as a version without posts would have built it.
       const operation = {
         id: { replica: cleo, seq: 1, index: 0 },
         lamport: 1,
@@ -483,7 +484,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
         deps: [],
         timeMs: undefined,
       };
-      // What becomes of messages stands there for good: to older versions it is unknown.
+      // Amendments always stay in the deferred part, because older versions do not know them.
       const { id, lamport } = operation;
       const edit: Amendment = { kind: "edit", message: { id, lamport }, timeMs: 3, text: "known" };
       const later = { id: { ...id, seq: 2 }, lamport: 2 };

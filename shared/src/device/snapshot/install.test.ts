@@ -1,6 +1,6 @@
 /**
- * A database that began with a snapshot reads like one that applied every entry, whatever came when:
- * parts before and after further entries, in any order, over what the device had before.
+ * A database initialised from a snapshot must read like one that applied every entry. Snapshot
+ * parts and further entries may arrive in any order, on top of any earlier state.
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -64,7 +64,7 @@ class Device {
   }
 }
 
-/** Everything that can be read, but for when it was applied and which updates are in a snapshot. */
+/** Everything readable, except when it was applied and which updates are in a snapshot. */
 async function readWhole(device: Device): Promise<Record<string, unknown>> {
   const { models } = device;
   const all: Record<string, unknown> = {
@@ -96,7 +96,7 @@ async function readWhole(device: Device): Promise<Record<string, unknown>> {
 
 const withoutTime = <Value extends object>(value: Value) => ({ ...value, appliedAtMs: 0 });
 
-/** The `entries` that `vector` does not cover, in an order in which nothing comes before its past. */
+/** The `entries` that `vector` does not cover, in a causal order. */
 function beyond(
   entries: readonly ReadyEntry[],
   vector: ReadonlyMap<ReplicaId, number>,
@@ -112,8 +112,8 @@ const storedOf = (manifest: Manifest, row: PendingRow): Stored => {
   return found;
 };
 
-describe("a database that began with a snapshot", () => {
-  it("reads like one that applied all entries, however the parts came", async () => {
+describe("a database initialised from a snapshot", () => {
+  it("matches one that applied all entries, in any arrival order of the parts", async () => {
     const met = { pending: 0, late: 0, before: 0 };
     await fc.assert(
       fc.asyncProperty(storyOf(writers, { size: "max" }), fc.integer(), async (told, seed) => {
@@ -130,7 +130,8 @@ describe("a database that began with a snapshot", () => {
 
         const device = await Device.leading();
         if (roll(2) === 0) {
-          // It was away: what it has applied and holds is another part of the same.
+          // The device was offline, and has applied and stored a different part of the same
+          // history.
           const known = shuffled(entries, roll).slice(0, roll(entries.length + 1));
           await device.store.append(
             space,
@@ -180,7 +181,7 @@ describe("a database that began with a snapshot", () => {
     expect(met.before).toBeGreaterThan(100);
   });
 
-  it("shows no message from behind one that is on its way", async () => {
+  it("shows no message older than a segment that is still downloading", async () => {
     let holes = 0;
     await fc.assert(
       fc.asyncProperty(storyOf(writers, { size: "max" }), fc.integer(), async (told, seed) => {
@@ -265,7 +266,7 @@ const behind = (key: ReturnType<typeof orderKey>) => {
   return { id: { ...id, index: id.index + 1 }, lamport };
 };
 
-/** What is not whole reads alike after the same. */
+/** The state of an incomplete install, which must be equal after equal steps. */
 const readPending = async ({ models }: Device): Promise<unknown> => ({
   pending: await models.pending(space),
   channels: await models.channels(space),

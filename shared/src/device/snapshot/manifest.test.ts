@@ -47,8 +47,8 @@ const withPart = (manifest: Manifest, before: Part, after: Part): Manifest => ({
   parts: manifest.parts.map((part) => (part === before ? after : part)),
 });
 
-describe("a manifest", () => {
-  it("is read as it was written, and keeps nothing of the bytes", async () => {
+describe("a snapshot manifest", () => {
+  it("round-trips without retaining the input buffer", async () => {
     const manifest = await made();
     const bytes = encodeManifest(manifest);
     const read = decodeManifest(suite, space, bytes);
@@ -56,7 +56,7 @@ describe("a manifest", () => {
     expect(read).toEqual(manifest);
   });
 
-  it("has one digest wherever its objects are, and another for any other content", async () => {
+  it("has a digest that depends on its content, but not on where its objects are stored", async () => {
     const manifest = await made();
     const digest = canonicalDigest(suite, manifest);
     const { sessions } = manifest;
@@ -67,7 +67,7 @@ describe("a manifest", () => {
     expect(canonicalDigest(suite, { ...manifest, lamport: 99 })).not.toEqual(digest);
   });
 
-  it("is malformed where it contradicts itself, says too much or belongs elsewhere", async () => {
+  it("is malformed if it is inconsistent, exceeds a limit or belongs to another space", async () => {
     const manifest = await made();
     const channel = channelOf(manifest);
     const [log] = manifest.logs;
@@ -124,7 +124,7 @@ describe("a manifest", () => {
     }
   });
 
-  it("of logs that have forked names the branches, and nothing that is none", async () => {
+  it("lists the branches of forked logs, and rejects invalid branches", async () => {
     const manifest = await made();
     const [log, other] = manifest.logs;
     if (log === undefined || other === undefined) throw new Error("there are two logs");
@@ -146,7 +146,7 @@ describe("a manifest", () => {
     const lies = [
       withBranch(named({ seq: 8, hash, parent: log.replica })),
       withBranch(named({ seq: 3, hash, parent: other.replica })),
-      // Its parent ends before, or begins behind.
+      // The parent log ends before the branch, or starts after it.
       withBranch(named({ seq: log.seq + 2, hash, parent: log.replica }, log.seq + 3)),
       withBranch(inner, named({ seq: 2, hash: filled(32, 0x62), parent: inner.replica })),
     ];

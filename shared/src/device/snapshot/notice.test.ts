@@ -16,7 +16,7 @@ const saying = (agrees: boolean): SnapshotNotice => ({
   verdicts: [{ digest, agrees }],
 });
 
-describe("what was found of a snapshot", () => {
+describe("counting confirmations of a snapshot", () => {
   const [ana, ben, cleo] = [member(0xa0), member(0xb0), member(0xc0)];
   const persons = new Map([
     [replica(0xa1), ana],
@@ -30,27 +30,27 @@ describe("what was found of a snapshot", () => {
       persons.get(each),
     );
 
-  it("counts persons, not devices", () => {
+  it("counts people, not devices", () => {
     const both = found([0xa1, publishing], [0xb1, saying(true)], [0xb2, saying(true)]);
     expect(both).toMatchObject([{ witnesses: [ben], refusedBy: [] }]);
     const three = found([0xa1, publishing], [0xb1, saying(true)], [0xc1, saying(true)]);
     expect(three).toMatchObject([{ witnesses: [ben, cleo] }]);
   });
 
-  it("hears nobody who was not let in, neither on it nor as its author", () => {
+  it("ignores non-members, both as verifiers and as authors", () => {
     const strange = found([0xa1, publishing], [0xe1, saying(true)], [0xe2, saying(false)]);
     expect(strange).toMatchObject([{ witnesses: [], refusedBy: [] }]);
     expect(found([0xe1, publishing], [0xb1, saying(true)])).toEqual([]);
   });
 
-  it("takes the author's other device for no second person, but for a refusal", () => {
+  it("counts a rejection by the author's other device, but not a confirmation", () => {
     const own = found([0xa1, publishing], [0xa2, saying(true)]);
     expect(own).toMatchObject([{ witnesses: [], isOwnWitness: true, refusedBy: [] }]);
     const denied = found([0xa1, publishing], [0xa2, saying(false)]);
     expect(denied).toMatchObject([{ isOwnWitness: false, refusedBy: [ana] }]);
   });
 
-  it("takes who says both for refusing", () => {
+  it("treats a member who both confirms and rejects as rejecting", () => {
     const both = found([0xa1, publishing], [0xb1, saying(true)], [0xb2, saying(false)]);
     expect(both).toMatchObject([{ witnesses: [], refusedBy: [ben] }]);
   });

@@ -23,7 +23,7 @@ class Subject {
   nowMs = 0;
   readonly parts: PendingPart[];
   readonly lost = new Set<PendingPart>();
-  /** What was asked for, in order. */
+  /** The requested parts, in order. */
   readonly asked: PendingPart[] = [];
   readonly coming: number[] = [];
   reads = 0;
@@ -48,7 +48,7 @@ class Subject {
     });
   }
 
-  /** Until nothing comes any more; what was asked for meanwhile. */
+  /** Runs until idle, and returns the parts requested meanwhile. */
   async rest(): Promise<readonly PendingPart[]> {
     this.asked.length = 0;
     while ((await this.filling.next()) === "filled");
@@ -56,8 +56,8 @@ class Subject {
   }
 }
 
-describe("what is still to come of a snapshot", () => {
-  it("comes notes first, then messages from the newest back, and is read once", async () => {
+describe("the download queue for snapshot parts", () => {
+  it("fetches each part once: notes first, then messages from newest to oldest", async () => {
     const [newest, older, oldest] = [part(channel, "c"), part(channel, "b"), part(channel, "a")];
     const one = part(note);
     const two = part(other);
@@ -68,7 +68,7 @@ describe("what is still to come of a snapshot", () => {
     expect(subject.reads).toBe(3);
   });
 
-  it("comes before all else if somebody waits for it", async () => {
+  it("prioritises a part that a caller is waiting for", async () => {
     const notes = Array.from({ length: 9 }, (_, index) => part(document(0x10 + index)));
     const segment = part(channel, "a");
     const subject = new Subject(...notes, segment);
@@ -77,7 +77,7 @@ describe("what is still to come of a snapshot", () => {
     expect(subject.asked[0]).toBe(segment);
   });
 
-  it("holds up nothing else if it is lost, and is asked for again after a while", async () => {
+  it("continues past an unavailable part, and retries it later", async () => {
     const notes = Array.from({ length: 6 }, (_, index) => part(document(0x10 + index)));
     const subject = new Subject(...notes);
     for (const lost of notes.slice(0, 5)) subject.lost.add(lost);
@@ -88,7 +88,7 @@ describe("what is still to come of a snapshot", () => {
     expect(await subject.rest()).toEqual(notes.slice(0, 5));
   });
 
-  it("is asked for at once, and alone, when somebody waits for it again", async () => {
+  it("immediately retries only the part that a caller requests again", async () => {
     const [wanted, rest] = [part(note), part(other)];
     const subject = new Subject(wanted, rest);
     for (const lost of [wanted, rest]) subject.lost.add(lost);
@@ -98,7 +98,7 @@ describe("what is still to come of a snapshot", () => {
     expect(await subject.rest()).toEqual([]);
   });
 
-  it("is another's when another snapshot was taken in", async () => {
+  it("switches to the new parts when another snapshot is installed", async () => {
     const subject = new Subject(part(note));
     for (const lost of subject.parts) subject.lost.add(lost);
     await subject.rest();

@@ -1,6 +1,7 @@
 /**
- * For tests of snapshots: what replicas of a `TestSpace` wrote, sealed into real logs, and devices that
- * replay them into manifests. Signatures are blank: whoever verifies them did so before.
+ * Helpers for snapshot tests: the entries of a `TestSpace` encrypted into real logs, and devices
+ * that replay them into manifests. Signatures are blank, because they are verified at an earlier
+ * stage.
  */
 import { type Blob, openObject } from "../../crypto/sealed-object.ts";
 import { labelledSha256 } from "../../crypto/labelled-hash.ts";
@@ -23,7 +24,7 @@ import type { Advance, CheckpointPorts, SnapshotEngines } from "./checkpoint-bui
 import type { Manifest, Stored } from "./manifest.ts";
 
 let thrown = 0;
-/** Dice that never fall alike twice. */
+/** A random source that never repeats. */
 const random: Random = {
   bytes(length) {
     const count = new Uint8Array(8);
@@ -51,10 +52,10 @@ const publicKeyOf = (replica: ReplicaId): Uint8Array =>
 
 const keyring = new Keyring(suite, space, filled(32, 0x77));
 
-/** The logs that `entries` (each log one writer session, opened by its first entry) make. */
+/** The logs built from `entries`. Each log is one writer session, started by its first entry. */
 export class SealedHistory {
   readonly store = new MemoryLogStore();
-  /** Of one entry each, in the order they were written. */
+  /** One batch per entry, in the order they were written. */
   readonly runs: VerifiedRun[] = [];
   readonly #heads = new Map<ReplicaId, { seq: number; hash: Uint8Array }>();
 
@@ -109,7 +110,7 @@ export class SealedHistory {
     return this.#heads.get(replica)?.hash;
   }
 
-  /** `entry` as it stands in its log. */
+  /** `entry` as stored in its log. */
   sealed(entry: ReadyEntry): ReadyEntry {
     const run = this.runs.find(
       (each) => each.replica === entry.replica && each.first === entry.seq,
@@ -118,7 +119,7 @@ export class SealedHistory {
   }
 }
 
-/** Everything that a manifest names, opened. */
+/** All objects that a manifest references, decrypted. */
 export async function openAll(
   { blobs }: Pick<Checkpointer, "blobs">,
   manifest: Manifest,
@@ -137,7 +138,7 @@ export const storedIn = ({ sessions, parts }: Manifest): readonly Stored[] => [
   ...parts.flatMap((part): readonly Stored[] => (part.kind === "channel" ? part.segments : [part])),
 ];
 
-/** An engine that lists what it took in, in an order of its own. */
+/** An engine that lists the updates it received, in a canonical order. */
 const listingEngines: SnapshotEngines = {
   advance: async (_document, snapshot, updates) => {
     const held = snapshot === undefined ? [] : new TextDecoder().decode(snapshot).split("\n");
@@ -146,7 +147,7 @@ const listingEngines: SnapshotEngines = {
   },
 };
 
-/** What `listingEngines` notes of an update. */
+/** The text that `listingEngines` records for an update. */
 export const lineOf = ({
   id,
   payload,

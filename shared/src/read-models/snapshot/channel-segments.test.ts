@@ -26,7 +26,7 @@ function channel(limits: CutLimits = small) {
     get count() {
       return segments.reduce((sum, { messages }) => sum + messages.length, 0);
     },
-    /** How many segments were opened and made. */
+    /** The number of segments read and created. */
     async add(batch: readonly Message[]) {
       [opened, made] = [0, 0];
       const cutting = {
@@ -69,7 +69,7 @@ const talk = (from: number, to: number, text = "words"): Message[] =>
   }));
 
 describe("a channel's segments", () => {
-  it("are the same however its messages came", async () => {
+  it("are the same for any arrival order of the messages", async () => {
     await fc.assert(
       fc.asyncProperty(
         messages,
@@ -93,7 +93,7 @@ describe("a channel's segments", () => {
     );
   });
 
-  it("keep to their limits", async () => {
+  it("stay within their size limits", async () => {
     await fc.assert(
       fc.asyncProperty(messages, async (all) => {
         const one = channel();
@@ -125,7 +125,7 @@ describe("a channel's segments", () => {
     expect(grown.made).toBeLessThan(7);
   });
 
-  it("change around a late message and nowhere else", async () => {
+  it("change only around a message that arrives late", async () => {
     const one = channel(cutLimits);
     await one.add(talk(0, 30_000));
     let most = 0;
@@ -140,7 +140,7 @@ describe("a channel's segments", () => {
     expect(one.count).toBe(30_040);
   });
 
-  it("end where two bytes of a hash say so, whoever computes it", async () => {
+  it("have deterministic boundaries, chosen by two bytes of a hash", async () => {
     const one = channel(cutLimits);
     await one.add(talk(0, 8_000));
     const isBoundary = ({ id }: Message) => {

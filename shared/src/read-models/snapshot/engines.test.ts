@@ -1,6 +1,6 @@
 /**
- * Checkpoints of real documents: three authors edit a Yjs note and the Automerge catalog at once, and
- * whoever replays what they wrote, in whatever order and steps, comes to the same digest.
+ * Checkpoints of real documents: three authors edit a Yjs note and the Automerge catalog
+ * concurrently. Replaying their entries in any order and any steps must give the same digest.
  */
 import { automergeWasmBase64 } from "@automerge/automerge/automerge.wasm.base64";
 import { initializeBase64Wasm } from "@automerge/automerge/slim";
@@ -55,7 +55,7 @@ const updatesOf = (document: DocumentId, entries: readonly ReadyEntry[]): TailUp
       })),
     );
 
-/** One person with both documents open; who has written and seen what, the test says. */
+/** An author with both documents open. The test controls what each author writes and sees. */
 class Author {
   readonly note = new YjsDocument();
   readonly catalog: Catalog<WritingActor>;
@@ -77,7 +77,7 @@ class Author {
     this.catalog.apply(authoredChanges(suite, catalog, updatesOf(catalog, news)));
   }
 
-  /** What typing, deleting or making bold comes to. */
+  /** The operations produced by typing, deleting or making text bold. */
   edit(roll: (below: number) => number, distance: number): Operation[] {
     const { doc } = this.note;
     doc.transact(() => {
@@ -144,7 +144,7 @@ function shownIn(document: DocumentId, snapshot: Uint8Array | undefined): unknow
 
 const member = memberId(filled(16, 5));
 
-/** What three authors write who see of one another what they see. */
+/** The entries of three authors, each of whom has seen a random part of the others' edits. */
 function edited(roll: (below: number) => number, count: number) {
   const told = new TestSpace();
   const authors = new Map(writers.map((replica) => [replica, new Author(replica)]));
@@ -170,7 +170,7 @@ function edited(roll: (below: number) => number, count: number) {
 }
 
 describe("a checkpoint of real documents", () => {
-  it("is the same for all, and is what the authors see", async () => {
+  it("is the same on all devices, and matches what the authors see", async () => {
     await fc.assert(
       fc.asyncProperty(fc.integer(), fc.integer({ min: 5, max: 60 }), async (seed, count) => {
         const roll = fairRoller(seed);
@@ -198,12 +198,12 @@ describe("a checkpoint of real documents", () => {
     );
   }, 60_000);
 
-  it("keeps what waits for its past, and tells it apart", async () => {
+  it("keeps updates with missing dependencies, and distinguishes them", async () => {
     const roll = fairRoller(7);
     const { entries, authors } = edited(roll, 12);
     for (const author of authors) author.close();
     const updates = updatesOf(note, entries);
-    // As if their author had named none of what they build on: all but the first begin too late.
+    // As if their author had declared no dependencies: all but the first start after a gap.
     const behind = updates.filter(({ id }) => id.replica !== updates[0]?.id.replica);
     const some = await engines.advance(note, undefined, behind);
     const nothing = await engines.advance(note, undefined, []);
@@ -215,7 +215,7 @@ describe("a checkpoint of real documents", () => {
     expect(late?.digest).toEqual(whole?.digest);
   });
 
-  it("takes no bytes for a document that are none", async () => {
+  it("rejects bytes that are not a valid document", async () => {
     expect(await engines.advance(note, filled(40, 7), [])).toBeUndefined();
     expect(await engines.advance(catalog, filled(40, 7), [])).toBeUndefined();
   });
