@@ -3,13 +3,13 @@
  * operation-based types, the Yjs and Automerge documents.
  *
  *  - `stateBasedLaws`: merge commutes, associates, is idempotent, has a bottom.
- *  - `codecLaws`: a state survives its bytes, and no other bytes mean it.
+ *  - `codecLaws`: a state round-trips through its encoding, which is canonical.
  *  - `deltaLaws`: all of that for the states and deltas of random histories; a state is the join of
  *    the deltas it has seen in any order, grouping and number; its value is what the type promises.
  *  - `opBasedLaws`: concurrent operations commute. Several replicas write a random causal history;
  *    every order of delivery that keeps causality must end in the same value. Where a type travels
  *    both ways, merged states must agree with applied operations.
- *  - `agreementLaws`: a type's operations and another's deltas say the same of one history.
+ *  - `agreementLaws`: a type's operations and another's deltas agree on the same history.
  *
  * fast-check prints seed and shrunk counterexample when a law breaks.
  */
@@ -53,29 +53,29 @@ export function stateBasedLaws<State>(name: string, subject: StateBasedSubject<S
     );
 
   describe(`${name} is a state-based CRDT`, () => {
-    it("merges in either order alike", () => {
+    it("has a commutative merge", () => {
       law((a, b) => expectSame(merged(a, b), merged(b, a)));
     });
 
-    it("merges in any grouping alike", () => {
+    it("has an associative merge", () => {
       law((a, b, c) => expectSame(merged(merged(a, b), c), merged(a, merged(b, c))));
     });
 
-    it("is not changed by what it has merged before", () => {
+    it("has an idempotent merge", () => {
       law((a, b) => {
         expectSame(merged(a, a), merged(a));
         expectSame(merged(a, b, a, b), merged(a, b));
       });
     });
 
-    it("begins at a state that changes nothing when merged", () => {
+    it("has an initial state that changes nothing when merged", () => {
       law((a) => {
         expectSame(merged(a, subject.create().state), a);
         expectSame(merged(subject.create().state, a), a);
       });
     });
 
-    it("leaves the states it merges as they were", () => {
+    it("does not modify the states that it merges", () => {
       law((a, b) => {
         const before = structuredClone([canonical(a), canonical(b)]);
         merged(a, b, a);
@@ -83,7 +83,7 @@ export function stateBasedLaws<State>(name: string, subject: StateBasedSubject<S
       });
     });
 
-    it("hands out states that stay as they are", () => {
+    it("never modifies a state that it has returned", () => {
       law((a, b) => {
         const replica = subject.create();
         replica.merge(a);
@@ -104,8 +104,8 @@ export function codecLaws<State>(
 ): void {
   const hexOf = (state: State) => toHex(encode(state));
 
-  describe(`${name} in bytes`, () => {
-    it("is read as it was written", () => {
+  describe(`an encoded ${name}`, () => {
+    it("decodes to the original state", () => {
       fc.assert(
         fc.property(states, (state) => {
           const read = decode(encode(state));
@@ -117,7 +117,7 @@ export function codecLaws<State>(
       );
     });
 
-    it("is refused when cut short, with more behind it, and in another version", () => {
+    it("is rejected if truncated, followed by extra bytes or of another version", () => {
       fc.assert(
         fc.property(states, (state) => {
           const bytes = encode(state);
@@ -132,7 +132,7 @@ export function codecLaws<State>(
       );
     });
 
-    it("has one form: whatever else is read is written as it was", () => {
+    it("is canonical: any accepted bytes are encoded again identically", () => {
       const edit = fc.record({
         at: fc.nat(),
         kind: fc.constantFrom("put", "insert", "drop", "swap", "repeat"),
@@ -172,7 +172,7 @@ export interface DeltaSubject<State, Value, Command> {
   readonly commands: fc.Arbitrary<Command>;
   /** The delta of a command on a replica with this state. */
   readonly mutate: (state: State, command: Command, stamp: Stamp) => State;
-  /** What the type promises to whoever has seen these changes, in the order they were made. */
+  /** The expected value after these changes, which are in the order they were made. */
   readonly promised: (changes: readonly Happened<Command>[]) => Value;
   readonly runs?: number;
 }
@@ -235,7 +235,7 @@ export function deltaLaws<State, Value, Command>(
   const deltasSeen = (seen: Iterable<Happened<Command>>, deltas: Map<Happened<Command>, State>) =>
     Array.from(seen, (happened) => deltas.get(happened) ?? type.bottom);
 
-  /** Three of all that travels in one history: states, deltas, and groups of deltas. */
+  /** Three values from one history: states, deltas, and groups of deltas. */
   const threeOf = fc.tuple(histories, fc.nat()).map(([steps, seed]): [State, State, State] => {
     const { deltas, handedOut } = live(steps);
     const dice = diceOf(seed);
@@ -257,7 +257,7 @@ export function deltaLaws<State, Value, Command>(
     numRuns,
   );
 
-  describe(`${name} travels as deltas`, () => {
+  describe(`${name} as a delta CRDT`, () => {
     it("is the join of the deltas it has seen, in any order, grouping and number", () => {
       fc.assert(
         fc.property(histories, fc.nat(), (steps, seed) => {
@@ -275,7 +275,7 @@ export function deltaLaws<State, Value, Command>(
       );
     });
 
-    it("shows what the type promises to those who have seen the same changes", () => {
+    it("has the value that its specification gives for the changes it has seen", () => {
       fc.assert(
         fc.property(histories, (steps) => {
           for (const { crdt, seen } of live(steps).replicas) {
@@ -384,7 +384,7 @@ export function opBasedLaws<
   const histories = stepsOf(subject.commands);
 
   describe(`${name} is an operation-based CRDT`, () => {
-    it("ends alike on all replicas that wrote and received in different orders", () => {
+    it("converges on all replicas that wrote and received in different orders", () => {
       fc.assert(
         fc.property(histories, fc.nat(), (steps, seed) => {
           const { replicas, entries } = live(subject, steps);
@@ -399,7 +399,7 @@ export function opBasedLaws<
       );
     });
 
-    it("ends alike for a reader in every order that keeps causality", () => {
+    it("converges on a read-only replica for every causal delivery order", () => {
       fc.assert(
         fc.property(histories, fc.nat(), (steps, seed) => {
           const { entries } = live(subject, steps);
@@ -441,7 +441,7 @@ export interface AgreementSubject<Op, State, Value, Command> {
   readonly mutate: (state: State, command: Command, stamp: Stamp) => State;
 }
 
-/** A change written both ways by who saw one and the same past. */
+/** A change written as both an operation and a delta, from the same history. */
 interface WrittenTwice<Op, State> {
   readonly op: Op | undefined;
   readonly deltaAt: (stamp: Stamp) => State;
@@ -559,7 +559,7 @@ function live<Op, Command, Replica extends OpBasedReplica<Op, Command>>(
   return { replicas, entries };
 }
 
-/** New to who has `has`, with everything it depends on there. */
+/** Whether `has` lacks the entry but includes all its dependencies. */
 function isReady(entry: Written<unknown>, has: readonly number[]): boolean {
   return (
     (has[entry.author] ?? 0) === entry.past[entry.author] &&
