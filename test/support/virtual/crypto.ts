@@ -15,8 +15,8 @@ import {
   sign,
   verify as liveVerify,
 } from "node:crypto";
-import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
 import type { Kernel } from "./kernel.ts";
+import { Memo } from "./memo.ts";
 
 type Curve = "Ed25519" | "X25519";
 
@@ -39,86 +39,125 @@ const privateKeyPrefix: Record<Curve, Buffer> = {
   X25519: Buffer.from("302e020100300506032b656e04220420", "hex"),
 };
 
+/** Longer ciphertexts cost more to look up than to decrypt. */
+const memoizedBytesMax = 4_096;
+/** Shared, because a stack trace would hold on to the devices of its run. */
+const wrongTag = new DOMException("The authentication tag does not match", "OperationError");
+
 /** Like a `CryptoKey`, it shows no secret when it is cloned or serialised. */
 class Key {
-  readonly #material: KeyObject;
+  readonly #id: string;
+  readonly #create: () => KeyObject;
+  #object: KeyObject | undefined;
 
-  constructor(material: KeyObject) {
-    this.#material = material;
+  /** @param create is called on first use, because most results are memoized. */
+  constructor(id: string, create: () => KeyObject) {
+    this.#id = id;
+    this.#create = create;
+  }
+
+  /** The public key of a pair, or else the secret, in base64url. */
+  get id(): string {
+    return this.#id;
   }
 
   get object(): KeyObject {
-    return this.#material;
+    return (this.#object ??= this.#create());
   }
 }
 
-const publicKeys = new WeakMap<KeyObject, string>();
-/** Every device and relay in the process verifies the same signatures. */
-const verdicts = new RecentMap<string, boolean>(65_536);
+// The devices and relays in a process repeat each other's operations.
+const privateKeys = new Memo<Key>(2_048);
+const verdicts = new Memo<boolean>(32_768);
+const derivedSecrets = new Memo<Key>(8_192);
+const plaintexts = new Memo<Uint8Array | DOMException>(4_096);
+const publicKeys = new WeakMap<KeyObject, Key>();
 
-/** In base64url. */
-function publicKeyOf(key: KeyObject): string {
-  const known = publicKeys.get(key) ?? key.export({ format: "jwk" }).x ?? "";
-  publicKeys.set(key, known);
-  return known;
-}
-
-const claimOf = (key: KeyObject, message: Uint8Array, signature: Uint8Array): string =>
-  publicKeyOf(key) + hash("sha256", message, "base64") + Buffer.from(signature).toString("base64");
-
-function isSigned(key: KeyObject, message: Uint8Array, signature: Uint8Array): boolean {
-  const claim = claimOf(key, message, signature);
-  const verdict = verdicts.get(claim) ?? realVerify(null, message, key, signature);
-  verdicts.set(claim, verdict);
-  return verdict;
-}
-
+const textOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString("base64url");
 const bufferOf = (bytes: Uint8Array): ArrayBuffer => new Uint8Array(bytes).buffer;
+const exported = ({ id }: Key): ArrayBuffer => bufferOf(Buffer.from(id, "base64url"));
 
-/** Parsing a private key takes longer than using it. */
-const privateKeys = new RecentMap<string, KeyObject>(8_192);
-
-function privateKey(pkcs8: Uint8Array): KeyObject {
-  const key = Buffer.from(pkcs8).toString("hex");
-  const parsed =
-    privateKeys.get(key) ??
-    createPrivateKey({ key, encoding: "hex", format: "der", type: "pkcs8" });
-  privateKeys.set(key, parsed);
-  return parsed;
+/** Identifies the inputs of an operation. */
+function inputsOf(key: Key, ...parts: Uint8Array[]): string {
+  const lengths = parts.map(({ length }) => length);
+  return `${key.id} ${lengths.join()} ${Buffer.concat(parts).toString("latin1")}`;
 }
 
-/** Converts an OpenSSL error to the `DOMException` that WebCrypto would throw. */
-function failingAs<T>(name: string, compute: () => T): T {
-  try {
-    return compute();
-  } catch (error) {
-    throw new DOMException(String(error), name);
-  }
+const claimOf = (key: Key, message: Uint8Array, signature: Uint8Array): string =>
+  key.id + hash("sha256", message, "base64") + textOf(signature);
+
+const isSigned = (key: Key, message: Uint8Array, signature: Uint8Array): boolean =>
+  verdicts.get(claimOf(key, message, signature), () =>
+    realVerify(null, message, key.object, signature),
+  );
+
+const asymmetricKey = (object: KeyObject): Key =>
+  new Key(object.export({ format: "jwk" }).x ?? "", () => object);
+
+const privateKey = (pkcs8: Uint8Array): Key =>
+  privateKeys.get(textOf(pkcs8), () =>
+    asymmetricKey(createPrivateKey({ key: Buffer.from(pkcs8), format: "der", type: "pkcs8" })),
+  );
+
+const publicKey = (crv: string, x: string): Key =>
+  new Key(x, () => createPublicKey({ key: { kty: "OKP", crv, x }, format: "jwk" }));
+
+function secretKey(bytes: Uint8Array): Key {
+  const id = textOf(bytes);
+  return new Key(id, () => createSecretKey(id, "base64url"));
 }
 
 function importKey(format: string, bytes: Uint8Array, algorithm: string): Key {
-  if (format === "pkcs8") return new Key(privateKey(bytes));
-  if (algorithm === "HKDF") return new Key(createSecretKey(bytes));
-  const key = { kty: "OKP", crv: algorithm, x: Buffer.from(bytes).toString("base64url") };
-  return new Key(failingAs("DataError", () => createPublicKey({ key, format: "jwk" })));
+  if (format === "pkcs8") return privateKey(bytes);
+  if (algorithm === "HKDF") return secretKey(bytes);
+  if (bytes.length !== secretBytes) throw new DOMException("Invalid key length", "DataError");
+  return publicKey(algorithm, textOf(bytes));
 }
 
-function deriveBits(how: Derivation, key: Key): ArrayBuffer {
-  if (how.name === "HKDF") return hkdfSync("sha256", key.object, how.salt, how.info, secretBytes);
-  const pair = { privateKey: key.object, publicKey: how.public.object };
-  return bufferOf(failingAs("OperationError", () => diffieHellman(pair)));
+function deriveKey(how: Derivation, key: Key): Key {
+  if (how.name === "X25519") return agree(key, how.public);
+  return derivedSecrets.get(inputsOf(key, how.salt, how.info), () =>
+    secretKey(new Uint8Array(hkdfSync("sha256", key.object, how.salt, how.info, secretBytes))),
+  );
+}
+
+function agree(ours: Key, theirs: Key): Key {
+  // Both sides derive the same secret.
+  return derivedSecrets.get([ours.id, theirs.id].sort().join(), () => {
+    try {
+      return secretKey(diffieHellman({ privateKey: ours.object, publicKey: theirs.object }));
+    } catch (error) {
+      throw new DOMException(String(error), "OperationError");
+    }
+  });
 }
 
 function encrypt({ iv, additionalData }: Gcm, key: Key, plain: Uint8Array): ArrayBuffer {
   const cipher = createCipheriv("aes-256-gcm", key.object, iv).setAAD(additionalData);
-  return bufferOf(Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]));
+  const sealed = Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
+  if (sealed.length <= memoizedBytesMax)
+    plaintexts.set(inputsOf(key, iv, additionalData, sealed), Buffer.from(plain));
+  return bufferOf(sealed);
 }
 
 function decrypt({ iv, additionalData }: Gcm, key: Key, sealed: Uint8Array): ArrayBuffer {
-  const cipher = createDecipheriv("aes-256-gcm", key.object, iv).setAAD(additionalData);
-  const plain = cipher.setAuthTag(sealed.subarray(-tagBytes)).update(sealed.subarray(0, -tagBytes));
-  failingAs("OperationError", () => cipher.final());
-  return bufferOf(plain);
+  const open = (): Uint8Array | DOMException => {
+    const cipher = createDecipheriv("aes-256-gcm", key.object, iv).setAAD(additionalData);
+    cipher.setAuthTag(sealed.subarray(-tagBytes));
+    const plain = cipher.update(sealed.subarray(0, -tagBytes));
+    try {
+      cipher.final();
+      return plain;
+    } catch {
+      return wrongTag;
+    }
+  };
+  const result =
+    sealed.length <= memoizedBytesMax
+      ? plaintexts.get(inputsOf(key, iv, additionalData, sealed), open)
+      : open();
+  if (result instanceof DOMException) throw result;
+  return bufferOf(result);
 }
 
 const completion = (kernel: Kernel): Promise<void> =>
@@ -128,28 +167,24 @@ const completion = (kernel: Kernel): Promise<void> =>
 export function virtualSubtle(kernel: Kernel): Record<string, unknown> {
   const operations: Record<string, (...args: never[]) => unknown> = {
     importKey,
-    deriveBits,
+    deriveKey,
     encrypt,
     decrypt,
-    deriveKey: (how: Derivation, key: Key) =>
-      new Key(createSecretKey(new Uint8Array(deriveBits(how, key)))),
+    deriveBits: (how: Derivation, key: Key) => exported(deriveKey(how, key)),
     digest: (name: string, bytes: Uint8Array) => bufferOf(hash(name, bytes, "buffer")),
     generateKey(curve: Curve) {
       const secret = kernel.random.bytes(secretBytes);
       const key = privateKey(Buffer.concat([privateKeyPrefix[curve], secret]));
-      return { privateKey: new Key(key), publicKey: new Key(createPublicKey(key)) };
+      return { privateKey: key, publicKey: publicKey(curve, key.id) };
     },
-    exportKey(format: string, key: Key) {
-      const x = publicKeyOf(key.object);
-      return format === "jwk" ? { x } : bufferOf(Buffer.from(x, "base64url"));
-    },
+    exportKey: (format: string, key: Key) => (format === "jwk" ? { x: key.id } : exported(key)),
     sign(_curve: Curve, key: Key, message: Uint8Array) {
       const signature = sign(null, message, key.object);
-      verdicts.set(claimOf(key.object, message, signature), true);
+      verdicts.set(claimOf(key, message, signature), true);
       return bufferOf(signature);
     },
     verify: (_curve: Curve, key: Key, signature: Uint8Array, message: Uint8Array) =>
-      isSigned(key.object, message, signature),
+      isSigned(key, message, signature),
   };
   return Object.fromEntries(
     Object.entries(operations).map(([name, compute]) => [
@@ -176,7 +211,9 @@ export const virtualVerify =
     done?: (error: null, verdict: boolean) => void,
   ): boolean | undefined => {
     if (done === undefined) return realVerify(algorithm, message, key, signature);
-    const verdict = isSigned(key, message, signature);
+    const known = publicKeys.get(key) ?? asymmetricKey(key);
+    publicKeys.set(key, known);
+    const verdict = isSigned(known, message, signature);
     void completion(kernel).then(() => done(null, verdict));
     return undefined;
   };

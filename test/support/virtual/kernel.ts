@@ -90,9 +90,8 @@ export class Kernel {
   }
 
   #runNext(): boolean {
-    const event = this.#queue.next;
+    const event = this.#queue.takeNext();
     if (event === undefined) return false;
-    this.#queue.remove(event);
     this.#elapsedMs = Math.max(this.#elapsedMs + taskMs, event.atMs);
     if (this.pauseMsMax > 0 && this.random.chance(0.01)) {
       this.#elapsedMs += this.random.between(0, this.pauseMsMax);
