@@ -20,14 +20,14 @@ export interface Person {
   readonly space: LiveSpace;
 }
 
-/** Somebody who has *general* open. */
+/** A person with the *general* channel open. */
 export interface Talker extends Person {
   readonly channel: OpenChannel;
 }
 
 type Each<Names extends readonly string[], Who> = { readonly [Index in keyof Names]: Who };
 
-/** The first of them founds a space, the others join it, and all devices are in sync and idle. */
+/** The first person creates a space and the others join. Resolves when all are in sync and idle. */
 export async function together<const Names extends readonly string[]>(
   world: AppWorld,
   ...names: Names
@@ -75,7 +75,7 @@ export async function another(
   return talker({ browser, tab, space: spaceOf(tab, space.tag) });
 }
 
-/** Somebody who has said their name, and is in no space. */
+/** Creates a person who has entered a name but has no space yet. */
 export async function arrive(
   world: AppWorld,
   name: string,
@@ -109,18 +109,20 @@ export async function joined(tab: Tab, link: string): Promise<LiveSpace> {
   return spaceOf(tab, tag);
 }
 
-/** So many certificates are there, and the relay has them: sessions change with them. */
+/**
+ * Waits until the device and the relay have `count` certificates. Each one restarts the sessions.
+ */
 export const untilNewKeys = ({ core }: LiveSpace, count: number) =>
   vi.waitFor(() => {
     const { certificates, undelivered, ahead } = core.record.get();
     expect([certificates.length, undelivered, ahead]).toEqual([count, undefined, undefined]);
   }, eventually);
 
-/** What is written from then on is for all of them. */
+/** Waits for `count` members, so that later writes are addressed to all of them. */
 export const untilMembers = (space: Space, count: number) =>
   vi.waitFor(() => expect(space.members.get()).toHaveLength(count), eventually);
 
-/** What comes of comparing what all devices show that are here. */
+/** Compares the state of all online devices, and returns the result. */
 export async function compared(space: LiveSpace): Promise<Comparison> {
   const before = space.comparison.get()?.atMs;
   const stop = space.compareStates();
@@ -142,7 +144,10 @@ export function openGeneral(space: Space): Promise<OpenChannel> {
   return space.openChannel(first.id);
 }
 
-/** In one entry, so 255 at most: a signature and a commit for each of hundreds take a busy machine many seconds. */
+/**
+ * Posts up to 255 messages in one entry. Signing and committing hundreds of separate entries takes
+ * many seconds on a busy machine.
+ */
 export async function postTogether(
   { space: { core }, channel }: Talker,
   texts: readonly string[],
@@ -156,7 +161,10 @@ export async function postTogether(
   await core.untilApplied(head.to);
 }
 
-/** Messages of others are shown before they are on the disk, and gone again for who closes the tab in between. */
+/**
+ * Waits until the author's messages are stored. Received messages are displayed before they are
+ * committed, so closing the tab earlier would drop them.
+ */
 export const untilKept = ({ core }: LiveSpace, author: LiveSpace) =>
   vi.waitFor(() => {
     const { log, head, pending } = author.core;
@@ -164,7 +172,7 @@ export const untilKept = ({ core }: LiveSpace, author: LiveSpace) =>
     expect(core.vector.get().get(log)).toBeGreaterThanOrEqual(head.get());
   }, eventually);
 
-/** Nothing can leave, and the device has noticed. */
+/** Waits until the device has noticed that it is disconnected. */
 export async function untilAlone({ space }: Person): Promise<void> {
   const { core } = space;
   await vi.waitFor(async () => {

@@ -1,7 +1,7 @@
 /**
- * Any frame of docs/protocol.md section 8, and what travels inside frames, for properties (fast-check). Frames are valid in
- * themselves, as a decoder would let them through; what they mean to a session is anybody's guess.
- * Numbers lean towards the ends of their ranges, where varints change their length.
+ * fast-check generators for the frames of docs/protocol.md section 8 and their payloads. Each frame
+ * passes the decoder, but may make no sense in a session. Numbers are biased towards the boundaries
+ * at which varints change length.
  */
 import fc from "fast-check";
 import { anyLetter } from "@skein/shared/bytes/any-letter.contract.ts";
@@ -60,7 +60,7 @@ const hash = arbitraryBytes(32);
 const publicKey = arbitraryBytes(32);
 const signature = arbitraryBytes(64);
 
-// What travels inside frames
+// Frame payloads
 
 const suite = fc.constantFrom<SuiteId>(0, 1);
 
@@ -130,7 +130,7 @@ function arbitraryEntries(first: number): fc.Arbitrary<Entry[]> {
 const filled = (length: number, byte: string): Uint8Array =>
   new Uint8Array(length).fill(Number.parseInt(byte, 16));
 
-/** The first seq of a run: leaves room for a few entries before the greatest. */
+/** The first seq of a run. Leaves room for a few entries below the maximum. */
 const arbitraryFirst = arbitrarySeq.map((seq) => Math.min(seq, Number.MAX_SAFE_INTEGER - 100));
 
 /** A run whose signature and replica are random. */

@@ -1,4 +1,4 @@
-/** What a relay stores over years, for every kind of durable store. */
+/** Tests of a relay's long-term storage, shared by all durable stores. */
 import { expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
@@ -34,7 +34,7 @@ import {
 } from "./archive-world.ts";
 
 export function archiveSuite(newStore: () => Promise<Settings> | Settings): void {
-  it("returns three years of messages, notes and files to recovery words alone", async () => {
+  it("restores three years of messages, notes and files from the recovery words alone", async () => {
     const settings = await newStore();
     const world = await ArchiveWorld.start(settings);
     world.snapshots = onlyConfirming;

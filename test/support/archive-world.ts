@@ -108,7 +108,7 @@ export class ArchiveWorld<Store extends RelayStore = RelayStore> extends AppWorl
     return tab;
   }
 
-  /** Until these devices and the relay have the same entries, and all files are uploaded. */
+  /** Waits until the devices and the relay have the same entries, and all files are uploaded. */
   async settle(...spaces: readonly LiveSpace[]): Promise<void> {
     await vi.waitFor(async () => {
       for (const { sync, core, tag } of spaces) {
@@ -135,7 +135,7 @@ export class ArchiveWorld<Store extends RelayStore = RelayStore> extends AppWorl
     await Promise.all(reclaims.mock.results.map(({ value }): unknown => value));
   }
 
-  /** Those of the blobs that the relay does not have. Renews nothing. */
+  /** Returns the blobs that the relay does not have, without renewing any lease. */
   lacking(space: SpaceTag, blobs: readonly BlobId[]): Promise<readonly BlobId[]> {
     return this.store.keepBlobs(space, blobs, 0);
   }

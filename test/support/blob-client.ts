@@ -1,6 +1,6 @@
 /**
- * A party that moves blobs over HTTP as docs/protocol.md section 8.4 has it, and no better: for tests of
- * what a relay does with those who do it rightly, wrongly or with intent.
+ * A minimal HTTP blob client (docs/protocol.md section 8.4), for testing how a relay handles valid,
+ * faulty and malicious requests.
  */
 import { decode } from "@skein/shared/bytes/reader.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -33,7 +33,7 @@ export function testBlob(length: number): TestBlob {
 export interface PassOptions {
   readonly mode?: Mode;
   readonly untilMs?: number;
-  /** What it was written for, where that is another. */
+  /** Overrides the origin that the pass is issued for. */
   readonly origin?: string;
   readonly space?: SpaceTag;
   readonly key?: SigningKey;
@@ -41,11 +41,11 @@ export interface PassOptions {
 
 export class BlobClient {
   readonly origin: string;
-  /** What it shows as `Authorization`. */
+  /** The `Authorization` header that is sent with each request. */
   pass = "";
   readonly #space: TestSpace;
 
-  /** With a pass that opens the space. */
+  /** Creates a client with a pass for the space. */
   static async open(port: number, space: TestSpace, pass: PassOptions = {}): Promise<BlobClient> {
     const client = new BlobClient(port, space);
     await client.show(pass);
@@ -57,7 +57,7 @@ export class BlobClient {
     this.#space = space;
   }
 
-  /** Writes a pass and shows it from now on. */
+  /** Signs a pass and uses it for later requests. */
   async show({ mode = "write", untilMs, origin, space, key }: PassOptions = {}): Promise<void> {
     const place = { origin: origin ?? this.origin, space: space ?? this.#space.tag };
     const statement = { suite: 1, mode, untilMs: untilMs ?? Date.now() + 1_800_000 } as const;
@@ -87,7 +87,7 @@ export class BlobClient {
     return new Uint8Array(await response.arrayBuffer());
   }
 
-  /** Renews what is kept; those that are lacking. */
+  /** Renews the leases of stored blobs, and returns the ids of missing ones. */
   async keep(ids: readonly BlobId[]): Promise<readonly BlobId[]> {
     const body = writeBlobIds(new Writer(), ids).finish();
     const response = await this.request("keep", { method: "POST", body });
@@ -97,7 +97,7 @@ export class BlobClient {
     return lacking;
   }
 
-  /** Shows an order to let go of blobs, signed by the space's owner or with another key. */
+  /** Sends an order to delete blobs, signed by the space's owner or with `key`. */
   async drop(ids: readonly BlobId[], key?: SigningKey): Promise<Response> {
     const statement = { suite: 1, space: this.#space.tag, blobs: ids.toSorted() } as const;
     const admin = await suite.signingPairFromSeed(this.#space.founded.seeds.admin);
@@ -110,8 +110,8 @@ export class BlobClient {
   }
 
   /**
-   * Brings what is lacking of a file, six blobs at a time, until nothing is or the relay is gone; how many
-   * it sent.
+   * Uploads a file's missing blobs, six at a time, until all are stored or the relay is
+   * unreachable. Returns the number sent.
    */
   async bring(blobs: readonly TestBlob[]): Promise<number> {
     const lacking = new Set(await this.keep(blobs.map(({ id }) => id)));

@@ -1,4 +1,4 @@
-/** Codes that people carry between their devices. */
+/** Connects two devices by exchanging connection codes manually. */
 import { expect, vi } from "vitest";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import type { HandAnswer } from "@skein/client/runtime/api/sync.ts";

@@ -23,7 +23,7 @@ export const keyOf = ({ channel }: Talker, wanted: string): Promise<string> =>
     return message.key;
   }, eventually);
 
-/** Skips the time for Undo. */
+/** Deletes a message without waiting for the undo period. */
 export async function remove(person: Talker, text: string): Promise<void> {
   person.channel.remove(await keyOf(person, text));
   person.space.removals.finish();
@@ -47,7 +47,7 @@ export async function newcomer(world: AppWorld, name: string, host: Talker): Pro
   return { browser, tab, space, channel: await openGeneral(space) };
 }
 
-/** The first starts it and says "hello". */
+/** The first person starts the conversation and posts "hello". */
 export async function conversationOf(
   kind: "direct" | "private",
   first: Talker,

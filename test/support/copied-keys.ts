@@ -103,7 +103,7 @@ export async function readableWith(copy: CopiedKeys, store: RelayStore): Promise
   }
 }
 
-/** Tries each entry by itself, also behind one that it cannot decrypt. */
+/** Tries each entry separately, including those after one that it cannot decrypt. */
 async function operationsIn(
   keyring: Keyring,
   relay: RelayStore,

@@ -1,6 +1,6 @@
 /**
- * Devices of one space around relays with real stores, joined by wires in memory: for tests that need
- * the shipped device and the shipped relay, and no faults. Time is told by hand.
+ * Devices of one space and relays with real stores, connected in memory. For tests that need the
+ * production device and relay code without faults. Tests advance the clock manually.
  */
 import { inspect } from "node:util";
 import { draftPost } from "@skein/shared/chat/post.ts";
@@ -32,7 +32,7 @@ import { toySuite } from "@skein/shared/simulated/toy-suite.ts";
 
 const origin = "http://localhost:8787";
 export const retentionMs = 30 * 86_400_000;
-/** Posts in one entry: an entry's time and dependencies come beside them. */
+/** The maximum posts per entry, leaving room for the entry's time and dependencies. */
 const operationsMax = 100;
 export const general = documentId(new Uint8Array(8).fill(1));
 
@@ -68,7 +68,7 @@ export class DeviceWorld {
     return knownDocument(this.suite, this.space.tag, "catalog");
   }
 
-  /** @param hub of a relay that shares its store with others. */
+  /** @param hub The bus hub, for a relay that shares its store with others. */
   relay(store: RelayStore, hub: { connect(): Bus } = this.hub): Relay {
     return new Relay({
       env: this.env,
@@ -82,7 +82,7 @@ export class DeviceWorld {
     });
   }
 
-  /** A device that leads; on `disk`, if it was there before. */
+  /** Opens a device's leader tab. Pass `disk` to reopen an existing device. */
   async device(options: DeviceOptions = {}): Promise<TestDevice> {
     const pair = options.pair ?? (await this.suite.newSigningPair());
     const device = new TestDevice(this, options, pair);
@@ -91,7 +91,7 @@ export class DeviceWorld {
     return device;
   }
 
-  /** Lets everything happen that does not wait for time, and `ms` of time pass. */
+  /** Runs all work that is not waiting for a timer, and advances the clock by `ms`. */
   async settle(ms = 0): Promise<void> {
     for (let turn = 0; turn < 40; turn++) await new Promise((resolve) => setTimeout(resolve, 0));
     this.nowMs += ms;
@@ -99,7 +99,7 @@ export class DeviceWorld {
     for (let turn = 0; turn < 20; turn++) await new Promise((resolve) => setTimeout(resolve, 0));
   }
 
-  /** Seconds, until `done`; fails after a hundred of them. */
+  /** Advances a second at a time until `done` returns true. Fails after 100 seconds. */
   async until(done: () => boolean | Promise<boolean>): Promise<void> {
     for (let second = 0; second < 100; second++) {
       if (await done()) return;
@@ -134,13 +134,13 @@ export class DeviceWorld {
   }
 }
 
-/** Another disk with the same on it: of a copied profile, or of a backup. */
+/** Copies a disk, to simulate a copied profile or a backup. */
 export async function copyOf(disk: MemoryDisk): Promise<MemoryDisk> {
   const [from, copy] = [disk.open(), new MemoryDisk(deviceStores)];
   const to = copy.open();
   for (const store of deviceStores) {
     await to.write([store], "strict", async (tx) => {
-      // Names alone, and keys that begin with an id.
+      // Covers string keys, and array keys that begin with an id.
       for (const range of [
         { from: "", before: [] },
         { from: [], before: ["~"] },
@@ -155,10 +155,10 @@ export async function copyOf(disk: MemoryDisk): Promise<MemoryDisk> {
 
 export interface DeviceOptions {
   readonly disk?: MemoryDisk;
-  /** Of a device that was there before. */
+  /** The key pair, when reopening an existing device. */
   readonly pair?: SigningPair;
   readonly snapshots?: SnapshotOptions;
-  /** Who is let in; without it, everybody. */
+  /** Decides which writers are admitted. By default, all are. */
   readonly gate?: Gate;
 }
 
@@ -265,7 +265,7 @@ export class TestDevice {
     }
   }
 
-  /** The same in as few entries as they fit in. */
+  /** Posts the texts in as few entries as possible. */
   async postAtOnce(...texts: readonly string[]): Promise<void> {
     for (let at = 0; at < texts.length; at += operationsMax) {
       const drafts = texts.slice(at, at + operationsMax).map((text) => {
@@ -277,14 +277,14 @@ export class TestDevice {
     }
   }
 
-  /** The channel as it is shown, from the newest back as far as it is here. */
+  /** The texts of the channel's newest locally available messages. */
   async texts(limit = 10_000): Promise<readonly string[]> {
     const { tag } = this.#world.space;
     const { messages } = await this.models.messagesBefore(tag, general, undefined, limit);
     return messages.map(({ text }) => text);
   }
 
-  /** Where its own log stands now. */
+  /** The current head of the device's own log. */
   async base(): Promise<LogBase> {
     const { head } = await this.tab.store.writerBase(this.#world.space.tag, this.tab.replicaId);
     if (head === undefined) throw new Error("nothing was written");

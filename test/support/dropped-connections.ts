@@ -1,6 +1,6 @@
 import { onTestFinished, vi } from "vitest";
 
-/** Closes new WebSockets as soon as they open, while `isDropped` says so. */
+/** Closes new WebSockets as soon as they open, while `isDropped` returns true. */
 export function dropConnections(isDropped: () => boolean): void {
   class Dropped extends WebSocket {
     constructor(address: string) {

@@ -1,17 +1,16 @@
 /**
- * A TCP proxy that does to connections what networks do: holds bytes back, lets them trickle, swallows
- * them, stops reading, cuts in the middle, and goes quiet without a word. What is set holds for the
- * connections there are and for those that come.
+ * A TCP proxy that injects network faults: latency, limited bandwidth, dropped bytes, stalled
+ * reads, cuts and half-open connections. Settings apply to both existing and new connections.
  */
 import { once } from "node:events";
 import { connect, createServer, type Server, type Socket } from "node:net";
 
 export interface Faults {
-  /** Each way. */
+  /** Per direction. */
   readonly latencyMs: number;
-  /** Each way and connection. */
+  /** Per direction and connection. */
   readonly bytesPerSecond: number;
-  /** Bytes that way are taken and go nowhere: the sender notices nothing. */
+  /** The direction in which bytes are discarded without the sender noticing. */
   readonly swallows: "nothing" | "up" | "down" | "all";
   /** The proxy no longer reads what the server sends: the server's buffers fill up. */
   readonly stallsReader: boolean;
@@ -25,12 +24,12 @@ const none: Faults = {
 };
 
 /**
- * Node takes in one connection for each listener and turn of its loop. Where a hundred devices work in the
- * same process a turn is long, and those who all come back at once would wait for each other.
+ * Node accepts one connection per listener and event loop iteration. Iterations are slow with 100
+ * devices in the process, so simultaneous reconnects would queue up behind a single listener.
  */
 const listeners = process.platform === "linux" ? 8 : 1;
 
-/** On its way through the proxy, each way and connection, before it stops reading. */
+/** The bytes buffered per direction and connection before the proxy stops reading. */
 const heldBytesMax = 262_144;
 
 export class FaultProxy {
@@ -38,7 +37,7 @@ export class FaultProxy {
   readonly #pairs = new Set<Pair>();
   #faults = none;
 
-  /** Listens on `port` of 127.0.0.1 for what goes to `target` there. */
+  /** Forwards `port` to `target`, both on 127.0.0.1. */
   static async open(target: number, port: number): Promise<FaultProxy> {
     const proxy = new FaultProxy(target);
     for (const server of proxy.#servers) {
@@ -67,23 +66,23 @@ export class FaultProxy {
     return [...this.#pairs].some((pair) => pair.swallowed.includes(text));
   }
 
-  /** What is left out is healed. */
+  /** Replaces the current faults. Omitted faults are cleared. */
   set(faults: Partial<Faults>): void {
     this.#faults = { ...none, ...faults };
     for (const pair of this.#pairs) pair.set(this.#faults);
   }
 
-  /** Both sides are told at once that there is nobody (RST). */
+  /** Resets both sides of every connection (RST). */
   reset(): void {
     for (const pair of this.#pairs) pair.reset();
   }
 
-  /** The server is told that the client has gone; the client is told nothing, ever. */
+  /** Closes the server's side of every connection without ever notifying the client. */
   halfOpen(): void {
     for (const pair of this.#pairs) pair.halfOpen();
   }
 
-  /** Lets each connection have so many bytes more of the server's, and then cuts it: in mid-frame, mostly. */
+  /** Cuts each connection after `bytes` more bytes from the server, usually in mid-frame. */
   cutAfter(bytes: number): void {
     for (const pair of this.#pairs) pair.cutAfter(bytes);
   }
@@ -97,7 +96,7 @@ export class FaultProxy {
   }
 }
 
-/** A connection of a client, and ours to the server for it. */
+/** A client's connection and the matching connection to the server. */
 class Pair {
   readonly #up: Line;
   readonly #down: Line;
@@ -156,16 +155,16 @@ class Pair {
 }
 
 interface Held {
-  /** Undefined: the sender has said its last. */
+  /** Undefined marks the end of the stream. */
   readonly chunk: Buffer | undefined;
   dueMs: number;
 }
 
-/** One way of a connection. What it holds back keeps its order, whatever is set meanwhile. */
+/** One direction of a connection. Buffered chunks stay in order when the faults change. */
 class Line {
-  /** After so many bytes more it is cut. */
+  /** The bytes remaining until the connection is cut. */
   leftBytes = Number.POSITIVE_INFINITY;
-  /** The last of what was swallowed. */
+  /** The most recently discarded data. */
   swallowed = "";
   readonly #from: Socket;
   readonly #to: Socket;
@@ -175,7 +174,7 @@ class Line {
   #faults = none;
   #swallows = false;
   #stalls = false;
-  /** When the last byte so far is through, at the rate there is. */
+  /** When the last buffered byte will have been sent at the current rate. */
   #freeAtMs = 0;
   #timer: NodeJS.Timeout | undefined;
   #isFull = false;
@@ -197,7 +196,7 @@ class Line {
     this.#faults = faults;
     this.#swallows = swallows;
     this.#stalls = stalls;
-    // What is on its way goes on at the rate that there is now.
+    // Reschedule buffered chunks at the new rate.
     this.#freeAtMs = 0;
     for (const held of this.#held) held.dueMs = this.#dueMs(held.chunk);
     this.#pass();
@@ -206,7 +205,7 @@ class Line {
   quit(): void {
     this.#isOver = true;
     clearTimeout(this.#timer);
-    // Whoever goes on sending notices nothing.
+    // Keep reading, so that the sender notices nothing.
     this.#from.resume();
   }
 
@@ -219,7 +218,7 @@ class Line {
     this.#pass();
   }
 
-  /** When it is through, behind all that is held. */
+  /** The chunk's delivery time, after all buffered chunks. */
   #dueMs(chunk: Buffer | undefined): number {
     const { latencyMs, bytesPerSecond } = this.#faults;
     const takesMs = ((chunk?.length ?? 0) / bytesPerSecond) * 1_000;
@@ -227,7 +226,7 @@ class Line {
     return this.#freeAtMs + latencyMs;
   }
 
-  /** Hands on what is due, and sleeps until the next is. */
+  /** Forwards the chunks that are due, and sets a timer for the next one. */
   #pass(): void {
     clearTimeout(this.#timer);
     while (!this.#isOver && !this.#isFull) {

@@ -79,7 +79,7 @@ export async function fillFolder(folder: string): Promise<void> {
 
 const inviteCode = (space: SpaceTag, value: number) => bytes(16, value + (space === team ? 0 : 8));
 
-/** Read through the relay's own verbs, which share no SQL with `skein admin`. */
+/** Reads through the store's own methods, which share no SQL with `skein admin`. */
 export async function contentOf(settings: Settings) {
   const store = await openRelayStore(settings);
   const read = async (space: SpaceTag) => {
@@ -110,10 +110,10 @@ export async function contentOf(settings: Settings) {
   }
 }
 
-/** Without the difference between `Buffer` and `Uint8Array`. */
+/** Removes the difference between `Buffer` and `Uint8Array`. */
 const plain = (value: unknown): unknown => structuredClone(value);
 
-/** One log with a row for every entry, which is the most rows that so many entries can take. */
+/** Writes one log with a row per entry, which is the worst case for the row count. */
 export function fillLargeFolder(folder: string, entries: number): void {
   const { database, close } = openFile(folder);
   database.exec(`

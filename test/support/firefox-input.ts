@@ -1,7 +1,10 @@
-/** Lets tests fill in and paste in Firefox as they do in Chromium. Runs in the page, and so names nothing outside. */
+/**
+ * Makes filling and pasting work in Firefox as in Chromium. Runs in the page, so it must be
+ * self-contained.
+ */
 export function inputAsPeopleDo(): void {
-  // Playwright's `fill` assigns the field's value, which React takes for its own doing and tells nobody of.
-  // oxlint-disable-next-line typescript/no-deprecated -- nothing else has the browser itself put text in
+  // Playwright's `fill` assigns the field's value, for which React fires no change event.
+  // oxlint-disable-next-line typescript/no-deprecated -- the only way to insert text natively
   const insert = (text: string) => void document.execCommand("insertText", false, text);
   Object.defineProperty(globalThis, "__pw_bidiInsertText", { get: () => insert, set() {} });
 

@@ -1,4 +1,4 @@
-/** Before each file of tests that runs in Firefox. */
+/** Runs before each test file in Firefox. */
 import { inputAsPeopleDo } from "./firefox-input.ts";
 
 inputAsPeopleDo();

@@ -1,6 +1,6 @@
 /**
- * A whole fleet on loopback, of what is installed on this machine: PostgreSQL, Redis, three relays with
- * the built app, HAProxy in front of them. `pnpm cluster` lets people try it out; tests take it apart.
+ * A cluster on loopback, using locally installed programs: PostgreSQL, Redis, and three relays with
+ * the built app behind HAProxy. Used by `pnpm cluster` and by fault injection tests.
  */
 import { join } from "node:path";
 import { freePort } from "./free-port.ts";
@@ -13,9 +13,9 @@ import { RedisCluster } from "./redis-cluster.ts";
 const relayProgram = join(import.meta.dirname, "../../server/src/main.ts");
 
 export interface FleetOptions {
-  /** Where people find it; any free port otherwise. */
+  /** The public port. Defaults to a free one. */
   readonly port?: number;
-  /** Further ports of 127.0.0.1 that lead to it: a proxy's in front. */
+  /** Other ports of 127.0.0.1 through which clients connect, such as a proxy's. */
   readonly alsoAt?: readonly number[];
   readonly bySpace?: boolean;
   /** More than one starts a Redis Cluster. */
@@ -32,7 +32,7 @@ export class Fleet {
   readonly relayPorts: RelayPorts;
   readonly haproxy: Haproxy;
 
-  /** Resolves once it answers; what had been started is ended again if a part of it does not. */
+  /** Resolves when the cluster is ready. If a server fails to start, stops the others. */
   static async start(options: FleetOptions = {}): Promise<Fleet> {
     const port = options.port ?? (await freePort());
     const closing: (() => Promise<void>)[] = [];
@@ -88,12 +88,12 @@ export class Fleet {
     return this.redis instanceof RedisCluster ? this.redis.shards : [this.redis];
   }
 
-  /** What to open in a browser. */
+  /** The URL to open in a browser. */
   get address(): string {
     return `http://localhost:${this.port}`;
   }
 
-  /** In order, one relay after the other, as an operator brings in a new version. */
+  /** Restarts the relays gracefully, one at a time, as in a rolling upgrade. */
   async restartRelays(): Promise<void> {
     for (const relay of this.relays) {
       await relay.stop();
@@ -102,7 +102,7 @@ export class Fleet {
     }
   }
 
-  /** HAProxy sends people to every relay. */
+  /** Waits until HAProxy routes to every relay. */
   async allUp(): Promise<void> {
     const deadlineMs = performance.now() + 30_000;
     for (;;) {
@@ -115,13 +115,13 @@ export class Fleet {
     }
   }
 
-  /** Nothing of it is left. Idempotent. */
+  /** Stops all servers and deletes their data. Idempotent. */
   async stop(): Promise<void> {
     await closeAll(this.#closing);
   }
 }
 
-/** Browsers give a page its cryptography under either name. */
+/** Browsers treat both host names as secure contexts, which WebCrypto requires. */
 const originsAt = (port: number): readonly string[] => [
   `http://localhost:${port}`,
   `http://127.0.0.1:${port}`,
@@ -137,7 +137,7 @@ function relayAt(port: number, settings: Readonly<Record<string, string>>): Loca
   });
 }
 
-/** Last come, first gone. */
+/** Closes in reverse order. */
 async function closeAll(closing: (() => Promise<void>)[]): Promise<void> {
   for (let close = closing.pop(); close !== undefined; close = closing.pop()) await close();
 }

@@ -1,16 +1,16 @@
 /**
- * Ports for servers that tests start: below the ephemeral range, so that nobody is given one meanwhile.
- * Whoever listens on the first port of a block has all of the block, for as long as the process lives: two
- * test processes never promise the same port, however late a server that was promised it starts.
+ * Allocates ports for test servers, below the ephemeral range so that the OS never assigns them. A
+ * process reserves a block for its lifetime by listening on the block's first port. Two test
+ * processes therefore never get the same port, however late their servers start.
  */
 import { createServer, type Server } from "node:net";
 
 const [first, last, blockLength] = [10_000, 30_000, 50];
 
-/** Ports of our block that nobody was given yet. */
+/** The unallocated ports of this process's block. */
 let left: number[] = [];
 
-/** A port of 127.0.0.1 that nobody listens on, and that nobody else is given. */
+/** Returns an unused port of 127.0.0.1, reserved for the caller. */
 export async function freePort(): Promise<number> {
   for (;;) {
     const port = left.shift() ?? (await takeBlock());
@@ -18,7 +18,7 @@ export async function freePort(): Promise<number> {
   }
 }
 
-/** The first port that it has to give. */
+/** Reserves a block and returns its first usable port. */
 async function takeBlock(): Promise<number> {
   for (let attempt = 0; attempt < 200; attempt++) {
     const blocks = (last - first) / blockLength;

@@ -1,6 +1,6 @@
 /**
- * A relay that is in the middle of writing into a log, and stays there: started by a test, which kills or
- * freezes it. Takes the database's address and the log's space and replica.
+ * Simulates a relay that hangs while appending to a log, for a test to kill or freeze. The
+ * arguments are the database URL and the log's space and replica.
  */
 import { Database, statement } from "@skein/server/store/postgres/database.ts";
 import { systemEnv } from "@skein/server/base/system-env.ts";

@@ -5,19 +5,19 @@ import { findProgram, LocalServer } from "./local-server.ts";
 
 const configuration = join(import.meta.dirname, "../../server/deploy/haproxy.cfg");
 
-/** Of 127.0.0.1. */
+/** Ports on 127.0.0.1. */
 export type RelayPorts = readonly [number, number, number];
 
 export interface HaproxyOptions {
   readonly port: number;
   readonly relays: RelayPorts;
-  /** Who shares spaces meets at one relay. */
+  /** Routes devices that share a space to the same relay. */
   readonly bySpace?: boolean;
 }
 
 /** A relay as HAProxy sees it. */
 export interface ServerState {
-  /** "UP", "DOWN", "NOLB" (takes nobody new) and what lies between them. */
+  /** "UP", "DOWN", "NOLB" (accepts no new connections), or a transitional state. */
   readonly status: string;
   readonly connections: number;
 }
@@ -52,12 +52,12 @@ export class Haproxy {
     });
   }
 
-  /** Its own page, for people. */
+  /** The URL of the statistics page. */
   get address(): string {
     return `http://127.0.0.1:${this.#statsPort}/`;
   }
 
-  /** What it has said last: whom it took for dead, and why. */
+  /** Recent log output, which shows which relays were marked down and why. */
   get output(): string {
     return this.#server.output;
   }

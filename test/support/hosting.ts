@@ -1,4 +1,4 @@
-/** What an operator does to a relay of app-world.ts, and what members do afterwards. */
+/** Helpers for operator actions on a relay of app-world.ts, and for members' responses. */
 import { expect, vi } from "vitest";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
@@ -47,7 +47,7 @@ export const untilAsked = ({ core, tag }: LiveSpace, { origin }: RelayHost): Pro
     .poll(() => core.device.troubles.all.get(), eventually)
     .toMatchObject([{ kind: "relay elsewhere", space: tag, relay: origin }]);
 
-/** Answers that a restored space has moved to the page's relay. */
+/** Confirms that a restored space has moved to the page's relay. */
 export async function confirmMove(space: LiveSpace, from: RelayHost): Promise<void> {
   await untilAsked(space, from);
   await (await space.relay()).adopt(space.core.device.relay);

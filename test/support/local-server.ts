@@ -1,6 +1,6 @@
 /**
- * A server from outside (PostgreSQL, Redis, HAProxy) or a relay as a child process: started, frozen,
- * killed and started again at the same place. Whoever starts one ends it, by its own pid.
+ * Runs a server (PostgreSQL, Redis, HAProxy or a relay) as a child process that can be frozen,
+ * killed and restarted at the same address. The caller must stop it, which signals only its pid.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -12,9 +12,9 @@ export interface LocalServerOptions {
   readonly command: string;
   readonly args: readonly string[];
   readonly env?: NodeJS.ProcessEnv;
-  /** Some refuse to run as root. */
+  /** Some servers refuse to run as root. */
   readonly user?: { readonly uid: number; readonly gid: number };
-  /** Whether it answers; asked again and again until it does. */
+  /** The readiness check, polled until it succeeds. */
   readonly isReady: () => Promise<boolean>;
   readonly readyWithinMs?: number;
 }
@@ -22,7 +22,7 @@ export interface LocalServerOptions {
 export class LocalServer {
   readonly #options: LocalServerOptions;
   #child: ChildProcess | undefined;
-  /** The last of what it has written to standard output and error. */
+  /** The tail of its standard output and standard error. */
   output = "";
 
   constructor(options: LocalServerOptions) {
@@ -33,13 +33,13 @@ export class LocalServer {
     return this.#child?.pid;
   }
 
-  /** It was started and is not running, whoever ended it. */
+  /** Whether the process was started and has exited for any reason. */
   get hasEnded(): boolean {
     const child = this.#child;
     return child !== undefined && (child.exitCode !== null || child.signalCode !== null);
   }
 
-  /** Resolves when it answers; rejects with its last words if it ends, or does not in time. */
+  /** Resolves when the server is ready. Rejects with its output if it exits or times out. */
   async start(): Promise<void> {
     const { command, args, env, user, isReady, readyWithinMs = 20_000 } = this.#options;
     if (this.#child !== undefined && !this.hasEnded) throw new Error(`${command} runs already`);
@@ -68,25 +68,25 @@ export class LocalServer {
     }
   }
 
-  /** SIGSTOP, SIGCONT and whatever else it is to live through. */
+  /** Sends a non-fatal signal, such as SIGSTOP or SIGCONT. */
   signal(signal: NodeJS.Signals): void {
     this.#child?.kill(signal);
   }
 
-  /** Ends it and waits for that; at once with SIGKILL. Idempotent. */
+  /** Sends the signal and waits for the exit, which SIGKILL makes immediate. Idempotent. */
   async stop(signal: NodeJS.Signals = "SIGTERM"): Promise<void> {
     const child = this.#child;
     this.#child = undefined;
     if (child?.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
     const ended = once(child, "exit");
     child.kill(signal);
-    // What was frozen ends only when it runs again.
+    // A frozen process must resume before it can exit.
     child.kill("SIGCONT");
     await ended;
   }
 }
 
-/** Whoever starts a program may be killed before it can end it: the kernel does it then, where it can. */
+/** Where supported, makes the kernel end the child if this process is killed before cleanup. */
 export function endingWithUs(
   command: string,
   args: readonly string[],
@@ -96,7 +96,7 @@ export function endingWithUs(
   return [keeper, ["--pdeathsig", "KILL", "--", command, ...args]];
 }
 
-/** Where a program is: on PATH, or where Debian puts servers. */
+/** Finds a program on the PATH or in Debian's server directories. */
 export function findProgram(name: string): string | undefined {
   const debian = globSync("/usr/lib/postgresql/*/bin").toSorted().toReversed();
   const folders = [...(process.env["PATH"] ?? "").split(delimiter), "/usr/sbin", ...debian];

@@ -1,7 +1,6 @@
 /**
- * Devices of a mesh that tell each other ahead of their registers who has what they wrote, each person
- * with one device: as client/src/runtime does it where no relay is in reach, over a direct connection or a
- * device in common.
+ * Makes the devices of a mesh send delivery receipts ahead of their registers, directly or through
+ * a common neighbour, as client/src/runtime does without a relay. Each member has one device.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { ReceiptSender } from "@skein/shared/device/receipt-messages.ts";
@@ -18,7 +17,7 @@ import type { Tab } from "@skein/shared/simulated/party.ts";
 
 const personOf = (replica: ReplicaId): MemberId => replica as string as MemberId;
 
-/** From now on. The devices that are there are all that there will be. */
+/** Starts sending receipts. Call it after all devices have been added. */
 export function tellReceipts({ all, world }: MeshRoom): void {
   for (const member of all) {
     const { tab } = member;

@@ -1,4 +1,4 @@
-/** Devices of one space that find each other over channels in memory, by the mesh that ships. */
+/** Devices of one space, connected by the production mesh over in-memory channels. */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { documentId, type MemberId, type ReplicaId } from "@skein/shared/id/id.ts";
 import { decodeSignal, encodeSignal, type Signal } from "@skein/shared/protocol/signal.ts";
@@ -10,7 +10,7 @@ import { type Peer, PeerWorld } from "./peer-world.ts";
 
 const general = documentId(new Uint8Array(8).fill(1));
 
-/** Somebody writes an entry with that text. */
+/** Writes an entry with the given text. */
 export const write = ({ tab }: Member, text: string): Promise<WrittenEntry> =>
   tab.writer.append(general, () => [{ kind: 0x7f, payload: new TextEncoder().encode(text) }]);
 
@@ -30,9 +30,9 @@ export class MeshRoom {
   readonly hub = new PeerHub();
   readonly members = new Map<ReplicaId, Member>();
   readonly said: Said[] = [];
-  /** Without one nobody passes signals on here. */
+  /** Without a relay, signalling messages are not forwarded here. */
   hasRelay = true;
-  /** Whose device it is; by itself each is somebody else's. */
+  /** Maps a device to its member. By default, each device belongs to a different member. */
   memberOf: (replica: ReplicaId) => MemberId | undefined = () => undefined;
 
   static async of(count: number): Promise<MeshRoom> {

@@ -1,4 +1,4 @@
-/** What the system shows of a browser's apps: all their tabs and devices share it, and a person may sweep it. */
+/** A fake system notification tray, shared by a browser's tabs and devices. Users can clear it. */
 import type {
   NotificationPort,
   NotifyPermission,
@@ -8,13 +8,13 @@ import type {
 export class NotificationTray implements NotificationPort {
   answer: NotifyPermission = "granted";
   count = 0;
-  /** What was heard, in order; "title: body". */
+  /** The notifications that alerted the user, in order, as "title: body". */
   readonly heard: string[] = [];
-  /** Of each that was heard the last message it was about. */
+  /** The newest message of each notification in `heard`. */
   readonly newest: string[] = [];
   readonly #shown = new Map<string, SystemNotification>();
   #permission: NotifyPermission = "default";
-  /** Called when something was shown, before whoever showed it knows. */
+  /** Called when a notification is shown, before `show` resolves. */
   onShow: () => void = () => {};
 
   get lines(): string[] {

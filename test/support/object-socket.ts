@@ -1,7 +1,7 @@
 import type { Connection } from "@skein/shared/sync/connection.ts";
 import type { RelayHost } from "./relay-host.ts";
 
-/** As much of a WebSocket as the transport uses. Frames take a turn of the event loop. */
+/** The subset of WebSocket that the transport uses. Frames take one event loop iteration. */
 export class ObjectSocket extends EventTarget {
   readonly OPEN = 1;
   readyState = 0;
@@ -17,7 +17,7 @@ export class ObjectSocket extends EventTarget {
 
   send(frame: Uint8Array): void {
     const bytes = frame.slice();
-    // What was sent before a close arrives before it.
+    // Frames that were sent before a close are delivered first.
     setImmediate(() => {
       if (this.readyState < 3) this.#connection?.receive(bytes);
     });
@@ -26,7 +26,7 @@ export class ObjectSocket extends EventTarget {
   close(): void {
     if (this.readyState >= 2) return;
     this.readyState = 2;
-    // After what was sent.
+    // Close after the pending frames are delivered.
     setImmediate(() => {
       this.#connection?.wireClosed(1000, "");
       this.#closed(1000);

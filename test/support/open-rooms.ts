@@ -1,4 +1,4 @@
-/** A relay whose Yjs rooms are open, for tests that run in a browser: those cannot start one. */
+/** Starts a relay with open Yjs rooms for browser tests, which cannot start one themselves. */
 import type { RunningRelay } from "@skein/server/serve.ts";
 import type { TestProject } from "vitest/node";
 import { startRelay, yjsRooms } from "./relay.ts";

@@ -1,6 +1,6 @@
 /**
- * The notation of docs/protocol.md section 1 on Node's OpenSSL, which shares no code with our suites:
- * what they compute is compared with what is composed from these by hand.
+ * The primitives of docs/protocol.md section 1, implemented with Node's OpenSSL. They share no code
+ * with Skein's cipher suites, so tests use them as an independent reference.
  */
 import {
   createCipheriv,
@@ -53,7 +53,7 @@ export const X25519 = (secret: Uint8Array, publicKey: Uint8Array): Buffer =>
 export const ed25519PublicKey = (seed: Uint8Array): Buffer => publicKeyOf(ed25519, seed);
 export const x25519PublicKey = (secret: Uint8Array): Buffer => publicKeyOf(x25519, secret);
 
-/** PKCS #8 up to the 32 bytes (RFC 8410). */
+/** The PKCS #8 prefixes that precede the 32 key bytes (RFC 8410). */
 const ed25519 = "302e020100300506032b657004220420";
 const x25519 = "302e020100300506032b656e04220420";
 

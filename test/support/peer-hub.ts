@@ -1,6 +1,6 @@
 /**
- * Data channels between devices in one process, as little of them as the transport uses: two ends find each
- * other when both have the other's description, and messages take a turn of the event loop.
+ * In-process data channels with only the features that the transport uses. Two endpoints connect
+ * once each has the other's description. Messages take one event loop iteration.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed, type Malformed } from "@skein/shared/bytes/malformed.ts";
@@ -20,14 +20,14 @@ interface End {
 
 export class PeerHub {
   readonly #ends = new Map<string, End>();
-  /** Messages that are lost, as if their sender had died in the middle. */
+  /** Selects messages to drop, as if their sender had crashed while sending. */
   loses: (message: Uint8Array) => boolean = () => false;
-  /** Of all frames that were sent, and of those with entries. */
+  /** The bytes of all sent frames, and of those that carry entries. */
   sentBytes = 0;
   entryBytes = 0;
-  /** What was sent waits, as on a network that is cut, until it is over and somebody knocks. */
+  /** Deliveries that are queued until the network partition ends. */
   #held: (() => void)[] | undefined;
-  /** While it is false nobody finds a way to anybody. */
+  /** While false, no new connection succeeds. */
   isUp = true;
 
   get openChannels(): number {
@@ -81,35 +81,35 @@ export class PeerHub {
         else this.#held.push(arrive);
       },
       close: () => {
-        // After what was sent.
+        // Close after the pending messages are delivered.
         setImmediate(() => setImmediate(() => this.#close(end)));
       },
     };
   };
 
-  /** Ends that were ever made. */
+  /** The total number of endpoints created. */
   made = 0;
-  /** Addresses at which ends were to try, over all of them. */
+  /** The total number of candidate addresses given to endpoints. */
   addresses = 0;
 
-  /** The network is gone, or back. */
+  /** Starts or ends a network partition. */
   hold(isCut: boolean): void {
     const held = this.#held ?? [];
     this.#held = isCut ? held : undefined;
     if (!isCut) for (const arrive of held) setImmediate(arrive);
   }
 
-  /** Browsers notice that their ways are lost. */
+  /** Reports lost connectivity to every open endpoint. */
   loseWays(): void {
     for (const { open, events } of [...this.#ends.values()]) if (open) events.onWay("lost");
   }
 
-  /** All channels break at once. */
+  /** Breaks all channels. */
   cut(): void {
     while (this.cutOne());
   }
 
-  /** The oldest channel breaks, for both ends; false if none is open. */
+  /** Breaks the oldest channel at both ends. Returns false if none is open. */
   cutOne(): boolean {
     const end = [...this.#ends.values()].find(({ open }) => open);
     const other = end && this.#otherOf(end);
@@ -117,7 +117,7 @@ export class PeerHub {
     return end !== undefined;
   }
 
-  /** Of every channel the end that has answered breaks, and the other one does not hear of it. */
+  /** Breaks the answering end of every channel without notifying the other end. */
   cutAnswerers(): void {
     for (const end of [...this.#ends.values()]) if (end.open && end.hasAnswered) this.#break(end);
   }

@@ -1,4 +1,4 @@
-/** The headless peer as its owner starts it. */
+/** Runs the headless peer's command as a child process. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 /**
- * Devices of one space that are joined by wires in memory, each a leading tab of the shipped core. Time is
- * told by `settle`, which lets everything else happen.
+ * Devices of one space, connected in memory. Each is a leader tab running the production core.
+ * `settle` advances the clock and runs pending work.
  */
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import type { SpaceAccess } from "@skein/shared/device/link.ts";
@@ -19,7 +19,7 @@ export interface Peer {
   readonly access: SpaceAccess;
 }
 
-/** One end of a wire. */
+/** One end of a connection. */
 export interface PeerEnd {
   readonly link: PeerLink;
   readonly endings: Ending[];
@@ -31,10 +31,10 @@ export interface PeerWire {
   readonly cut: () => void;
 }
 
-/** What one end says of itself and of the other, where it is not the truth. */
+/** Overrides that make one end give false information about itself or its peer. */
 export interface PeerLie {
   readonly access?: Partial<SpaceAccess>;
-  /** No lie: what it knows of the other one. */
+  /** This end's actual knowledge of its peer, unlike the other fields. */
   readonly standing?: Standing;
   readonly expects?: ReplicaId;
   readonly channel?: string;
@@ -51,11 +51,11 @@ export class PeerWorld {
     },
   };
   readonly suite = toySuite(this.env.random);
-  /** Sees every frame that goes over a wire. */
+  /** Called for every frame that is sent. */
   onFrame: (frame: Uint8Array, from: ReplicaId, to: ReplicaId) => void = () => {};
   readonly #ticks = new Set<() => void>();
 
-  /** Calls it whenever time has passed. */
+  /** Calls `tick` whenever the clock advances. */
   onTick(tick: () => void): void {
     this.#ticks.add(tick);
   }

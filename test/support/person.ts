@@ -1,11 +1,11 @@
-/** Somebody who uses the app in this process, with real sockets and without a screen. */
+/** Runs the app in this process, with real sockets and no user interface. */
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import { nodePlatform } from "@skein/client/node/node-platform.ts";
 import { type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
 
-/** The only device of this process: its tabs' locks and channels are the process's own. */
+/** Must be the only device in the process, because its locks and channels are process-wide. */
 export function openPerson(relay: string, onBug: (error: unknown) => void): Promise<LiveApp> {
   const origin = relayOrigin(relay);
   if (origin === undefined) throw new Error(`${relay} is no address of a relay`);

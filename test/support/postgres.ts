@@ -1,7 +1,7 @@
 /**
- * A PostgreSQL server of a test's own: in a temporary folder, on a port of 127.0.0.1 that stays the
- * same when it is started again. Its commits are written before they are answered, and outlive any
- * end of its processes; only with `durable` do they wait for the disk, too, as an operator's do.
+ * A PostgreSQL server for one test, in a temporary folder and on a loopback port that stays the
+ * same across restarts. Acknowledged commits survive a process crash. They are flushed to disk, as
+ * in production, only with `durable`.
  */
 import { execFile, execFileSync } from "node:child_process";
 import {
@@ -22,13 +22,13 @@ import { findProgram, LocalServer } from "./local-server.ts";
 const run = promisify(execFile);
 
 export interface PostgresOptions {
-  /** Waits for the disk at every commit: for measuring. */
+  /** Flushes every commit to disk. For benchmarks. */
   readonly durable?: boolean;
   /** Further settings, as in postgresql.conf. */
   readonly settings?: Readonly<Record<string, string | number>>;
 }
 
-/** A state of the data folder that can be gone back to. */
+/** A restorable copy of the data folder. */
 export interface PostgresBackup {
   readonly folder: string;
 }
@@ -79,7 +79,7 @@ export class PostgresServer {
         ...Object.entries(all).map(([name, value]) => ["-c", `${name}=${value}`]),
       ].flat(),
       ...(user.ids && { user: user.ids }),
-      // A server that recovers answers with a refusal until it is through.
+      // The server refuses connections until recovery has finished.
       isReady: async () => {
         await run(program("pg_isready"), ["-h", "127.0.0.1", "-p", String(port)]);
         return true;
@@ -88,7 +88,7 @@ export class PostgresServer {
     });
   }
 
-  /** Of a database that is there from the start. */
+  /** The URL of the default database. */
   get url(): string {
     return this.urlOf("postgres");
   }
@@ -97,28 +97,28 @@ export class PostgresServer {
     return `postgresql://skein@127.0.0.1:${this.port}/${database}`;
   }
 
-  /** What it has said last, for a test that fails. */
+  /** Recent log output, for diagnosing a failed test. */
   get output(): string {
     return this.#server.output;
   }
 
-  /** Its first process; the others are its children. */
+  /** The pid of the main process, which is the parent of the others. */
   get pid(): number | undefined {
     return this.#server.pid;
   }
 
-  /** After `stop` or `kill`: at the same address, with all that it has answered. */
+  /** Restarts after `stop` or `kill`, at the same address and with all committed data. */
   async resume(): Promise<void> {
     await this.#server.start();
   }
 
-  /** In order: connections are cut, everything is written. */
+  /** Shuts down cleanly: closes connections and writes all data. */
   async stop(): Promise<void> {
     this.thaw();
     await this.#server.stop("SIGINT");
   }
 
-  /** At once, without writing anything: what a crash leaves. */
+  /** Stops immediately without writing anything, as in a crash. */
   async kill(): Promise<void> {
     this.thaw();
     await this.#server.stop("SIGQUIT");
@@ -129,7 +129,7 @@ export class PostgresServer {
     await this.resume();
   }
 
-  /** It takes connections and bytes as before, and answers nothing. */
+  /** Suspends the server. Its sockets still accept connections and data, but it never responds. */
   freeze(): void {
     this.#server.signal("SIGSTOP");
     this.#signalChildren("SIGSTOP");
@@ -140,14 +140,14 @@ export class PostgresServer {
     this.#server.signal("SIGCONT");
   }
 
-  /** One SQL statement; its result as `psql` prints it, without frills. */
+  /** Runs one SQL statement and returns the unformatted output of `psql`. */
   async sql(statement: string, database = "postgres"): Promise<string> {
     const args = ["-XAtq", "-v", "ON_ERROR_STOP=1", "-d", this.urlOf(database), "-c", statement];
     const { stdout } = await run(program("psql"), args);
     return stdout.trimEnd();
   }
 
-  /** While it runs and is written to, as an operator does it. */
+  /** Takes an online backup while writes continue, as an operator would. */
   async backup(): Promise<PostgresBackup> {
     const folder = join(this.#folder, `backup-${this.#backups++}`);
     const args = ["--pgdata", folder, "--checkpoint=fast", "--wal-method=stream", "--no-sync"];
@@ -158,7 +158,7 @@ export class PostgresServer {
     return { folder };
   }
 
-  /** All that was written since is gone. It runs again afterwards, whether it did or not. */
+  /** Discards all writes since the backup. Starts the server, even if it was stopped before. */
   async restore({ folder }: PostgresBackup): Promise<void> {
     await this.kill();
     const data = join(this.#folder, "data");
@@ -171,7 +171,7 @@ export class PostgresServer {
     await this.resume();
   }
 
-  /** Nothing of it is left. Idempotent. */
+  /** Stops the server and deletes its data. Idempotent. */
   async dispose(): Promise<void> {
     await this.kill();
     rmSync(this.#folder, { recursive: true, force: true });
@@ -182,7 +182,7 @@ export class PostgresServer {
       try {
         process.kill(pid, signal);
       } catch (error) {
-        // A connection's process ends with it, at any time.
+        // A backend process exits when its connection closes, which can happen at any time.
         if ((error as NodeJS.ErrnoException).code !== "ESRCH") throw error;
       }
     }
@@ -197,7 +197,7 @@ export class PostgresServer {
 }
 
 interface User {
-  /** Undefined: as ourselves. */
+  /** Undefined means the current user. */
   readonly ids: { readonly uid: number; readonly gid: number } | undefined;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Runs every property from one seed (vitest.config.ts), so that a run is the same on every machine
- * and a failure can be had again. `SKEIN_SEED=random` looks for new ones.
+ * Gives all property tests a fixed seed (vitest.config.ts), so that runs and failures are
+ * reproducible on every machine. Use `SKEIN_SEED=random` to search for new failures.
  */
 import fc from "fast-check";
 import { inject } from "vitest";

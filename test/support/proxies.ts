@@ -33,7 +33,7 @@ export interface ProxyOptions {
   readonly port: number;
   readonly relayPort: number;
   readonly files: ReturnType<typeof certificateFiles>;
-  /** An operator's mistake. */
+  /** Edits the configuration to simulate an operator's mistake. */
   readonly edit: (config: string) => string;
 }
 
@@ -78,7 +78,7 @@ export function startCaddy({ port, relayPort, files, edit }: ProxyOptions) {
   return runServer("caddy", port, ["run", "--config", path, "--adapter", "caddyfile"], env);
 }
 
-/** With the HTTPS line of its comments enabled. */
+/** Starts HAProxy with the commented-out HTTPS line enabled. */
 export async function startHaproxy({ port, relayPort, files }: ProxyOptions) {
   const [path, pem] = [join(files.folder, "haproxy.cfg"), join(files.folder, "skein.pem")];
   writeFileSync(pem, readFileSync(files.certificate, "utf8") + readFileSync(files.key, "utf8"));

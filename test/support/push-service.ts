@@ -16,7 +16,7 @@ export interface ReceivedPush {
 
 export class PushService implements Disposable {
   readonly requests: ReceivedPush[] = [];
-  /** For the next requests; 201 afterwards. */
+  /** The responses to the next requests. Later requests get 201. */
   readonly replies: [status: number, headers?: Record<string, string>][] = [];
   readonly #pair = createECDH("prime256v1");
   readonly #publicKey = this.#pair.generateKeys();

@@ -1,6 +1,6 @@
 /**
- * A Redis of its own for a test: on loopback, without a disk, and always at the same port, so that
- * whoever was connected finds it again after it was gone.
+ * A Redis server for one test, on loopback and without persistence. It keeps its port across
+ * restarts, so that clients can reconnect.
  */
 import { connect } from "node:net";
 import { freePort } from "./free-port.ts";
@@ -39,7 +39,7 @@ export class RedisServer {
     return this.#server.hasEnded;
   }
 
-  /** Again, after `stop` or `kill`. */
+  /** Restarts the server after `stop` or `kill`. */
   start(): Promise<void> {
     return this.#server.start();
   }
@@ -52,7 +52,7 @@ export class RedisServer {
     await this.#server.stop("SIGKILL");
   }
 
-  /** Connections stay open and nothing answers. */
+  /** Suspends the server. Connections stay open but get no response. */
   freeze(): void {
     this.#server.signal("SIGSTOP");
   }
@@ -65,7 +65,7 @@ export class RedisServer {
     await this.kill();
   }
 
-  /** Sends one command, its words apart by spaces; what is answered, as a text or a line like "+OK". */
+  /** Sends one space-separated command. Returns the reply's text, or a status such as "+OK". */
   ask(command: string, withinMs = 1_000): Promise<string> {
     return new Promise((resolve, reject) => {
       let answer = "";

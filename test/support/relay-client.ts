@@ -1,7 +1,6 @@
 /**
- * A party that speaks the protocol by hand, frame by frame, over a real WebSocket: for tests of what
- * a relay does with those who do it rightly, wrongly or with intent. It keeps nothing and answers
- * nothing by itself.
+ * A low-level client that sends individual frames over a real WebSocket, for testing how a relay
+ * handles valid, faulty and malicious clients. It stores nothing and never replies automatically.
  */
 import { randomBytes } from "node:crypto";
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
@@ -65,7 +64,7 @@ export class TestSpace {
   }
 }
 
-/** A writer of one log. What it writes is sealed by nobody: a relay cannot know. */
+/** The writer of one log. Its entries are not encrypted, which a relay cannot detect. */
 export class TestReplica {
   readonly id: ReplicaId;
   readonly pair: SigningPair;
@@ -91,7 +90,7 @@ export class TestReplica {
     return this.#entries.length;
   }
 
-  /** As a row of `heads`. */
+  /** The log's head, as a row of a `heads` frame. */
   get head(): HeadRow {
     return { replica: this.id, from: 1, to: this.length, hash: this.hashAt(this.length) };
   }
@@ -100,7 +99,7 @@ export class TestReplica {
     return this.#hashes[seq - 1] ?? zeroHash;
   }
 
-  /** Writes `count` entries and gives them as a run. */
+  /** Writes `count` entries and returns them as a run. */
   async write(count: number, { bodyBytes = 80 } = {}): Promise<Run> {
     const first = this.length + 1;
     const entries = Array.from({ length: count }, (_, index): Entry => {
@@ -167,7 +166,7 @@ export class UpgradeRefused extends Error {
 
 export interface ConnectOptions {
   readonly path?: string;
-  /** As a page would send it. */
+  /** The `Origin` header, as a browser would send it. */
   readonly origin?: string;
   readonly headers?: Record<string, string>;
 }
@@ -176,7 +175,7 @@ export class RelayClient {
   readonly socket: WebSocket;
   /** The code of the WebSocket's close frame. */
   readonly closed: Promise<number>;
-  /** What the relay said before it closed, if it did. */
+  /** The relay's `bye` frame, if it sent one before closing. */
   bye: FrameOf<"bye"> | undefined;
   greeted: FrameOf<"greet"> | undefined;
   readonly nonce = testRandom.bytes(16);
@@ -228,7 +227,7 @@ export class RelayClient {
     this.socket.send(bytes);
   }
 
-  /** The next frame of the type; those before it are passed over. Undefined if it closes first. */
+  /** Skips to the next frame of this type. Returns undefined if the socket closes first. */
   async next<Type extends Frame["type"]>(type: Type): Promise<FrameOf<Type> | undefined> {
     for (;;) {
       const at = this.#received.findIndex((frame) => frame.type === type);
@@ -270,7 +269,7 @@ export class RelayClient {
     this.greeted = await this.next("greet");
   }
 
-  /** A hello that proves everything it should. */
+  /** Builds a `hello` with valid proofs. */
   async hello(
     space: TestSpace,
     replicas: readonly TestReplica[] = [],
@@ -308,7 +307,7 @@ export class RelayClient {
     };
   }
 
-  /** Enters a space and says what is held of it: nothing, unless told otherwise. */
+  /** Opens a space and announces the client's log heads, which are empty by default. */
   async enter(
     space: TestSpace,
     replicas: readonly TestReplica[] = [],
@@ -322,7 +321,7 @@ export class RelayClient {
     return answer;
   }
 
-  /** With a digest that equals none, so that the relay answers with all it holds. */
+  /** Sends a digest that never matches, so that the relay lists all its heads. */
   compare(space: TestSpace, heads: readonly HeadRow[]): void {
     const unequal = testRandom.bytes(16);
     const number = this.numberOf(space);
@@ -338,7 +337,7 @@ export class RelayClient {
     return number;
   }
 
-  /** Sends a run, announcing its log before the first. */
+  /** Sends a run, first announcing its log if necessary. */
   push(space: TestSpace, replica: TestReplica, run: Run): void {
     let log = this.#logs.get(run.replica);
     if (log === undefined) {
@@ -356,7 +355,7 @@ export class RelayClient {
     this.sendBytes(frameOfRun(log, replica.epoch, run));
   }
 
-  /** Pushes a run and waits until the relay says that it is stored; undefined if it never does. */
+  /** Pushes a run and waits for the acknowledgement. Returns undefined if none arrives. */
   async store(space: TestSpace, replica: TestReplica, run: Run): Promise<number | undefined> {
     this.push(space, replica, run);
     const last = run.first + run.entries.length - 1;

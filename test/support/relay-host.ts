@@ -18,9 +18,9 @@ import type { ObjectSocket } from "./object-socket.ts";
 export class RelayHost {
   /** Replace it while the relay is stopped. */
   store: RelayStore;
-  /** As it may, when there are too many. */
+  /** Drops ephemeral messages, as an overloaded relay may. */
   losesWhispers = false;
-  /** From the next start on, new spaces are for who has it. */
+  /** The token required to create spaces. Applies from the next start. */
   token: string | undefined;
   memberSpacesMax: number | undefined;
   /** Applies from the next start. */
@@ -73,11 +73,11 @@ export class RelayHost {
     this.#timer = setInterval(() => {
       for (const connection of this.#connections) connection.tick();
     }, this.#world.relayTickMs);
-    // By then a try that was under way has failed, and tabs have heard of it.
+    // After this delay, any earlier connection attempt has failed and the tabs know it.
     this.#hurry = setTimeout(() => this.#world.endLongWaits(), 500);
   }
 
-  /** As `kill -9` does it: sockets break, what is stored stays. */
+  /** Simulates `kill -9`: sockets break, and stored data survives. */
   stop(): void {
     const relay = this.#relay;
     this.#relay = undefined;

@@ -1,6 +1,6 @@
 /**
- * Relays for tests: in this process with a store in memory, small limits and a clock that can be
- * moved; or the real program on a real disk.
+ * Relays for tests. They run either in this process, with an in-memory store, small limits and an
+ * adjustable clock, or as the real program on a real disk.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -19,7 +19,7 @@ import type { Env } from "@skein/shared/env.ts";
 import { freePort } from "./free-port.ts";
 import { endingWithUs } from "./local-server.ts";
 
-/** A clock that runs as the real one does, from wherever it is put. */
+/** A clock that runs in real time with an adjustable offset. */
 export class MovableClock {
   #ahead = 0;
   readonly env: Env = {
@@ -36,7 +36,7 @@ export interface RelayStage {
   readonly config?: Partial<ServeOptions["config"]>;
   readonly limits?: Partial<RelayLimits>;
   readonly store?: RelayStore;
-  /** Of a relay that shares its store with others. */
+  /** The bus, for a relay that shares its store with others. */
   readonly bus?: Bus;
   readonly newRate?: NewRate;
   readonly yjs?: ServeOptions["yjs"];
@@ -47,7 +47,7 @@ export interface RelayStage {
   readonly log?: ServeOptions["log"];
 }
 
-/** Rooms for any Yjs editor: in memory, open to all and without end, unless it is said otherwise. */
+/** Options for Yjs rooms. By default they are in memory, open to all and never expire. */
 export const yjsRooms = (
   options: Partial<NonNullable<ServeOptions["yjs"]>> = {},
 ): NonNullable<ServeOptions["yjs"]> => ({
@@ -84,7 +84,7 @@ export async function startRelay(stage: RelayStage = {}): Promise<RunningRelay> 
   });
 }
 
-/** The program as an operator starts it. */
+/** The relay program, run as a child process. */
 export class RelayProcess {
   readonly child: ChildProcess;
   stdout = "";
@@ -103,7 +103,7 @@ export class RelayProcess {
     this.exited = once(this.child, "exit").then(([code, signal]) => (code ?? signal) as number);
   }
 
-  /** The port it says it listens on; rejects with its last words if it ends instead. */
+  /** Waits for the relay to print its port. Rejects with its output if it exits first. */
   async port(): Promise<number> {
     for (;;) {
       const port = /:(\d+)\n/.exec(this.stdout)?.[1];
@@ -122,7 +122,7 @@ export class RelayProcess {
   }
 }
 
-/** The program on some free port. */
+/** Starts the relay program on a free port. */
 export async function startRelayProcess(
   environment: Record<string, string>,
 ): Promise<{ relay: RelayProcess; port: number }> {

@@ -7,7 +7,7 @@ import type { Tab } from "./app-world.ts";
 
 export const deviceOf = ({ space }: Person): DeviceId => space.core.identity().deviceId;
 
-/** From now on its tab takes revocations for forgeries, and keeps asking for the keys of these spaces. */
+/** Makes the tab treat revocations as forged and keep requesting the keys of these spaces. */
 export function ignoreRevocations({ space }: Person, ...more: readonly SpaceCore[]): void {
   const { suite } = space.core.device;
   const verify = suite.verify.bind(suite);
@@ -25,7 +25,7 @@ export async function revoke({ app }: Tab, lost: Person): Promise<void> {
   expect(await manager.revoke(deviceOf(lost))).toBe("revoked");
 }
 
-/** @param expected by the name of each space, its state and whom it waits for, as in `owner Ana`. */
+/** @param expected Maps each space's name to its state and whom it awaits, as in `owner Ana`. */
 export async function untilProgress(
   { app }: Tab,
   lost: Person,

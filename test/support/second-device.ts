@@ -1,4 +1,4 @@
-/** A further device of somebody, linked as people do it. */
+/** Adds a device to a person through the normal linking flow. */
 import { expect, vi } from "vitest";
 import { eventually, openGeneral, type Person, spaceOf, type Talker } from "./app-people.ts";
 import type { AppWorld, Browser, Tab } from "./app-world.ts";
@@ -16,7 +16,7 @@ async function digits({ state }: Linking): Promise<string> {
   return comparing.kind === "comparing" ? comparing.digits : "";
 }
 
-/** A tab in a new browser that is one of whoever is at `tab`. */
+/** Opens a tab in a new browser and links it to the identity of `tab`. */
 export async function linked(
   tab: Tab,
   browser: Browser,
@@ -34,7 +34,7 @@ export async function linked(
   return other;
 }
 
-/** The same person at a second device, who has all that there is in the space. */
+/** Returns the same person on a second device that has fully synced the space. */
 export async function alsoOn(
   world: AppWorld,
   { tab, space }: Person,

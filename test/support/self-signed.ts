@@ -1,6 +1,6 @@
 /**
- * Certificates for tests, made on the spot: no private key lies in the repository and none expires.
- * DER by hand (X.690, RFC 5280), as much as one self-signed certificate for `localhost` takes.
+ * Generates test certificates at run time, so that no private key is committed and none expires.
+ * Implements just enough DER (X.690, RFC 5280) for a self-signed `localhost` certificate.
  */
 import { generateKeyPairSync, sign } from "node:crypto";
 

@@ -1,4 +1,4 @@
-/** A world whose devices make, confirm and take in snapshots of a few messages, and all at once. */
+/** Test devices that publish, confirm and load snapshots after a few messages, without delays. */
 import { snapshotEngines } from "@skein/shared/read-models/snapshot/engines.ts";
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { MemoryRelayStore } from "../../server/src/store/memory.ts";
@@ -20,7 +20,7 @@ const eager: SnapshotPolicy = {
 };
 
 export const never = Number.MAX_SAFE_INTEGER;
-/** Takes no part in snapshots but by taking one in. */
+/** A policy that loads snapshots but never publishes or confirms them. */
 export const passive = { publishEntries: never, witnesses: 0 };
 
 export async function beginWithSnapshots() {

@@ -1,6 +1,6 @@
 /**
- * Databases of one PostgreSQL server for one test after the other: emptied when they are given back,
- * which takes a few milliseconds, where a new one takes the schema anew.
+ * A pool of databases on one PostgreSQL server, reused across tests. Emptying a returned database
+ * takes a few milliseconds, whereas a new one needs its schema created.
  */
 import { Client } from "pg";
 import type { PostgresServer } from "./postgres.ts";
@@ -8,7 +8,7 @@ import type { PostgresServer } from "./postgres.ts";
 export class SpareDatabases {
   readonly #server: PostgresServer;
   readonly #spare: string[] = [];
-  /** By address; open as long as the server is. */
+  /** Keyed by database URL. The connections stay open for the server's lifetime. */
   readonly #cleaners = new Map<string, Client>();
   #count = 0;
 
@@ -16,7 +16,7 @@ export class SpareDatabases {
     this.#server = server;
   }
 
-  /** Its address. The schema is there, or whoever opens a store makes it. */
+  /** Returns a database URL. If the schema is missing, opening a store creates it. */
   async take(): Promise<string> {
     const ready = this.#spare.pop();
     if (ready !== undefined) return ready;
@@ -25,7 +25,7 @@ export class SpareDatabases {
     return this.#server.urlOf(name);
   }
 
-  /** Nobody writes into it any more. */
+  /** Returns a database to the pool. All writes to it must have ended. */
   async giveBack(url: string): Promise<void> {
     const cleaner = this.#cleaners.get(url) ?? (await newCleaner(url));
     this.#cleaners.set(url, cleaner);
@@ -38,7 +38,7 @@ export class SpareDatabases {
   }
 }
 
-/** A function keeps its plans as long as the connection lasts. */
+/** Uses an SQL function, because its query plans are cached for the connection's lifetime. */
 async function newCleaner(url: string): Promise<Client> {
   const client = new Client({ connectionString: url });
   await client.connect();

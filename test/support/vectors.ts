@@ -1,9 +1,9 @@
-/** Reads the golden vectors of test/vectors; their form is told in the README there. */
+/** Reads the golden vectors in test/vectors, whose README describes the format. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
 
-/** A piece of a byte string: what it is, and its hexadecimal. */
+/** One field of a byte string: its description and its value in hexadecimal. */
 export type Field = readonly [what: string, hex: string];
 
 /** A key pair made from a seed (Ed25519) or a secret (X25519), 32 bytes each in hexadecimal. */

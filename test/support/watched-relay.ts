@@ -1,6 +1,6 @@
 /**
- * A relay on which people try things: somebody writes there all the time and must not notice, and a journal tells
- * what its store was made to keep, whatever space it is of.
+ * A relay for attack tests. A connected bystander keeps writing and must be unaffected, and a
+ * journal records every write to the store, in any space.
  */
 import { deepEqual, equal } from "node:assert/strict";
 import { openLog } from "@skein/server/base/log.ts";
@@ -12,7 +12,7 @@ import type { Frame, Mode } from "@skein/shared/protocol/messages.ts";
 import { startRelay } from "./relay.ts";
 import { RelayClient, type TestReplica, TestSpace } from "./relay-client.ts";
 
-/** What whoever tries something is told, in a word or two. */
+/** A summary of the relay's response to an attempt. */
 export type Outcome =
   | `${"bye" | "leave" | "done" | "kept"} ${number}`
   | `HTTP ${number}`
@@ -22,7 +22,7 @@ export type Outcome =
   | "no word";
 
 const answers = ["bye", "leave", "done", "kept", "want", "lacking"] as const;
-/** Nothing else may be said to them: these are verdicts, and questions. */
+/** The only frame types that an attacker may receive: status replies and requests. */
 const verdicts: readonly Frame["type"][] = [...answers, "greet", "pong"];
 
 interface Bystander {
@@ -32,12 +32,12 @@ interface Bystander {
 }
 
 export class WatchedRelay {
-  /** Of the bystander. */
+  /** The bystander's space. */
   readonly space: TestSpace;
-  /** What new spaces need here. */
+  /** The token required to create a space. */
   readonly token = "three-cups-of-tea";
   readonly #running: RunningRelay;
-  /** By the name of the verb. */
+  /** The names of the store methods that changed data. */
   readonly #changes: string[];
   readonly #complaints: string[];
   #bystander: Bystander | undefined;
@@ -96,7 +96,7 @@ export class WatchedRelay {
     return client;
   }
 
-  /** Somebody who was let in, and has heard what every member is told at first. */
+  /** Connects an authorised client and consumes the initial frames that every member gets. */
   async enter(space: TestSpace, mode: Mode = "write") {
     const client = await this.greeted();
     const replica = await space.newReplica();
@@ -108,12 +108,12 @@ export class WatchedRelay {
     return { client, replica, number: client.numberOf(space) };
   }
 
-  /** What comes of it, for a connection that is closed then. */
+  /** Runs `act`, closes the connection and returns the relay's response. */
   async told(client: RelayClient, act: () => unknown, awaited: Outcome): Promise<Outcome> {
     const heard = framesOf(client);
     await act();
     if (awaited === "no word") {
-      // Whatever is checked before it is answered would be by then.
+      // These round trips leave time for any response that awaits an asynchronous check.
       for (let count = 0; count < 20; count++) {
         client.send({ type: "ping", token: count });
         await client.next("pong");
@@ -131,21 +131,21 @@ export class WatchedRelay {
     return "code" in verdict ? `${verdict.type} ${verdict.code}` : verdict.type;
   }
 
-  /** What comes of an attempt of which nothing has come for anybody else. */
+  /** Returns the attempt's outcome, and asserts that the store and bystander were unaffected. */
   async undisturbed(attempt: () => Promise<Outcome>): Promise<Outcome> {
     const { client, replica, heard } = this.bystander;
     for (const list of [this.#changes, heard]) list.splice(0);
     const outcome = await attempt();
     deepEqual(this.#changes, [], "the store kept something");
     deepEqual(heard, [], "somebody else heard of it");
-    // The relay is there, and serves who was there before.
+    // The relay must still serve the bystander.
     const run = await replica.write(1);
     equal(await client.store(this.space, replica, run), replica.length);
     deepEqual(this.#changes, ["append"]);
     return outcome;
   }
 
-  /** @param causes of the only warnings that the relay must have logged, in order. */
+  /** @param causes The causes of exactly the warnings that the relay must have logged, in order. */
   async close(causes: readonly string[] = []): Promise<void> {
     await this.bystander.client.close();
     await this.#running.close();
@@ -156,7 +156,7 @@ export class WatchedRelay {
   }
 }
 
-/** All that a client is told from now on. */
+/** Records the type of every frame that the client receives from now on. */
 function framesOf({ socket }: RelayClient): Frame["type"][] {
   const heard: Frame["type"][] = [];
   socket.on("message", (data: Buffer) => {
@@ -166,7 +166,7 @@ function framesOf({ socket }: RelayClient): Frame["type"][] {
   return heard;
 }
 
-/** Verbs that keep something, and how they answer when they did not. */
+/** The store's write methods, each with a check for a result that means nothing was written. */
 const verbs: Readonly<Partial<Record<keyof RelayStore, (answer: unknown) => boolean>>> = {
   ...Object.fromEntries(
     (

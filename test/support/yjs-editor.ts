@@ -1,4 +1,4 @@
-/** Somebody who edits a Yjs room by an unmodified client, as an app would use it. */
+/** Edits a Yjs room through an unmodified client, as a third-party app would. */
 import { WebsocketProvider } from "y-websocket";
 import { WebsocketProvider as WebsocketProvider1 } from "y-websocket-1";
 import * as Y from "yjs";
@@ -6,7 +6,7 @@ import * as Y from "yjs";
 export interface EditorOptions {
   readonly port: number;
   readonly room: string;
-  /** Of y-websocket. */
+  /** The major version of y-websocket. */
   readonly version?: 1 | 3;
   readonly token?: string;
   readonly doc?: Y.Doc;
@@ -21,7 +21,7 @@ export class YjsEditor {
   constructor({ port, room, version = 3, token, doc = new Y.Doc() }: EditorOptions) {
     this.doc = doc;
     const options = {
-      // Editors in one process would else talk to each other without the relay.
+      // Otherwise editors in one process would sync with each other without the relay.
       disableBc: true,
       params: token === undefined ? {} : { token },
     };
@@ -34,7 +34,7 @@ export class YjsEditor {
     return this.doc.getText("text").toJSON();
   }
 
-  /** Names of all who are here, by their awareness. */
+  /** The names of all connected users, from their awareness states. */
   get present(): string[] {
     const states = [...this.provider.awareness.getStates().values()];
     return states.flatMap(({ name }) => (typeof name === "string" ? name : [])).toSorted();
@@ -55,13 +55,13 @@ export class YjsEditor {
     this.doc.destroy();
   }
 
-  /** Whoever a test has left open. */
+  /** Closes the editors that a test has left open. */
   static closeAll(): void {
     for (const editor of [...open]) editor.close();
   }
 }
 
-/** Looks until it is so; whoever waits for ever is ended by the test's own limit. */
+/** Polls until the condition holds. Only the test's own timeout limits the wait. */
 export async function until(isSo: () => boolean): Promise<void> {
   while (!isSo()) await new Promise((resolve) => setTimeout(resolve, 5));
 }
