@@ -4,11 +4,11 @@ packages:
   - shared
   - test
 
-# The Node that runs everything; without it pnpm judges packages by the Node that started pnpm.
+# The project's Node version. Otherwise pnpm checks packages against the Node that started it.
 nodeVersion: 24.21.0
-# The pinned pnpm is a dev dependency, any other pnpm may still install.
+# The pinned pnpm is a dev dependency, but other pnpm versions may still run the install.
 pmOnFail: ignore
-# Without it an install without network can hang for minutes.
+# Without this, an offline install can hang for minutes.
 trustLockfile: true
 saveExact: true
 allowBuilds:

@@ -22,12 +22,12 @@ FROM node:24-bookworm-slim
 WORKDIR /opt/skein
 ENV NODE_ENV=production SKEIN_HOST=0.0.0.0 SKEIN_DATA=/data PATH=/opt/skein/node_modules/.bin:$PATH
 COPY --from=build /opt/skein ./
-# Nothing else is ever written to: the rest may be read-only.
+# The relay writes only to /data, so the rest of the file system can be read-only.
 RUN install --directory --owner=node --group=node /data
 VOLUME /data
 USER node
 EXPOSE 8787
-# Whatever port and certificate it was given.
+# Works with any configured port and certificate.
 HEALTHCHECK --interval=10s --timeout=3s --start-period=20s \
   CMD ["node", "-e", "const { SKEIN_PORT: port = 8787, SKEIN_TLS_CERT: cert } = process.env; require(cert ? 'https' : 'http').get({ host: '127.0.0.1', port, path: '/healthz', rejectUnauthorized: false }, ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1)).on('error', () => process.exit(1))"]
 CMD ["skein", "serve"]

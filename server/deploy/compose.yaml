@@ -1,4 +1,4 @@
-# A fleet on one machine: HAProxy in front of three relays that share PostgreSQL and Redis.
+# A cluster on one machine: HAProxy in front of three relays that share PostgreSQL and Redis.
 #
 #   cd server/deploy
 #   echo "SKEIN_DATABASE_PASSWORD=$(openssl rand -hex 24)" > .env
@@ -6,16 +6,16 @@
 #
 # Relay settings go in .env too. Needs Compose 2.24.
 #
-# Addresses within are fixed, so that HAProxy finds a relay again that was made anew, and relays know
-# whose word for a client's address they may take.
+# Internal addresses are fixed, so that HAProxy finds a recreated relay, and relays know which proxy
+# to trust for client addresses.
 
 x-relay:
   &relay # No shared `image` name: parallel builds of one tag can fail. The layers are still built once.
   build: { context: ../.., dockerfile: server/deploy/Dockerfile }
   restart: unless-stopped
-  # The first process of a container hears no signal that it does not expect yet: Node while it starts.
+  # PID 1 ignores signals that it has no handler for, so Node would miss them while starting.
   init: true
-  # SKEIN_DRAIN_SECONDS and ten more.
+  # SKEIN_DRAIN_SECONDS plus ten seconds.
   stop_grace_period: 15s
   read_only: true
   tmpfs: [/tmp]
@@ -128,11 +128,12 @@ services:
       retries: 30
     networks: { fleet: { ipv4_address: 172.30.87.5 } }
 
-  # Only passes on what is in the database already: keeps nothing, and may be lost at any time.
+  # Redis only forwards data that is already in the database. It needs no persistence, and can be
+  # lost at any time.
   redis:
     image: redis:7-alpine
     restart: unless-stopped
-    # Nobody but relays reaches it; some builds would turn these away, too, where there is no password.
+    # Only relays can reach it. Without a password, protected mode would reject them in some builds.
     command: ["redis-server", "--save", "", "--appendonly", "no", "--protected-mode", "no"]
     read_only: true
     tmpfs: [/data]

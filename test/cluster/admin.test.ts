@@ -103,7 +103,7 @@ describe("admin/tables.ts", () => {
   const unlisted = (columns: string[]) =>
     columns.filter((each) => !listed.includes(each)).toSorted();
 
-  test("lists every PostgreSQL table and column, and tables of a space refuse a blocked one", async () => {
+  test("lists every PostgreSQL table and column, and per-space tables reject a blocked space", async () => {
     await filledPostgres();
     const columns = await server.sql(
       `SELECT relname || '.' || attname FROM pg_class JOIN pg_attribute ON attrelid = oid
@@ -143,7 +143,7 @@ describe.each([
   { name: "SQLite", empty: emptySqlite, filled: filledSqlite },
   { name: "PostgreSQL", empty: emptyPostgres, filled: filledPostgres },
 ])("on $name", ({ name, empty, filled }) => {
-  test("spaces lists size, last activity, sponsor and blocks", async () => {
+  test("the spaces command lists each space's size, last activity, sponsor and blocked state", async () => {
     const settings = await filled();
     const size = {
       entries: 5,
@@ -162,7 +162,7 @@ describe.each([
     expect(stdout).toMatch(new RegExp(`${team} +5 +768 B +296 B +2030-01-02 03:04\n`));
   });
 
-  test("delete asks first, empties every table of the space, and leaves the others", async () => {
+  test("delete asks for confirmation, removes all rows of the space, and keeps other spaces", async () => {
     const settings = await filled();
     await expect(admin(settings, "delete", conversation)).rejects.toThrow("Add --yes");
     for (const typed of ["n\n", "\n", ""]) {
@@ -185,7 +185,7 @@ describe.each([
     expect(Number(left)).toBe(1);
   });
 
-  test("an open tab cannot put a deleted space back until it is unblocked", async () => {
+  test("an open tab cannot upload a deleted space again until it is unblocked", async () => {
     const settings = await empty();
     const store = await openRelayStore(settings);
     // Without a registry it never polls, so the store alone has to refuse.
@@ -255,7 +255,7 @@ async function enter(port: number, space: TestSpace) {
 }
 
 test.runIf(process.getuid?.() === 0)(
-  "a restore by root belongs to the folder's owner",
+  "files restored by root belong to the data folder's owner",
   async () => {
     const folder = tempFolder();
     chownSync(folder, 1234, 1234);
@@ -359,7 +359,7 @@ describe("stored formats", () => {
 });
 
 describe("migrate", () => {
-  test("is suggested by a relay on an empty database, and overwrites nothing unasked", async () => {
+  test("is suggested by a relay on an empty database, and overwrites nothing by default", async () => {
     const settings = { ...(await emptyPostgres()), ...(await filledSqlite()) };
     const { relay } = await startRelayProcess(settings);
     await relay.kill("SIGTERM");
@@ -384,7 +384,7 @@ describe("migrate", () => {
     expect(await migrationHint(address)).toBeUndefined();
   });
 
-  test("killed halfway leaves the source intact and resumes", async () => {
+  test("leaves the source intact when killed halfway, and resumes on the next run", async () => {
     const settings = await emptyPostgres();
     fillLargeFolder(settings.SKEIN_DATA, 6_000);
     const sourceHash = () => hash("sha256", readFileSync(join(settings.SKEIN_DATA, "skein.db")));
@@ -396,7 +396,7 @@ describe("migrate", () => {
     expect(sourceHash()).toBe(before);
   });
 
-  test("starts over if the source has changed since, and notices a wrong copy", async () => {
+  test("starts over if the source has changed since the interruption, and detects a wrong copy", async () => {
     const settings = { ...(await emptyPostgres()), ...(await filledSqlite()) };
     await migrateHalfway(settings);
     await server.sql("UPDATE skein.runs SET signature = 'wrong'");

@@ -56,7 +56,7 @@ test("rediss:// sends the host name as SNI", async () => {
   expect(await name.promise).toBe("localhost");
 });
 
-test("PostgreSQL URLs verify as before, accept the system's roots, and name a missing file", async () => {
+test("PostgreSQL URLs control TLS verification, accept system root certificates, and report a missing file", async () => {
   const { certificate, key } = certificateFiles();
   const { ids } = serverUser();
   if (ids) chownSync(key, ids.uid, ids.gid);

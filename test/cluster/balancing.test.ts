@@ -1,6 +1,7 @@
 /**
- * Who comes to which relay, and that it does not matter: one fleet, with HAProxy before it twice, once with
- * the fewest connections first and once by space. The last two tests run at once: one of them waits a minute.
+ * Tests how clients are routed to relays, and that sync works on any of them. One cluster has two
+ * HAProxy instances: one balances by fewest connections, the other by space. The last two tests run
+ * concurrently because one of them waits a minute.
  */
 import { once } from "node:events";
 import { createServer } from "node:http";
@@ -38,7 +39,7 @@ const countsAt = async (haproxy: Haproxy): Promise<readonly number[]> =>
 
 const ascending = (a: number, b: number): number => a - b;
 
-test("devices that share a space meet at one relay, if the balancer goes by that", async () => {
+test("routes devices that share a space to one relay when balancing by space", async () => {
   const sockets: WebSocket[] = [];
   const enter = async (near: string): Promise<void> => {
     const socket = new WebSocket(`ws://127.0.0.1:${bySpacePort}/sync?near=${near}`);
@@ -55,7 +56,7 @@ test("devices that share a space meet at one relay, if the balancer goes by that
   expect(more.toSorted(ascending)).toEqual([0, 0, 4]);
 });
 
-test("who looks for another relay is led on from one that has frozen, before the balancer knows it", async () => {
+test("retries a failover connection on another relay before health checks detect the frozen one", async () => {
   const [port, ...relays] = [
     await freePort(),
     await freePort(),
@@ -64,7 +65,7 @@ test("who looks for another relay is led on from one that has frozen, before the
   ] as const;
   const asked = new Set<number>();
   for (const relay of relays) {
-    // Well by its own word, and never lets anybody in.
+    // Passes health checks but never completes a WebSocket upgrade.
     const server = createServer((_, response) => response.end());
     server.on("upgrade", (_, socket) => {
       asked.add(relay);
@@ -80,11 +81,11 @@ test("who looks for another relay is led on from one that has frozen, before the
   onTestFinished(() => haproxy.stop());
   const socket = new WebSocket(failoverAddress(`http://127.0.0.1:${port}` as RelayOrigin));
   onTestFinished(() => socket.on("error", () => {}).terminate());
-  // Any other request would be left there for 30 s.
+  // Any other request would wait at the first relay for 30 s.
   await expect.poll(() => asked.size, { timeout: 15_000 }).toBeGreaterThan(1);
 });
 
-test.concurrent("editors of other makers work in one room at different relays, whichever of them restarts", async () => {
+test.concurrent("third-party Yjs clients on different relays stay in sync while each relay restarts", async () => {
   const { port } = fleet;
   const ana = await new YjsEditor({ port, room: "r", version: 3 }).synced();
   const ben = await new YjsEditor({ port, room: "r", version: 1 }).synced();
@@ -105,7 +106,7 @@ test.concurrent("editors of other makers work in one room at different relays, w
   expect(words).toEqual(["a0", "a1", "a2", "b0", "b1", "b2", "c0", "c1", "c2"]);
 }, 360_000);
 
-test.concurrent("a device whose connection has died without a word comes back with all it wrote", async () => {
+test.concurrent("a device reconnects and delivers all its writes after its connection drops silently", async () => {
   const proxy = await FaultProxy.open(bySpacePort, spoiltPort);
   const addresses = [spoiltPort, bySpacePort].map((port) => `http://127.0.0.1:${port}`);
   const scale = { spaces: 1, devicesEach: 2, writesEveryMs: 500 };

@@ -42,7 +42,7 @@ test.each([
   });
 });
 
-test(".env overrides the defaults, names the published port, and has its typos reported", async () => {
+test(".env overrides the defaults and sets the published port, and misspelt names are reported", async () => {
   const { project, relay } = await resolve([
     "SKEIN_PORT=9000",
     "SKEIN_PUSH=off",
@@ -68,7 +68,7 @@ test("the IPv6 file keeps the IPv4 subnet", async () => {
   });
 });
 
-test("a URL of one space makes way for its file", async () => {
+test("SKEIN_DATABASE_URL_FILE is used when the URL is set to a single space character", async () => {
   const [file, databaseUrl] = [join(tempFolder(), "url"), "postgresql://skein@127.0.0.1/other"];
   writeFileSync(file, databaseUrl);
   const { relay } = await resolve(['SKEIN_DATABASE_URL=" "', `SKEIN_DATABASE_URL_FILE=${file}`]);

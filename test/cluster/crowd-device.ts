@@ -1,7 +1,7 @@
 /**
- * A device as it ships, without a screen: log, outbox, replica, transport and its retries, on a disk in
- * memory. It keeps a diary of what a person at it would have met: when it was cut off and for how long,
- * and every state of the sync pill that asks for attention.
+ * A device without a user interface, running the production log, outbox, replica and transport on
+ * an in-memory disk. It records what a user would notice: the time and length of each outage, and
+ * every warning from the sync indicator.
  */
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
@@ -25,11 +25,11 @@ export interface Written {
   readonly seq: number;
 }
 
-/** From when it was cut off until a relay let it in again; of `performance.now()`. */
+/** The period from a disconnection to the next accepted connection, in `performance.now()` time. */
 export interface Outage {
   readonly fromMs: number;
   readonly toMs: number;
-  /** Why it had to wait, each time. */
+  /** The reason for each retry delay. */
   readonly reasons: readonly string[];
 }
 
@@ -38,9 +38,9 @@ export interface CrowdDeviceOptions {
   readonly env: Env;
   readonly suite: Suite;
   readonly space: NewSpace;
-  /** Where it finds a relay. */
+  /** The relay's address. */
   readonly address: string;
-  /** Of its own, as people have: relays count what comes from each. */
+  /** A separate source address for each device, because relays limit rates by address. */
   readonly localAddress: string;
 }
 
@@ -48,9 +48,9 @@ export class CrowdDevice {
   readonly name: string;
   readonly written: Written[] = [];
   readonly outages: Outage[] = [];
-  /** What must not happen: bugs, entries applied twice or out of turn, a pill that asks for attention. */
+  /** Failures: exceptions, entries applied twice or out of order, and sync indicator warnings. */
   readonly complaints: string[] = [];
-  /** A relay has said that it has stored this device's log up to here. */
+  /** The last seq of this device's log that a relay has acknowledged. */
   storedTo = 0;
   readonly #env: Env;
   readonly #space: NewSpace;
@@ -144,8 +144,8 @@ export class CrowdDevice {
   }
 
   /**
-   * For whoever looks for what went wrong: whether its connection is dead, its relay lacks something, or it
-   * has not been told.
+   * Diagnostics that distinguish a dead connection, missing data at the relay and a missing
+   * notification.
    */
   describe(): string {
     const { kind } = this.#transport.stateOf(this.#space.tag);
@@ -157,7 +157,7 @@ export class CrowdDevice {
     return `${this.name} is ${kind}, heard its relay ${silentMs} ms ago, ${sync}, ${wrote}`;
   }
 
-  /** The device is gone, and its disk with it. */
+  /** Simulates losing the device and its disk. */
   lose(): void {
     this.#alarm.close();
     this.#transport.close();
@@ -184,10 +184,10 @@ export class CrowdDevice {
   }
 }
 
-/** A browser's WebSocket cannot choose where it comes from. */
+/** Uses `ws`, because a browser WebSocket cannot choose its source address. */
 function socketFrom(localAddress: string, to: string): globalThis.WebSocket {
   const socket = new WebSocket(to, { localAddress });
-  // The end of the socket follows, and says it too.
+  // The close event follows and reports the failure.
   socket.on("error", () => {});
   return socket as unknown as globalThis.WebSocket;
 }

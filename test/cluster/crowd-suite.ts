@@ -1,12 +1,12 @@
 /**
- * The cryptography of a whole crowd, which has one thread where people have a device each: what one of them
- * has checked or opened is not checked or opened again for the next. The answers are those of the suite that
- * ships, for the very same bytes, and the fleet has no less to do.
+ * A cipher suite that caches verification and decryption results, because all simulated devices
+ * share one thread. Results are those of the production suite for identical input, and the load on
+ * the cluster is unchanged.
  */
 import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
 import type { SealingKey, Suite } from "@skein/shared/crypto/suite.ts";
 
-/** Of each kind: more than a crowd asks in the seconds that a message takes to reach all. */
+/** Cache size per operation. Exceeds the calls made while one message reaches all devices. */
 const answersMax = 4_096;
 
 export function crowdSuite(suite: Suite): Suite {
@@ -27,7 +27,7 @@ export function crowdSuite(suite: Suite): Suite {
       const keyName = namesByKey.get(key);
       if (keyName === undefined) throw new Error("a key of another suite");
       const plain = await plains.to(nameOf([keyName, ...asked]), () => suite.open(key, ...asked));
-      // The bytes are the caller's.
+      // Return a copy, because the caller owns the bytes.
       return plain?.slice();
     },
   };
@@ -43,7 +43,7 @@ class Answers<T> {
   }
 }
 
-/** The same for the same parts, and for no others. */
+/** A cache key that is unique to these parts. */
 const nameOf = (parts: readonly (string | Uint8Array)[]): string =>
   parts.map((part) => `${part.length}:${textOf(part)}`).join("");
 

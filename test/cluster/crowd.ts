@@ -1,10 +1,10 @@
 /**
- * Many people who write at once, in spaces of a few devices each, while their fleet is treated badly;
- * and the ledger of it: what everybody wrote, was told was stored, and sees.
+ * Many devices that write concurrently in small spaces while faults are injected into the cluster.
+ * Records what each device wrote, had acknowledged and displays.
  *
- * All the while there are hermits: somebody founds a space, writes, and loses their device as soon as a
- * relay has said that it is stored. So a promise that was given too early shows: no other device could
- * mend it.
+ * Meanwhile, single-device users ("hermits") create a space, write, and lose the device as soon as
+ * a relay acknowledges. This exposes premature acknowledgements, since no other device can resend
+ * the data.
  */
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import type { Env } from "@skein/shared/env.ts";
@@ -16,11 +16,11 @@ import { CrowdDevice, type Outage } from "./crowd-device.ts";
 import { crowdSuite } from "./crowd-suite.ts";
 
 export interface CrowdOptions {
-  /** Where each finds the fleet, in turn: some behind a proxy, perhaps. */
+  /** The cluster's addresses, assigned to devices in rotation. Some may go through a proxy. */
   readonly addresses: readonly string[];
   readonly spaces: number;
   readonly devicesEach: number;
-  /** Between two messages of one device, on average. */
+  /** The average interval between one device's messages. */
   readonly writesEveryMs: number;
   /** Decides who writes when. */
   readonly prng: Prng;
@@ -32,7 +32,7 @@ interface Circle {
   readonly devices: readonly CrowdDevice[];
 }
 
-/** What a relay had stored when the only device that had it was lost. */
+/** Data that a relay had acknowledged when the only device with a copy was lost. */
 interface Bequest {
   readonly name: string;
   readonly space: NewSpace;
@@ -40,13 +40,13 @@ interface Bequest {
   readonly atMs: number;
 }
 
-/** What was written is everywhere by then, also on a busy machine. */
+/** Writes should reach every device within this time, even on a busy machine. */
 const lateAfterMs = 15_000;
 const messagesOfHermit = 3;
 const hermitsEveryMs = 400;
 
 export class Crowd {
-  /** Each time that something was late: who waited for what. */
+  /** For each late delivery, which devices were waiting for which data. */
   readonly late: string[] = [];
   readonly #options: CrowdOptions;
   readonly #env: Env = realEnv(crypto);
@@ -63,7 +63,7 @@ export class Crowd {
     this.#options = options;
   }
 
-  /** Founds the spaces; resolves when everybody is connected. */
+  /** Creates the spaces, and resolves when all devices are connected. */
   async gather(): Promise<void> {
     const names = Array.from({ length: this.#options.spaces }, (_, number) => `${number}`);
     this.#circles = await Promise.all(names.map((name) => this.#found(name)));
@@ -76,15 +76,15 @@ export class Crowd {
     return this.#circles.flatMap(({ devices }) => devices);
   }
 
-  /** Messages, and devices that were lost after a relay had stored all they had. */
+  /** Counts the messages written, and the devices lost after their data was acknowledged. */
   get figures(): { readonly written: number; readonly lost: number } {
     const written = this.devices.reduce((sum, device) => sum + device.written.length, 0);
     return { written, lost: this.#bequests.length };
   }
 
-  /** Everybody writes, each at their own pace, until `hush`. */
+  /** Makes all devices write at random intervals until `hush` is called. */
   talk(): void {
-    // A trial that took too long may have left them talking.
+    // A trial that timed out may have left the devices writing.
     this.#quit.abort();
     this.#quit = new AbortController();
     for (const device of this.devices) this.#begin(this.#write(device));
@@ -96,12 +96,12 @@ export class Crowd {
     await Promise.all(this.#busy);
   }
 
-  /** The store was put back to what it was then: nobody can have what was left to it alone since. */
+  /** Call after restoring a backup from `atMs`. Later data that only the store had is lost. */
   forgetBequestsSince(atMs: number): void {
     this.#bequests = this.#bequests.filter((bequest) => bequest.atMs < atMs);
   }
 
-  /** Waits until all that was written is stored, and everybody sees it. What is wrong, in words. */
+  /** Waits until all writes are stored and visible on every device. Returns any failures. */
   async reckon(): Promise<readonly string[]> {
     await this.hush();
     const looking = setInterval(() => void this.#noteLate(), lateAfterMs);
@@ -125,7 +125,7 @@ export class Crowd {
     return this.#complaints.splice(0);
   }
 
-  /** Who still waits for what: it is no mistake, but slower than people are used to. */
+  /** Records which devices are still waiting for data. This is slow, but not a failure. */
   async #noteLate(): Promise<void> {
     const unstored = this.devices.filter((device) => !device.isStored);
     const notes = unstored.map((device) => device.describe());
@@ -140,7 +140,7 @@ export class Crowd {
     if (notes.length > 0) this.late.push(notes.slice(0, 10).join("; "));
   }
 
-  /** What somebody sees who is new to each space, and has it from relays alone. What is wrong, in words. */
+  /** Reads each space on a new device, from the relays alone. Returns any failures. */
   async inherit(): Promise<readonly string[]> {
     const estates = [
       ...this.#circles.map(({ space, devices }) => ({ space, texts: textsOf(devices) })),
@@ -156,7 +156,7 @@ export class Crowd {
     return this.#complaints.splice(0);
   }
 
-  /** Of everybody, in no order. */
+  /** The outages of all devices, unordered. */
   outagesSince(sinceMs: number): readonly Outage[] {
     return this.devices.flatMap(({ outages }) => outages.filter(({ toMs }) => toMs >= sinceMs));
   }
@@ -198,7 +198,7 @@ export class Crowd {
     });
   }
 
-  /** It sees each of the texts, once, and no others; what is on its way may still come. */
+  /** Waits for the device to show exactly these texts, each once. */
   async #expect(device: CrowdDevice, texts: readonly string[]): Promise<void> {
     const wanted = texts.toSorted();
     let seen: readonly string[] = [];
@@ -206,7 +206,7 @@ export class Crowd {
       seen = (await device.texts()).toSorted();
       return seen.length >= wanted.length;
     };
-    // Whether it came in time is told below, with what is missing.
+    // A timeout is reported below, with the missing texts.
     await this.until("", hasCome).catch(() => {});
     if (seen.join("\n") !== wanted.join("\n")) {
       const missing = wanted.filter((text) => !seen.includes(text)).join(", ");
@@ -256,14 +256,14 @@ export class Crowd {
   }
 }
 
-/** Linux has sixteen million addresses of its own, others have one. */
+/** Linux has 16 million loopback addresses; other systems have one. */
 const loopback = (number: number): string =>
   process.platform === "linux" ? `127.1.${(number >> 8) & 255}.${number & 255}` : "127.0.0.1";
 
 const textsOf = (devices: readonly CrowdDevice[]): readonly string[] =>
   devices.flatMap(({ written }) => written.map(({ text }) => text));
 
-/** Ends early, and quietly, when the signal says so. */
+/** Resolves early, without an error, if the signal aborts. */
 const pause = (ms: number, signal?: AbortSignal): Promise<void> =>
   new Promise((resolve) => {
     if (signal?.aborted === true) return resolve();

@@ -1,6 +1,6 @@
 /**
- * People with unmodified Yjs editors in one room of a fleet, who write while that is taken apart. None of
- * them knows more than the room's address; each connection leads to whichever relay the balancer chooses.
+ * Unmodified Yjs clients that write in one room while faults are injected into the cluster. They
+ * know only the room's URL, and the load balancer chooses each connection's relay.
  */
 import { until, YjsEditor } from "../support/yjs-editor.ts";
 
@@ -28,7 +28,7 @@ export class Editors {
     this.#writing = setInterval(writeWord, everyMs);
   }
 
-  /** Stops writing; resolves with what all of them have when that is the same, and everybody sees everybody. */
+  /** Stops writing. Resolves with the text once all clients have converged and see each other. */
   async agree(): Promise<{ readonly text: string; readonly written: readonly string[] }> {
     clearInterval(this.#writing);
     const [first] = this.#editors;
@@ -41,11 +41,13 @@ export class Editors {
     return { text: text(), written: this.#written };
   }
 
-  /** Everybody leaves; resolves when a newcomer has as much text, which only the relays can give. */
+  /**
+   * Closes all clients, and waits until a new one has loaded `length` characters from the relays.
+   */
   async inherit(port: number, length: number): Promise<string> {
     for (const editor of this.#editors) editor.close();
     const newcomer = new YjsEditor({ port, room: "one for all" });
-    // What was written while the database was away is still on its way there.
+    // Writes from the database outage may not be stored yet.
     await until(() => newcomer.text.length >= length);
     return newcomer.text;
   }

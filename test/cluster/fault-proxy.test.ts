@@ -40,7 +40,7 @@ function listening(socket: Socket) {
 const expectSoon = (what: () => unknown) => expect.poll(what, { timeout: 5_000, interval: 5 });
 const aWhile = () => new Promise((resolve) => setTimeout(resolve, 60));
 
-test("passes everything on, both ways, and that one side has said its last", async () => {
+test("the proxy forwards data in both directions, and the end of the stream", async () => {
   const { client, served, heard, reached } = await through();
   const long = "x".repeat(3_000_000);
   client.write("up");
@@ -52,7 +52,7 @@ test("passes everything on, both ways, and that one side has said its last", asy
   await expectSoon(() => reached).toMatchObject({ text: "up and on", ended: true });
 });
 
-test("holds back what it is told to, in order", async () => {
+test("the proxy delays data by the configured latency and keeps its order", async () => {
   const { proxy, client, reached } = await through();
   proxy.set({ latencyMs: 150 });
   client.write("slow ");
@@ -63,7 +63,7 @@ test("holds back what it is told to, in order", async () => {
   await expectSoon(() => reached.text).toBe("slow then fast");
 });
 
-test("lets bytes trickle", async () => {
+test("the proxy limits bandwidth", async () => {
   const { proxy, client, served, heard } = await through();
   proxy.set({ bytesPerSecond: 100_000 });
   client.write("go");
@@ -73,7 +73,7 @@ test("lets bytes trickle", async () => {
   expect(performance.now() - startMs).toBeGreaterThan(150);
 });
 
-test("what was slow goes on fast once it is healed", async () => {
+test("the proxy sends buffered data at full speed once the bandwidth limit is removed", async () => {
   const { proxy, client, reached } = await through();
   proxy.set({ bytesPerSecond: 1 });
   client.write("an hour long".repeat(300));
@@ -83,7 +83,7 @@ test("what was slow goes on fast once it is healed", async () => {
   await expectSoon(() => reached).toMatchObject({ ended: true });
 });
 
-test("swallows one way and leaves the other alone", async () => {
+test("the proxy drops data in one direction without affecting the other", async () => {
   const { proxy, client, served, heard, reached } = await through();
   proxy.set({ swallows: "up" });
   client.write("lost");
@@ -93,7 +93,7 @@ test("swallows one way and leaves the other alone", async () => {
   expect(reached.text).toBe("");
 });
 
-test("stops reading from the server, whose buffers fill, until it is healed", async () => {
+test("the proxy stops reading from the server until the stall is cleared", async () => {
   const { proxy, served, heard } = await through();
   proxy.set({ stallsReader: true });
   const long = "x".repeat(30_000_000);
@@ -104,7 +104,7 @@ test("stops reading from the server, whose buffers fill, until it is healed", as
   await expectSoon(() => heard.text.length).toBe(long.length);
 });
 
-test("leaves a client with a connection that nobody is at the other end of", async () => {
+test("the proxy leaves the client's connection half-open after closing the server's side", async () => {
   const { proxy, client, served, heard, reached } = await through();
   proxy.halfOpen();
   await expectSoon(() => reached.closed || reached.ended).toBe(true);
@@ -114,7 +114,7 @@ test("leaves a client with a connection that nobody is at the other end of", asy
   expect(heard).toEqual({ text: "", ended: false, closed: false });
 });
 
-test("cuts in the middle of what the server says", async () => {
+test("the proxy cuts a connection in the middle of the server's data", async () => {
   const { proxy, served, heard } = await through();
   proxy.cutAfter(5);
   served.write("one two three");
@@ -123,7 +123,7 @@ test("cuts in the middle of what the server says", async () => {
 });
 
 test.runIf(process.platform === "linux")(
-  "takes in many who come at once before its process has done much else",
+  "the proxy accepts many simultaneous connections within a few event loop iterations",
   async () => {
     const { proxy, port } = await through();
     const many = Array.from({ length: 24 }, () => connect({ port, host: "127.0.0.1" }));

@@ -1,4 +1,4 @@
-/** What trials came to: of each kind how many, and how long whoever met it had no relay. */
+/** Results for each kind of trial: the number of runs, and how long devices were disconnected. */
 import { loadavg } from "node:os";
 import type { Crowd } from "./crowd.ts";
 import type { Outage } from "./crowd-device.ts";
@@ -14,7 +14,7 @@ export class Figures {
     trial.outages.push(...outages);
   }
 
-  /** One line each, for people. */
+  /** Formats one human-readable line per result. */
   lines({ devices, figures, late }: Crowd): readonly string[] {
     const load = loadavg()[0]?.toFixed(1);
     return [

@@ -1,7 +1,7 @@
 /**
- * A whole fleet, and a hundred people who write in it while it is taken apart: nothing that was said to be
- * stored is lost, nothing appears twice, and nobody's sync pill asks for attention. One fleet for all
- * trials, one after the other; `pnpm soak` does the same at random and for as long as one likes.
+ * About 100 devices write while faults are injected into a cluster. No acknowledged write may be
+ * lost or duplicated, and no sync indicator may show a warning. The trials run in sequence on one
+ * cluster. `pnpm soak` runs them in random order for any duration.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { Prng } from "@skein/shared/simulated/prng.ts";
@@ -31,31 +31,35 @@ afterAll(async () => {
 });
 
 const programme: readonly TrialName[] = [
-  "some have a slow line",
-  // Not first: who is cut off right after connecting waits longer, on purpose.
+  "some devices have a slow connection",
+  // Not first, because a device that is disconnected right after connecting backs off longer.
   "a relay is killed",
   "a relay freezes",
-  "some are cut off in the middle of a frame",
-  "some connections die without a word",
+  "some connections are cut in mid-frame",
+  "some connections drop silently",
   "Redis is killed",
   "all relays restart, one after the other",
-  "a relay freezes in a rush",
+  "a relay freezes under heavy load",
   "PostgreSQL is killed",
-  "some stop reading for a while",
-  "PostgreSQL is put back to an older backup",
+  "some devices stop reading for a while",
+  "PostgreSQL is restored from an older backup",
 ];
 
-/** A connection that died without a word is noticed after a minute. */
+/** A silently dropped connection takes a minute to detect. */
 const timeout = 150_000;
 
-test.each(programme)("nobody notices that %s", { timeout }, async (name) => {
-  const held = await hold(name, stage);
-  figures.add(name, held);
-  expect(held.complaints).toEqual([]);
-});
+test.each(programme)(
+  "no message is lost or duplicated, and no warning appears, when %s",
+  { timeout },
+  async (name) => {
+    const held = await hold(name, stage);
+    figures.add(name, held);
+    expect(held.complaints).toEqual([]);
+  },
+);
 
 test(
-  "people with any Yjs editor have one text by then, with every word, and see each other",
+  "third-party Yjs clients converge without losing text after all faults, and see each other",
   { timeout },
   async () => {
     const { text, written } = await editors.agree();
@@ -67,7 +71,7 @@ test(
 );
 
 test(
-  "relays alone have all that was stored, also for those whose device was lost",
+  "a new device reads all acknowledged messages from the relays, including those of lost devices",
   { timeout },
   async () => {
     expect(await stage.crowd.inherit()).toEqual([]);

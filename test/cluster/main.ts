@@ -1,7 +1,7 @@
 /**
- * `pnpm cluster`: a whole fleet on this machine, to try out: HAProxy, three relays with the built app,
- * PostgreSQL and Redis, all on loopback. Prints the address, and ends all of it at Ctrl+C. A relay that
- * is killed is started again, as a service manager would.
+ * `pnpm cluster` runs a local cluster on loopback: HAProxy, three relays with the built app,
+ * PostgreSQL and Redis. It prints the address, and stops everything on Ctrl+C. Like a service
+ * manager, it restarts any relay that is killed.
  *
  *   pnpm cluster [--port 8787] [--by-space] [--shards 3]
  */
@@ -10,7 +10,7 @@ import { Fleet } from "../support/fleet.ts";
 import { isFree } from "../support/free-port.ts";
 import { findProgram } from "../support/local-server.ts";
 
-/** What it is made of, and how it is called where people install it from. */
+/** The required programs and their package names. */
 const programs = [
   { name: "PostgreSQL", program: "postgres", apt: "postgresql", brew: "postgresql@17" },
   { name: "Redis", program: "redis-server", apt: "redis-server", brew: "redis" },
@@ -88,7 +88,7 @@ async function main(): Promise<number> {
   return 0;
 }
 
-/** Resolves to true at Ctrl+C and the like, of which a second one is no other. */
+/** Resolves to true on Ctrl+C or a similar signal. Repeated signals are ignored. */
 function signalled(): Promise<true> {
   return new Promise((resolve) => {
     for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
@@ -97,7 +97,7 @@ function signalled(): Promise<true> {
   });
 }
 
-// Declarations, since `main` runs before the last lines of this file do.
+// These are hoisted declarations, because `main` runs before the end of this file.
 
 function asError(error: unknown): Error {
   return error instanceof Error ? error : new Error(String(error));

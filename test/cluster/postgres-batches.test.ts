@@ -24,7 +24,7 @@ afterAll(async () => {
   await server.dispose();
 });
 
-test("one statement stores many runs of many logs, and each run gets its own head", async () => {
+test("one SQL statement appends many batches to many logs, and returns a head for each batch", async () => {
   const [long, short] = [await storedLog(), await storedLog()];
   await one.begin(spaceA, [short.base(1)]);
   const before = await one.usage(spaceA);
@@ -62,7 +62,7 @@ test("a fork, a gap or a duplicate affects only its own log", async () => {
   expect(await strayRuns()).toBe("0");
 });
 
-test("of two relays that wait for the same logs with rival runs, exactly one wins each", async () => {
+test("when two relays append conflicting entries to the same logs, exactly one succeeds per log", async () => {
   const logs = await Promise.all(Array.from({ length: 20 }, storedLog));
   const rivals = logs.map((log) => log.fork());
   const database = new Database({ url: server.url, clock: systemEnv.clock });
@@ -92,7 +92,7 @@ test("of two relays that wait for the same logs with rival runs, exactly one win
   expect(server.output).not.toContain("deadlock");
 });
 
-test("the released functions for waves still append", async () => {
+test("the released functions wavesToContinue and continueLogs still append entries", async () => {
   const log = await storedLog();
   const rows = [log.run(1), log.run(2)].map(viewRun);
   const runs = rows.map((row) => ({ space: spaceA, replica: log.replica, row }));

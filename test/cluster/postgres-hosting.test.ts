@@ -70,7 +70,7 @@ function connect(url: string, deadlineMs = 20_000): Database {
   return database;
 }
 
-describe("restore beside a relay", () => {
+describe("restoring a database that a relay is using", () => {
   describe.each<[string, (url: string) => Promise<string>]>([
     ["with its own application_name", async (url) => `${url}?application_name=relay1`],
     ["behind PgBouncer", (url) => pooled(url)],
@@ -88,7 +88,7 @@ describe("restore beside a relay", () => {
       await restoreInto(url);
     });
 
-    test("is refused if it only polls, as 0.2.0 does", async () => {
+    test("is refused if the relay only polls the database, as 0.2.0 does", async () => {
       const url = await route((await filledDatabase()).url);
       const registry = postgresRegistry(connect(url));
       await registry.blockedSpaces();
@@ -140,7 +140,7 @@ describe("PgBouncer in session mode", () => {
     expect(await admin(at(url), "backup", tempFolder())).toMatchObject({ blobs: 2 });
   });
 
-  test("a smaller pool is named in the error", async () => {
+  test("reports the pool size as the cause when the pool is too small", async () => {
     await expect(useAllConnections(connect(await session(2), 3_000))).rejects.toThrow(
       /PgBouncer.*session mode.*5 server connections/,
     );
@@ -208,7 +208,7 @@ describe("a database that publishes all tables", () => {
 });
 
 describe("URLs that psql accepts", () => {
-  test("a Unix socket works in each spelling", async () => {
+  test("accepts each URL syntax for a Unix socket", async () => {
     const [{ name }, { port }] = [await filledDatabase(), server];
     for (const url of [
       `postgresql://skein@/${name}?host=${sockets}&port=${port}`,
@@ -224,10 +224,13 @@ describe("URLs that psql accepts", () => {
     ).rejects.toThrow(`at ${sockets}:${port} rejected the login of nobody`);
   });
 
-  test.each(["prefer", "allow"])("sslmode=%s without TLS names a mode that works", async (mode) => {
-    await expect(relayOn(`${server.url}?sslmode=${mode}`)).rejects.toThrow("sslmode=disable");
-    await relayOn(`${server.url}?sslmode=disable`);
-  });
+  test.each(["prefer", "allow"])(
+    "sslmode=%s on a server without TLS fails and suggests a mode that works",
+    async (mode) => {
+      await expect(relayOn(`${server.url}?sslmode=${mode}`)).rejects.toThrow("sslmode=disable");
+      await relayOn(`${server.url}?sslmode=disable`);
+    },
+  );
 });
 
 test.each(["database", "schema"])(

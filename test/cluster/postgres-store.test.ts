@@ -32,7 +32,7 @@ relayStoreContract("PostgreSQL", { durable: true, orders: 3 }, async (bounds) =>
   const stores = [first];
   return {
     store: first,
-    // What a relay leaves when it dies is what the database has; the dead one says nothing more.
+    // A crashed relay makes no further calls, so only the database's contents remain.
     reopen: async () => {
       const again = await openStore({ url });
       stores.push(again);
@@ -90,7 +90,7 @@ blobBytesContract("PostgreSQL", async () => {
   };
 });
 
-test("two relays that move blobs at the same time keep one of each, and lose none", async () => {
+test("two relays that write blobs concurrently store exactly one copy of each", async () => {
   const url = await spare.take();
   const stores = [await openStore({ url }), await openStore({ url })];
   const [one, other] = stores;
@@ -104,13 +104,13 @@ test("two relays that move blobs at the same time keep one of each, and lose non
     stores.map((store) => store.putBlob(space, id, bytes, now));
   expect(new Set(await Promise.all(blobs.flatMap(put)))).toEqual(new Set(["kept"]));
   expect(await one.usage(space)).toMatchObject({ blobBytes: 20 * blobCost(1_000) });
-  // What was written twice has left nothing behind.
+  // Duplicate writes leave no orphaned bytes.
   const database = databaseAt(url);
   expect(await postgresBlobBytes(database).list(99)).toHaveLength(20);
   await database.close();
   const swept = await Promise.all(stores.map((store) => store.sweepBlobs(now, 20)));
   expect(swept.reduce((sum, count) => sum + count)).toBe(20);
-  // Brought again while the other relay still deletes: nothing that is new goes with the old.
+  // Upload again while the other relay is still deleting. The new copies must survive.
   await Promise.all(blobs.flatMap(put));
   for (const { id } of blobs) expect(await other.blob(space, id)).toHaveLength(1_000);
   for (const store of stores) await store.close();
@@ -120,7 +120,7 @@ test("two relays that move blobs at the same time keep one of each, and lose non
 const space = spaceTag(new Uint8Array(16).fill(0xa0));
 
 async function openStore(options: Partial<PostgresOptions> & { url: string }) {
-  // Most of the time would else go into making connections.
+  // Otherwise opening connections would take most of the time.
   const few = { clock: systemEnv.clock, connectionsMax: 1 };
   const store = await PostgresStore.open({ ...few, ...options });
   if (store instanceof StoreRefused) throw store;

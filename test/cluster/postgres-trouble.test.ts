@@ -1,4 +1,4 @@
-/** What relays on one PostgreSQL database live through, and what they do to each other. */
+/** Tests database failures and concurrency between relays that share a PostgreSQL database. */
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
@@ -32,7 +32,7 @@ afterAll(async () => {
 });
 
 describe("relays on one database", () => {
-  test("that start together make its tables once", async () => {
+  test("create the tables once when they start concurrently", async () => {
     const url = await newDatabase();
     const relays = await Promise.all([1, 2, 3].map(() => openStore({ url })));
     const log = new TestLog(ana);
@@ -40,7 +40,7 @@ describe("relays on one database", () => {
     for (const relay of relays) expectHeads(await relay.heads(spaceA), [log.head]);
   });
 
-  test("that are given the same runs at the same time keep each of them once", async () => {
+  test("store each batch of entries once when they receive it concurrently", async () => {
     const url = await newDatabase();
     const [one, other] = [await openStore({ url }), await openStore({ url })];
     const log = new TestLog(ana);
@@ -54,7 +54,7 @@ describe("relays on one database", () => {
     await expectHeld(other, log, 1);
   });
 
-  test("that are given the same new logs in other orders do not wait for each other in a circle", async () => {
+  test("do not deadlock when they create the same logs in different orders", async () => {
     const url = await newDatabase();
     const [one, other] = [await openStore({ url }), await openStore({ url })];
     for (let round = 0; round < 5; round++) {
@@ -68,7 +68,7 @@ describe("relays on one database", () => {
     expect(server.output).not.toContain("deadlock");
   });
 
-  test("agree on one branch of a log that forks on two of them, and on one newest register", async () => {
+  test("agree on one branch of a forked log, and on the newest value of a register", async () => {
     const url = await newDatabase();
     const relays = await Promise.all([1, 2, 3].map(() => openStore({ url })));
     for (let round = 0; round < 10; round++) {
@@ -91,7 +91,7 @@ describe("relays on one database", () => {
     expect(kept?.map(({ number }) => number)).toEqual(Array.from({ length: 10 }, () => 3));
   });
 
-  test("append to many logs and cut them at the same time, and lose nothing that stays", async () => {
+  test("lose no retained entry when they append to and prune many logs concurrently", async () => {
     const url = await newDatabase();
     const relays = await Promise.all([1, 2, 3].map(() => openStore({ url })));
     const logs = Array.from({ length: 6 }, (_, index) => new TestLog(replicaOf(index + 1)));
@@ -100,7 +100,7 @@ describe("relays on one database", () => {
     await Promise.all(
       relays.map(async (relay, at) => {
         for (let next = 0; next < 30; next++) {
-          // Each relay is given every run, in an order of its own, as devices bring them again.
+          // Each relay gets every run in a different order, as when devices resend them.
           const given = logs.map((_, index) => runs[(index + at) % logs.length]?.[next] ?? fail());
           await bring(relay, given);
           if (next === 10 + at) await relay.begin(spaceA, bases);
@@ -117,7 +117,7 @@ describe("relays on one database", () => {
   });
 
   test.each(["SIGKILL", "SIGSTOP"] as const)(
-    "do not wait for one that gets a %s in the middle of writing",
+    "are not blocked by a relay that receives %s during a write",
     async (signal) => {
       const url = await newDatabase();
       const store = await openStore({ url });
@@ -138,11 +138,11 @@ describe("relays on one database", () => {
 });
 
 describe("a database", () => {
-  test("that is killed and comes back has all that was answered, and calls in between fail", async () => {
+  test("keeps all acknowledged writes across a crash, and calls fail while it is down", async () => {
     const store = await openStore({ url: await newDatabase() });
     const log = new TestLog(ana);
     const answered = await appendUntilFailure(store, log, () => server.kill());
-    // One failure after the other, and then at once, without asking.
+    // After repeated failures, calls fail immediately without contacting the database.
     await until(async () => {
       const error = await store.heads(spaceA).catch((thrown: unknown) => thrown);
       return error instanceof Error && error.message.includes("the database is unavailable");
@@ -152,12 +152,12 @@ describe("a database", () => {
     await until(() => answers(store));
     const [head] = await store.heads(spaceA);
     expect(head?.to).toBeGreaterThanOrEqual(answered);
-    // A device brings what was not answered: it may be there or not.
+    // A device resends unacknowledged entries, which may or may not have been stored.
     await bring(store, [log.slice(answered + 1, log.length)]);
     await expectHeld(store, log, 1);
   });
 
-  test("that freezes fails calls by their deadline, and what was not answered may come again", async () => {
+  test("that freezes makes calls time out, and unacknowledged writes can be retried", async () => {
     const store = await openStore({ url: await newDatabase(), deadlineMs: 2_000 });
     const log = new TestLog(ana);
     await bring(store, [log.run(1)]);
@@ -175,7 +175,7 @@ describe("a database", () => {
     await expectHeld(store, log, 1);
   });
 
-  test("that is restored from a backup is brought up again by those who have what it lost", async () => {
+  test("that is restored from a backup accepts the lost entries from devices again", async () => {
     const store = await openStore({ url: await newDatabase() });
     const log = new TestLog(ana);
     await store.append(spaceA, [log.run(3)]);
@@ -186,13 +186,13 @@ describe("a database", () => {
     await until(() => answers(store));
     expectHeads(await store.heads(spaceA), [{ ...log.head, to: 3, hash: log.hashAt(3) }]);
     log.run(2);
-    // Nobody's word for what the database had: it says itself what it lacks.
+    // The store reports the gap from the database's actual contents, not from cached state.
     expect(await store.append(spaceA, [log.slice(6, 7)])).toEqual([{ kind: "gap", to: 3 }]);
     await store.append(spaceA, [log.slice(4, 7)]);
     await expectHeld(store, log, 1);
   });
 
-  test("that cuts connections costs no more than the calls on them", async () => {
+  test("that drops connections fails only the calls in progress on them", async () => {
     const url = await newDatabase();
     const store = await openStore({ url });
     const log = new TestLog(ana);
@@ -208,7 +208,7 @@ describe("a database", () => {
     await expectHeld(store, log, 1);
   });
 
-  test("that takes no writes answers a ping only once it does again", async () => {
+  test("that is read-only fails pings until it is writable again", async () => {
     const url = await newDatabase();
     const store = await openStore({ url });
     const log = new TestLog(ana);
@@ -236,7 +236,7 @@ describe("a database", () => {
 });
 
 describe("a store on PostgreSQL", () => {
-  test("lets one call that cannot be done spoil no other", async () => {
+  test("rejects an invalid append without failing concurrent ones", async () => {
     const store = await openStore({ url: await newDatabase() });
     const wrong = { ...new TestLog(ana).run(1), previous: new Uint8Array(32).fill(9) };
     const settled = await Promise.allSettled([
@@ -249,7 +249,7 @@ describe("a store on PostgreSQL", () => {
     expect(await store.heads(spaceA)).toHaveLength(2);
   });
 
-  test("turns calls away as busy when too many wait, or too many bytes, and recovers", async () => {
+  test("rejects calls as busy when too many calls or bytes are queued, and recovers", async () => {
     const url = await newDatabase();
     const log = new TestLog(ana);
     const runs = Array.from({ length: 6 }, () => log.run(1, { bodyBytes: 1_000 }));
@@ -263,7 +263,7 @@ describe("a store on PostgreSQL", () => {
     }
   });
 
-  test("answers what it was asked before it was closed", async () => {
+  test("completes the calls that were made before it was closed", async () => {
     const store = await openStore({ url: await newDatabase() });
     const append = store.append(spaceA, [new TestLog(ana).run(1)]);
     const closed = store.close();
@@ -272,12 +272,13 @@ describe("a store on PostgreSQL", () => {
     await expect(store.ping()).rejects.toMatchObject({ reason: "closed" });
   });
 
-  test("lets a long log begin after a base piece by piece", async () => {
+  test("prunes the start of a long log in batches", async () => {
     const url = await newDatabase();
     const store = await openStore({ url });
     const log = new TestLog(ana);
     const runs = Array.from({ length: 12_000 }, () => log.run(1, { bodyBytes: 0 }));
-    // All at once can keep a busy machine silent for a second, and the database takes that for a frozen relay.
+    // One large append can stall a busy machine for a second, which the database treats as a frozen
+    // relay.
     while (runs.length > 0) await store.append(spaceA, runs.splice(0, 500));
     const [begun] = await store.begin(spaceA, [log.base(11_998)]);
     expect(begun).toMatchObject({ kind: "begun", news: true, head: { from: 11_999, to: 12_000 } });
@@ -285,7 +286,7 @@ describe("a store on PostgreSQL", () => {
     await expectHeld(store, log, 11_999);
   });
 
-  test("is refused in words that say what to do, and never with a password", async () => {
+  test("fails to open with an actionable error that never contains the password", async () => {
     const url = await newDatabase();
     const name = new URL(url).pathname.slice(1);
     const refusal = async (address: string): Promise<string> => {
@@ -317,7 +318,7 @@ describe("a store on PostgreSQL", () => {
     expect(await refusal(url)).toMatch(/belongs to another program.*createdb skein/);
   });
 
-  test("brings a database of version 1 to today's form, with all that is in it", async () => {
+  test("upgrades a version 1 database to the current schema and keeps its data", async () => {
     const url = await newDatabase();
     const name = new URL(url).pathname.slice(1);
     const log = new TestLog(ana);
@@ -373,14 +374,14 @@ const answers = (store: RelayStore): Promise<boolean> =>
     () => false,
   );
 
-/** As a device does it: again and again, until all is held. */
+/** Retries until all runs are stored, as a device does. */
 const bring = (store: RelayStore, runs: readonly VerifiedRun[]): Promise<void> =>
   until(async () => {
     const outcomes = await store.append(spaceA, runs).catch(() => []);
     return outcomes.length > 0 && outcomes.every(({ kind }) => kind === "held");
   });
 
-/** Entry by entry, one after the other; the last seq that was answered. */
+/** Appends one entry at a time, and returns the last acknowledged seq. */
 async function appendUntilFailure(
   store: RelayStore,
   log: TestLog,

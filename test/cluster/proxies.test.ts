@@ -85,12 +85,15 @@ test.each([
   ["upgrade", { edit: without("Upgrade") }, /^websocket: .*426.*forward the Upgrade/],
   ["host", { edit: without("Host") }, /^origin: .*preserve Host/],
   ["origin", { origins: (own: string) => [own.replace("https", "http")] }, /SKEIN_ORIGIN=https:/],
-])("a wrong %s is named by the doctor, and once by the log", async (cause, mistake, expected) => {
-  const { check, logged } = await behind(startNginx, mistake);
-  expect((await check()).code).toBe(1);
-  expect((await check()).text).toMatch(expected);
-  expect(logged.map((line): unknown => JSON.parse(line))).toMatchObject([{ cause }]);
-});
+])(
+  "a wrong %s header is reported by skein doctor, and logged once by the relay",
+  async (cause, mistake, expected) => {
+    const { check, logged } = await behind(startNginx, mistake);
+    expect((await check()).code).toBe(1);
+    expect((await check()).text).toMatch(expected);
+    expect(logged.map((line): unknown => JSON.parse(line))).toMatchObject([{ cause }]);
+  },
+);
 
 test.each([
   [
@@ -113,12 +116,12 @@ test.each([
     startNginx,
     { edit: without("Host"), origins: (own: string, direct: string) => [own, direct] },
   ],
-])("the doctor reports %s", async (expected, start, mistake) => {
+])("skein doctor reports %s", async (expected, start, mistake) => {
   const { check } = await behind(start, mistake);
   expect((await check()).text).toMatch(expected);
 });
 
-test("the doctor explains an address that leads to no relay", async () => {
+test("skein doctor explains the failure when an address has no relay", async () => {
   const { url, relay, check } = await behind(startNginx);
   const direct = `127.0.0.1:${relay.port}`;
   expect((await doctor(url)).text).toMatch(/not trusted.*--ca/);

@@ -1,4 +1,4 @@
-/** Relays that count together through a real Redis what one address may, and each alone when it does not answer. */
+/** Relays share per-address rate limits through a real Redis, and count locally if it hangs. */
 import { BlockList } from "node:net";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { RedisBus } from "../../server/src/bus/redis.ts";
@@ -20,7 +20,7 @@ afterEach(async () => {
   for (const cleanup of cleanups.splice(0).toReversed()) await cleanup();
 });
 
-/** The port of a relay behind a proxy that says who comes. */
+/** Starts a relay that trusts a proxy's client address header, and returns its port. */
 async function relayOfFleet(): Promise<number> {
   const bus = new RedisBus({ url: redis.url, limits: relayLimits, log: openLog("silent") });
   await expect.poll(() => bus.health.state).toBe("up");
@@ -36,7 +36,7 @@ async function relayOfFleet(): Promise<number> {
   return relay.port;
 }
 
-/** Comes again and again to one relay after the other, until refused by all; how often it was let in. */
+/** Connects to the relays in rotation until all refuse. Returns the accepted count. */
 async function knock(ports: readonly number[], address: string): Promise<number> {
   let count = 0;
   for (;;) {
@@ -59,11 +59,11 @@ async function knock(ports: readonly number[], address: string): Promise<number>
   }
 }
 
-test("who comes too often is refused at every relay, and nobody waits for a Redis that is silent", async () => {
+test("relays share a connection rate limit through Redis, and use local limits while it is frozen", async () => {
   const ports = [await relayOfFleet(), await relayOfFleet()];
   const together = await knock(ports, "192.0.2.1");
   expect(together).toBeGreaterThanOrEqual(upgradesPerMinute);
-  // One that each relay gives away by itself.
+  // Each relay may allow one extra connection locally.
   expect(together).toBeLessThanOrEqual(upgradesPerMinute + ports.length);
 
   redis.freeze();

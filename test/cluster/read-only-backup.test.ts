@@ -16,7 +16,7 @@ function setModes(folder: string, mode: number): void {
 }
 
 test.each(["a backup", "a stopped relay's folder", "a folder with a write-ahead log"])(
-  "%s is restored from a read-only place",
+  "%s is restored from a read-only backup folder",
   async (kind) => {
     const [live, source, target, temporary] = [
       tempFolder(),

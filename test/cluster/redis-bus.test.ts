@@ -1,4 +1,4 @@
-/** The bus of a fleet on a real Redis: what every bus promises, and what comes when Redis does not. */
+/** Tests the message bus on a real Redis: the bus contract, and behaviour when Redis fails. */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
 import { busContract } from "../../server/src/bus/bus.contract.ts";
@@ -59,7 +59,7 @@ function connect(
   });
 }
 
-/** Relays that each hear a channel of marks on every shard, in which nothing else is published. */
+/** Relays that each subscribe to a dedicated marker channel on every shard. */
 class Relays {
   readonly #open = new Map<RedisBus, { heard: number }>();
   readonly #marks = spaceOnEachShard(cluster);
@@ -90,10 +90,12 @@ class Relays {
     return bus;
   }
 
-  /** Redis answers each connection in order: who hears a mark has heard what was published before it. */
+  /**
+   * Redis delivers in order, so a relay that receives a marker has received all earlier messages.
+   */
   async settle(): Promise<void> {
     const buses = [...this.#open.keys()];
-    // Behind everything that has been asked of Redis so far.
+    // Wait for all earlier Redis commands to complete.
     for (const unused of spaceOnEachShard(cluster)) {
       await Promise.all(buses.map((bus) => subscribed(bus, unused)));
     }
@@ -144,7 +146,7 @@ describe.each(topologies)("a bus whose $name fails", (topology) => {
     for (const cleanup of cleanups.splice(0).toReversed()) await cleanup();
   });
 
-  /** Impatient, so that nobody waits for seconds. */
+  /** Short timeouts keep the tests fast. */
   const quick = { busTickMs: 50, busSilentTicksMax: 40, busRetryMs: 20, busRetryMsMax: 200 };
 
   async function relay(changes: Partial<RelayLimits> = {}, port?: number): Promise<RedisBus> {
@@ -174,7 +176,7 @@ describe.each(topologies)("a bus whose $name fails", (topology) => {
 
   const say = (bus: RedisBus, number: number) => bus.publish(space, Uint8Array.of(number));
 
-  test("tells a relay that was cut off, and no other", async () => {
+  test("reports message loss only to the relay that was disconnected", async () => {
     const [{ proxy, bus: hearer }, speaker, other] = [
       await proxied(),
       await relay(),
@@ -191,7 +193,7 @@ describe.each(topologies)("a bus whose $name fails", (topology) => {
     ]);
   });
 
-  test("tells all others of what a relay could not publish while it was cut off", async () => {
+  test("reports message loss to the other relays when a disconnected relay could not publish", async () => {
     const [{ proxy, bus: speaker }, hearer] = [await proxied(), await relay()];
     const heard = await listen(hearer);
     say(speaker, 1);
@@ -208,13 +210,13 @@ describe.each(topologies)("a bus whose $name fails", (topology) => {
     expect(heard).toEqual({ numbers: [1, 4], losses: 1 });
   });
 
-  test("notices by the count what got lost though nobody was cut off", async () => {
+  test("detects a lost message by its counter when no connection was dropped", async () => {
     const many = { busRepeatsMax: 1_000, busSilentTicksMax: 1_000 };
     const [{ proxy, bus: speaker }, hearer] = [await proxied(many), await relay()];
     const heard = await listen(hearer);
     say(speaker, 1);
     await until(() => heard.numbers.length === 1);
-    // As between the nodes of a Redis cluster: taken, and passed on to nobody.
+    // The message is accepted but never forwarded, as can happen between Redis Cluster nodes.
     proxy.set({ swallows: "up" });
     speaker.publish(space, Buffer.from("lost"));
     await until(() => proxy.hasSwallowed("lost"));
@@ -226,13 +228,13 @@ describe.each(topologies)("a bus whose $name fails", (topology) => {
     expect(heard).toEqual({ numbers: [1, 3], losses: 1 });
   });
 
-  test("notices when the first word in a space that was long quiet got lost", async () => {
+  test("detects the loss of the first message after a long idle period", async () => {
     const forgetful = { busTickMs: 100, busRepeatsMax: 2, busSilentTicksMax: 1_000 };
     const [{ proxy, bus: speaker }, hearer] = [await proxied(forgetful), await relay()];
     const heard = await listen(hearer);
     say(speaker, 1);
     await until(() => heard.numbers.length === 1);
-    // Long enough for the speaker to forget how far it had counted.
+    // Long enough for the publisher to discard its counter.
     await new Promise((resolve) => setTimeout(resolve, 2_500));
     proxy.set({ swallows: "up" });
     speaker.publish(space, Buffer.from("lost"));
@@ -242,7 +244,7 @@ describe.each(topologies)("a bus whose $name fails", (topology) => {
     expect(heard).toEqual({ numbers: [1], losses: 1 });
   });
 
-  test("tells who did not read for so long that Redis gave up on it", async () => {
+  test("reports message loss to a subscriber whose Redis output buffer overflowed", async () => {
     await redis.ask('CONFIG SET client-output-buffer-limit "pubsub 100000 0 0"');
     const [speaker, hearer] = [await relay(), await relay()];
     const heard = await listen(hearer);
@@ -253,13 +255,13 @@ describe.each(topologies)("a bus whose $name fails", (topology) => {
     expect(heard).toEqual({ numbers: [2], losses: 1 });
   });
 
-  test("tells of a loss once, though the count comes along with being subscribed again", async () => {
+  test("reports a loss once when a counter gap and a resubscription arrive together", async () => {
     const counting = { busTickMs: 5, busRepeatsMax: 10_000, busSilentTicksMax: 10_000 };
     const [speaker, { proxy, bus: hearer }] = [await relay(counting), await proxied()];
     const heard = await listen(hearer);
     say(speaker, 1);
     await until(() => heard.numbers.length === 1);
-    // What Redis says arrives in lumps, as at a relay that has much to do.
+    // Redis replies arrive in bursts, as they do at a busy relay.
     let turn = 0;
     const lumping = setInterval(() => proxy.set({ stallsReader: ++turn % 40 > 0 }), 1);
     cleanups.push(async () => clearInterval(lumping));
@@ -271,13 +273,13 @@ describe.each(topologies)("a bus whose $name fails", (topology) => {
     expect(heard).toEqual({ numbers: [1, 3], losses: 1 });
   });
 
-  test("goes on without a Redis that is killed, and hears everybody again when it is back", async () => {
+  test("keeps running while Redis is down, and receives from all relays after it restarts", async () => {
     const relays = [await relay(), await relay()] as const;
     const [heardByA, heardByB] = [await listen(relays[0]), await listen(relays[1])];
     await redis.kill();
     await until(() => relays.every(({ health }) => health.state === "down"));
     const sinceMs = relays[0].health.sinceMs;
-    // Who comes to a space now need not wait for it.
+    // A new subscription does not wait for Redis.
     const late = await listen(relays[1]);
     say(relays[0], 1);
     await redis.start();
@@ -289,7 +291,7 @@ describe.each(topologies)("a bus whose $name fails", (topology) => {
     expect([heardByA.numbers, heardByB.numbers, late.numbers]).toEqual([[3], [2], [2]]);
   });
 
-  test("gives up on a Redis that is frozen, and comes back to it when it goes on", async () => {
+  test("disconnects from a frozen Redis, and reconnects when it resumes", async () => {
     const impatient = { busSilentTicksMax: 3 };
     const [speaker, hearer] = [await relay(impatient), await relay(impatient)];
     const heard = await listen(hearer);
@@ -304,7 +306,7 @@ describe.each(topologies)("a bus whose $name fails", (topology) => {
     expect(heard.numbers).toEqual([1]);
   });
 
-  test("drops what a slow Redis does not take, and says so", async () => {
+  test("drops messages that overflow the queue for a slow Redis, and reports the loss", async () => {
     const patient = { busSilentTicksMax: 1_000, busWaitingBytesMax: 300_000, busPacketBytes: 1 };
     const [speaker, hearer] = [await relay(patient), await relay(patient)];
     const heard = await listen(hearer);
@@ -321,7 +323,7 @@ describe.each(topologies)("a bus whose $name fails", (topology) => {
     expect(heard).toEqual({ numbers: [0, 1, 99], losses: 1 });
   });
 
-  test("begins when Redis does", async () => {
+  test("connects when Redis starts later than the relay", async () => {
     await redis.kill();
     const buses = [connect(topology, quick), connect(topology, quick)] as const;
     for (const bus of buses) cleanups.push(() => bus.close());

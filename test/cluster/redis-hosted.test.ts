@@ -80,7 +80,7 @@ test.each([
   await expect.poll(() => lines[0] ?? bus.health.state, patience).toBe("up");
 });
 
-test("a node whose certificate covers neither is refused", async () => {
+test("a node is refused if its certificate covers neither the configured name nor its IP address", async () => {
   const { bus, lines } = await openOverTls("redis.example", "127.0.0.2");
   await expect.poll(() => lines.join(), patience).toContain("IP: 127.0.0.2 is not in the cert");
   expect(bus.health.state).toBe("down");

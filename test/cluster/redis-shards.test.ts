@@ -69,7 +69,7 @@ async function listen(bus: RedisBus, space: SpaceTag) {
   return { heard, hears, end: () => subscription.end() };
 }
 
-test("slots are the ones that Redis computes", async () => {
+test("computes the same hash slots as Redis", async () => {
   for (const name of ["123456789", "skein:0:é", "a{b}{c}", "a{}{c}", "{{a}}", "a{b"]) {
     expect(`:${slotOf(name)}`).toBe(await cluster.ownerOf(0).ask(`CLUSTER KEYSLOT ${name}`));
   }
@@ -124,7 +124,7 @@ test("a Redis without cluster support is named in the log", async () => {
   expect(bus.health.state).toBe("down");
 });
 
-test("moving a slot interrupts its space and no other", async () => {
+test("moving a hash slot interrupts only the space in that slot", async () => {
   const moved = spaceOn(cluster);
   const neighbour = spaceOn(cluster, shardOf(cluster, moved));
   const [speaker, hearer] = [await connect(rarely), await connect(rarely)];

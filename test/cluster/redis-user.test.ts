@@ -9,7 +9,7 @@ import { RedisServer } from "../support/redis.ts";
 
 const patience = { timeout: 20_000 };
 
-test("the documented user survives a restart, and a refused login is logged", async () => {
+test("the documented Redis user survives a restart, and a refused login is logged", async () => {
   const docs = readFileSync(join(import.meta.dirname, "../../docs/configuration.md"), "utf8");
   const include = join(tempFolder(), "redis.conf");
   writeFileSync(include, /^user skein .*/m.exec(docs)?.[0] ?? "");

@@ -1,4 +1,4 @@
-/** Relays that share a store and a real Redis: people at each of them hear of each other, whatever Redis does. */
+/** Clients of different relays that share a store and a real Redis stay in sync if Redis fails. */
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { RedisBus } from "../../server/src/bus/redis.ts";
 import { relayLimits } from "../../server/src/limits/limits.ts";
@@ -33,7 +33,7 @@ async function relayWith(stage: RelayStage) {
   return { bus, relay };
 }
 
-/** A relay of the fleet, and somebody there who writes and reads in the space. */
+/** Starts a relay, and connects a client that reads and writes in the space. */
 async function member(store: MemoryRelayStore, space: TestSpace) {
   const { bus, relay } = await relayWith({ store, limits: { lookRoundMs: 20 } });
   const client = await RelayClient.connect(relay.port);
@@ -44,11 +44,11 @@ async function member(store: MemoryRelayStore, space: TestSpace) {
   return { bus, client, replica };
 }
 
-test("people at two relays hear of each other while Redis is there, is gone, and is back", async () => {
+test("clients of two relays receive each other's entries before, during and after a Redis outage", async () => {
   const [store, space] = [new MemoryRelayStore(), await TestSpace.found()];
   const [ana, ben] = [await member(store, space), await member(store, space)];
   const writes = async ({ client, replica }: { client: RelayClient; replica: TestReplica }) => {
-    // Alone, an entry has a frame that does not say its number.
+    // Write two entries, because the frame for a single entry has no seq.
     const run = await replica.write(2);
     expect(await client.store(space, replica, run)).toBe(run.first + 1);
     return run.first;
@@ -78,7 +78,7 @@ test("people at two relays hear of each other while Redis is there, is gone, and
   await hears(ben, await writes(ana));
 });
 
-test("so do people with any Yjs editor", async () => {
+test("third-party Yjs clients of two relays stay in sync across a Redis outage", async () => {
   const yjs = yjsRooms();
   const limits = { yjsTickMs: 20 };
   const editorAtNew = async () => {
@@ -101,7 +101,7 @@ test("so do people with any Yjs editor", async () => {
   await agree();
 });
 
-test("a receipt reaches its author at another relay, and no other inbox", async () => {
+test("a receipt reaches only the message's author, who is connected to another relay", async () => {
   const [store, space] = [new MemoryRelayStore(), await TestSpace.found()];
   const reader = await member(store, space);
   const authorWith = async (inbox: string) => {
@@ -127,9 +127,9 @@ test("a receipt reaches its author at another relay, and no other inbox", async 
   }
 });
 
-test("three relays of which one has all the people even out, and then let people be", async () => {
+test("three relays rebalance when one has all connections, and then stop moving clients", async () => {
   const limits = { fleetRoundMs: 100, upgradesPerMinute: 10_000, closeMs: 100 };
-  // Time stands still, so that nobody is sent away who does not say who they are.
+  // Freeze the clock, so that unauthenticated connections do not time out.
   const still: Env = { ...clock.env, clock: { now: () => 1 } };
   const relays = await Promise.all(
     [1, 2, 3].map(async () => (await relayWith({ env: still, limits })).relay),
@@ -142,7 +142,7 @@ test("three relays of which one has all the people even out, and then let people
     void client.closed.then((code) => {
       if (isOver) return;
       codesHeard.push(code);
-      // As a load balancer does it: to the relay with the fewest.
+      // Like a load balancer, choose the relay with the fewest connections.
       const fewest = relays.toSorted((a, b) => a.sockets.size - b.sockets.size)[0];
       if (fewest !== undefined) void comeTo(fewest);
     });

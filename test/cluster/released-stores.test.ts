@@ -31,19 +31,22 @@ describe.each(releases.filter((each) => each !== firstRelease))("data of %s", (r
     expect(await readStoreFacts(store, recorded)).toEqual(recorded);
   }
 
-  describe.each(["sqlite", "postgres"])("push rows, erasures and the order from %s", (source) => {
-    test("survive the upgrade", async () => {
-      const [settings, files] = [await emptyStore(source), await unzip(path(`${source}.zip`))];
-      if (source === "sqlite") writeFiles(settings["SKEIN_DATA"] ?? "", files);
-      else await query(server.url, String(files["dump.sql"]));
-      await expectFacts(settings, source);
-    });
+  describe.each(["sqlite", "postgres"])(
+    "push subscriptions, erased entries and the pruning order from %s",
+    (source) => {
+      test("survive the upgrade", async () => {
+        const [settings, files] = [await emptyStore(source), await unzip(path(`${source}.zip`))];
+        if (source === "sqlite") writeFiles(settings["SKEIN_DATA"] ?? "", files);
+        else await query(server.url, String(files["dump.sql"]));
+        await expectFacts(settings, source);
+      });
 
-    test.each(["sqlite", "postgres"])("are restored from its backup into %s", async (target) => {
-      const [settings, backup] = [await emptyStore(target), tempFolder()];
-      writeFiles(backup, await unzip(path(`${source}-backup.zip`)));
-      expect(await admin(settings, "restore", backup)).toMatchObject({ lostBlobs: 0 });
-      await expectFacts(settings, source);
-    });
-  });
+      test.each(["sqlite", "postgres"])("are restored from its backup into %s", async (target) => {
+        const [settings, backup] = [await emptyStore(target), tempFolder()];
+        writeFiles(backup, await unzip(path(`${source}-backup.zip`)));
+        expect(await admin(settings, "restore", backup)).toMatchObject({ lostBlobs: 0 });
+        await expectFacts(settings, source);
+      });
+    },
+  );
 });

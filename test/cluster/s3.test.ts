@@ -46,7 +46,7 @@ async function runUpkeep(settings: Settings): Promise<void> {
   await store.close();
 }
 
-test("files follow a relay into S3, to PostgreSQL, out of S3 and back in", async () => {
+test("files survive migration into S3, to PostgreSQL, out of S3 and back in", async () => {
   const local = { SKEIN_DATA: tempFolder() };
   await fillFolder(local.SKEIN_DATA);
   const original = await contentOf(local);
@@ -86,7 +86,7 @@ async function filledS3Relay() {
   return { sqlite, original: await contentOf(sqlite) };
 }
 
-test("a migration takes the bucket from its source last, and resumes on either side of that", async () => {
+test("a migration transfers bucket ownership last, and resumes if interrupted before or after that", async () => {
   await postgres.sql("DROP SCHEMA IF EXISTS skein CASCADE");
   const { sqlite, original } = await filledS3Relay();
   const migrated = { ...sqlite, SKEIN_DATABASE_URL: postgres.url };
@@ -106,7 +106,7 @@ test("a migration takes the bucket from its source last, and resumes on either s
   expect(await contentOf(migrated)).toEqual(original);
 });
 
-test("each restore of a plain copy takes the bucket from the previous database", async () => {
+test("each restore of a plain copy transfers bucket ownership from the previous database", async () => {
   const { sqlite, original } = await filledS3Relay();
   const copy = tempFolder();
   cpSync(sqlite.SKEIN_DATA, copy, { recursive: true });
@@ -145,7 +145,7 @@ test.each([
   ["SKEIN_S3_BUCKET", "s3://files"],
   ["SKEIN_S3_ENDPOINT", "localhost:9000"],
   ["SKEIN_S3_PREFIX", "../up"],
-])("%s=%s is refused before any client exists", (name, value) => {
+])("%s=%s is refused before an S3 client is created", (name, value) => {
   expect(readConfig({ ...newPrefix(), [name]: value })).toEqual({
     kind: "refused",
     problems: [expect.stringContaining(name)],

@@ -1,4 +1,4 @@
-/** Where spaces lie in a Redis Cluster. */
+/** Maps spaces to the shards of a Redis Cluster. */
 import { slotOf } from "@skein/server/bus/redis-slots.ts";
 import { type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
 import type { RedisServer } from "../support/redis.ts";

@@ -1,9 +1,9 @@
 /**
- * `pnpm soak`: trials at random, by seed, for as long as one likes, and what came of it in figures. Ends
- * with 1 and the complaints as soon as something is lost, twice or wrong.
+ * `pnpm soak` runs seeded random trials for any duration and prints statistics. As soon as data is
+ * lost, duplicated or wrong, it prints the failures and exits with 1.
  *
  *   pnpm soak [--minutes 10] [--devices 120] [--seed 1] [--shards 3] [--only "a relay is killed"]
- *   pnpm soak --times 10 …      not at random and by the clock, but each trial so often
+ *   pnpm soak --times 10 …      runs each trial that many times instead
  */
 import { parseArgs } from "node:util";
 import { Prng } from "@skein/shared/simulated/prng.ts";

@@ -1,4 +1,4 @@
-/** A fleet with a crowd in it, some of them behind a line that can be spoilt: where trials are held. */
+/** The environment for trials: a cluster and many devices, some behind a fault injection proxy. */
 import type { Prng } from "@skein/shared/simulated/prng.ts";
 import { FaultProxy } from "../support/fault-proxy.ts";
 import { Fleet } from "../support/fleet.ts";
@@ -8,11 +8,11 @@ import { Crowd, type CrowdOptions } from "./crowd.ts";
 export interface Stage {
   readonly fleet: Fleet;
   readonly crowd: Crowd;
-  /** Before the fleet, for one device in four. */
+  /** One device in four connects through this proxy. */
   readonly proxy: FaultProxy;
   /** Decides what happens when. */
   readonly prng: Prng;
-  /** Nothing of it is left. */
+  /** Stops everything and deletes its data. */
   close(): Promise<void>;
 }
 

@@ -1,7 +1,7 @@
 /**
- * What a fleet must live through without anybody noticing. Each trial does its worst while everybody
- * writes, puts everything back in its place, and returns when the fleet is whole again: nothing, or since
- * when people were without a relay though their sockets stood.
+ * Faults that a cluster must survive without users noticing. Each trial injects a fault while all
+ * devices write, reverts it, and returns when the cluster is healthy. If devices lost service while
+ * their sockets stayed open, it returns the time at which that began.
  */
 import type { Fleet } from "../support/fleet.ts";
 import type { Outage } from "./crowd-device.ts";
@@ -14,24 +14,24 @@ const trials = {
     const { fleet } = stage;
     const relay = await busiest(stage);
     await relay.stop("SIGKILL");
-    // As long as the unit for systemd waits. Right away everybody would still seem to be connected.
+    // The systemd unit's restart delay. Without it, all devices would still appear connected.
     await pause(1_000);
     await everybodyBack(stage);
     await relay.start();
     await fleet.allUp();
   },
 
-  // Who neither hears nor says anything just then notices later, and misses nothing.
+  // An idle device notices the freeze later, but misses nothing.
   "a relay freezes": async (stage) => {
     await pause(1_000);
     return freeze(await busiest(stage), stage);
   },
 
-  // Some six times as much is written as usual: of two cores little is left for those who move.
-  "a relay freezes in a rush": async (stage) => {
+  // About six times the usual write rate, which leaves little of two cores for reconnecting.
+  "a relay freezes under heavy load": async (stage) => {
     const { crowd, prng } = stage;
     const relay = await busiest(stage);
-    // So long, and not so many messages: on a busy machine a hundred, one after the other, take minutes.
+    // Limit by time instead of count: 100 sequential writes can take minutes on a busy machine.
     const talksUntilMs = performance.now() + 1_000;
     while (performance.now() < talksUntilMs) {
       await prng.pick(crowd.devices).write();
@@ -70,38 +70,38 @@ const trials = {
     await fleet.allUp();
   },
 
-  "PostgreSQL is put back to an older backup": async ({ fleet, crowd, prng }) => {
+  "PostgreSQL is restored from an older backup": async ({ fleet, crowd, prng }) => {
     const backupAtMs = performance.now();
     const backup = await fleet.postgres.backup();
     await pause(prng.between(500, 1_500));
     await fleet.postgres.restore(backup);
     crowd.forgetBequestsSince(backupAtMs);
     await fleet.allUp();
-    // Relays notice by themselves within minutes, and at once where somebody goes on.
+    // Relays detect the restore within minutes, or immediately when a device writes.
     await Promise.all(crowd.devices.map((device) => device.write()));
   },
 
-  "some have a slow line": async ({ proxy, prng }) => {
+  "some devices have a slow connection": async ({ proxy, prng }) => {
     proxy.set({ latencyMs: prng.between(50, 300), bytesPerSecond: 20_000 });
     await pause(1_500);
     proxy.set({});
   },
 
-  "some stop reading for a while": async ({ proxy }) => {
+  "some devices stop reading for a while": async ({ proxy }) => {
     proxy.set({ stallsReader: true });
     await pause(1_500);
     proxy.set({});
   },
 
-  "some connections die without a word": async ({ proxy, crowd }) => {
+  "some connections drop silently": async ({ proxy, crowd }) => {
     const deadAtMs = performance.now();
     proxy.halfOpen();
-    // A phone has changed its network: who writes then is heard all the same.
+    // As when a phone changes networks. Messages written now must still be delivered.
     await Promise.all(crowd.devices.map((device) => device.write()));
     return deadAtMs;
   },
 
-  "some are cut off in the middle of a frame": async (stage) => {
+  "some connections are cut in mid-frame": async (stage) => {
     stage.proxy.cutAfter(stage.prng.between(1, 400));
     await pause(1_000);
     await everybodyBack(stage);
@@ -117,19 +117,19 @@ export function isTrial(name: string): name is TrialName {
 }
 
 export interface Held {
-  /** What is wrong afterwards, in words. */
+  /** Descriptions of the failures found after the trial. */
   readonly complaints: readonly string[];
-  /** Each time that somebody had no relay. */
+  /** The periods in which a device had no relay. */
   readonly outages: readonly Outage[];
 }
 
-/** Holds one, with everybody writing from a moment before it until it is over. */
+/** Runs one trial. All devices write from shortly before it until it ends. */
 export async function hold(name: TrialName, stage: Stage): Promise<Held> {
   const { crowd, prng } = stage;
   const startMs = performance.now();
   crowd.talk();
   await pause(prng.between(300, 1_000));
-  // Also when it fails: who went on writing would be waited for in every later trial, for ever.
+  // Stop the writers even on failure, or every later trial would wait for them forever.
   let sinceMs: number | undefined;
   try {
     sinceMs = (await trials[name](stage)) ?? undefined;
@@ -143,12 +143,12 @@ export async function hold(name: TrialName, stage: Stage): Promise<Held> {
   return { complaints, outages };
 }
 
-/** Until everybody has left it. Answers with when it began. */
+/** Freezes the relay until all devices have left it. Returns the time of the freeze. */
 async function freeze(relay: Fleet["relays"][number], stage: Stage): Promise<number> {
   const { fleet, crowd } = stage;
   const frozenAtMs = performance.now();
   relay.signal("SIGSTOP");
-  // HAProxy takes longer than this, and asking it takes time from the thread that the devices move on.
+  // HAProxy needs longer than this, and polling it would slow the reconnecting devices' thread.
   await pause(700);
   await crowd.until("HAProxy gives it up", async () => {
     const states = await fleet.haproxy.relays();
@@ -160,7 +160,7 @@ async function freeze(relay: Fleet["relays"][number], stage: Stage): Promise<num
   return frozenAtMs;
 }
 
-/** One that was away a moment ago has hardly anybody who could notice. */
+/** Picks the busiest relay, because a recently restarted one has few clients to affect. */
 async function busiest({ fleet }: Stage): Promise<Fleet["relays"][number]> {
   const counts = (await fleet.haproxy.relays()).map(({ connections }) => connections);
   const relay = fleet.relays[counts.indexOf(Math.max(...counts))];

@@ -1,6 +1,6 @@
 /**
- * Automerge behind its guard: whatever that lets through a catalog must take, and show the same when it
- * is loaded again; a snapshot that a disk has damaged is none.
+ * Fuzzes the validation in front of Automerge. A catalog must apply every change that passes it,
+ * and be the same after a reload. A corrupted snapshot must be rejected.
  */
 import { createHash } from "node:crypto";
 import { decodeChange, encodeChange } from "@automerge/automerge/slim";
@@ -86,7 +86,7 @@ function runCatalog(input: Input): Outcome {
   }
   const loaded = new Catalog({ general, snapshot: catalog.snapshot() });
   if (loaded.damage !== undefined) throw new Broken(`lost: ${loaded.damage}`);
-  // What was read change by change is what is read at once.
+  // Applying changes one at a time must give the same view as loading them together.
   if (JSON.stringify(loaded.view) !== JSON.stringify(catalog.view)) {
     throw new Broken("changed: a catalog shows something else after it was kept and loaded");
   }
@@ -201,12 +201,12 @@ function mutateHistory(input: Input, others: readonly Input[], dice: Prng): Inpu
   return input.with(at, piece(bytes[0] ?? 0, change));
 }
 
-/** Another change with a sum that is right: without, all would be refused for it alone. */
+/** Mutates a change and fixes its checksum, which would otherwise reject every mutation. */
 function mutateChange(change: Uint8Array, donor: Uint8Array, dice: Prng): Uint8Array {
   try {
     if (dice.chance(0.5)) return rewritten(change, donor, dice);
   } catch {
-    // It is no change any more, or what was made of it is none that Automerge can write.
+    // The input is no longer a valid change, or Automerge cannot encode the mutation.
   }
   const body = decode(change, (reader) => {
     reader.raw(9);
@@ -218,7 +218,7 @@ function mutateChange(change: Uint8Array, donor: Uint8Array, dice: Prng): Uint8A
   return concatBytes(fromHex("856f4a83"), sum, chunk);
 }
 
-/** One of the change's parts is another's, or a number at an end of its range. */
+/** Replaces one field with the donor's, or with a boundary value. */
 function rewritten(change: Uint8Array, donor: Uint8Array, dice: Prng): Uint8Array {
   const ours = decodeChange(change);
   const theirs = decodeChange(donor);

@@ -1,6 +1,6 @@
 /**
- * Everything that reads bytes from outside at one go: what it is called, valid examples, the decoder
- * and, where a value has one form only, its encoder. A new decoder is one more row.
+ * Fuzz targets for all stateless decoders of untrusted bytes. Each has a name, valid examples, a
+ * decoder and, if the encoding is canonical, an encoder. Add a row for each new decoder.
  */
 import fc from "fast-check";
 import { Cursors } from "@skein/client/runtime/notes/cursors.ts";
@@ -119,7 +119,7 @@ interface Decoder<Value> {
   readonly seeds: () => readonly Uint8Array[];
   /** The value, or why the bytes were refused. */
   readonly decode: (bytes: Uint8Array) => Value | Malformed | Promise<Value | Malformed>;
-  /** For a value that only these very bytes mean; undefined: this one may be written otherwise. */
+  /** Returns the canonical encoding, or undefined if the value has several encodings. */
   readonly encode?: (value: Value) => Uint8Array | undefined;
   readonly pieceBytesMax?: number;
 }
@@ -168,7 +168,7 @@ const written = (write: (writer: Writer) => unknown): Uint8Array => {
 
 const someBlob = (byte: number) => blobId(new Uint8Array(32).fill(byte));
 
-// Ciphers that leave everything as it is, so that what is inside can be changed
+// Ciphers that do not encrypt, so that the fuzzer can mutate the plaintext
 
 const space: SpaceTag = spaceTag(new Uint8Array(16).fill(7));
 const toy = toySuite(new Prng(1));
@@ -182,7 +182,7 @@ const credulous: VerifyingSuite = {
   hash: (label, ...parts) => toy.hash(label, ...parts),
   verify: () => Promise.resolve(true),
 };
-/** Of the certificates in test/vectors. */
+/** The space of the certificates in test/vectors. */
 const vectorSpace = spaceTag(fromHex("b37c8b7dcd79c6310aec93003c90ba2b"));
 const token: InviteToken = { code: new Uint8Array(8), secret: new Uint8Array(16) };
 const recipient = { publicKey: new Uint8Array(32) } as unknown as AgreementPair;
@@ -258,7 +258,7 @@ const links: readonly string[] = [
   "7dolC7BC6LI.uX6rvaonAPafxuW2THAA1Q",
   "https://notes.example/%23/join/7dolC7BC6LI.uX6r",
   "https://notes.example/#/join/",
-  // Where a pattern may look again and again.
+  // Inputs that could make a regular expression backtrack.
   "https://".repeat(1_000),
   `https://${"a".repeat(8_000)}`,
   `https://a${"/".repeat(8_000)}`,
@@ -288,7 +288,7 @@ export const decoders: readonly TargetEntry[] = [
       return frame;
     },
     encode: encodeFrame,
-    // A frame may be as long as this; bodies reach their limits.
+    // Up to the maximum frame size, so that bodies reach their limits.
     pieceBytesMax: 262_145,
   }),
   target({
@@ -304,7 +304,7 @@ export const decoders: readonly TargetEntry[] = [
         const rest = reader.rest();
         const entries = decodeItems(first, rest);
         const items = decode(rest, (from) => readItems(from, first));
-        // Frames may name an epoch anew; only items as such have one form.
+        // Frames may repeat an epoch, so only the raw items have a canonical encoding.
         if (isMalformed(items) && !isMalformed(entries)) throw new Broken("entries of no items");
         if (isMalformed(items)) throw items;
         return { first, items };
@@ -374,7 +374,7 @@ export const decoders: readonly TargetEntry[] = [
         const seq = reader.varint();
         const plain = decodePlain(reader.rest(), seq);
         if (isMalformed(plain)) throw plain;
-        // Others may pad as they like: what has one form is what we make of it.
+        // Other writers may use any padding, so only our re-encoding is canonical.
         const ours = encodePlain(plain, seq);
         const again = decodePlain(ours, seq);
         if (isMalformed(again) || !equalBytes(encodePlain(again, seq), ours)) {
@@ -397,7 +397,7 @@ export const decoders: readonly TargetEntry[] = [
     name: "register-value",
     about: "a clock or a read mark inside a register",
     seeds: () => [encodeVectorRegister(clock), encodeVectorRegister(new Map())],
-    // Padding may follow: what has one form stands before it.
+    // Only the bytes before the padding are canonical.
     decode: (bytes) => sameAgain(bytes, decodeVectorRegister, encodeVectorRegister),
   }),
   target({
@@ -484,7 +484,7 @@ export const decoders: readonly TargetEntry[] = [
     ],
     decode: decodeWhisperContent,
     encode: (content) =>
-      // A later version's content is not ours to write.
+      // Content from a later version cannot be encoded.
       content.kind === "unknown" ? undefined : encodeWhisperContent(content),
   }),
   target({
@@ -510,7 +510,7 @@ export const decoders: readonly TargetEntry[] = [
           heard.push(...added),
         );
         cursors.hear(bytes, () => true);
-        // What is heard again is no news.
+        // Receiving the same update again must change nothing.
         cursors.hear(bytes, () => true);
         if (heard.length > 4) throw new Broken(`strangers: ${heard.length} cursors of one tab`);
         return heard.length === 0 ? new Malformed("nothing to show") : { heard };
@@ -563,7 +563,7 @@ export const decoders: readonly TargetEntry[] = [
         vectorsOf("certificates.json", "replica").map((replica) => concatBytes(device, replica)),
       ),
     async decode(bytes) {
-      // Signatures are believed and the replica is the one it names, so that it comes to the end.
+      // Accept all signatures and use the input's own replica, so that every check is reached.
       const replicaKey = bytes.subarray(244, 276);
       const judged = await verifyIntroduction(
         credulous,
@@ -631,7 +631,7 @@ export const decoders: readonly TargetEntry[] = [
     encode(meaning) {
       if (meaning.kind === "parked") return undefined;
       const { op } = meaning;
-      // Others' names of white space are shown as they are; we write none.
+      // Whitespace-only names are accepted from others, but never encoded.
       const names = ["name" in op ? op.name : "a", "spaceName" in op ? op.spaceName : "a"];
       if (names.some((name) => nameFault(name) !== undefined)) return undefined;
       return bytesOfRaw(encodeMembershipOperation(op));
@@ -800,7 +800,7 @@ export const decoders: readonly TargetEntry[] = [
   }),
 ];
 
-/** A decoder that throws its refusal, and nothing else. */
+/** Wraps a decoder that rejects input by throwing, and must throw nothing else. */
 function thrown<Value>(
   read: (bytes: Uint8Array) => Value,
 ): (bytes: Uint8Array) => Value | Malformed {
@@ -814,10 +814,10 @@ function thrown<Value>(
   };
 }
 
-/** A value with padding behind it: written again and read again it is the same. */
 const asking = () =>
   loadVectors<{ readonly desk: readonly Field[]; readonly asked: readonly Field[] }>("asking.json");
 
+/** Decodes a padded value, and checks that re-encoding gives the bytes before the padding. */
 function sameAgain<Value>(
   bytes: Uint8Array,
   read: (bytes: Uint8Array) => Value | Malformed,

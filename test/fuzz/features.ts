@@ -1,13 +1,13 @@
 /**
- * What an outcome shows that no earlier one did: the cheap stand-in for the coverage that fuzzers
- * take from instrumented code. A refusal shows its reason, an accepted value the kinds of its parts
- * and the magnitudes of its numbers and lengths.
+ * Detects new features of an outcome, as a cheap substitute for code coverage. A rejection's
+ * feature is its reason. An accepted value's features are the types of its parts and the magnitudes
+ * of its numbers and lengths.
  */
 import type { Outcome } from "./target.ts";
 
 const depthMax = 7;
 
-/** Reasons without the numbers and names in them, so that there are few. */
+/** Strips numbers and names from a reason, to keep the number of classes small. */
 export const classOf = (reason: string): string =>
   reason.replaceAll(/\b[0-9a-f]{16,}\b|\d+/g, "#").slice(0, 120);
 
@@ -46,7 +46,7 @@ export class Features {
     } else if (Array.isArray(value) || value instanceof Map) {
       const items = [...(value as Iterable<unknown>)];
       this.#seen.add(`${path} list${lengthOf(items)}`);
-      // The ends of a list stand for it: what is longest is seldom what is newest.
+      // Visit only the ends of a list, since long lists rarely add new features.
       this.#visit(`${path}[]`, items[0], depth + 1);
       this.#visit(`${path}[]`, items.at(-1), depth + 1);
     } else {
@@ -59,7 +59,7 @@ export class Features {
   }
 }
 
-/** Fields that hold one of a few words. */
+/** Enum-like fields. */
 const isChoice = /\.(kind|type|status|role|mode|party|form|spaceKind|action)$/;
 
 function lengthOf({ length }: { readonly length: number }): string {

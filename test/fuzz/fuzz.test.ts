@@ -1,6 +1,6 @@
 /**
- * A short run of everything that is fuzzed, from one seed, and proof that the fuzzer would notice: it
- * is given decoders with a bug each. `pnpm fuzz` is the long run (docs/testing.md).
+ * Runs each fuzz target briefly with a fixed seed, and checks that the fuzzer finds planted bugs.
+ * `pnpm fuzz` is the long run (docs/testing.md).
  */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -17,7 +17,7 @@ import { targets } from "./targets.ts";
 
 const inputs = 450;
 
-/** Worlds are recorded and engines loaded once. */
+/** Cached, so that sessions are recorded and CRDT engines are loaded only once. */
 const opened = new Map<string, Promise<Target>>();
 
 function openTarget(name: string): Promise<Target> {
@@ -30,12 +30,12 @@ function openTarget(name: string): Promise<Target> {
 
 describe("a short run of the fuzzer", () => {
   it.each(targets.map(({ name }) => name))(
-    "breaks nothing in %s",
+    "finds no failure in the target %s",
     async (name) => {
       const figures = await fuzz(await openTarget(name), { inputs, seed: 1, measuresTime: false });
       expect(figures.findings).toEqual([]);
       expect(figures.inputs).toBeGreaterThanOrEqual(inputs);
-      // Refusing everything would show nothing.
+      // A run in which every input is rejected would prove nothing.
       expect(figures.accepted).toBeGreaterThan(0);
       expect(figures.features).toBeGreaterThan(0);
     },
@@ -65,7 +65,7 @@ function planted(read: (from: Reader) => unknown): Target {
 }
 
 describe("the fuzzer", () => {
-  it("finds a decoder that throws, and shrinks what makes it throw", async () => {
+  it("finds an input that makes a decoder throw, and shrinks it", async () => {
     const target = planted(() => 0);
     const { findings } = await fuzz(target, { inputs: 20_000, seed: 1, measuresTime: false });
     expect(findings).toHaveLength(1);
@@ -76,7 +76,7 @@ describe("the fuzzer", () => {
     ]);
   });
 
-  it("finds what lies behind three doors, because what opens one is kept", async () => {
+  it("finds a bug behind three nested conditions by keeping inputs that make progress", async () => {
     const doors = (from: Reader): number => {
       if (from.u8() !== 0) return 0;
       if (from.u8() !== 0xff) return 1;
@@ -91,7 +91,7 @@ describe("the fuzzer", () => {
     expect(findings.map(({ what }) => what)).toContain("RangeError: behind three doors");
   });
 
-  it("finds a decoder whose work is not in proportion", async () => {
+  it("finds an input that makes a decoder disproportionately slow", async () => {
     const slow: Target = {
       name: "slow",
       seeds: [[Uint8Array.of(1, 2)]],
@@ -106,7 +106,7 @@ describe("the fuzzer", () => {
   });
 
   it("finds a relay that throws on a frame that no device sends", async () => {
-    // oxlint-disable-next-line typescript/unbound-method -- called on the one it was called on.
+    // oxlint-disable-next-line typescript/unbound-method -- called with the original `this`.
     const { onFrame } = Session.prototype;
     const planted = vi.spyOn(Session.prototype, "onFrame");
     planted.mockImplementation(function spoilt(this: Session, frame) {
@@ -115,7 +115,8 @@ describe("the fuzzer", () => {
     });
     try {
       const target = await openTarget("session-relay");
-      // Another beginning finds more than a longer way: one of forty frames, and in it a great number.
+      // Several seeds work better than one long run: the bug needs one of 40 frame types with a
+      // large number in it.
       const runs = [];
       for (let seed = 1; seed <= 8 && runs.at(-1)?.findings.length !== 1; seed++) {
         runs.push(
@@ -124,7 +125,7 @@ describe("the fuzzer", () => {
       }
       const findings = runs.flatMap((each) => each.findings);
       expect(findings.map(({ what }) => what)).toContain("RangeError: a fork too far");
-      // Nothing but a greeting, a proof and the fork matters.
+      // Only the greeting, the proof and the fork frame are needed.
       expect(findings[0]?.input.length).toBeLessThan(8);
     } finally {
       planted.mockRestore();
@@ -132,7 +133,7 @@ describe("the fuzzer", () => {
   }, 180_000);
 
   it("finds a relay that lets one device end another's connection", async () => {
-    // oxlint-disable-next-line typescript/unbound-method -- called on the one it was called on.
+    // oxlint-disable-next-line typescript/unbound-method -- called with the original `this`.
     const { end } = Connection.prototype;
     const all = new Set<Connection>();
     const planted = vi.spyOn(Connection.prototype, "end");
@@ -140,7 +141,7 @@ describe("the fuzzer", () => {
       end.apply(this, why);
       for (const other of all) if (other !== this) end.apply(other, why);
     });
-    // oxlint-disable-next-line typescript/unbound-method -- called on the one it was called on.
+    // oxlint-disable-next-line typescript/unbound-method -- called with the original `this`.
     const { receive } = Connection.prototype;
     const noted = vi.spyOn(Connection.prototype, "receive");
     noted.mockImplementation(function note(this: Connection, bytes) {
@@ -164,7 +165,7 @@ describe("the fuzzer", () => {
     }
   }, 180_000);
 
-  it("does the same twice from one seed", async () => {
+  it("gives the same results for the same seed", async () => {
     const run = async (seed: number) => {
       const target = await openTarget("membership");
       const { accepted, reasons, features } = await fuzz(target, {
@@ -178,7 +179,7 @@ describe("the fuzzer", () => {
     expect(await run(6)).not.toEqual(await run(5));
   });
 
-  it("shrinks a sequence to the pieces that matter", async () => {
+  it("shrinks a sequence to the elements that cause the failure", async () => {
     const pieces = Array.from({ length: 30 }, (_, index) => Uint8Array.of(index, index, index));
     const breaks = async (input: readonly Uint8Array[]) =>
       input.some((piece) => piece[0] === 7) && input.some((piece) => piece[1] === 21);
@@ -187,7 +188,7 @@ describe("the fuzzer", () => {
   });
 });
 
-it("no shipped file hands Yjs updates to be merged without a document, which some of them hang", () => {
+it("no source file merges Yjs updates without a document, which hangs on some inputs", () => {
   const root = join(import.meta.dirname, "../..");
   const files = globSync("{client,server,shared}/src/**/*.{ts,tsx}", { cwd: root });
   const merging = files.filter(

@@ -1,7 +1,7 @@
 /**
- * The loop: take an input that once showed something new, change it, run it, keep it if it shows
- * something new again. Everything follows from the seed except what is measured. What breaks is
- * shrunk before it is told.
+ * The fuzzing loop: mutate an input from the corpus, run it, and keep it if it shows a new feature.
+ * Everything except measurements is determined by the seed. Failing inputs are shrunk before they
+ * are reported.
  */
 import { getHeapStatistics, setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
@@ -13,10 +13,10 @@ import { shrink } from "./shrink.ts";
 import { stepClockUs } from "./step-clock.ts";
 import type { Input, Outcome, Target } from "./target.ts";
 
-/** One step may take so long, in the fastest of several runs: collections of garbage are not its fault. */
+/** The time limit for one step. The fastest of several runs counts, to exclude GC pauses. */
 const stepMsMax = 10;
 const measuredAgain = 3;
-/** Of the heap after a full collection, from the beginning to the end of a run. */
+/** The allowed heap growth over a run, measured after full garbage collections. */
 const heapGrowthMax = 4 * 2 ** 20;
 
 const corpusMax = 600;
@@ -36,7 +36,7 @@ export interface Finding {
 export interface Figures {
   readonly target: string;
   readonly seed: number;
-  /** Pieces that were handed over: frames of conversations, updates of documents, else inputs. */
+  /** The number of pieces run: session frames, document updates or whole inputs. */
   inputs: number;
   accepted: number;
   /** By kind of fault. */
@@ -46,9 +46,9 @@ export interface Figures {
   features: number;
   kept: number;
   slowestUs: number;
-  /** Runs that took longer than a step may, and did not when measured again. */
+  /** Runs that exceeded the step time limit, but not when measured again. */
   paused: number;
-  /** Undefined where nobody measures it. */
+  /** Undefined if the heap is not measured. */
   heapGrowth: number | undefined;
   seconds: number;
   readonly findings: Finding[];
@@ -61,10 +61,10 @@ export interface FuzzOptions {
   readonly measuresHeap?: boolean;
   /** False in tests, which never depend on time. */
   readonly measuresTime?: boolean;
-  /** How often a smaller input may be tried, for each finding. */
+  /** The maximum shrink attempts per finding. */
   readonly shrinkTriesMax?: number;
   readonly onProgress?: (figures: Figures) => void;
-  /** Told of each input before it runs: for a watchdog that sees it hang. */
+  /** Called before each input runs, so that a watchdog can detect hangs. */
   readonly onInput?: (input: Input) => void;
 }
 
@@ -81,11 +81,11 @@ export async function fuzz(target: Target, options: FuzzOptions): Promise<Figure
   let saidAtMs = startMs;
 
   for (const input of target.seeds) await attempt(input);
-  // The seeds stay, whether new or not: they are what is worth changing.
+  // Always keep the seeds, even without new features, since they are the best inputs to mutate.
   corpus.splice(0, corpus.length, ...target.seeds);
   let heapBefore: number | undefined;
   while (figures.inputs < options.inputs && figures.findings.length < findingsMax) {
-    // Code is compiled and caches are filled by a tenth of the way.
+    // After a tenth of the run, code is compiled and caches are warm.
     if (options.measuresHeap && heapBefore === undefined && figures.inputs >= options.inputs / 10) {
       heapBefore = heapAfterCollection() - bytesOf(corpus);
     }
@@ -93,7 +93,7 @@ export async function fuzz(target: Target, options: FuzzOptions): Promise<Figure
     if (performance.now() - saidAtMs < progressEveryMs) continue;
     saidAtMs = performance.now();
     options.onProgress?.(summed());
-    // Promises settle without the event loop; whoever reports needs it now and then.
+    // Awaiting promises never yields to the event loop, which progress reporting needs.
     await new Promise((resolve) => setImmediate(resolve));
   }
   if (heapBefore !== undefined) {
@@ -106,7 +106,7 @@ export async function fuzz(target: Target, options: FuzzOptions): Promise<Figure
   return summed();
 
   function nextInput(): Input {
-    // What was found last leads further more often than what was there from the start.
+    // Recently found inputs lead to new features more often than the seeds do.
     const choice = dice.fraction();
     const parent = dice.pick(
       choice < 0.2 ? corpus.slice(-40) : choice < 0.5 ? target.seeds : corpus,
@@ -200,7 +200,7 @@ async function timed(target: Target, input: Input): Promise<[Outcome, slowestUs:
   return [outcome, outcome.slowestUs ?? stepClockUs() - startUs];
 }
 
-/** Of `before` and further runs; a run that throws counts as fast. */
+/** The minimum of `before` and several more runs. A run that throws counts as fast. */
 async function fastestUs(target: Target, input: Input, before: number): Promise<number> {
   let best = before;
   for (let again = 0; again < measuredAgain && best > stepMsMax * 1_000; again++) {
@@ -233,7 +233,7 @@ function heapAfterCollection(): number {
   return heap + external;
 }
 
-/** Of a target that has not begun. */
+/** The statistics of a target that has not started. */
 export const noFigures = (target: string, seed: number): Figures => ({
   target,
   seed,

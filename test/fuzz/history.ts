@@ -1,6 +1,6 @@
 /**
- * Documents by three authors, any of whom may be hostile: a piece is the author's place in a list, in
- * one byte, and what stands in their log.
+ * Document histories with three authors, any of whom may be malicious. A piece is the author's
+ * index in one byte, followed by the update from their log.
  */
 import { concatBytes } from "@skein/shared/bytes/bytes.ts";
 import type { Applied } from "@skein/shared/crdt/engine/applied.ts";
@@ -11,10 +11,10 @@ import { Broken, type Outcome } from "./target.ts";
 export const piece = (author: number, bytes: Uint8Array): Uint8Array =>
   concatBytes(Uint8Array.of(author), bytes);
 
-/** What became of each piece, counted; the slowest of them. */
+/** Counts the outcomes of pieces, and tracks the slowest one. */
 export class Steps {
   slowestUs = 0;
-  /** By kind, and by reason: how often. */
+  /** Counts by kind and reason. */
   readonly #outcomes = new Map<string, number>();
   #last = "";
 
@@ -32,7 +32,7 @@ export class Steps {
     }
   }
 
-  /** Accepted if anything was. */
+  /** The input counts as accepted if any piece was. */
   outcome(): Outcome {
     const { slowestUs } = this;
     const isTaken = this.#outcomes.has("applied") || this.#outcomes.has("waiting");

@@ -1,20 +1,20 @@
 /**
- * Yjs updates that no editor would make, and that can still be read to their end: any content anywhere,
- * origins in other parents or in the wrong order, parents that are no types.
+ * Generates Yjs updates that decode but that no editor would produce: misplaced content, origins in
+ * other parents or in the wrong order, and parents that are not shared types.
  */
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import type { Prng } from "@skein/shared/simulated/prng.ts";
 
 export interface Place {
   readonly clients: readonly number[];
-  /** How far each of them has written. */
+  /** Each client's current clock. */
   readonly states: readonly number[];
-  /** Whose turn it is, and the clock at which the update begins. */
+  /** The update's author, and its starting clock. */
   readonly author: number;
   readonly start: number;
 }
 
-/** Of version 1. */
+/** Returns an update in Yjs encoding version 1. */
 export function hostileUpdate({ clients, states, author, start }: Place, dice: Prng): Uint8Array {
   const client = clients[author] ?? 0;
   const count = dice.between(1, 4);
@@ -33,7 +33,7 @@ export function hostileUpdate({ clients, states, author, start }: Place, dice: P
   } else update.varint(0);
   return update.finish();
 
-  /** Mostly one that exists. */
+  /** Picks a struct id, usually one that exists. */
   function anyStruct(before: number): [client: number, clock: number] {
     const other = dice.between(0, 2);
     const known = other === author ? before : (states[other] ?? 0);

@@ -1,8 +1,8 @@
 /**
- * States of the library's CRDTs as bytes. What a decoder takes has one form, can be merged with another
- * state, and can be read; what comes of it can be sent. Merging two states that give one operation two
- * values may depend on the order, for that breaks the contract: the laws (crdt.laws.ts) ask for the
- * others. A new CRDT is one more row.
+ * Fuzzes the encoded states of the library's CRDTs. An accepted state must be canonical, mergeable
+ * and readable, and the merge result must be encodable. If two states give one operation different
+ * values, they break the contract and the merge may depend on order. crdt.laws.ts covers valid
+ * states. Add a row for each new CRDT.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -26,7 +26,7 @@ import { Broken, type Outcome, type TargetEntry } from "./target.ts";
 
 const [ana, ben] = [replicaId(new Uint8Array(16)), replicaId(new Uint8Array(16).fill(0xb0))];
 
-/** @param deltas joined one after the other; each state on the way is an example. */
+/** @param deltas Merged in order. Each intermediate state becomes a seed. */
 function target<State, Value>(
   name: string,
   type: StateType<State, Value>,

@@ -1,14 +1,16 @@
 /**
- * `pnpm fuzz [target…] [--inputs N] [--seed S] [--json]`: hands N mutated inputs (100,000 if not said)
- * to each target, or to those named, and prints a row for each: how many were accepted and refused, by
- * kind, the slowest step, how much the heap grew. With `--json` one object a line. Progress goes to
- * standard error. Exits with 1 when something broke, and prints the seed and the bytes that did it,
- * shrunk; with 2 for a target there is none of.
+ * `pnpm fuzz [target…] [--inputs N] [--seed S] [--json]` runs N mutated inputs (default 100,000) on
+ * the named targets, or on all. It prints a row per target: accepted inputs, rejected inputs by
+ * kind, the slowest step and heap growth. `--json` prints one object per line. Progress goes to
+ * standard error. On a failure it prints the seed and the shrunk input, and exits with 1. It exits
+ * with 2 for an unknown target.
  *
- * `pnpm fuzz editors [--inputs N] [--seed S]` tells N stories (500 if not said) of three people in one note, in
- * a browser (editors/story.ts). `pnpm fuzz intent` takes the same options and runs in Node (editors/intent.ts).
+ * `pnpm fuzz editors [--inputs N] [--seed S]` runs N scenarios (default 500) of three users editing
+ * one note in a browser (editors/story.ts). `pnpm fuzz intent` takes the same options and runs in
+ * Node (editors/intent.ts).
  *
- * A target that is silent for ten seconds hangs: its thread is ended and the input told.
+ * A target that makes no progress for ten seconds counts as hung. Its thread is terminated and the
+ * input is printed.
  */
 import { spawnSync } from "node:child_process";
 import { parseArgs } from "node:util";
@@ -22,7 +24,7 @@ import { targets } from "./targets.ts";
 import type { Work } from "./worker.ts";
 
 const hangsAfterMs = 10_000;
-/** While a hang is shrunk: opening a target takes a second or two of it. */
+/** The timeout while shrinking a hang. Includes a second or two to open the target. */
 const hangsAgainAfterMs = 4_000;
 const hangTriesMax = 30;
 
@@ -52,7 +54,7 @@ async function main(): Promise<void> {
   await fuzzAll(names.filter((name) => positionals.length === 0 || positionals.includes(name)));
 }
 
-/** An editor needs a page, and vitest has one. */
+/** Runs through Vitest, which provides the page that an editor needs. */
 function tellStories(): void {
   const args = positionals.includes("intent")
     ? ["run", "--project=conformance", "--reporter=dot", "test/fuzz/editors/intent"]
@@ -113,7 +115,7 @@ const hangs = (target: string, only: Input): Promise<boolean> => {
   return runThread(work, hangsAgainAfterMs, () => {});
 };
 
-/** Whether it had to be ended. Rejects when the thread fails for another reason. */
+/** Resolves to whether the thread hung. Rejects if it fails for another reason. */
 function runThread(
   work: Work,
   silentMsMax: number,

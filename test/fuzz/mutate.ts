@@ -1,8 +1,8 @@
 /**
- * Structure-aware mutation: bits and bytes, but also what means something in every format here.
- * Varints become numbers at which something changes, slices move within an example and between two,
- * pieces of a sequence are dropped, repeated and reordered. The operators are those of AFL
- * (lcamtuf.coredump.cx/afl/technical_details.txt) with ours for varints.
+ * Structure-aware mutation. Besides changing bits and bytes, it sets varints to boundary values,
+ * moves slices within and between inputs, and drops, repeats and reorders the pieces of a sequence.
+ * The operators are those of AFL (lcamtuf.coredump.cx/afl/technical_details.txt), plus our own for
+ * varints.
  */
 import { concatBytes } from "@skein/shared/bytes/bytes.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
@@ -32,7 +32,7 @@ export const boundaries: readonly number[] = [
   2 ** 53 - 1,
 ];
 
-/** Varints that no writer writes: 2^53, 2^63, 2^64 − 1, numbers in more bytes than they need. */
+/** Invalid varints: 2^53, 2^63, 2^64 − 1, and overlong encodings. */
 const strangeVarints: readonly Uint8Array[] = [
   "8080808080808010",
   "80808080808080808001",
@@ -51,7 +51,7 @@ export interface MutateOptions {
   readonly pieceBytesMax: number;
 }
 
-/** Another input than `input`, mostly; parts may come from `others`, which are never empty. */
+/** Returns an input that usually differs. Parts may come from `others`, which must not be empty. */
 export function mutate(
   input: Input,
   others: readonly Input[],
@@ -102,14 +102,14 @@ function mutateList(
     case 5: // somebody else's piece
       return pieces.toSpliced(at, 0, anyPiece(others, dice));
     default: {
-      // go on as another does
+      // continue with the tail of another input
       const other = dice.pick(others);
       return [...pieces.slice(0, at), ...other.slice(dice.between(0, other.length))];
     }
   }
 }
 
-/** A place, rather towards the end: what breaks at the beginning of a sequence has seen little. */
+/** A random index biased towards the end, since a sequence that fails early covers little. */
 const lateIn = (pieces: readonly unknown[], dice: Prng): number =>
   Math.floor(Math.sqrt(dice.fraction()) * pieces.length);
 
@@ -133,7 +133,7 @@ export function mutateBytes(bytes: Uint8Array, other: Uint8Array, dice: Prng): U
     case 6: // the same again
       return spliced(bytes, at, 0, bytes.subarray(at, at + count * dice.pick([1, 1, 16])));
     case 7: {
-      // two slices change places
+      // swap two slices
       const far = dice.between(0, length);
       const [first, second] = at < far ? [at, far] : [far, at];
       const taken = Math.min(count, second - first);
@@ -141,7 +141,7 @@ export function mutateBytes(bytes: Uint8Array, other: Uint8Array, dice: Prng): U
       return replaced(moved, second, bytes.subarray(first, first + taken));
     }
     case 8: {
-      // a slice of another example over ours, or between
+      // overwrite with, or insert, a slice of another input
       const from = dice.between(0, other.length);
       return spliced(bytes, at, dice.chance(0.5) ? count : 0, other.subarray(from, from + count));
     }
@@ -180,7 +180,7 @@ const nothing = new Uint8Array(0);
 const spliced = (bytes: Uint8Array, at: number, removed: number, put: Uint8Array): Uint8Array =>
   concatBytes(bytes.subarray(0, at), put, bytes.subarray(at + removed));
 
-/** Of the same length: what reaches beyond the end is dropped. */
+/** Overwrites bytes and keeps the length, dropping any excess. */
 function replaced(bytes: Uint8Array, at: number, put: ArrayLike<number>): Uint8Array {
   const copy = Uint8Array.from(bytes);
   for (let index = 0; index < put.length && at + index < copy.length; index++) {

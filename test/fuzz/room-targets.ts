@@ -1,6 +1,7 @@
 /**
- * Yjs rooms, whose guard lets updates through as they are: what it lets through can be taken apart, cut and
- * put together again; nobody in a room, and nobody who comes later, meets what Yjs throws at.
+ * Fuzzes Yjs rooms, which validate updates but forward them unchanged. An accepted update must
+ * survive being split, sliced and reassembled, and must never make Yjs throw for a current or
+ * future client.
  */
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -72,7 +73,7 @@ function guardUpdate(bytes: Uint8Array = none): Outcome {
   return { kind: "accepted", value: update };
 }
 
-/** What Yjs says when it meets the one thing that is found only when the room is compacted. */
+/** The Yjs error for the one kind of invalid update that is only detected during compaction. */
 const livingUnderKey = "Unexpected case";
 
 async function runRoom(input: Input): Promise<Outcome> {
@@ -117,7 +118,7 @@ async function runRoom(input: Input): Promise<Outcome> {
   return { kind: "accepted", value: { stored: stored.length, disturbed, leftOut }, slowestUs };
 }
 
-/** Loads it, and deletes all there is: an editor does both. */
+/** Loads the update and deletes all content, as an editor might. */
 function emptyDocument(update: Uint8Array): void {
   const doc = plainDocument();
   Y.applyUpdate(doc, update);
@@ -130,7 +131,7 @@ function emptyDocument(update: Uint8Array): void {
   doc.destroy();
 }
 
-/** Goes on for a while, each time where somebody's updates end, or some clocks before or behind that. */
+/** Appends several updates, each starting at or near its author's current clock. */
 function writeOn(input: Input, _others: readonly Input[], dice: Prng): Input {
   const ends = new Map<number, number>();
   const note = (bytes: Uint8Array): void => {

@@ -1,7 +1,7 @@
 /**
- * A small world for conversations: the shipped relay, devices that lead a tab of the shipped core, wires
- * between them in memory, and time that passes when told to. Made anew for every conversation, from
- * the same dice: a frame that was recorded in one world is as good in the next, proofs included.
+ * The environment for session fuzzing: the production relay, leader tabs with the production core,
+ * in-memory connections and a manual clock. It is recreated from the same seed for every input, so
+ * recorded frames, including their proofs, stay valid.
  */
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
@@ -25,7 +25,7 @@ import { Broken } from "./target.ts";
 export const origin = "http://relay.example";
 export const channel: DocumentId = documentId(new Uint8Array(8).fill(1));
 
-/** What is the same in all worlds. */
+/** The fixtures that all runs share. */
 export interface Grounds {
   readonly space: NewSpace;
   readonly writeKey: SigningKey;
@@ -46,7 +46,7 @@ export interface Station {
   readonly endings: Map<Connection, Ending>;
 }
 
-/** Frames as they pass, either way. */
+/** Observes frames in both directions. */
 export interface Listener {
   readonly up?: (frame: Uint8Array) => void;
   readonly down?: (frame: Uint8Array) => void;
@@ -104,7 +104,7 @@ export class World {
     return tab;
   }
 
-  /** A device's end of a connection; `send` takes what it says. */
+  /** A device's end of a connection. `send` receives its outgoing frames. */
   link(
     tab: Tab,
     seed: number,
@@ -165,7 +165,7 @@ export class World {
     this.#ticks.add(() => connection.tick());
   }
 
-  /** A wire delivers when nobody is in the middle of anything. */
+  /** Delivers in a microtask, so that handlers are never re-entered. */
   later(run: () => void): void {
     queueMicrotask(() => {
       try {
@@ -176,7 +176,7 @@ export class World {
     });
   }
 
-  /** Everything that does not wait for time to pass has happened. */
+  /** Resolves when all work that is not waiting for a timer has run. */
   settle(): Promise<void> {
     return allPromises();
   }
@@ -191,7 +191,7 @@ export class World {
 /** See shared/src/simulated/schedule.ts: Node runs a tick only when no promise has a reaction left. */
 const allPromises = (): Promise<void> => new Promise((resolve) => process.nextTick(resolve));
 
-/** Nothing grows beyond its limit, whoever asks for it. */
+/** Checks that no backlog exceeds its limit, whatever the peer sends. */
 export function checkBacklog(connection: Connection): void {
   for (const session of connection.sessions) {
     const { sentBytes, receivedBytes, wants, logs } = session.backlog;
@@ -217,7 +217,7 @@ const documented: ReadonlySet<number> = new Set(Object.values(codes));
 
 export function checkEnding({ code, detail, by }: Ending): void {
   if (!documented.has(code)) throw new Broken(`undocumented code: ${code}`);
-  // Texts of ours that no frame holds would be a second bug on the way out.
+  // An error detail that is too long for a frame would cause a second failure while closing.
   if (by === "us" && Buffer.byteLength(detail) > limits.detailBytesMax) {
     throw new Broken(`detail: ${detail.length} letters`);
   }

@@ -1,12 +1,12 @@
 /**
- * Conversations gone wrong, at both ends of a wire: a device that says anything to the shipped relay,
- * a relay that says anything to the shipped device. A valid conversation is recorded once; its frames
- * are changed, reordered, repeated, left out, and mixed with others that a member with all keys could
- * send. Whatever comes, nothing throws, the connection ends with a documented code or goes on,
- * backlogs stay within limits, and honest parties afterwards find everything as it should be.
+ * Fuzzes both ends of a session: a malicious device against the production relay, and a malicious
+ * relay against the production device. A valid session is recorded once. Its frames are mutated,
+ * reordered, repeated, dropped, and mixed with others that a member with all keys could send.
+ * Nothing may throw, the connection must continue or end with a documented code, backlogs must stay
+ * within limits, and honest parties must be unaffected.
  *
- * A piece is how it comes, in one byte, and a frame: bit 0 says that the next one follows at once, bits
- * 1 and 2 how much time passes behind it.
+ * A piece is a timing byte followed by a frame. Bit 0 means that the next frame follows
+ * immediately. Bits 1 and 2 select how much time passes after the frame.
  */
 import fc from "fast-check";
 import { concatBytes } from "@skein/shared/bytes/bytes.ts";
@@ -43,7 +43,7 @@ import {
 import { stepClockUs } from "./step-clock.ts";
 import { Broken, type Input, type Outcome, type TargetEntry } from "./target.ts";
 
-/** Dice of the parties, the same when recording and when replaying. */
+/** Each party's random seed, which is the same for recording and replaying. */
 const seeds = {
   relay: 21,
   ana: 22,
@@ -106,7 +106,7 @@ async function write(tab: Tab, count: number, words = "words"): Promise<void> {
 /** Entries that the honest side has written before the conversation begins. */
 const written = 9;
 
-/** Ana's conversation with an honest relay, while Ben is there too: what she says, or hears. */
+/** Records the frames that Ana sends to or receives from an honest relay while Ben is online. */
 async function record(grounds: Grounds, way: "up" | "down"): Promise<Input> {
   const world = new World(grounds);
   const station = world.station(seeds.relay);
@@ -114,7 +114,8 @@ async function record(grounds: Grounds, way: "up" | "down"): Promise<Input> {
   const listener = { [way]: (frame: Uint8Array) => pieces.push(step(0, frame)) };
   const ben = await world.device(grounds.ben, seeds.ben);
   const ana = await world.device(grounds.ana, seeds.ana);
-  // Who replays it will not write in between, or confirmations would name what never was.
+  // The honest side does not write during a replay. It must not write while recording either, or
+  // acknowledgements would refer to entries that do not exist.
   const [quiet, busy] = way === "up" ? [ben, ana] : [ana, ben];
   await write(quiet, written);
   await write(busy, 2);
@@ -157,7 +158,7 @@ async function record(grounds: Grounds, way: "up" | "down"): Promise<Input> {
 const step = (control: number, frame: Uint8Array): Uint8Array =>
   concatBytes(Uint8Array.of(control), frame);
 
-/** Sealed under no key that anybody has: neither side looks inside before it has to. */
+/** Nobody can decrypt this message. Neither side tries until it has to. */
 function whisper(world: World, from: ReplicaId, counter: number, to?: ReplicaId): Uint8Array {
   const body = new Uint8Array(40).fill(counter);
   return encodeWhisper({
@@ -174,14 +175,14 @@ function whisper(world: World, from: ReplicaId, counter: number, to?: ReplicaId)
   });
 }
 
-// Playing
+// Replay
 
 interface Played {
   readonly slowestUs: number;
   readonly steps: number;
 }
 
-/** Hands the pieces over one by one. Stops where the connection ends. */
+/** Delivers the pieces one at a time, until the connection ends. */
 async function play(world: World, connection: Connection, input: Input): Promise<Played> {
   let slowestUs = 0;
   let steps = 0;
@@ -210,7 +211,7 @@ function outcome(end: Ending | undefined, said: ReadonlySet<string>, played: Pla
   return { kind: "refused", fault: String(end.code), reason: end.detail, value, ...played };
 }
 
-/** What the shipped side says must be well-formed, also to somebody hostile. */
+/** The production side must send well-formed frames, even to a malicious peer. */
 function listen(said: Set<string>): (frame: Uint8Array) => void {
   return (bytes) => {
     const frame = decodeFrame(bytes);
@@ -235,7 +236,7 @@ async function atRelay(grounds: Grounds, input: Input): Promise<Outcome> {
   hostile.wireClosed(1006, "gone");
   await world.settle();
 
-  // Ben goes on as if nothing had been.
+  // Ben must be unaffected.
   await write(ben, 1, "afterwards");
   await world.advance(1_000);
   checkBugs(world);
@@ -289,10 +290,10 @@ async function atDevice(grounds: Grounds, input: Input): Promise<Outcome> {
 
 // Frames that a member with all keys could send
 
-/** Frames to be put anywhere into a conversation. */
+/** Frames to insert anywhere in a session. */
 interface Spice {
   readonly all: readonly Uint8Array[];
-  /** Those that do not end it at once: with them it goes on to where more can break. */
+  /** Frames that do not end the session immediately, and so let it reach deeper states. */
   readonly mild: readonly Uint8Array[];
 }
 
@@ -307,7 +308,7 @@ async function sorted(
       const { kind } = await run([...recorded, step(0, frame)]);
       if (kind === "accepted") mild.push(frame);
     } catch {
-      // What it breaks is found, shrunk and told when it is its turn.
+      // The fuzzing loop will find, shrink and report this failure.
       mild.push(frame);
     }
   }
@@ -335,7 +336,7 @@ async function spiceOf(grounds: Grounds, recorded: Input): Promise<readonly Uint
   const frames: Uint8Array[] = [];
   const add = (frame: Frame): void => void frames.push(encodeFrame(frame));
 
-  // Valid in themselves, about spaces and logs that there are, or nearly.
+  // Well-formed frames that refer to existing spaces and logs, or nearly so.
   for (const [type, ofType] of Object.entries(arbitraryFrames)) {
     const numRuns = askedOften.has(type) ? 12 : 3;
     for (const frame of fc.sample(ofType as fc.Arbitrary<Frame>, { numRuns, seed: 31 })) {
@@ -349,7 +350,7 @@ async function spiceOf(grounds: Grounds, recorded: Input): Promise<readonly Uint
     add({ type: "branch", space: 0, publicKey, seq, hash, from: seq, base });
     add({ type: "alias", log: 1, space: 0, replica, epoch, publicKey });
   };
-  // Ana's log, in pieces that are signed: one by one, many at once, hollow, empty, repeated, of two minds.
+  // Signed runs of Ana's log: single, batched, erased, empty, repeated and forked.
   for (let branch = 0; branch < 2; branch++) {
     let previous: Uint8Array = zeroHash;
     for (let first = 1; first < 60;) {
@@ -361,7 +362,7 @@ async function spiceOf(grounds: Grounds, recorded: Input): Promise<readonly Uint
       const message = headMessage(grounds.space.tag, ana, lastSeq(run), previous);
       const signature = await world.suite.sign(grounds.ana.secret, labels.head, message);
       frames.push(frameOfRun(branch, epoch, { ...run, signature }));
-      // The second one as a branch, which it may or may not be.
+      // Also send the second version as a branch, whether or not it is a valid one.
       if (branch === 1) addBranch(first, hashes, before);
       first += entries.length;
     }
@@ -422,7 +423,7 @@ function someEntries(first: number, dice: Prng, epoch: Entry["epoch"]): Entry[] 
   }));
 }
 
-/** The same frame about a space, log or replica that both sides have heard of. */
+/** Rewrites a frame to refer to a space, log or replica that both sides know. */
 function renumbered(frame: Frame, known: readonly ReplicaId[], dice: Prng): Frame {
   const changed: Record<string, unknown> = { ...frame };
   for (const key of ["space", "yourSpace", "mySpace", "log", "request"]) {
@@ -433,11 +434,11 @@ function renumbered(frame: Frame, known: readonly ReplicaId[], dice: Prng): Fram
   return changed as unknown as Frame;
 }
 
-/** One more frame somewhere, a part of a frame changed for another's, or the bytes mutated too. */
+/** Inserts a frame, swaps a field with another frame's, or also mutates the bytes. */
 function season(input: Input, others: readonly Input[], spice: Spice, dice: Prng): Input {
   let pieces = [...input];
   for (let count = dice.between(1, dice.chance(0.5) ? 4 : 24); count > 0; count--) {
-    // Later frames find more to break than the first ones.
+    // Later positions reach more session state than the first ones.
     const at = dice.between(dice.chance(0.95) ? 2 : 0, pieces.length);
     const control = dice.chance(0.8) ? dice.pick([0, 1]) : dice.between(0, 7);
     const frame = dice.pick(dice.chance(0.95) ? spice.mild : spice.all);
@@ -453,7 +454,7 @@ function season(input: Input, others: readonly Input[], spice: Spice, dice: Prng
   return dice.chance(0.2) ? mutate(pieces, others, dice, options) : pieces.slice(0, 120);
 }
 
-/** A field of the frame is another frame's of that name, or a number at an end of its range. */
+/** Replaces a field with the same field of another frame, or with a boundary value. */
 function exchanged(bytes: Uint8Array, other: Uint8Array, dice: Prng): Uint8Array {
   const [frame, donor] = [decodeFrame(bytes), decodeFrame(other)];
   if (isMalformed(frame) || isMalformed(donor)) return bytes;
@@ -465,7 +466,7 @@ function exchanged(bytes: Uint8Array, other: Uint8Array, dice: Prng): Uint8Array
   try {
     return encodeFrame(changed as unknown as Frame);
   } catch {
-    // No writer writes that: it stays for bytes to be mutated.
+    // The result cannot be encoded, so leave this case to byte-level mutation.
     return bytes;
   }
 }

@@ -1,10 +1,10 @@
-/** The input that runs now, in memory of two threads: `count ‖ (length ‖ bytes)*` behind a counter. */
+/** The running input in shared memory: a counter, then `count ‖ (length ‖ bytes)*`. */
 import type { Input } from "./target.ts";
 
-/** Room for the longest input; what is longer is told in part. */
+/** The buffer size. Longer inputs are truncated. */
 const bytesMax = 4 * 2 ** 20;
 
-/** Words before the bytes: how many inputs were told, whether one runs, how many pieces it has. */
+/** Header words: the number of inputs so far, whether one is running, and its piece count. */
 const counter = 0;
 const running = 1;
 const pieces = 2;
@@ -30,7 +30,7 @@ export function tellInput(shared: SharedArrayBuffer, input: Input): void {
   Atomics.add(head, counter, 1);
 }
 
-/** Nothing runs any more: silence is no hang. */
+/** Marks the run as finished, so that inactivity is not reported as a hang. */
 export function tellDone(shared: SharedArrayBuffer): void {
   Atomics.store(new Int32Array(shared, 0, 3), running, 0);
 }

@@ -1,10 +1,10 @@
 /**
- * Makes an input that breaks something as small as it gets: pieces go, then slices, then bytes
- * become zero (delta debugging: Zeller and Hildebrandt, TSE 2002), as long as it breaks the same way.
+ * Minimises a failing input while it still fails in the same way. Removes pieces, then slices, then
+ * zeroes bytes (delta debugging: Zeller and Hildebrandt, TSE 2002).
  */
 import type { Input } from "./target.ts";
 
-/** @param breaks whether an input still does it; asked at most `triesMax` times. */
+/** @param breaks Whether an input still fails. Called at most `triesMax` times. */
 export async function shrink(
   input: Input,
   breaks: (input: Input) => Promise<boolean>,

@@ -1,6 +1,6 @@
 /**
- * How long a step took, in the time that this thread had the processor: others on the machine do not
- * make an input slow. Collections of garbage do; whoever measures does so more than once.
+ * Times steps in thread CPU time, so that other processes cannot make an input look slow. Garbage
+ * collection still can, so callers measure more than once.
  */
 export function stepClockUs(): number {
   const { user, system } = process.threadCpuUsage();

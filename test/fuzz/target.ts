@@ -1,17 +1,17 @@
 /**
- * What is fuzzed: something that takes bytes from outside, with valid examples to begin from. An
- * input is a list of pieces: one for a decoder, many for what has a memory (a conversation, the
- * updates of a document), so that mutation, shrinking and printing are the same for both.
+ * A fuzz target consumes untrusted bytes and provides valid examples as seeds. An input is a list
+ * of pieces: one for a decoder, or many for a stateful target such as a session or a document. Both
+ * kinds therefore share mutation, shrinking and printing.
  */
 import type { Prng } from "@skein/shared/simulated/prng.ts";
 
 export type Input = readonly Uint8Array[];
 
-/** What both have that takes several steps. */
+/** Fields common to accepted and rejected outcomes of multi-step targets. */
 interface Course {
-  /** How long the slowest step took; without it the run counts as one. */
+  /** The duration of the slowest step. If omitted, the whole run counts as one step. */
   readonly slowestUs?: number;
-  /** How many pieces were handed over, where not all were. */
+  /** The number of pieces delivered, if not all were. */
   readonly steps?: number;
 }
 
@@ -19,43 +19,43 @@ export type Outcome = Course &
   (
     | {
         readonly kind: "accepted";
-        /** Looked at for shapes not seen before. */
+        /** Inspected for new features. */
         readonly value: unknown;
       }
     | {
         readonly kind: "refused";
-        /** What kind of wrong, in a word: a column of the table. */
+        /** A one-word error category, used as a column of the report. */
         readonly fault: string;
         readonly reason: string;
-        /** What came before the refusal, looked at too. */
+        /** The partial result before the rejection, also inspected for new features. */
         readonly value?: unknown;
       }
   );
 
 export interface Target {
   readonly name: string;
-  /** Valid examples, and nasty ones that somebody thought of. Made from fixed dice. */
+  /** Valid examples and known edge cases, generated deterministically. */
   readonly seeds: readonly Input[];
   /** Whether pieces may be dropped, repeated, reordered and taken from other inputs. */
   readonly isSequence?: boolean;
-  /** How long a piece may get, where many bytes are what is to be tried. */
+  /** The maximum piece size, for targets that need large inputs. */
   readonly pieceBytesMax?: number;
   /**
    * Whatever it throws, or rejects with, is a finding. The same input gives the same outcome.
    */
   readonly run: (input: Input) => Outcome | Promise<Outcome>;
-  /** A change that lucky bytes would hardly hit upon: sealed, signed or summed up again. */
+  /** A mutation that random bytes would rarely hit, such as a valid signature, tag or checksum. */
   readonly mutate?: (input: Input, others: readonly Input[], dice: Prng) => Input;
 }
 
-/** Made when it is its turn: engines are loaded, worlds are recorded. */
+/** A target that is opened lazily, since that loads CRDT engines and records sessions. */
 export interface TargetEntry {
   readonly name: string;
   readonly about: string;
   readonly open: () => Target | Promise<Target>;
 }
 
-/** A property that does not hold. The words up to the first colon name it. */
+/** A violated property. The message up to the first colon is its name. */
 export class Broken extends Error {
   override readonly name = "Broken";
 }

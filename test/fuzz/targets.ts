@@ -1,4 +1,4 @@
-/** Everything that is fuzzed, in the order in which it is shown. */
+/** All fuzz targets, in display order. */
 import { automergeTargets } from "./automerge-targets.ts";
 import { decoders } from "./decoders.ts";
 import { lattices } from "./lattices.ts";

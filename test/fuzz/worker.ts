@@ -1,6 +1,6 @@
 /**
- * One target in a thread of its own, so that somebody is left who can tell that it hangs: before each
- * input is run its bytes stand in memory that both threads see.
+ * Runs one target in a worker thread, so that the main thread can detect a hang. Each input is
+ * copied to shared memory before it runs.
  */
 import { parentPort, workerData } from "node:worker_threads";
 import { fuzz } from "./fuzz.ts";
@@ -13,7 +13,7 @@ export interface Work {
   readonly inputs: number;
   readonly seed: number;
   readonly shared: SharedArrayBuffer;
-  /** Only this one is run, to see whether it hangs. */
+  /** Runs only this input, to check whether it hangs. */
   readonly only?: Input;
 }
 
@@ -27,7 +27,7 @@ if (only !== undefined) {
   try {
     await target.run(only);
   } catch {
-    // It ends: that is all that is asked.
+    // Only termination matters here.
   }
 } else {
   const figures = await fuzz(target, {

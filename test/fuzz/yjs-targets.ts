@@ -1,6 +1,6 @@
 /**
- * Yjs behind its guard: whatever that lets through a note must take, and be loaded again as what it
- * was; a snapshot that a disk has damaged is none.
+ * Fuzzes the validation in front of Yjs. A note must apply every update that passes it, and be the
+ * same after a reload. A corrupted snapshot must be rejected.
  */
 import { equalBytes, fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -48,7 +48,7 @@ export const yjsTargets: readonly TargetEntry[] = [
 
 const none = new Uint8Array(0);
 
-/** From the greatest a client id can be to the least, so that both orders of ids are tried. */
+/** Client ids from largest to smallest, so that both id orders are tested. */
 const clients = [Number.MAX_SAFE_INTEGER - 1, 2 ** 52 + 12_345, 77];
 
 function guardUpdate(bytes: Uint8Array = none): Outcome {
@@ -71,8 +71,8 @@ function runNote(input: Input): Outcome {
   }
   const loaded = newNote();
   if (!loaded.load(note.snapshot())) throw new Broken(`lost: ${loaded.damage ?? "no snapshot"}`);
-  // Who names neighbours that never were neighbours may find them in another order (docs/security.md):
-  // what stands where is for the laws of honest edits, in yjs-document.test.ts.
+  // Items with forged origins may be reordered by a reload (docs/security.md), so compare only
+  // state vectors. yjs-document.test.ts checks the order of honest edits.
   const held = [note, loaded].map(({ doc }) => toHex(Y.encodeStateVector(doc)));
   if (held[0] !== held[1]) throw new Broken("changed: a note lost something when it was loaded");
   if (loaded.waiting !== note.waiting) throw new Broken("changed: what waits in a note was lost");
@@ -159,7 +159,9 @@ function editNote(doc: Y.Doc, dice: Prng): void {
   }
 }
 
-/** An update that no editor would make and the guard lets through, in its place in its author's log. */
+/**
+ * Adds an update that no editor would produce but that passes validation, at its author's clock.
+ */
 function writeOn(input: Input, _others: readonly Input[], dice: Prng): Input {
   const states = clients.map((client) => clockAfter(input, client));
   const author = dice.between(0, 2);
@@ -168,7 +170,7 @@ function writeOn(input: Input, _others: readonly Input[], dice: Prng): Input {
   return isMalformed(interned) ? input : [...input, piece(author, interned)];
 }
 
-/** The clock at which the next update of `client` begins, were all of these taken. */
+/** The starting clock of the client's next update, assuming that all pieces are accepted. */
 function clockAfter(input: Input, client: number): number {
   let clock = 0;
   for (const bytes of input) {
@@ -190,8 +192,8 @@ function updateSeeds(): Input[] {
 }
 
 /**
- * Updates that are known to hang or exhaust Yjs' own decoders, as anybody might put them in a log.
- * yjs-update.test.ts pins what becomes of each.
+ * Updates that are known to hang or exhaust Yjs's own decoders, and that any member could write to
+ * a log. yjs-update.test.ts asserts how each is handled.
  */
 const yjsNasty: readonly { readonly hex: string }[] = [
   // github.com/yjs/yjs/issues/687: version 2, 2^37 structs in a run of lengths.
@@ -204,7 +206,7 @@ function noteSnapshots(): Input[] {
   return [1, 2, 3].map((seed) => {
     const note = newNote();
     const history = noteHistory(seed);
-    // One without its beginning leaves the rest waiting.
+    // One history omits its first updates, which leaves the rest pending.
     for (const bytes of seed === 3 ? history.slice(2) : history) {
       note.apply([{ client: clients[bytes[0] ?? 0] ?? 0, update: bytes.subarray(1) }]);
     }

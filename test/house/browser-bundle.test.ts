@@ -1,4 +1,4 @@
-/** Holds `skein/browser` to its contents and size. */
+/** Checks the contents and size of the `skein/browser` bundle. */
 import { relative } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
@@ -16,13 +16,13 @@ const modules = chunks
   .filter(([, { renderedLength }]) => renderedLength > 0)
   .map(([id]) => relative(root, id).replaceAll("\\", "/"));
 
-it("loads no chat or notes", () => {
+it("skein/browser loads no chat or notes code", () => {
   const ofApp =
     /\/(app-core|chat|notes?|catalog|messages|conversations|search|read-models|features|ui)\//;
   expect(modules.filter((path) => ofApp.test(path)).toSorted()).toEqual([]);
 });
 
-it("contains only idb, and imports the program's Yjs", () => {
+it("skein/browser bundles no dependency but idb, and imports the host program's Yjs", () => {
   expect(modules.flatMap((path) => /.*node_modules\/([^/]+)/.exec(path)?.[1] ?? [])).toEqual([
     "idb",
   ]);
@@ -30,21 +30,21 @@ it("contains only idb, and imports the program's Yjs", () => {
   expect(new Set(imported)).toEqual(new Set(["yjs", "y-protocols/awareness"]));
 });
 
-it("needs no worker, asset or ICU formatter", () => {
+it("skein/browser needs no worker, asset or ICU formatter", () => {
   expect(allCode.match(/new Worker|import\.meta|\{\w+, (plural|select|number).*/g)).toBeNull();
 });
 
-it("calls only the read models that it has", () => {
+it("skein/browser calls only the read models that it includes", () => {
   const called = new Set(allCode.match(/(?<=\bmodels\.)\w+/g));
   expect([...called].filter((name) => !(name in DocumentReads.prototype))).toEqual(["channels"]);
 });
 
-it("adds at most 236 KB to a page, gzipped and beside Yjs", async () => {
+it("skein/browser adds at most 236 KB to a page, gzipped and excluding Yjs", async () => {
   const page = await buildSdkPage(bundle, /^(yjs$|y-protocols|@automerge)/);
   const bytes = page.reduce((sum, { code }) => sum + gzipSync(code, { level: 9 }).length, 0);
   expect(bytes).toBeLessThanOrEqual(236_000);
 }, 60_000);
 
-it("can be imported on a server, where it refuses to open", async () => {
+it("skein/browser can be imported on a server, where it refuses to open", async () => {
   await expect(openSkein({ data: "app" })).rejects.toMatchObject({ code: "storage" });
 });

@@ -1,7 +1,7 @@
 /**
- * Holds the built client to its budgets: what a browser loads before it paints the app, and what the editor
- * adds with the first note. Compressed means gzip, React is not counted, and the engines are never in the
- * first load. Read from the build's own manifest.
+ * Checks the built client's size budgets, using the build manifest: the code loaded before the
+ * first paint, and the editor loaded with the first note. Sizes are gzipped and exclude React. The
+ * CRDT engines must not be in the first load.
  */
 import { spawnSync } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
@@ -33,7 +33,7 @@ const gzipBytes = (files: Iterable<string>): number =>
     0,
   );
 
-/** What the page names, and the modules through which others import that (client/classic-first-load.ts). */
+/** The files that the page references, and their module wrappers (client/classic-first-load.ts). */
 function firstLoad(): Set<string> {
   const named = readFileSync(join(dist, page), "utf8").match(/assets\/[^"]+/g) ?? [];
   return new Set([...named, ...staticGraph(manifest, page)]);
@@ -50,7 +50,7 @@ describe("before the first paint", () => {
 
   it("neither Yjs nor Automerge nor the editor is loaded", () => {
     const shell = [...firstLoad()].map((file) => readFileSync(join(dist, file), "utf8"));
-    // Words that only they contain.
+    // Strings that appear only in those libraries.
     for (const trace of ["ProseMirror", "Yjs was already imported", "automerge_wasm"]) {
       expect(shell.filter((text) => text.includes(trace))).toEqual([]);
     }
@@ -62,7 +62,7 @@ describe("before the first paint", () => {
     }
   });
 
-  it("no data type that the app itself has no use for is loaded", () => {
+  it("no CRDT type that the app does not use is loaded", () => {
     const shell = [...firstLoad()];
     const traces = [
       ["lattice/causal-context.ts", "a dot that its own context has not seen"],
@@ -78,7 +78,7 @@ describe("before the first paint", () => {
     }
   });
 
-  it("nothing of the lab is loaded, nor its toy ciphers", () => {
+  it("neither the simulation lab nor its toy ciphers are loaded", () => {
     const shell = firstLoad();
     const lab = manifest["src/lab/lab-view.tsx"]?.file;
     expect(lab).toBeDefined();
@@ -96,7 +96,7 @@ describe("before the first paint", () => {
     }
   });
 
-  it("what only the tab that leads needs is not loaded", () => {
+  it("code that only the leader tab needs is not loaded", () => {
     const trace = "speaks of more logs than a space may have";
     expect(readFileSync(join(root, "shared/src/sync/session.ts"), "utf8")).toContain(trace);
     const shell = [...firstLoad()];
@@ -104,20 +104,20 @@ describe("before the first paint", () => {
     expect(loading).toEqual([]);
   });
 
-  it("no module is waited for: browsers would compile it anew whenever they are started", () => {
+  it("no ES module is loaded, because browsers would recompile it after every restart", () => {
     const html = readFileSync(join(dist, page), "utf8");
     expect(html).toMatch(/<script defer src="\/assets\/shell-/);
     expect(html).not.toContain("module");
   });
 
-  it("nothing is inlined: no script, no style, no data address", () => {
+  it("no script, style or data URL is inlined", () => {
     const html = readFileSync(join(dist, page), "utf8");
     expect(html).not.toMatch(/<style|style=|<script(?![^>]*\ssrc=)|\son\w+=|data:/);
     expect(html.match(/(?:src|href)="(?!\/)[^"]*"/g)).toBeNull();
   });
 });
 
-describe("with the first note", () => {
+describe("when the first note opens", () => {
   it("the editor adds at most 212.5 KB, its binding to Yjs included", () => {
     const shell = firstLoad();
     const added = [...staticGraph(manifest, editor)].filter((file) => !shell.has(file));
@@ -125,15 +125,15 @@ describe("with the first note", () => {
   });
 });
 
-describe("everywhere", () => {
-  it("no file names an address of a third party that it would load", () => {
+describe("in the whole build", () => {
+  it("no file loads a third-party URL", () => {
     const texts = globSync("{index.html,theme.js,assets/*.css}", { cwd: dist }).map((file) =>
       readFileSync(join(dist, file), "utf8"),
     );
     for (const text of texts) expect(text).not.toMatch(/(?:src|href|url\()\s*=?\s*["']?https?:/);
   });
 
-  it("the service worker keeps the page, the shell and the editor", () => {
+  it("the service worker caches the page, the shell and the editor", () => {
     const worker = readFileSync(join(dist, "service-worker.js"), "utf8");
     const kept = [...worker.matchAll(/"url":"([^"]+)"/g)].map((match) => match[1]);
     const needed = [

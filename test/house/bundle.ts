@@ -4,12 +4,12 @@ export type Manifest = Readonly<Record<string, Chunk>>;
 
 interface Chunk {
   readonly file: string;
-  /** Chunks that it cannot run without. */
+  /** Statically imported chunks. */
   readonly imports?: readonly string[];
   readonly css?: readonly string[];
 }
 
-/** All files that must be there before the code of `name` runs, itself among them. */
+/** All files that must load before the chunk `name` runs, including the chunk itself. */
 export function staticGraph(manifest: Manifest, name: string): Set<string> {
   const files = new Set<string>();
   const open = [name];

@@ -1,11 +1,11 @@
-/** What the build makes of a chunk of the first load does what the chunk did, or the build fails. */
+/** Converting a first-load chunk to a classic script must preserve its behaviour, or fail. */
 import { createContext, runInContext } from "node:vm";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { splitModule } from "../../client/classic-first-load.ts";
 
 afterEach(() => void vi.unstubAllGlobals());
 
-/** Runs their scripts in one page, and imports the module that the last one leaves behind. */
+/** Runs the chunks' scripts in one page, and imports the last chunk's module wrapper. */
 async function load(codeByName: Readonly<Record<string, string>>): Promise<object> {
   const currentScript = { src: "" };
   const page = createContext({ document: { currentScript } });
@@ -21,8 +21,8 @@ async function load(codeByName: Readonly<Record<string, string>>): Promise<objec
   return { ...((await import(`data:text/javascript,${encodeURIComponent(last)}`)) as object) };
 }
 
-describe("a chunk as a classic script", () => {
-  it("has what it imports, and others what it exports, under whatever names", async () => {
+describe("a chunk converted to a classic script", () => {
+  it("keeps its imports and exports, including renamed ones", async () => {
     const exported = await load({
       "a.js": `var e="é😀",t=2;export{e as do,t};`,
       "b.js": `import{do as n,t}from"./a.js";var e=n.repeat(t);export{e as in,t as n};`,
@@ -30,7 +30,7 @@ describe("a chunk as a classic script", () => {
     expect(exported).toEqual({ in: "é😀é😀", n: 2 });
   });
 
-  it("is strict, and knows its address", async () => {
+  it("runs in strict mode and keeps import.meta.url", async () => {
     const code = `var e=import.meta.url,t="import.meta",n=(function(){return this})();export{e,t,n};`;
     expect(await load({ "c.js": code })).toEqual({
       e: "https://skein.example/assets/c.js",
@@ -39,7 +39,7 @@ describe("a chunk as a classic script", () => {
     });
   });
 
-  it("may assign to its exports while it loads, and to others of their name at any time", async () => {
+  it("may assign to exports while loading, and to variables that shadow them at any time", async () => {
     const code = `var e;e=1;function t(e){e++}t(e);export{e};`;
     expect(await load({ "d.js": code })).toEqual({ e: 1 });
   });
@@ -63,7 +63,7 @@ describe("a chunk as a classic script", () => {
     [`import*as e from"./a.js";`, "must use a named import for e"],
     [`export{e}from"./a.js";`, "must export only through a list"],
     [`export const e=1;`, "must export only through a list"],
-  ])("is not made of %s", (code, words) => {
+  ])("fails the build if its code is %s", (code, words) => {
     expect(() => splitModule("x.js", code, false)).toThrow(words);
   });
 });

@@ -1,6 +1,6 @@
 /**
- * What is shipped for operators (server/deploy), held to the code and to each other as far as it goes
- * without a container engine: settings that exist, addresses that meet, files that are there.
+ * Checks the files in server/deploy against the code and each other, as far as is possible without
+ * a container engine: settings and files must exist, and addresses must match.
  */
 import { spawnSync } from "node:child_process";
 import {
@@ -49,7 +49,7 @@ function service(name: string): Service {
 }
 const addressOf = (name: string): string => service(name).networks.fleet.ipv4_address;
 
-test("relays are given settings that they have", () => {
+test("the deployment files use only relay settings that exist", () => {
   const known = settingsIn(help());
   const given = relays.flatMap((name) =>
     Object.entries(service(name).environment ?? {}).flatMap(([key, value]) =>
@@ -96,7 +96,7 @@ test("no two services build the same image tag", () => {
   expect(new Set(tags).size).toBe(relays.length);
 });
 
-test("everybody in the compose file finds the others", () => {
+test("the services in compose.yaml use each other's correct addresses", () => {
   const { SKEIN_LISTEN, SKEIN_KEEP_USER: _, ...targets } = service("haproxy").environment ?? {};
   expect(SKEIN_LISTEN).toBe(":8080");
   expect(Object.values(targets).filter(Boolean)).toEqual(
@@ -114,7 +114,7 @@ test("everybody in the compose file finds the others", () => {
   }
 });
 
-test("the image is made of what there is, with the versions that the project pins", () => {
+test("the Dockerfile copies only existing files and uses the project's pinned versions", () => {
   const { build } = service("relay1");
   expect(join(root, "server/deploy", build?.context ?? "")).toBe(root);
   expect(existsSync(join(root, build?.dockerfile ?? ""))).toBe(true);
@@ -136,10 +136,10 @@ test("the image is made of what there is, with the versions that the project pin
   expect([installs.length, bases.length]).toEqual([1, 2]);
 });
 
-test.runIf(findProgram("systemd-analyze"))("systemd finds no fault with the unit", () => {
+test.runIf(findProgram("systemd-analyze"))("the systemd unit passes verification", () => {
   const folder = mkdtempSync(join(tmpdir(), "skein-unit-"));
   const unit = join(folder, "skein@8787.service");
-  // It looks for the programs, too. The checkout's own path may contain spaces.
+  // systemd also checks that the programs exist. The checkout's path may contain spaces.
   const installed = join(folder, "skein");
   mkdirSync(join(installed, "node_modules/.bin"), { recursive: true });
   symlinkSync(join(root, "scripts/skein.mjs"), join(installed, "node_modules/.bin/skein"));

@@ -6,20 +6,20 @@ import { importsOf, readSources, violations } from "./imports.ts";
 
 const root = join(import.meta.dirname, "../..");
 
-/** What is wrong with one import in an otherwise empty house. */
+/** Returns the violations caused by one import in an otherwise empty source tree. */
 function planted(path: string, code: string, others: Record<string, string> = {}): string[] {
   return violations(new Map(Object.entries({ ...others, [path]: code })));
 }
 
-describe("the house", () => {
-  it("has every import pointing the right way", () => {
+describe("the import check", () => {
+  it("finds no violation in the source tree", () => {
     const sources = readSources(root);
     expect(violations(sources)).toEqual([]);
-    // A walk that found nothing would agree with everything.
+    // The check would pass trivially if no files were found.
     expect(sources.has("shared/src/platform.d.ts")).toBe(true);
   });
 
-  it("is read from the disk, where a planted violation is found", () => {
+  it("finds a planted violation in a file on disk", () => {
     const temporary = mkdtempSync(join(tmpdir(), "skein-house-"));
     const path = join(temporary, "shared/src/log/entry.ts");
     mkdirSync(dirname(path), { recursive: true });
@@ -39,17 +39,37 @@ describe("an import is refused", () => {
     ["shared → server", "shared/src/log/a.ts", 'import { x } from "@skein/server/main.ts";'],
     ["shared → client", "shared/src/log/a.ts", 'import "../../../client/src/main.tsx";'],
     ["shared → Node", "shared/src/log/a.ts", 'import { readFileSync } from "node:fs";'],
-    ["shared → Node, old name", "shared/src/log/a.ts", 'import fs from "fs";'],
-    ["shared upwards", "shared/src/bytes/a.ts", 'export * from "../log/entry.ts";'],
-    ["shared upwards by name", "shared/src/id/a.ts", 'import "@skein/shared/replica.ts";'],
-    ["feature upwards", "shared/src/note/a.ts", 'import { x } from "../chat/chat.ts";'],
-    ["shared type upwards", "shared/src/id/a.ts", 'import type { X } from "../log/log.ts";'],
-    ["dynamic", "shared/src/id/a.ts", 'const x = await import("../log/log.ts");'],
-    ["type by call", "shared/src/id/a.ts", 'let x: import("../log/log.ts").Log;'],
-    ["computed", "shared/src/id/a.ts", "const x = await import(name);"],
-    ["over lines", "shared/src/id/a.ts", 'import {\n  a,\n  type B,\n} from "../log/log.ts";'],
+    ["shared → Node, without the node: prefix", "shared/src/log/a.ts", 'import fs from "fs";'],
+    ["shared → higher layer", "shared/src/bytes/a.ts", 'export * from "../log/entry.ts";'],
+    [
+      "shared → higher layer, by package name",
+      "shared/src/id/a.ts",
+      'import "@skein/shared/replica.ts";',
+    ],
+    ["feature → higher feature", "shared/src/note/a.ts", 'import { x } from "../chat/chat.ts";'],
+    [
+      "shared → type of a higher layer",
+      "shared/src/id/a.ts",
+      'import type { X } from "../log/log.ts";',
+    ],
+    [
+      "dynamic import of a higher layer",
+      "shared/src/id/a.ts",
+      'const x = await import("../log/log.ts");',
+    ],
+    [
+      "import() type of a higher layer",
+      "shared/src/id/a.ts",
+      'let x: import("../log/log.ts").Log;',
+    ],
+    ["computed specifier", "shared/src/id/a.ts", "const x = await import(name);"],
+    [
+      "multi-line import of a higher layer",
+      "shared/src/id/a.ts",
+      'import {\n  a,\n  type B,\n} from "../log/log.ts";',
+    ],
     ["unknown folder", "shared/src/utils/a.ts", "export const a = 1;"],
-    ["core → suite", "shared/src/log/a.ts", 'import { x } from "./store.contract.ts";'],
+    ["core → test suite", "shared/src/log/a.ts", 'import { x } from "./store.contract.ts";'],
     ["server → client", "server/src/main.ts", 'import "@skein/client/main.tsx";'],
     ["server → crypto", "server/src/main.ts", 'import "@skein/shared/crypto/seal.ts";'],
     ["server → crdt", "server/src/main.ts", 'import type { X } from "@skein/shared/crdt/crdt.ts";'],
@@ -70,7 +90,7 @@ describe("an import is refused", () => {
     expect(planted(path, code)).toHaveLength(1);
   });
 
-  it("server → crypto through a module in between", () => {
+  it("server → crypto through an intermediate module", () => {
     const between = { "shared/src/sync/a.ts": 'import { open } from "../crypto/seal.ts";' };
     const found = planted("server/src/main.ts", 'import "@skein/shared/sync/a.ts";', between);
     expect(found).toHaveLength(1);
@@ -80,7 +100,7 @@ describe("an import is refused", () => {
 
 describe("an import is allowed", () => {
   const allowed: [reason: string, path: string, code: string][] = [
-    ["shared downwards", "shared/src/log/a.ts", 'import { x } from "../bytes/reader.ts";'],
+    ["shared → lower layer", "shared/src/log/a.ts", 'import { x } from "../bytes/reader.ts";'],
     ["same folder", "shared/src/log/a.ts", 'import { x } from "./entry.ts";'],
     ["library in shared", "shared/src/crdt/a.ts", 'import * as Y from "yjs";'],
     ["server → Node", "server/src/main.ts", 'import { createServer } from "node:http";'],
@@ -89,23 +109,27 @@ describe("an import is allowed", () => {
     ["lab → relay", "client/src/lab/a.ts", 'import "../../../server/src/sync/relay.ts";'],
     ["lab → toy ciphers", "client/src/lab/a.ts", 'import "@skein/shared/simulated/toy-suite.ts";'],
     ["client → shared", "client/src/a.ts", 'import { x } from "@skein/shared/replica.ts";'],
-    ["test → vitest and upwards", "shared/src/id/a.test.ts", 'import "../log/log.ts";'],
-    ["a comment", "shared/src/id/a.ts", '/**\n * import { x } from "../log/log.ts";\n */'],
-    ["a comment on a line", "shared/src/id/a.ts", '// import "../log/log.ts";'],
+    ["test → higher layer", "shared/src/id/a.test.ts", 'import "../log/log.ts";'],
+    [
+      "inside a block comment",
+      "shared/src/id/a.ts",
+      '/**\n * import { x } from "../log/log.ts";\n */',
+    ],
+    ["inside a line comment", "shared/src/id/a.ts", '// import "../log/log.ts";'],
   ];
 
   it.each(allowed)("%s", (_, path, code) => {
     expect(planted(path, code)).toEqual([]);
   });
 
-  it("types through a module in between, which are gone when the relay runs", () => {
+  it("server → crypto types through an intermediate module, since types are erased", () => {
     const between = { "shared/src/sync/a.ts": 'import type { Seal } from "../crypto/seal.ts";' };
     expect(planted("server/src/main.ts", 'import "@skein/shared/sync/a.ts";', between)).toEqual([]);
   });
 });
 
 describe("importsOf", () => {
-  it("tells types from code", () => {
+  it("distinguishes type-only imports from runtime imports", () => {
     const code =
       'import type { A } from "./a.ts";\nexport type { B } from "./b.ts";\nimport "./c.ts";';
     expect(importsOf(code)).toEqual([

@@ -1,10 +1,10 @@
 /**
- * Reads imports as text and says which of them point the wrong way. The plan of the house is in
- * docs/architecture.md: shared knows nobody, client and server know shared and not each other, the relay
- * cannot reach anything that opens an entry, and inside shared every folder rests on those before it.
+ * Checks imports against the rules in docs/architecture.md. `shared` imports no other package.
+ * `client` and `server` import `shared` but not each other. The relay cannot reach code that
+ * decrypts entries. Within `shared`, a folder imports only from lower layers.
  *
- * As text, because tools that ask the TypeScript compiler see nothing under version 7: they report "no
- * violations" having read no modules.
+ * Imports are parsed as text, because tools that use the compiler API find no modules under
+ * TypeScript 7 and report "no violations".
  */
 import { globSync, readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
@@ -19,7 +19,7 @@ export interface Import {
   readonly typeOnly: boolean;
 }
 
-/** `shared/src`, from the ground up. */
+/** The layers of `shared/src`, lowest first. */
 const sharedOrder = [
   "env",
   "forward-clock",
@@ -48,19 +48,19 @@ const sharedOrder = [
 export const sharedApp =
   /^(shared\/src\/((catalog|note|chat|read-models|simulated)\/|crdt\/(engine\/automerge-|op\/(amendment|channel|erasure|expiry)\.))|@automerge\/)/;
 
-/** What a blind relay must not even be able to reach. */
+/** Code for plaintext, which the relay must not import even indirectly. */
 const sealed = ["shared/src/crypto/", "shared/src/crdt/"];
 
 /** The app's runtime in Node. */
 const headless = /^client\/src\/(node|sdk|headless)\//;
 
-/** Worlds in one process, with ciphers that keep nothing secret. */
+/** In-process simulations, whose ciphers are insecure. */
 const simulated = "shared/src/simulated/";
 const lab = "client/src/lab/";
 /** A relay without sockets and disk, which runs in a page. */
 const pureRelay = /^server\/src\/(sync\/relay|store\/memory|bus\/(?:bus|memory))\.ts$/;
 
-/** Suites and contracts may use vitest and reach across: they are not shipped. */
+/** Tests and contracts are not shipped, so they may import vitest and other layers. */
 export const testFile = /\.(test|contract|laws)\.tsx?$/;
 
 export function readSources(root: string): Map<string, string> {
@@ -72,7 +72,7 @@ export function readSources(root: string): Map<string, string> {
   return sources;
 }
 
-/** One line for each import that points the wrong way. */
+/** Returns one line for each import that breaks a rule. */
 export function violations(sources: Sources): string[] {
   const found: string[] = [];
   for (const [path, text] of sources) {
@@ -162,7 +162,7 @@ function orderWrong(path: string, target: string): string | undefined {
   return `${here} stands below ${there}`;
 }
 
-/** Types tell a relay nothing; code would, however many modules lie between. */
+/** Follows runtime imports transitively. Type imports give the relay no access. */
 function seesSealed(target: string, typeOnly: boolean, sources: Sources): string | undefined {
   if (sealed.some((folder) => target.startsWith(folder))) return "the relay is blind";
   if (typeOnly) return undefined;

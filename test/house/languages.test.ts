@@ -39,7 +39,7 @@ it.each([
   ['showNotice("It failed.")', "It failed."],
   ["const words = `${count} unread messages`", "§ unread messages"],
   ['\n// Untranslated: stored.\nconst a = "To do"; const b = "Done"', "Done"],
-])("%s is outside the catalog", (code, text) => {
+])("reports untranslated text in %s", (code, text) => {
   const found = untranslated(new Map([["client/src/ui/a.tsx", code]]));
   expect(found.map((line) => line.split(": ")[1])).toEqual([text]);
 });
@@ -49,7 +49,7 @@ it.each([
   ['t("Hello {name}", { nam })', "exactly: name"],
   ['rich("<b>Hello</b>", {})', "exactly: b"],
   ['t("{n, plural, one {#}}", { n })', 'the case "other"'],
-])("%s is refused", (code, reason) => {
+])("message extraction rejects %s", (code, reason) => {
   expect(() => messagesIn("a.ts", `import "./t.ts"; ${code}`)).toThrow(reason);
 });
 

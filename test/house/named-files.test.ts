@@ -1,4 +1,4 @@
-/** Docs and comments lead readers to files by their names: those are there, wherever they were moved. */
+/** Checks that file names in docs and comments stay valid when files move. */
 import { globSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { expect, it } from "vitest";
@@ -8,7 +8,7 @@ const patterns = ["*.{md,ts}", "{client,server,shared,test,scripts,docs}/**/*.{m
 const exclude = (path: string) => /(^|[/\\])(node_modules|dist|\.dist-[^/\\]*)$/.test(path);
 const files = globSync(patterns, { cwd: root, exclude }).map((path) => path.split(sep).join("/"));
 
-/** Of other projects, or examples. */
+/** Files of other projects, and example names. */
 const foreign = new Set(["kv/store.ts", "test/conformance/x.test.ts"]);
 const named = /(?<![\w/.@*{}-])(?:[\w-]+\/)*[\w-][\w.-]*\.(?:tsx?|css)\b/g;
 const commentLine = /^\s*(?:\/?\*|\/\/).*/gm;
@@ -20,7 +20,7 @@ const names = new Set(
     .flatMap((parts) => parts.map((_, from) => parts.slice(from).join("/"))),
 );
 
-it("every source file that docs or comments name is there", () => {
+it("every source file named in docs or comments exists", () => {
   const missing = files.flatMap((path) => {
     const text = readFileSync(join(root, path), "utf8");
     const words = path.endsWith(".md") ? text : (text.match(commentLine) ?? []).join("\n");

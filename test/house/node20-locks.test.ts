@@ -4,7 +4,7 @@ import { Locks } from "../../scripts/node20/locks.ts";
 test.each([
   ["Node's own locks", navigator.locks],
   ["the locks for Node 20", new Locks() as LockManager],
-])("%s share, queue, abort and steal", async (name, locks) => {
+])("%s support shared mode, queueing, aborting and stealing", async (name, locks) => {
   const nameOf = (error: Error) => error.name;
   const granted = Promise.withResolvers<void>();
   const hold = () => new Promise(() => granted.resolve());

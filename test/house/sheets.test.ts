@@ -1,4 +1,7 @@
-/** Sheets that few load stand apart from the components that they speak of: a renamed class would go unnoticed. */
+/**
+ * These rarely loaded stylesheets are separate from the components that they style, so a renamed
+ * class would go unnoticed.
+ */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
@@ -11,7 +14,7 @@ function classesIn(sheet: string): string[] {
   return rules.match(/\.[a-z][\w-]*/gu) ?? [];
 }
 
-it.each(apart)("every class in %s is one that a component's own sheet has", (sheet) => {
+it.each(apart)("every class in %s also exists in a component's stylesheet", (sheet) => {
   const own = globSync("**/*.css", { cwd: source }).filter((file) => !apart.includes(file));
   const known = new Set(own.flatMap(classesIn));
   expect(classesIn(sheet)).not.toEqual([]);

@@ -1,4 +1,4 @@
-/** The table of attacks in docs/security.md says where each is tested: those files are there. */
+/** Checks that the test files named in the table of attacks in docs/security.md exist. */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";

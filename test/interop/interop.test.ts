@@ -91,7 +91,7 @@ function alterEntry(frame: Uint8Array): void {
   if (frame[0] === Frame.entry || frame[0] === Frame.entries) frame[frame.length - 65]! ^= 1;
 }
 
-test("the command prints history from both sides of a rotation, and Skein shows its post", async () => {
+test("the second client prints messages from before and after a key rotation, and Skein shows its post", async () => {
   await space.createNote("Plan", "Buy **glue**\n\nSand\n\nPaint\n\nDiscard\n\n- [ ] Varnish\n");
   await rotateKeys();
   await space.updateNote("Plan", "Paint\n\n# Buy **glue**\n\n> Sand\n\n- [x] Varnish twice\n");
@@ -108,7 +108,7 @@ test("the command prints history from both sides of a rotation, and Skein shows 
   );
 });
 
-test("a member keeps reading and writing across two rotations", async () => {
+test("a member keeps reading and writing across two key rotations", async () => {
   const invite = await redeemInvite(await newLink());
   const client = await connect(invite);
   await client.join("Ben");

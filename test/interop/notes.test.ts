@@ -7,9 +7,12 @@ import { visibleText } from "./client/note.ts";
 
 const joined = (fields: string[][]): string => fields.map(([, value]) => value).join("");
 
-test.each(vectors)("the second client expands the vector $name", ({ client, bytes, update }) => {
-  expect(hex(expandUpdate(new Reader(fromHex(joined(bytes))), client))).toBe(joined(update));
-});
+test.each(vectors)(
+  "the second client converts the test vector $name to a standard Yjs update",
+  ({ client, bytes, update }) => {
+    expect(hex(expandUpdate(new Reader(fromHex(joined(bytes))), client))).toBe(joined(update));
+  },
+);
 
 test("the second client shows a converted block's text in its new place", () => {
   const note = new Y.Doc();

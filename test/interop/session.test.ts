@@ -9,18 +9,21 @@ import { Session } from "./client/session.ts";
 test.each([
   ["an equal digest", zeros(16)],
   ["a different digest", Buffer.alloc(16, 1)],
-])("the client sends its heads once when the relay's follow %s", (_name, digest) => {
-  const [tag, seed] = [zeros(16), zeros(32)];
-  const replica = { tag, seed, own: new Log(tag, publicKey(seed)), logs: new Map<string, Log>() };
-  const sent: number[] = [];
-  const session = new Session(replica, 0, (type) => sent.push(type));
-  const row = concat(Buffer.alloc(16, 2), varint(1), varint(1), Buffer.alloc(32, 1));
+])(
+  "the client sends its log heads only once when the relay sends its heads after %s",
+  (_name, digest) => {
+    const [tag, seed] = [zeros(16), zeros(32)];
+    const replica = { tag, seed, own: new Log(tag, publicKey(seed)), logs: new Map<string, Log>() };
+    const sent: number[] = [];
+    const session = new Session(replica, 0, (type) => sent.push(type));
+    const row = concat(Buffer.alloc(16, 2), varint(1), varint(1), Buffer.alloc(32, 1));
 
-  for (const comparison of [1, 2]) {
-    session.receive(Frame.digest, new Reader(concat(varint(0), digest, zeros(16))));
-    session.receive(Frame.heads, new Reader(concat(varint(0), zeros(16), list([row]))));
+    for (const comparison of [1, 2]) {
+      session.receive(Frame.digest, new Reader(concat(varint(0), digest, zeros(16))));
+      session.receive(Frame.heads, new Reader(concat(varint(0), zeros(16), list([row]))));
 
-    expect(sent.filter((type) => type === Frame.heads)).toHaveLength(comparison);
-    expect(session.isInSync).toBe(false);
-  }
-});
+      expect(sent.filter((type) => type === Frame.heads)).toHaveLength(comparison);
+      expect(session.isInSync).toBe(false);
+    }
+  },
+);

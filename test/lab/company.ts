@@ -1,6 +1,6 @@
 /**
- * People in one space, each on a device of their own with some tabs of the shipped app. Whoever does
- * something with a tab has it for themselves meanwhile.
+ * Members of one space, each on a separate device with several tabs of the built app. Actions on a
+ * tab run one at a time.
  */
 import { type Browser, type BrowserContext, expect, type Page } from "@playwright/test";
 import { type DeviceTab, keepToRelays, openTab, waitUpTo } from "../browser/harness/device.ts";
@@ -21,7 +21,7 @@ export class Seat {
     this.tab = tab;
   }
 
-  /** After whoever has it now. */
+  /** Runs `body` after the tab's earlier actions have finished. */
   take<T>(body: (tab: DeviceTab) => Promise<T>): Promise<T> {
     const mine = this.#last.then(() => body(this.tab));
     this.#last = mine.catch(() => {});
@@ -47,7 +47,7 @@ export class Device {
     });
   }
 
-  /** The tab that has the network, if one has it now. */
+  /** The tab that currently owns the network connection, if any. */
   get leader(): Seat | undefined {
     return this.seats.find(({ tab: { page } }) => (this.#sockets.get(page) ?? 0) > 0);
   }
@@ -58,12 +58,12 @@ export interface CompanyOptions {
   readonly origin: string;
   readonly devices: number;
   readonly tabs: number;
-  /** Else they also reach each other directly. */
+  /** If false, devices also connect to each other directly. */
   readonly onlyRelays: boolean;
   readonly onPageError: (device: Device, error: Error) => void;
 }
 
-/** They have met in a space, and every tab shows it. */
+/** Resolves when all members have joined a space and every tab shows it. */
 export async function gather(options: CompanyOptions): Promise<readonly Device[]> {
   const { browser, origin, onlyRelays, onPageError } = options;
   waitUpTo(patient.timeout);
@@ -87,7 +87,7 @@ export async function gather(options: CompanyOptions): Promise<readonly Device[]
     device.seats.push(new Seat(device, name, tab));
     devices.push(device);
   }
-  // Without the relay nothing but what the browser has kept can open a page.
+  // While the relay is down, a page can only load from the browser's cache.
   const tabs = devices.flatMap(({ seats }) => seats.map(({ tab }) => tab));
   await Promise.all(tabs.map((tab) => tab.keptForOffline()));
   for (let index = options.devices; index < options.tabs; index++) {

@@ -1,4 +1,4 @@
-/** What people do in the lab, and what happens to them: chosen by dice, done in real pages. */
+/** Random user actions and faults for the lab, performed in real pages. */
 import { expect } from "@playwright/test";
 import type { Prng } from "@skein/shared/simulated/prng.ts";
 import type { DeviceTab } from "../browser/harness/device.ts";
@@ -6,7 +6,7 @@ import { openTab } from "../browser/harness/device.ts";
 import type { Device, Seat } from "./company.ts";
 import type { Relays } from "./relays.ts";
 
-/** What there is to write in, and all that was said. */
+/** The available notes, and all messages sent so far. */
 export interface Common {
   readonly notes: string[];
   readonly said: Set<string>;
@@ -25,7 +25,7 @@ const vocabulary =
     " ",
   );
 
-/** The next thing that somebody does in their tab. */
+/** Chooses a user's next action in their tab. */
 export function nextDeed(seat: Seat, dice: Prng, common: Common): Deed {
   const word = dice.pick(vocabulary);
   const kind = dice.between(0, 99);
@@ -56,7 +56,7 @@ export function nextDeed(seat: Seat, dice: Prng, common: Common): Deed {
   return inTab(words, async (tab) => {
     const title = tab.page.getByRole("textbox", { name: "Title of the note" });
     const isOpen = (await title.isVisible()) && (await title.inputValue()) === note;
-    // Who was cut off when it was made has it later: they write in what everybody has.
+    // A device that was offline may not have the note yet, so fall back to one that all have.
     const isThere = await tab.page.getByRole("link", { name: note }).first().isVisible();
     if (!isOpen) await tab.openNote(isThere ? note : "Welcome");
     const { keyboard } = tab.page;
@@ -79,7 +79,7 @@ export function nextDeed(seat: Seat, dice: Prng, common: Common): Deed {
 const saved = (tab: DeviceTab): Promise<void> =>
   expect(tab.noteLevel).not.toHaveText(/Saving/, patient);
 
-/** The next thing that goes wrong, and is right again when it is done. */
+/** Chooses the next fault, which is reverted by the time its action finishes. */
 export function nextTrouble(devices: readonly Device[], relays: Relays, dice: Prng): Deed {
   const device = dice.pick(devices);
   const seat = dice.pick(device.seats);

@@ -1,11 +1,13 @@
 /**
- * `pnpm lab`: people in real browsers write in one space through real relays, while tabs reload, leaders
- * close, networks go and relays are killed. Then all must show the same, by the app's own comparison and on
- * the screen of every tab. Prints what happens and a verdict; ends with 1 if anything is wrong.
+ * `pnpm lab` makes real browsers write in one space through real relays, while tabs reload, leader
+ * tabs close, networks fail and relays are killed. Afterwards all devices must agree, both in the
+ * app's own comparison and on every tab's screen. It prints a timeline and a result, and exits with
+ * 1 on failure.
  *
- *   pnpm lab [--tabs 6] [--devices 3] [--minutes 5] [--seed 1] [--fleet] [--plant tampering | catching-up]
+ *   pnpm lab [--tabs 6] [--devices 3] [--minutes 5] [--seed 1] [--fleet]
+ *            [--plant tampering | catching-up]
  *
- * The seed decides what everybody does; what comes of it depends on how fast the machine is.
+ * The seed determines the actions. Their results also depend on the machine's speed.
  */
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -75,7 +77,7 @@ async function main(): Promise<number> {
   }
 }
 
-/** Or what is wrong with them. */
+/** Returns the settings, or an error message. */
 function settingsIn(): Settings | string {
   const [devices, tabs, seed, minutes] = [
     values.devices,
@@ -96,7 +98,7 @@ function settingsIn(): Settings | string {
   return { devices, tabs, seed, minutes, plant };
 }
 
-/** Resolves with all that was wrong. */
+/** Resolves with the failures. */
 async function run(
   { seed, minutes, plant, ...counts }: Settings,
   relays: Relays,

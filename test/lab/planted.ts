@@ -1,4 +1,4 @@
-/** Bugs that are put in on purpose: `pnpm lab` must notice each, or its green says nothing. */
+/** Planted bugs. `pnpm lab` must detect each of them, or a passing run would prove nothing. */
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -13,9 +13,9 @@ interface Mutation {
   readonly to: string;
 }
 
-/** Mistakes in the app, that everybody in the space then has. */
+/** Bugs in the app's code, which affect every device. */
 const mutations: Readonly<Record<string, Mutation>> = {
-  /** Who writes has their messages one by one; who was away gets several in one go, and one too few. */
+  /** Drops one message per batch. Authors apply theirs singly, but devices that catch up do not. */
   "catching-up": {
     file: "shared/src/read-models/projection.ts",
     from: "insertMessages(tx, space, channel, batch)",
@@ -23,7 +23,7 @@ const mutations: Readonly<Record<string, Mutation>> = {
   },
 };
 
-/** The database of one device says something else. */
+/** Alters the database of one device. */
 export const tampering = "tampering";
 export const plants: readonly string[] = [tampering, ...Object.keys(mutations)];
 
@@ -32,7 +32,7 @@ export interface AppBuild {
   remove(): Promise<void>;
 }
 
-/** The app with this mistake; undefined for what is no mistake of the app. */
+/** Builds the app with this bug. Returns undefined if the bug is not a code mutation. */
 export async function buildWith(plant: string): Promise<AppBuild | undefined> {
   const mutation = mutations[plant];
   if (mutation === undefined) return undefined;
@@ -57,7 +57,7 @@ export async function buildWith(plant: string): Promise<AppBuild | undefined> {
   return { folder, remove: () => rm(folder, { recursive: true, force: true }) };
 }
 
-/** Puts another word into what this device shows, behind the app's back. Returns what it was. */
+/** Alters a message directly in the device's database. Returns the original text. */
 export async function tamperWith(device: Device, texts: ReadonlySet<string>): Promise<string> {
   const page = device.seats[0]?.tab.page;
   const changed = await page?.evaluate(

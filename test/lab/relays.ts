@@ -1,15 +1,15 @@
-/** What the browsers of `pnpm lab` speak to: one relay, or the fleet of three, of which one can be killed. */
+/** The relays for `pnpm lab`: a single one or a cluster of three. One of them can be killed. */
 import { RelayProcess } from "../browser/harness/relay-process.ts";
 import { Fleet } from "../support/fleet.ts";
 
 export interface Relays {
   readonly origin: string;
-  /** Kills one with SIGKILL; what it resolves with starts it again. */
+  /** Kills one relay with SIGKILL. Resolves with a function that restarts it. */
   kill(): Promise<() => Promise<void>>;
   remove(): Promise<void>;
 }
 
-/** `appFolder`: another build of the app than the usual one. */
+/** @param appFolder Overrides the default build of the app. */
 export async function startRelays(isFleet: boolean, appFolder?: string): Promise<Relays> {
   const settings = appFolder === undefined ? {} : { SKEIN_APP: appFolder };
   return isFleet ? threeRelays(await Fleet.start({ settings })) : oneRelay(settings);

@@ -1,6 +1,6 @@
 /**
- * Whether all came to the same: first what the app itself finds when a device has everybody compare hashes,
- * then what stands on the screen of every tab, and whether all that was said is there once.
+ * Checks convergence: first with the app's own hash comparison, then on the screen of every tab,
+ * where each sent message must appear exactly once.
  */
 import { expect, type Page } from "@playwright/test";
 import type { DeviceTab } from "../browser/harness/device.ts";
@@ -30,7 +30,7 @@ export async function judge(devices: readonly Device[], common: Common): Promise
   };
 }
 
-/** The first device asks, as a person would: by the button in the sync panel. */
+/** Starts the comparison on the first device, with the button in the sync panel. */
 async function compareHashes(devices: readonly Device[]): Promise<readonly string[]> {
   const asking = devices[0]?.seats[0];
   if (asking === undefined || devices.length < 2) return [];
@@ -61,7 +61,7 @@ async function compareHashes(devices: readonly Device[]): Promise<readonly strin
   }
 }
 
-/** With the ids and hashes of what differs. */
+/** The app's report, with the ids and hashes of the documents that differ. */
 async function report(page: Page): Promise<string> {
   await page.getByRole("button", { name: "Copy report" }).click();
   await expect(page.getByText("Report copied")).toBeVisible();
@@ -88,7 +88,7 @@ const linesOf = async (tab: DeviceTab): Promise<string[]> => [
   ...(await tab.lines()),
 ];
 
-/** Tabs may need a moment to draw it; what stays different is told. */
+/** Gives tabs time to render, and reports the differences that remain. */
 async function disagreeing(
   seats: readonly Seat[],
   where: string,

@@ -47,7 +47,7 @@ export interface RelayStage {
   readonly log?: ServeOptions["log"];
 }
 
-/** Options for Yjs rooms. By default they are in memory, open to all and never expire. */
+/** Options for Yjs rooms. By default they are in memory, open to all and unlimited in size. */
 export const yjsRooms = (
   options: Partial<NonNullable<ServeOptions["yjs"]>> = {},
 ): NonNullable<ServeOptions["yjs"]> => ({

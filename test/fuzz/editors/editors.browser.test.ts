@@ -1,6 +1,6 @@
 /**
- * Random editing by three people in a real browser. `npm test` tells a few stories, `pnpm fuzz editors` as many
- * as one likes (docs/testing.md).
+ * Random editing by three users in a real browser. `npm test` runs a few seeds, and `pnpm fuzz
+ * editors` runs any number (docs/testing.md).
  */
 import { expect, inject, it } from "vitest";
 import { shrink } from "../shrink.ts";
@@ -13,7 +13,7 @@ declare module "vitest" {
   }
 }
 
-/** Each of these has ended badly once. */
+/** Regression seeds, each of which once failed. */
 const pinned = [20, 74, 84, 141, 240, 247, 248, 269, 456, 15057];
 const pinnedOfWords = [5, 11, 19, 53, 106, 265];
 const pinnedOfLeaving = [1010, 1045];
@@ -22,14 +22,14 @@ const wanted = inject("editorStories");
 const wantedSeeds = wanted && Array.from({ length: wanted.count }, (_, at) => wanted.first + at);
 const seeds = wantedSeeds ?? pinned;
 const lastSteps = 8;
-/** That takes as long as hundreds of stories: one that is told alone is worth it. */
+/** Shrinking costs as much as hundreds of seeds, so it is only done when running one seed. */
 const shrinkTriesMax = 400;
 
-/** By its first line: a smaller story that ends the same way is as good. */
+/** Classifies a failure by its first line, so that a smaller case can match it. */
 const kindOf = (trouble: string | undefined) =>
   trouble?.split("\n", 1)[0]?.replaceAll(/\d+/gu, "#");
 
-/** What went wrong, and what happened before it. */
+/** Returns the failure and the steps that led to it. */
 async function badEnd(seed: number): Promise<string | undefined> {
   const told: string[] = [];
   const story = storyOf(seed);
@@ -44,12 +44,12 @@ async function badEnd(seed: number): Promise<string | undefined> {
 }
 
 it.each(seeds)(
-  "whatever three people do in a note at once, they see the same in the end (story %i)",
+  "three editors converge after random concurrent edits to a note (seed %i)",
   async (seed) => expect(await badEnd(seed)).toBeUndefined(),
   600_000,
 );
 
-/** What became of words, and what happened before it. */
+/** Returns any lost, duplicated or garbled words, and the steps that led to them. */
 async function endOfWords(seed: number, areRestless = false): Promise<unknown> {
   const told: string[] = [];
   const end = await tellOfWords(seed, areRestless, (step) => void told.push(step));
@@ -58,13 +58,13 @@ async function endOfWords(seed: number, areRestless = false): Promise<unknown> {
 }
 
 it.each(wantedSeeds ?? pinnedOfWords)(
-  "whatever words three people write between each other's, each is there once (story %i)",
+  "each word appears exactly once when three users type in the same lines (seed %i)",
   async (seed) => expect(await endOfWords(seed)).toBeUndefined(),
   60_000,
 );
 
 it.each(wantedSeeds ?? pinnedOfLeaving)(
-  "each is there once also where they close the note now and then (story %i)",
+  "each word appears exactly once when users also close and reopen the note (seed %i)",
   async (seed) => expect(await endOfWords(seed, true)).toBeUndefined(),
   60_000,
 );

@@ -44,7 +44,7 @@ export class Writer {
     return this.editor.state.doc;
   }
 
-  /** What an editor would show that opened the note now. */
+  /** The document that a newly opened editor would show. */
   get stored(): Node {
     return yXmlFragmentToProseMirrorRootNode(noteContent(this.doc), this.editor.schema);
   }

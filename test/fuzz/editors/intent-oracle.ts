@@ -91,7 +91,7 @@ export class Oracle {
     this.#merged.push(...cells.map((cell) => this.#around(cell, seen)));
   }
 
-  /** Throws at the first thing that no writer meant. */
+  /** Throws on the first result that no writer intended. */
   check(seen: Seen, known: Known): void {
     for (const [token, facts] of Map.groupBy(known, (fact) => fact.token)) {
       const has = (kind: Fact["kind"]) => facts.filter((fact) => fact.kind === kind).length;

@@ -28,6 +28,6 @@ function followContent({ doc }: Writer): () => void {
 }
 
 it.each(Array.from({ length: count }, (_, at) => first + at))(
-  "every token keeps its row, column and tick (seed %i)",
+  "concurrent edits keep each text in its row and column, and each task's checked state (seed %i)",
   (seed) => expect(runIntent(seed, followContent)).toBeUndefined(),
 );

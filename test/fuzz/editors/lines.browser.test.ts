@@ -1,4 +1,4 @@
-/** What two people do to one line at once, neither having heard of the other, each in the app's own editor. */
+/** Concurrent edits to one line by two users, each in the app's editor. */
 import type { Editor } from "@tiptap/core";
 import { yUndoPluginKey } from "@tiptap/y-tiptap";
 import type * as Y from "yjs";
@@ -60,7 +60,7 @@ async function begin(kind?: string): Promise<readonly [Person, Person]> {
   return [ana, ben];
 }
 
-/** Nobody undoes what it began with. */
+/** Clears the undo history, so that the initial content cannot be undone. */
 function forgetUndoing({ editor: { editor } }: Person): void {
   const { undoManager } = yUndoPluginKey.getState(editor.state) as {
     readonly undoManager: Y.UndoManager;
@@ -97,7 +97,7 @@ const acts: readonly (readonly [what: string, was: string | undefined, act: Act]
 ];
 
 it.each(acts)(
-  "what somebody writes in a line while somebody else %s stays in its place",
+  "text typed in a line stays in place when another user concurrently %s",
   async (_, was, act) => {
     const [ana, ben] = await begin(was);
     act(ana.editor.editor);
@@ -105,7 +105,7 @@ it.each(acts)(
     type(ben.editor.editor.view, " never");
     await share();
     expect(linesOf(ana.editor).toSorted()).toEqual(["bees never sleep", "first line", "last line"]);
-    // Who undoes takes back only what they did.
+    // Undo reverts only the user's own edit.
     ana.editor.editor.commands.undo();
     await share();
     expect(linesOf(ana.editor)).toEqual(["first line", "bees never sleep", "last line"]);
@@ -118,17 +118,20 @@ it.each(acts)(
 it.each([
   ["Backspace at its start", "bees", 0, "Backspace"],
   ["Delete at the end of the line before", "first line", 10, "Delete"],
-])("words stay in a line that somebody joins to another by %s", async (_, words, at, key) => {
-  const [ana, ben] = await begin();
-  caretIn(ana.editor.editor, words, at);
-  press(ana.editor.editor.view, key);
-  caretIn(ben.editor.editor, "bees", 4);
-  type(ben.editor.editor.view, " never");
-  await share();
-  expect(linesOf(ana.editor)).toEqual(["first linebees never sleep", "last line"]);
-});
+])(
+  "text typed in a line survives when another user concurrently joins the line with %s",
+  async (_, words, at, key) => {
+    const [ana, ben] = await begin();
+    caretIn(ana.editor.editor, words, at);
+    press(ana.editor.editor.view, key);
+    caretIn(ben.editor.editor, "bees", 4);
+    type(ben.editor.editor.view, " never");
+    await share();
+    expect(linesOf(ana.editor)).toEqual(["first linebees never sleep", "last line"]);
+  },
+);
 
-it("a line that two people make a heading and an item of a list at once is there once", async () => {
+it("a line that is concurrently converted to a heading and a list item appears once", async () => {
   const [ana, ben] = await begin();
   become("Heading 1")(ana.editor.editor);
   become("List")(ben.editor.editor);
@@ -136,7 +139,7 @@ it("a line that two people make a heading and an item of a list at once is there
   expect(linesOf(ana.editor)).toEqual(["first line", "bees sleep", "last line"]);
 });
 
-it("words that somebody writes in a line that somebody else deletes are there in the end", async () => {
+it("text typed in a line survives when another user concurrently deletes the line", async () => {
   const [ana, ben] = await begin();
   moveBlocks(ana.editor.editor, "delete");
   caretIn(ben.editor.editor, "bees", 10);
@@ -145,7 +148,7 @@ it("words that somebody writes in a line that somebody else deletes are there in
   expect(linesOf(ben.editor)).toEqual(["first line", " Not all.", "last line"]);
 });
 
-it("words that somebody writes in the half of a line that somebody else cuts off go with it, and so does the caret", async () => {
+it("typed text and the caret move to the new line when another user concurrently splits the line", async () => {
   const [ana, ben] = await begin();
   caretIn(ana.editor.editor, "bees", 4);
   press(ana.editor.editor.view, "Enter");
@@ -162,36 +165,39 @@ it.each([
   [4, 5],
   [5, 4],
   [7, 2],
-])("a line that two people cut at %i and %i at once is there once", async (one, other) => {
-  const [ana, ben] = await begin();
-  caretIn(ana.editor.editor, "bees", one);
-  press(ana.editor.editor.view, "Enter");
-  caretIn(ben.editor.editor, "bees", other);
-  press(ben.editor.editor.view, "Enter");
-  await share();
-  expect(linesOf(ana.editor).join("")).toBe("first linebees sleeplast line");
-  // Who undoes has back what they took away, unless it stands somewhere else by now.
-  ben.editor.editor.commands.undo();
-  await share();
-  ana.editor.editor.commands.undo();
-  await share();
-  const letters = (text: string) => text.split("").toSorted().join("");
-  expect(letters(linesOf(ana.editor).join(""))).toBe(letters("first linebees sleeplast line"));
-});
+])(
+  "a line that two users concurrently split at offsets %i and %i is not duplicated",
+  async (one, other) => {
+    const [ana, ben] = await begin();
+    caretIn(ana.editor.editor, "bees", one);
+    press(ana.editor.editor.view, "Enter");
+    caretIn(ben.editor.editor, "bees", other);
+    press(ben.editor.editor.view, "Enter");
+    await share();
+    expect(linesOf(ana.editor).join("")).toBe("first linebees sleeplast line");
+    // Undo restores the removed text, unless it now appears elsewhere.
+    ben.editor.editor.commands.undo();
+    await share();
+    ana.editor.editor.commands.undo();
+    await share();
+    const letters = (text: string) => text.split("").toSorted().join("");
+    expect(letters(linesOf(ana.editor).join(""))).toBe(letters("first linebees sleeplast line"));
+  },
+);
 
-it("words in the half of a line that somebody else cuts off go with it also if their author has left", async () => {
+it("typed text follows a concurrent line split even if its author has closed the note", async () => {
   const [ana, ben] = await begin();
   caretIn(ana.editor.editor, "bees", 4);
   press(ana.editor.editor.view, "Enter");
   caretIn(ben.editor.editor, "bees", 10);
   type(ben.editor.editor.view, " well");
   ben.leave();
-  // Somebody who may only read is there as well.
+  // A read-only user also has the note open.
   for (const { awareness } of people) awareness.getStates().set(1, {});
   await share();
   const lines = ["first line", "bees", " sleep well", "last line"];
   expect(linesOf(ana.editor)).toEqual(lines);
-  // What is written behind the first half from now on stays there.
+  // Text typed after the first half from now on stays there.
   caretIn(ana.editor.editor, "bees", 4);
   type(ana.editor.editor.view, " do");
   await share();
@@ -200,7 +206,7 @@ it("words in the half of a line that somebody else cuts off go with it also if t
   expect(linesOf(ben.editor)).toEqual(["first line", "bees do", " sleep well", "last line"]);
 });
 
-it("who undoes has their words gone also from the half of a line that somebody else has cut off", async () => {
+it("undo removes typed text that another user's line split has moved", async () => {
   const [ana, ben] = await begin();
   caretIn(ben.editor.editor, "bees", 10);
   type(ben.editor.editor.view, " well");
@@ -216,7 +222,7 @@ it("who undoes has their words gone also from the half of a line that somebody e
   expect(linesOf(ana.editor)).toEqual(["first line", "bees sleep w", "ell", "last line"]);
 });
 
-it("who undoes a cut brings back no words that somebody else has deleted from its second half", async () => {
+it("undoing a line split does not restore text that another user deleted from the second half", async () => {
   const [ana, ben] = await begin();
   caretIn(ana.editor.editor, "bees", 2);
   press(ana.editor.editor.view, "Enter");
@@ -233,24 +239,27 @@ it("who undoes a cut brings back no words that somebody else has deleted from it
 it.each([
   ["Ana", 0, 1],
   ["Ben", 1, 0],
-])("%s undoes words that somebody moved who took their author for gone", async (_, who, other) => {
-  await begin();
-  const [writer, cutter] = [people[who], people[other]];
-  if (!writer || !cutter) throw new Error("nobody");
-  // Their entries arrive before anybody sees that they are back.
-  for (const person of people) person.meet([]);
-  caretIn(cutter.editor.editor, "bees", 4);
-  press(cutter.editor.editor.view, "Enter");
-  caretIn(writer.editor.editor, "bees", 10);
-  type(writer.editor.editor.view, " well");
-  await share();
-  expect(linesOf(cutter.editor)).toEqual(["first line", "bees", " sleep well", "last line"]);
-  while (writer.editor.editor.commands.undo());
-  await share();
-  expect(linesOf(cutter.editor)).toEqual(["first line", "bees", " sleep", "last line"]);
-});
+])(
+  "%s can undo typed text that another editor moved while its author appeared offline",
+  async (_, who, other) => {
+    await begin();
+    const [writer, cutter] = [people[who], people[other]];
+    if (!writer || !cutter) throw new Error("nobody");
+    // The writer's entries arrive before their presence does.
+    for (const person of people) person.meet([]);
+    caretIn(cutter.editor.editor, "bees", 4);
+    press(cutter.editor.editor.view, "Enter");
+    caretIn(writer.editor.editor, "bees", 10);
+    type(writer.editor.editor.view, " well");
+    await share();
+    expect(linesOf(cutter.editor)).toEqual(["first line", "bees", " sleep well", "last line"]);
+    while (writer.editor.editor.commands.undo());
+    await share();
+    expect(linesOf(cutter.editor)).toEqual(["first line", "bees", " sleep", "last line"]);
+  },
+);
 
-it("who opens a note finds a line once that two have cut who are both gone", async () => {
+it("a line that two users split concurrently appears once when the note is opened after both left", async () => {
   const [ana, ben] = await begin();
   const [, , cleo] = people;
   for (const person of [ana, ben]) {
@@ -265,7 +274,7 @@ it("who opens a note finds a line once that two have cut who are both gone", asy
   expect(linesOf(ana.editor).join("")).toBe("first linebees sleeplast line");
 });
 
-it("a word that two put into the next line at once keeps its letters in their order", async () => {
+it("a word that two editors concurrently move to the next line keeps its character order", async () => {
   const [ana, ben] = await begin();
   const [, , cleo] = people;
   if (cleo === undefined) throw new Error("nobody");
@@ -285,7 +294,7 @@ it("a word that two put into the next line at once keeps its letters in their or
   expect(linesOf(ben.editor)).toEqual(["first line", "bees", " sleep well", "last line"]);
 });
 
-it("a line that two people cut at once is there once also for who is in the middle of a long paste", async () => {
+it("a concurrently split line appears once in an editor that is locked during a long paste", async () => {
   const [ana, ben] = await begin();
   for (const person of [ana, ben]) {
     caretIn(person.editor.editor, "bees", 4);
@@ -296,7 +305,7 @@ it("a line that two people cut at once is there once also for who is in the midd
   expect(linesOf(ana.editor).join("")).toBe("first linebees sleeplast line");
 });
 
-it("a note opens whatever number of letters somebody says that they have cut", async () => {
+it("a note opens even if its line split records claim a huge number of characters", async () => {
   const [ana, ben] = await begin();
   const { doc } = ben.session;
   doc.transact(() => {
@@ -310,7 +319,7 @@ it("a note opens whatever number of letters somebody says that they have cut", a
   }
 });
 
-it("words stay where they are if somebody says that a block stands for the letter before them", async () => {
+it("text stays in place if a forged record marks a block as a copy of the preceding character", async () => {
   const [ana, ben] = await begin();
   const { doc } = ben.session;
   const [first, second] = noteContent(doc).toArray() as Y.XmlElement[];
@@ -328,7 +337,7 @@ it("words stay where they are if somebody says that a block stands for the lette
   expect(linesOf(ana.editor)).toEqual(["first line", "ees sleep", "last line"]);
 });
 
-it("a line that is copied twice by dragging, as the very same node, is there three times for everybody", async () => {
+it("a line that is drag-copied twice as the same node appears three times for other users", async () => {
   const [ana, ben] = await begin();
   const { view } = ana.editor.editor;
   const { $from } = view.state.selection;
@@ -338,7 +347,7 @@ it("a line that is copied twice by dragging, as the very same node, is there thr
   expect(linesOf(ben.editor).slice(1, -1)).toEqual(["bees sleep", "bees sleep", "bees sleep"]);
 });
 
-it("of a line and its copies the one goes that is deleted, not one that somebody writes in", async () => {
+it("deleting one copy of a duplicated line keeps the copy that another user is editing", async () => {
   const [ana, ben] = await begin();
   moveBlocks(ana.editor.editor, "duplicate");
   moveBlocks(ana.editor.editor, "duplicate");
@@ -351,7 +360,7 @@ it("of a line and its copies the one goes that is deleted, not one that somebody
   expect(linesOf(ben.editor).slice(1, -1)).toEqual(["bees never sleep", "bees sleep"]);
 });
 
-/** In place of all else: three rows of two cells. */
+/** Replaces the note's content with a table of three rows and two columns. */
 async function beginTable(): Promise<readonly [Person, Person]> {
   const [ana, ben] = await begin();
   const cell = (text: string) => ({
@@ -376,7 +385,7 @@ const cellsOf = ({ editor: { editor } }: Person): readonly (readonly string[])[]
     .flatMap((block) => (block.type.name === "table" ? block.children : []))
     .map((row) => row.children.map(({ textContent }) => textContent));
 
-it("a row whose cells are all merged with those above stays a row for everybody, also when a split is undone", async () => {
+it("a table row that is fully merged into the row above is kept, also after undoing a cell split", async () => {
   const [ana, ben] = await beginTable();
   const { editor } = ana.editor;
   const cellOf = (words: string) => {
@@ -395,7 +404,7 @@ it("a row whose cells are all merged with those above stays a row for everybody,
   expect(cellsOf(ben)).toEqual([["a1a2b1b2"], [], ["c1", "c2"]]);
 });
 
-it("who writes on in a row that was taken away leaves its cells as they were seen", async () => {
+it("typing in a row that a concurrent edit recovered keeps its cells as displayed", async () => {
   const [ana, ben] = await beginTable();
   caretIn(ana.editor.editor, "b2", 0);
   ana.editor.editor.commands.deleteColumn();
@@ -411,7 +420,7 @@ it("who writes on in a row that was taken away leaves its cells as they were see
   expect(cellsOf(ana)[1]).toEqual(["a", "late"]);
 });
 
-it("a cell that somebody takes from such a row stays away", async () => {
+it("a cell deleted from a row that a concurrent edit recovered stays deleted", async () => {
   const [ana, ben] = await beginTable();
   caretIn(ana.editor.editor, "b1", 0);
   ana.editor.editor.commands.deleteTable();
@@ -425,7 +434,7 @@ it("a cell that somebody takes from such a row stays away", async () => {
   expect(cellsOf(ana)).toEqual([["late"]]);
 });
 
-/** Ben has written, and drawn a rule, in a column that Ana took away. */
+/** Ben adds text and a horizontal rule to a column that Ana concurrently deletes. */
 async function beginWithLateWords(cell: string): Promise<readonly [Person, Person]> {
   const [ana, ben] = await beginTable();
   caretIn(ana.editor.editor, cell, 0);
@@ -439,7 +448,7 @@ async function beginWithLateWords(cell: string): Promise<readonly [Person, Perso
   return [ana, ben];
 }
 
-it("late words stay in their cell when a column comes behind it", async () => {
+it("text typed in a concurrently deleted column stays in its cell when a column is added after it", async () => {
   const [ana, ben] = await beginWithLateWords("b2");
   ben.editor.editor.commands.addColumnAfter();
   await share();
@@ -449,7 +458,7 @@ it("late words stay in their cell when a column comes behind it", async () => {
   expect(cellsOf(ana)[1]).toEqual(["b1", "late"]);
 });
 
-it("late words stay in their cell when a column comes before it", async () => {
+it("text typed in a concurrently deleted column stays in its cell when a column is added before it", async () => {
   const [ana, ben] = await beginWithLateWords("b1");
   ben.editor.editor.commands.addColumnBefore();
   await share();
@@ -459,7 +468,7 @@ it("late words stay in their cell when a column comes before it", async () => {
   expect(cellsOf(ana)[1]).toEqual(["late", "b2"]);
 });
 
-it("late words are there once when their column is brought back", async () => {
+it("text typed in a concurrently deleted column appears once when the deletion is undone", async () => {
   const [ana, ben] = await beginWithLateWords("b2");
   ana.editor.editor.commands.undo();
   await share();

@@ -51,7 +51,7 @@ const cases = [
   ...taskCases.map((each) => [...each, tasksIn] as const),
 ];
 
-describe.each(cases)("%s against %s", (one, other, result, read) => {
+describe.each(cases)("concurrent edits: %s against %s", (one, other, result, read) => {
   const orders = [
     [one, other],
     [other, one],
@@ -101,7 +101,7 @@ it("opens an old note unchanged, and raises its schema only for a new structure"
   }
 });
 
-describe("a recovered column", () => {
+describe("a deleted column that a concurrent edit recovered", () => {
   it("gets its other values back by undo", () => {
     const [ana] = merged("delete Count", "append boxes");
     ana.editor.commands.undo();
@@ -116,7 +116,7 @@ describe("a recovered column", () => {
   });
 });
 
-it("keeps the caret in a cell that nobody has stored, and what two type there", () => {
+it("keeps the caret and two users' text in a cell that is not stored yet", () => {
   const [ana, ben] = merged("add Shop", "add Tape");
   for (const writer of [ana, ben]) writer.after("Tape").press("Tab");
   ben.type("B");
@@ -129,7 +129,7 @@ it("keeps the caret in a cell that nobody has stored, and what two type there", 
 });
 
 describe("a moved block", () => {
-  it("takes along a row that was added to it", () => {
+  it("keeps a row that was concurrently added to it", () => {
     const [ana, ben] = pair();
     moveBlocks(ana.after("Tools").editor, "up");
     ana.editor.view.dispatch(dragToStart(ana, 2));
@@ -159,7 +159,7 @@ describe("a moved block", () => {
     expect(ana.editor.state.selection.toJSON()).toEqual({ type: "node", anchor: 0 });
   });
 
-  it("stays visible when two are indented under each other", () => {
+  it("stays visible when two blocks are concurrently indented under each other", () => {
     const [ana, ben] = pair();
     edits["indent drill"](ana);
     edits["move drill up"](ben);
@@ -176,7 +176,7 @@ function dragToStart({ editor: { state }, shown }: Writer, index: number) {
     .insert(0, state.schema.nodeFromJSON(node.toJSON()));
 }
 
-it("keeps a tick with its text when Enter is pressed at the start of the task", () => {
+it("keeps a task's checked state with its text when Enter is pressed at its start", () => {
   const [ana] = merged("tick drill", "append boxes");
   ana.editor.commands.setTextSelection(ana.after("drill").editor.state.selection.$from.start());
   expect(tasksIn(ana.press("Enter").shown)).toBe("saw, , drill ✓, clamp");
@@ -214,25 +214,31 @@ describe("content written without an editor", () => {
     expect(tableIn(ana.shown)).toBe(result);
   });
 
-  it.each(taskCases)("merges a tick with a published copy: %s against %s", (one, other, result) => {
-    const [ana] = pair();
-    live(ana).put(merge(contentAfter(), contentAfter(one), contentAfter(other)), null);
-    expect(tasksIn(ana.shown)).toBe(result);
-  });
+  it.each(taskCases)(
+    "merges a checkbox change with a published copy: %s against %s",
+    (one, other, result) => {
+      const [ana] = pair();
+      live(ana).put(merge(contentAfter(), contentAfter(one), contentAfter(other)), null);
+      expect(tasksIn(ana.shown)).toBe(result);
+    },
+  );
 
   it.each([
     ["N|Qty / a|1", "N|Price / a|25", "N|Qty / a|17", "N|Price|Qty / a|25|17"],
     ["N|Qty / fig|7", "N|Qty / kiwi|9", "N|Qty / fig|7 old", "N|Qty / kiwi|9 / fig|7 old"],
-  ])("keeps an edit out of a replacement: %s becomes %s", (base, mine, theirs, result) => {
-    const read = (text: string) =>
-      live(new Writer(1).start(table(...text.split(" / ").map((row) => row.split("|"))))).content;
-    const writer = new Writer(2);
-    live(writer).put(merge(read(base), read(mine), read(theirs)), null);
-    expect(tableIn(writer.shown)).toBe(result);
-  });
+  ])(
+    "does not apply a concurrent edit to replaced content: %s becomes %s",
+    (base, mine, theirs, result) => {
+      const read = (text: string) =>
+        live(new Writer(1).start(table(...text.split(" / ").map((row) => row.split("|"))))).content;
+      const writer = new Writer(2);
+      live(writer).put(merge(read(base), read(mine), read(theirs)), null);
+      expect(tableIn(writer.shown)).toBe(result);
+    },
+  );
 });
 
-it("writes a key in a table without touching the other cells", () => {
+it("stores a keystroke in a table without touching the other cells", () => {
   const rows = Array.from({ length: 20 }, (_, row) => [`a${row}`, `b${row}`]);
   const ana = new Writer(10).start(table(...rows)).after("b7");
   const { binding } = ySyncPluginKey.getState(ana.editor.state) as { binding: Bound };

@@ -1,6 +1,6 @@
 /**
- * What people do in an editor, by dice: letters through its input rules, keys through its shortcuts, and what
- * its menus and toolbars do. Anything here may also be pointless where the caret stands; then nothing happens.
+ * Random editor actions: typing through input rules, keyboard shortcuts, and menu and toolbar
+ * commands. An action that does not apply at the caret does nothing.
  */
 import type { Editor } from "@tiptap/core";
 import type { Prng } from "@skein/shared/simulated/prng.ts";
@@ -36,7 +36,7 @@ const moves: readonly BlockMove[] = ["up", "down", "duplicate", "delete"];
 
 interface Kind {
   readonly share: number;
-  /** Decides what exactly, says it in words, and does it. */
+  /** Chooses the details, describes them through `say`, and performs the edit. */
   readonly edit: (editor: Editor, dice: Prng, say: (words: string) => void) => void;
 }
 
@@ -154,7 +154,7 @@ const kinds: readonly Kind[] = [
 
 const shares = kinds.reduce((sum, { share }) => sum + share, 0);
 
-/** One thing that somebody does. */
+/** Performs one random edit. */
 export function editAtRandom(editor: Editor, dice: Prng, say: (words: string) => void): void {
   let left = dice.between(1, shares);
   for (const { share, edit } of kinds) {
@@ -163,7 +163,7 @@ export function editAtRandom(editor: Editor, dice: Prng, say: (words: string) =>
   }
 }
 
-/** A place where a caret can stand, the nearest before or behind any. */
+/** The valid caret position nearest to a random position. */
 function somewhere(editor: Editor, dice: Prng): number {
   return within(editor, dice.between(0, editor.state.doc.content.size));
 }
@@ -190,7 +190,7 @@ function selectNode(editor: Editor, dice: Prng, say: (words: string) => void): v
   editor.commands.setNodeSelection(at);
 }
 
-/** As somebody drags over them: all of one table, which may stand in another. */
+/** Selects cells of one table, which may be nested, as dragging does. */
 function selectCells(editor: Editor, dice: Prng, say: (words: string) => void): void {
   const tables: number[][] = [];
   editor.state.doc.descendants((table, start) => {
@@ -208,7 +208,7 @@ function selectCells(editor: Editor, dice: Prng, say: (words: string) => void): 
   editor.commands.setCellSelection({ anchorCell, headCell });
 }
 
-/** As the browser would hand it over, letter by letter. */
+/** Types one character at a time, as the browser would. */
 export function type(view: View, letters: string): void {
   for (const letter of letters) {
     const { from, to } = view.state.selection;
@@ -227,7 +227,7 @@ export function press(view: View, combination: string): void {
     ctrlKey: parts.includes("Mod"),
   });
   if (view.someProp("handleKeyDown", (take) => take(view, event)) === true) return;
-  // What the browser does by itself.
+  // Emulate the browser's default action.
   const { $from, empty } = view.state.selection;
   const isBack = key === "Backspace";
   if ((!isBack && key !== "Delete") || !empty) return;

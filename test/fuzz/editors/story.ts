@@ -1,7 +1,7 @@
 /**
- * Three people write in one note at once, each in the app's own editor over the app's own note session; what
- * they wrote reaches the others late and in any order that respects causality. A story is a list of steps
- * with dice of their own, so that any of them can be left out to see whether it still ends badly.
+ * Three users edit one note concurrently, each with the app's editor and note session. Updates are
+ * delivered late and in any causal order. A story is a list of steps, each with its own random
+ * seed, so that the shrinker can remove any step and check whether it still fails.
  */
 import { Awareness } from "y-protocols/awareness";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -23,11 +23,11 @@ import { editAtRandom } from "./random-edits.ts";
 
 export const people = ["Ana", "Ben", "Cleo"] as const;
 
-/** Each piece is a step: who, whether they hear of others or edit, and dice. */
+/** Each piece is one step: the user, whether they receive updates or edit, and a seed. */
 export function storyOf(seed: number): Input {
   const dice = new Prng(seed);
   const steps = dice.between(20, 140);
-  /** From hardly ever to all the time. */
+  /** Vary the sync frequency from rare to frequent. */
   const hearing = dice.pick([0.02, 0.1, 0.3]);
   return Array.from({ length: steps }, () =>
     Uint8Array.of(
@@ -38,7 +38,7 @@ export function storyOf(seed: number): Input {
   );
 }
 
-/** What somebody wrote, and how much of everybody's they had heard by then. */
+/** A user's updates, and how many entries they had received from each author by then. */
 interface Written {
   readonly updates: readonly AuthoredUpdate[];
   readonly after: readonly number[];
@@ -49,7 +49,7 @@ interface Peer {
   readonly clock: number;
 }
 
-/** Nothing may come of this: the first that does ends the story. */
+/** A failure. The first one ends the story. */
 class Trouble extends Error {}
 
 const noteOf = (session: NoteSession<Peer>, awareness: Awareness): OpenNote => ({
@@ -73,11 +73,11 @@ export class Person {
   readonly heard = people.map(() => 0);
   readonly #number: number;
   readonly #onTrouble: (what: string) => void;
-  /** What came while the note was closed. */
+  /** Updates received while the note was closed. */
   readonly #missed: AuthoredUpdate[] = [];
   #open: Opened;
   #isOpen = true;
-  /** The note as it was closed. */
+  /** The snapshot saved when the note was closed. */
   #kept: Uint8Array | undefined;
   /** How often it was opened. */
   #count = 0;
@@ -180,12 +180,12 @@ export class Person {
     this.session.close();
   }
 
-  /** Opens it again, with all that came meanwhile. */
+  /** Reopens the note and applies the updates received in the meantime. */
   comeBack(): void {
     if (this.#isOpen) return;
     this.#isOpen = true;
     const known = this.session.resumable();
-    // As the app does it where nothing else of the device was there meanwhile.
+    // The app reuses the client id if nothing else on the device has opened the note since.
     const isSame = known !== undefined && this.#count % 2 === 1;
     const first = isSame ? { ...known.peer, clock: known.clock } : this.#freshPeer();
     this.#open = this.#opened(first, {
@@ -194,7 +194,7 @@ export class Person {
     });
   }
 
-  /** Sees these in the note. */
+  /** Sets which other users appear present in the note. */
   meet(others: readonly Person[]): void {
     const { states } = this.#open.awareness;
     for (const client of [...states.keys()]) {
@@ -212,7 +212,7 @@ export class Person {
     this.session.woke();
   }
 
-  /** The next of `author`'s entries, if it may come already. */
+  /** Applies the author's next entry, if its dependencies have arrived. */
   hear(author: number, { written }: Person): boolean {
     const next = written[this.heard[author] ?? 0];
     if (
@@ -220,7 +220,7 @@ export class Person {
       next.after.some((seq, of) => of !== author && seq > (this.heard[of] ?? 0))
     )
       return false;
-    // Hearing of it may make the editor write.
+    // Receiving an update may make the editor write.
     this.heard[author] = (this.heard[author] ?? 0) + 1;
     const outcomes = this.#isOpen ? this.session.receive(next.updates) : [];
     if (!this.#isOpen) this.#missed.push(...next.updates);
@@ -240,10 +240,13 @@ export class Person {
   }
 }
 
-/** Looks at one thing and then at the next, as a page does between two events. */
+/** Yields to the event loop, as a page does between two events. */
 export const settle = () => new Promise<void>((done) => void setTimeout(done));
 
-/** What went wrong, or undefined. @param onStep is told what happens, in words. */
+/**
+ * Runs a story. Returns the failure, or undefined.
+ * @param onStep Receives a description of each step.
+ */
 export async function tell(
   story: Input,
   onStep: (words: string) => void = () => {},
@@ -267,7 +270,7 @@ export async function tell(
         person.wait(dice.between(0, 500));
         editAtRandom(person.editor.editor, dice, (words) => onStep(`${people[who]}: ${words}`));
       }
-      // What is told in a microtask is told now.
+      // Let errors from microtasks be reported.
       await Promise.resolve();
       if (trouble !== undefined) return trouble;
     }

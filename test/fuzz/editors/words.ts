@@ -1,7 +1,7 @@
 /**
- * Three people write words into the same few lines, between each other's, and take some of their own away again. They
- * also make other blocks of these lines, join and move them. Whoever hears of what when: a word that nobody took away
- * is there once in the end, and its letters stand together.
+ * Three users insert words into the same few lines and delete some of their own. They also convert,
+ * join and move the lines. For any delivery order, each word that was not deleted must appear
+ * exactly once and unbroken.
  */
 import type { Editor } from "@tiptap/core";
 import { Prng } from "@skein/shared/simulated/prng.ts";
@@ -10,11 +10,11 @@ import { moveBlocks } from "../../../client/src/features/notes/aids/move-blocks.
 import { press } from "./random-edits.ts";
 import { people, Person, settle, shareAll } from "./story.ts";
 
-/** Words begin with the letter of who wrote them, and end with a space. */
+/** Each word begins with its author's letter and ends with a space. */
 const letters = ["a", "b", "c"] as const;
 const wordPattern = /[abc]\d+/gu;
 const steps = 150;
-/** What a line can become without anybody writing anything. */
+/** The block types that a line can be converted to without adding text. */
 const becomes = blockKinds.filter(({ name }) =>
   ["Text", "Heading 1", "List", "Tasks", "Quote", "Code block", "Callout"].includes(name),
 );
@@ -25,16 +25,16 @@ interface Line {
 }
 
 interface Told {
-  /** What somebody wrote and nobody took away, and nobody can read any more. */
+  /** Words that are missing although nobody deleted them. */
   readonly lost: readonly string[];
-  /** What can be read more than once. */
+  /** Words that appear more than once. */
   readonly twice: readonly string[];
-  /** What can be read and nobody wrote. */
+  /** Words that appear although nobody wrote them. */
   readonly mixed: readonly string[];
   readonly troubles: readonly string[];
 }
 
-/** @param areRestless They also close the note now and then, and open it again later. */
+/** @param areRestless Whether users also close and reopen the note. */
 export async function tellOfWords(
   seed: number,
   areRestless: boolean,
@@ -43,10 +43,10 @@ export async function tellOfWords(
   const dice = new Prng(seed);
   const troubles: string[] = [];
   const all = people.map((_, number) => new Person(number, (what) => void troubles.push(what)));
-  // In some stories entries arrive, and nothing of who is there.
+  // Some stories deliver entries but no presence.
   const seen = seed % 2 === 0 && !areRestless ? [] : all;
   const meet = () => {
-    // Nobody sees at once who has come or gone.
+    // Presence changes arrive late.
     for (const person of all) if (!areRestless || dice.chance(0.5)) person.meet(seen);
   };
   meet();
@@ -54,7 +54,7 @@ export async function tellOfWords(
   const taken = new Set<string>();
   try {
     for (let step = 0; step < steps; step++) {
-      // Between two things that people do a page does what it has heard of.
+      // A page processes received updates between user actions.
       await Promise.resolve();
       const who = dice.between(0, people.length - 1);
       const [person, letter] = [all[who], letters[who]];
@@ -107,7 +107,7 @@ export async function tellOfWords(
     const texts = all.map(({ editor: { editor } }) => editor.getText());
     if (new Set(texts).size > 1) troubles.push("they read different notes");
     const read: readonly string[] = texts[0]?.match(wordPattern) ?? [];
-    // Nobody undoes what they did before they closed the note.
+    // Closing a note discards its undo history.
     if (!areRestless) troubles.push(...(await undoAll(all, taken, onStep)));
     return {
       lost: [...written].filter((word) => !taken.has(word) && !read.includes(word)),
@@ -121,8 +121,8 @@ export async function tellOfWords(
 }
 
 /**
- * One after the other undoes all that they ever did. Returns what is wrong then.
- * @param taken These may stay: in the half of a line that somebody cut off who had not heard of that.
+ * Each user in turn undoes all their edits. Returns any failures.
+ * @param taken Deleted words, which may remain if another user concurrently split their line.
  */
 async function undoAll(
   all: readonly Person[],
@@ -161,14 +161,17 @@ function linesOf(editor: Editor): Line[] {
   return lines;
 }
 
-/** Before a word or behind the last. */
+/** A random position before a word or after the last one. */
 function gapIn({ from, text }: Line, dice: Prng): number {
   return from + dice.pick([0, ...[...text.matchAll(/ /gu)].map(({ index }) => index + 1)]);
 }
 
 type Say = (words: string) => void;
 
-/** Not in code, where it puts several lines into one block, and whoever makes text of these writes them anew. */
+/**
+ * Skips code blocks. Enter adds a line inside the block there, and converting such a block to text
+ * rewrites its lines.
+ */
 function splitLine(editor: Editor, dice: Prng, say: Say): void {
   const line = dice.pick(linesOf(editor));
   const at = gapIn(line, dice);
@@ -212,7 +215,7 @@ function moveLine(editor: Editor, dice: Prng, say: Say): void {
     moveBlocks(editor, move);
     return say(`moves “${text}” ${move}`);
   }
-  // As by dragging.
+  // Move it as dragging would.
   const { tr, doc } = editor.state;
   const to = dice.pick([0, doc.content.size]);
   const node = $from.parent;
@@ -227,7 +230,7 @@ interface Books {
   readonly say: Say;
 }
 
-/** Takes back only what they did themselves. */
+/** Undo must revert only the user's own edits. */
 function undo(editor: Editor, dice: Prng, letter: string, { taken, troubles, say }: Books): void {
   const wordsNow = () => new Set(editor.getText().match(wordPattern));
   const before = wordsNow();
@@ -247,7 +250,7 @@ function undo(editor: Editor, dice: Prng, letter: string, { taken, troubles, say
   }
 }
 
-/** One of their own words, if there is any. */
+/** Deletes one of the user's own words, if there is one. */
 function takeAway(editor: Editor, dice: Prng, letter: string): string | undefined {
   const own = linesOf(editor).flatMap(({ from, text }) =>
     [...text.matchAll(wordPattern)].flatMap(({ 0: word, index }) =>
@@ -256,7 +259,7 @@ function takeAway(editor: Editor, dice: Prng, letter: string): string | undefine
   );
   if (own.length === 0) return undefined;
   const { word, at } = dice.pick(own);
-  // Wherever the caret is.
+  // Delete regardless of the caret position.
   editor.commands.deleteRange({ from: at, to: at + word.length + 1 });
   return word;
 }
