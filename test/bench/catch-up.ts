@@ -2,7 +2,7 @@
 import type { CatchUp } from "./browser/catch-up.ts";
 import { withPage } from "./page.ts";
 
-/** The middle one of several times, each in a browser of its own. */
+/** Returns the median of several runs, each in a new browser. */
 export async function catchUpInChromium(
   entries: number,
   authors: number,

@@ -1,6 +1,6 @@
 /**
- * A channel of a million messages in the built client: how fast it opens, scrolls, leads, sends and receives, and
- * what memory it takes. Beside it the same in a channel of two thousand, in the same space and in turns.
+ * Measures a channel with a million messages in the built client: opening, scrolling, jumping,
+ * sending, receiving and memory. Runs alternate with a 2,000-message channel in the same space.
  */
 import type { Page } from "@playwright/test";
 import { everyMs, Stage, threadAnswers } from "./chat/history.ts";
@@ -22,7 +22,7 @@ type Kind = "long" | "short";
 const kinds: readonly Kind[] = ["long", "short"];
 type Times = Record<Kind, number[]>;
 
-/** And up to a day's more; the first unread one is looked for among some 8,000. */
+/** Up to a day's messages are added. The app searches about 8,000 for the first unread one. */
 const unreadMessages = 6_000;
 
 /** The length of a channel should hardly matter. */
@@ -194,7 +194,7 @@ const figure = (
   goal: string | null = null,
 ): Figure => ({ figure: name, value, unit, reference, goal });
 
-/** What so large a share of the values does not exceed. */
+/** Returns the quantile `share` of the values. */
 function at(values: readonly number[], share: number): number {
   const sorted = values.toSorted((a, b) => a - b);
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? Number.NaN;
@@ -210,7 +210,7 @@ async function coldMs(stage: Stage, open: (page: Page) => Promise<number>): Prom
   }
 }
 
-/** Beside the page: one that lies behind another in its window is painted once a second. */
+/** Opens a separate window, because a background tab is painted only once a second. */
 async function newWindow(page: Page): Promise<Page> {
   const opened = page.context().waitForEvent("page");
   await page.evaluate(() => void open("about:blank", "_blank", "popup,width=1280,height=800"));

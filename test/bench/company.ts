@@ -1,6 +1,6 @@
 /**
- * The browser of somebody who is in many conversations, or in a space of many members, beside that of somebody who
- * is alone. What is done for every space, or for every device, is done that many times.
+ * Compares a browser with many conversations, or with a space of many members, against a single
+ * user's. This exposes work that is repeated per space or per device.
  */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -43,7 +43,7 @@ export const membersBench: Bench = benchOf("members", 10, [
   { count: 1_000, goals: { openMs: "<= 1.5 ×", loadedMs: "<= 1.5 ×", writtenMs: "<= 1.5 ×" } },
 ]);
 
-/** Figures of the larger size have it in their name. */
+/** Results for the larger size include that size in their names. */
 function benchOf(name: keyof Company, shortCount: number, sizes: readonly Size[]): Bench {
   const parts = sizes.map(({ count }) => String(count));
   return {
@@ -130,7 +130,8 @@ async function measure(
   });
   const [listedMs, loadedMs] = await Promise.all([listing, loading]);
   await tab.syncPill.filter({ hasText: /Up to date|nobody else/ }).waitFor();
-  // The pill does not wait for idle conversations. The other two are the space and the personal space.
+  // The sync indicator does not wait for idle conversations. The two extra rooms are the space and
+  // the personal space.
   await expect
     .poll(() => roomsAt(metricsPort), { timeout: 60_000, intervals: [50] })
     .toBe(conversations + 2);

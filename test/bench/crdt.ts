@@ -1,7 +1,7 @@
 /**
- * What our data types cost: one history written into ours, into Yjs and into Automerge; then the bytes
- * of the state and of a change, and the time to take them in. Both engines hold any document and keep
- * more than ours do (Automerge all of its history); ours are for one purpose each.
+ * Writes the same history to Skein's CRDTs, Yjs and Automerge, and compares state size, change size
+ * and load time. Yjs and Automerge are general-purpose and store more (Automerge keeps its full
+ * history), whereas each Skein type has one purpose.
  */
 import * as A from "@automerge/automerge";
 import * as Y from "yjs";
@@ -31,10 +31,10 @@ type Change =
   | { readonly kind: "delete"; readonly at: number };
 
 const replicaCount = 5;
-/** Everybody has what came before when their turn begins. */
+/** Authors take turns, and each has all earlier changes when its turn begins. */
 const changesPerTurn = 20;
 const authorOf = (step: number): number => Math.floor(step / changesPerTurn) % replicaCount;
-/** Random enough, as all ids are. */
+/** Pseudo-random bytes, to resemble real ids. */
 const idBytesOf = (author: number): Uint8Array =>
   Uint8Array.from({ length: 16 }, (_, at) => (author * 89 + at * 151 + 17) % 256);
 const replicas = Array.from({ length: replicaCount }, (_, author) => replicaId(idBytesOf(author)));
@@ -46,15 +46,15 @@ const replicaOf = (author: number): ReplicaId => {
 
 /** A history inside one library. */
 interface Written {
-  /** Makes one change; returns it as it would travel. */
+  /** Makes one change and returns its wire encoding. */
   readonly make: (change: Change, author: number) => Uint8Array;
   readonly save: () => Uint8Array;
-  /** What the whole shows, in the form of `History.shown`. */
+  /** The document's value, in the format of `History.shown`. */
   readonly shown: () => unknown;
-  /** A replica that knew nothing takes these in. */
+  /** Loads the data into an empty replica. */
   readonly load: (state: Uint8Array) => unknown;
   readonly replay: (changes: readonly Uint8Array[]) => unknown;
-  /** The same, the changes joined with each other first. */
+  /** Like `replay`, but merges the changes with each other first. */
   readonly replayJoined?: (changes: readonly Uint8Array[]) => unknown;
 }
 
@@ -62,10 +62,10 @@ interface History {
   readonly name: string;
   readonly changes: readonly Change[];
   readonly oneMore: Change;
-  /** Before `oneMore`. */
+  /** The expected value before `oneMore` is applied. */
   readonly shown: unknown;
   readonly ours: readonly { readonly name: string; readonly create: () => Written }[];
-  /** Applies the history as operations, all of them in memory; returns what is shown then. */
+  /** Applies the history as in-memory operations, and returns the resulting value. */
   readonly operations: readonly { readonly name: string; readonly create: () => () => unknown }[];
 }
 
@@ -120,7 +120,7 @@ function asStates<State, Value>(
 
 const texts = listCodec(textValue);
 
-/** A state of one element is a list's delta. */
+/** A list's delta is a state with one element. */
 function asList(): Written {
   const stamps = new Stamps();
   const whole = new List<string>();
@@ -152,7 +152,7 @@ function editOf(list: List<string>, change: Change): ListOperation<string> {
   return change.kind === "delete" ? list.delete(change.at) : unlike(change);
 }
 
-/** Writes the history as operations; returns the run of a reader. */
+/** Writes the history as operations, and returns a function that replays them. */
 function asOperations<Op, Value>(
   create: () => OpBased<Op, Value>,
   changes: readonly Change[],
@@ -175,11 +175,11 @@ function asOperations<Op, Value>(
 
 // ── Yjs and Automerge ──────────────────────────────────────────────────────────────────────────
 
-/** Shown as entries in the order of their keys. */
+/** Returns the entries sorted by key. */
 const entriesOf = (map: Iterable<readonly [string, unknown]>): unknown =>
   [...map].sort(([a], [b]) => (a < b ? -1 : 1));
 
-/** A count is kept under the client that counted: Yjs has no counter, and this is the usual one. */
+/** Yjs has no counter type, so use the usual workaround of one count per client. */
 function changeYjs(doc: Y.Doc, change: Change): void {
   const map = doc.getMap<unknown>("map");
   const list = doc.getArray<string>("list");
@@ -198,7 +198,7 @@ function shownByYjs(doc: Y.Doc, kind: Change["kind"]): unknown {
   return [...map.values()].reduce((sum: number, count) => sum + Number(count), 0);
 }
 
-/** States in its second format and changes in its first: each is the smaller one there. */
+/** Uses the smaller encoding for each: version 2 for states and version 1 for changes. */
 function asYjs(kind: Change["kind"]): Written {
   const whole = newDocument();
   let update: Uint8Array | undefined;
@@ -405,13 +405,13 @@ const map: History = {
   ],
 };
 
-/** Wherever, but the same in every run. */
+/** A deterministic pseudo-random position. */
 const placeIn = (length: number, at: number): number => (at * 2_654_435_761) % length;
 
 const edits = [
   ...thousand.map((at): Change => ({
     kind: "insert",
-    // Most are put behind the one before, some anywhere.
+    // Most items are appended, and some are inserted at random positions.
     at: at % 10 === 0 ? placeIn(at + 1, at) : at,
     value: `item ${at}`,
   })),

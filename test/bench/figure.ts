@@ -1,10 +1,10 @@
-/** What a bench tells, and how it is shown: as a table to people, as one object a line to programs. */
+/** Benchmark results, formatted as a table or as one JSON object per line. */
 
 export interface Figure {
   readonly figure: string;
   readonly value: number;
   readonly unit: string;
-  /** Measured beside it in the same run, or the floor of the design; null where there is none. */
+  /** A baseline measured in the same run, or the design's theoretical minimum, or null. */
   readonly reference: number | null;
   /**
    * What `value` should be, or null. A speed goal is a ratio to the reference: `<= 1.5 ×`. Only
@@ -16,12 +16,12 @@ export interface Figure {
 export interface Bench {
   readonly name: string;
   readonly about: string;
-  /** What can be run by itself, of those that take long. */
+  /** Parts of a long benchmark that can be run separately. */
   readonly parts?: readonly string[];
-  /** @param say progress, for whoever waits. */
+  /** @param say Reports progress. */
   readonly run: (
     say: (words: string) => void,
-    /** Only to see that it works: less of everything, and figures that say little. */
+    /** Runs a small smoke test, whose results are not meaningful. */
     isShort: boolean,
     part?: string,
   ) => Promise<readonly Figure[]>;
@@ -62,7 +62,7 @@ export function tableOf(bench: string, figures: readonly Figure[]): string {
   return [head, ...rows].map(lineFrom).join("\n");
 }
 
-/** Throws for a goal in another form: a mistake of the bench. */
+/** Throws if the goal is malformed, which is a bug in the benchmark. */
 function isMet({ value, reference, goal }: Figure): boolean {
   const [, direction, bound, times] = /^(<=|>=) ([\d.]+)( ×)?$/.exec(goal ?? "") ?? [];
   if (direction === undefined) throw new Error(`a goal "${goal}"`);
@@ -70,7 +70,7 @@ function isMet({ value, reference, goal }: Figure): boolean {
   return direction === "<=" ? compared <= Number(bound) : compared >= Number(bound);
 }
 
-/** The least ms that each takes, in turns: what disturbs one of them disturbs the others too. */
+/** The fastest time of each task in ms. Tasks alternate, so that noise affects them equally. */
 export async function fastest(
   rounds: number,
   works: readonly (() => void | Promise<void>)[],
@@ -86,6 +86,6 @@ export async function fastest(
   return best;
 }
 
-/** Three significant digits, and all of a whole number. */
+/** Rounds to three significant digits, but keeps all integer digits. */
 const rounded = (value: number): number =>
   Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3));

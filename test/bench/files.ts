@@ -1,7 +1,7 @@
 /**
- * A film of 200 MB that is sent from one device to another over a relay that is killed twice, and a tab that
- * is reloaded: whether it arrives whole, and how much of it was sent more than once. A real relay with its
- * disk, real sockets, and the app's own runtime; only the devices' disks are memory.
+ * Sends a 200 MB video between two devices while the relay is killed twice and a tab reloads.
+ * Checks that it arrives intact, and measures how much is resent. Uses a real relay, disk, sockets
+ * and runtime; only the devices' disks are in memory.
  */
 import { createHash } from "node:crypto";
 import { nodePlatform } from "@skein/client/node/node-platform.ts";
@@ -15,7 +15,7 @@ import { RelayProcess } from "../browser/harness/relay-process.ts";
 import type { Bench, Figure } from "./figure.ts";
 
 const [whole, short] = [200_000_000, 20_000_000];
-/** Shares of the film at which something happens. */
+/** The fractions of the transfer at which the faults occur. */
 const [firstKill, reload, secondKill] = [0.3, 0.45, 0.6];
 
 export const filesBench: Bench = {
@@ -112,7 +112,7 @@ async function sendFilm(
 /** A device of its own in this process, whose tab can be closed and opened again. */
 class Person {
   app: LiveApp | undefined;
-  /** Of pieces, by whichever way they went. */
+  /** Bytes of file chunks sent over any transport. */
   sentBytes = 0;
   readonly #disk = new MemoryDisk(deviceStores);
   readonly #origin: string;
@@ -160,7 +160,7 @@ class Person {
     return space;
   }
 
-  /** What is smaller than a piece is talk. */
+  /** Anything smaller than a chunk is protocol traffic. */
   #count(data: unknown): void {
     if (ArrayBuffer.isView(data) && data.byteLength > 100_000) this.sentBytes += data.byteLength;
   }
@@ -195,7 +195,7 @@ async function timed(work: () => Promise<void>): Promise<number> {
   return performance.now() - beganMs;
 }
 
-/** As long as it takes: whoever waits sees how far it has come. */
+/** Has no timeout, because the user can see the progress. */
 async function until(isSo: () => boolean): Promise<void> {
   while (!isSo()) await new Promise((done) => setTimeout(done, 20));
 }

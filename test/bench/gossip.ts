@@ -1,10 +1,12 @@
 /**
- * What presence by gossip does with a fifth of all whispers lost, in virtual time: how many rounds of a
- * second pass until all know a change, what it costs each device, how soon a dead one is gone for everybody.
- * The code that ships, with toy signatures (test/simulation/gossip). Then what receipts cost, what devices
- * without a relay send each other (mesh.ts), and what a real relay has to forward for it, in real time. `gossip:3000` is as many as a space holds (`limits.logsMax`), and
- * `gossip:10000` more than that. Both run only when they are named: they take minutes and gigabytes, the
- * second with NODE_OPTIONS=--max-old-space-size=14500.
+ * Measures presence gossip at 20% message loss in virtual time: the one-second rounds until a
+ * change reaches everyone, the cost per device, and the time until all detect a dead device. Uses
+ * production code with toy signatures (test/simulation/gossip). Also measures receipts, traffic
+ * without a relay (mesh.ts), and a real relay's forwarding load in real time.
+ *
+ * `gossip:3000` is the size limit of a space (`limits.logsMax`), and `gossip:10000` exceeds it.
+ * Both run only when named, because they take minutes and gigabytes. The second needs
+ * NODE_OPTIONS=--max-old-space-size=14500.
  */
 import type { CrowdOptions } from "../simulation/gossip/crowd.ts";
 import { comeBack, death, heal, quantile, quiet, spread } from "../simulation/gossip/stories.ts";
@@ -14,14 +16,14 @@ import { receiptTraffic } from "./receipt-traffic.ts";
 import { GossipCrowd } from "./relay/gossip-crowd.ts";
 import { makingWay, ServerProcess } from "./relay/load.ts";
 
-/** Of all whispers. */
+/** The fraction of gossip messages that are dropped. */
 const loss = 0.2;
 
 interface Size {
   readonly count: number;
-  /** Until all know a change. */
+  /** The most rounds that a change may take to reach everyone. */
   readonly roundsMax: number;
-  /** Of a minute with a change a second, and of deaths. */
+  /** The number of one-minute runs with a change per second, and of device failures. */
   readonly spreads: number;
   readonly deaths: number;
 }
@@ -92,7 +94,7 @@ function changes({ count, roundsMax, spreads }: Size, seconds: number, say: Say)
       "sent by each, a change a second",
       mean(({ sentBytes }) => sentBytes),
       "B/s",
-      // More than a space holds may cost more.
+      // The cost goal does not apply to the largest sizes.
       count > 1_000 ? null : "<= 2000",
     ),
     figure(
@@ -141,7 +143,7 @@ async function atRelay(count: number, seconds: number, say: Say): Promise<Figure
     const after = await server.usage();
     crowd.close();
     const figure = figureOf(count);
-    // What it would be if each told all others every quarter of a minute that it is still here.
+    // The baseline: each device sends a heartbeat to all others every 15 seconds.
     const reference = (count * (count - 1)) / 15;
     const cpu = (after.cpuMs - before.cpuMs) / seconds / 10;
     return [

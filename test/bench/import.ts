@@ -1,6 +1,6 @@
 /**
- * A vault of another program, chosen in the built app in Chromium as somebody would: from then on until the app
- * says that all of it came in. A relay takes it meanwhile, whose work and the browser's own are in the time.
+ * Imports another program's vault through the built app in Chromium, timed from choosing the file
+ * until the app reports completion. Includes the work of the browser and of a syncing relay.
  */
 import { execFileSync } from "node:child_process";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -203,7 +203,7 @@ async function timedImport(
   }
 }
 
-/** Of all processes of the browser. */
+/** The CPU seconds of all browser processes. */
 async function processorS(browser: Browser): Promise<number> {
   const session = await browser.newBrowserCDPSession();
   const { processInfo } = await session.send("SystemInfo.getProcessInfo");

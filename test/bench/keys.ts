@@ -1,7 +1,7 @@
 /**
- * What it costs that keys change when somebody is removed: opening a space of 200 members after ten changes,
- * beside one that never had any, and the bytes of each change. Whole apps on a whole relay; only disks and
- * sockets are memory.
+ * Measures the cost of key rotation on member removal: the time to open a 200-member space after
+ * ten rotations and after none, and the bytes per rotation. Uses complete apps and a relay, with
+ * in-memory disks and sockets.
  */
 import { webcrypto } from "node:crypto";
 import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
@@ -65,7 +65,7 @@ export const keysBench: Bench = {
   },
 };
 
-/** A space in which so many were removed, one by one, that `membersLeft` are left. */
+/** Measures a space after `changes` separate removals, which leave `membersLeft` members. */
 async function measure(say: (words: string) => void, changes: number, rounds: number) {
   const world = new AppWorld();
   const relay = world.relay();
@@ -115,17 +115,17 @@ async function measure(say: (words: string) => void, changes: number, rounds: nu
   return { ...times, inLog, atRelay };
 }
 
-/** Medians, in ms, until somebody has the space with all its members. */
+/** Median times in ms until the space is open with all its members. */
 interface Openings {
-  /** Beside one that leads: from the database alone. */
+  /** A second tab beside the leader tab, which reads only the database. */
   readonly furtherTab: number;
-  /** The only tab of its device, until it is at the relay and holds what that does. */
+  /** A device's only tab, until it is connected and in sync with the relay. */
   readonly leading: number;
-  /** From the link on, with an empty device. Each of them is one more member for the next. */
+  /** An empty device, from opening the invite link. Each run adds a member. */
   readonly newcomer: number;
 }
 
-/** @param owner has no tab open, and none afterwards. */
+/** @param owner Must have no open tab, and has none afterwards. */
 async function openings(
   world: AppWorld,
   owner: Browser,
@@ -174,7 +174,7 @@ async function medianOf(rounds: number, open: (round: number) => Promise<Tab>): 
   return times.toSorted((a, b) => a - b)[Math.floor(rounds / 2)] ?? Number.NaN;
 }
 
-/** The first entry of somebody who comes in by the invite. */
+/** Builds the first entry of a member who joins with the invite. */
 async function joins(
   suite: Suite,
   { tag, core }: LiveSpace,

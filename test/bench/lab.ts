@@ -1,4 +1,4 @@
-/** The lab in a browser with as much to do as it is made for: how often the screen is drawn, and how fast time passes. */
+/** Measures the lab's frame rate and simulation speed in a browser at its maximum intended load. */
 import { type Browser, chromium, type Page } from "@playwright/test";
 import { pathOfScenario, standard } from "@skein/client/lab/scenario.ts";
 import { headlessLaunchOptions } from "../../scripts/chromium.ts";
@@ -24,7 +24,7 @@ export const labBench: Bench = {
       browser = await chromium.launch({ ...headlessLaunchOptions(), headless: true });
       const page = await browser.newPage({
         viewport: { width: 1_280, height: 800 },
-        // It would fetch the whole app meanwhile, as it does once.
+        // The service worker's first install would download the whole app during the measurement.
         serviceWorkers: "block",
       });
       const blankFrameMs = await frameIntervalMs(page);
@@ -69,7 +69,7 @@ export const labBench: Bench = {
             reference: 1_000 / blankFrameMs,
             goal: ">= 0.5 ×",
           },
-          // What a machine with other things to do can tell.
+          // CPU time is meaningful even on a busy machine.
           {
             figure: `processor for a frame, ${kind}`,
             value: frameMs,

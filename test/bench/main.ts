@@ -1,9 +1,11 @@
 /**
- * `pnpm bench [name…] [--json] [--short]`: runs the benches named, or all, and prints a table of each, or
- * with `--json` one object a line: `{bench, figure, value, unit, reference, ratio, goal}`. Of some a part
- * can be named alone, as `relay:fan-out`. Progress goes to standard error. `--short` is for seeing that a
- * bench works: some have less of everything then. Exits with 1 when a bench broke and with 2 for a name
- * there is none of; a goal that was missed is shown and breaks nothing, since machines differ.
+ * `pnpm bench [name…] [--json] [--short]` runs the named benchmarks, or all, and prints a table for
+ * each. `--json` prints one object per line: `{bench, figure, value, unit, reference, ratio,
+ * goal}`. Some have parts that run separately, such as `relay:fan-out`. Progress goes to standard
+ * error. `--short` is a smoke test that reduces some workloads.
+ *
+ * Exits with 1 if a benchmark fails and with 2 for an unknown name. A missed goal is reported but
+ * is not a failure, since machines differ.
  */
 import { parseArgs } from "node:util";
 import { chatBench } from "./chat.ts";

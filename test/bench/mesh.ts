@@ -1,7 +1,7 @@
 /**
- * What it costs that thirty devices, each with a few neighbours, have what any of them writes, with no relay
- * at all: beside a spanning tree, which nobody could do with less. Then a third of them is gone at once. The
- * mesh that ships, over channels in memory and in virtual time.
+ * Measures the traffic to sync 30 devices, each with a few neighbours and no relay, against the
+ * minimum of a spanning tree. Then a third of the devices leave at once. Uses the production mesh
+ * over in-memory channels in virtual time.
  */
 import { seqOf } from "@skein/shared/clock/version-vector.ts";
 import { frameOfRun } from "@skein/shared/protocol/codec.ts";
@@ -38,18 +38,18 @@ export const meshBench: Bench = {
 };
 
 interface Exchanged {
-  /** Entries that somebody does not have. */
+  /** Entries that did not reach a device. */
   readonly missing: number;
-  /** Over all channels: frames with entries, and whatever was said there. */
+  /** Totals over all channels: the bytes of frames with entries, and of all frames. */
   readonly entryBytes: number;
   readonly allBytes: number;
-  /** Of all authors and others: who does not know yet, three seconds later, that the other one has it. */
+  /** The author and recipient pairs with no delivery receipt after three seconds. */
   readonly untold: number;
-  /** If each entry went once to everybody, and nothing were said about it. */
+  /** The bytes needed to send each entry once to each device, with no overhead. */
   readonly treeBytes: number;
 }
 
-/** Everybody who is there writes, one after the other, as often as there are rounds. */
+/** In each round, every online device writes in turn. */
 async function exchange(
   { all, world, hub }: MeshRoom,
   rounds: number,
@@ -59,7 +59,7 @@ async function exchange(
   const applied = (): number => there.reduce((sum, { tab }) => sum + tab.applied.length, 0);
   const sizes = await Promise.all(
     there.map(async (member) => {
-      // The tree of each author grows with what they write first.
+      // An author's first write builds that author's broadcast tree.
       const { head } = await write(member, text);
       const run = await member.access.exchange.read(head.replica, head.to, 1);
       const epoch = run?.entries[0]?.epoch;

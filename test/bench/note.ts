@@ -1,6 +1,6 @@
 /**
- * What a note costs: recorded sessions are typed again through note sessions, each edit an entry of its
- * own, and read by somebody else. Beside it Yjs' own updates, as any provider would send them.
+ * Replays recorded editing sessions through note sessions, with one entry per edit and a separate
+ * reader. The baseline is plain Yjs updates, as any provider would send them.
  */
 import * as Y from "yjs";
 import { defineNote, noteContent } from "@skein/shared/note/note-schema.ts";
@@ -18,7 +18,7 @@ interface Peer {
 /** Derived ids have 53 bits (docs/protocol.md section 4.3), and so have these. */
 const clientOf = (agent: number): number => 2 ** 52 + 0x1234_5678 * (agent + 1);
 
-/** One edit as it was written: in our form and in Yjs' own. */
+/** One edit, in both Skein's and Yjs's encoding. */
 interface Written {
   readonly client: number;
   readonly update: Uint8Array;
@@ -30,7 +30,7 @@ class Writer {
   readonly session: NoteSession<Peer>;
   readonly client: number;
   readonly written: Written[] = [];
-  /** Of each person, how many edits are in the document. */
+  /** The number of each author's edits that the document contains. */
   readonly received: number[];
   #updates: Uint8Array[] = [];
   #raw: Uint8Array[] = [];
@@ -94,8 +94,8 @@ class Writer {
   }
 }
 
-/** One paragraph of a note: what is measured is text, not the editor's nodes. */
-/** What the document says; Yjs types the text of XML as anything. */
+/** The note has one paragraph, so that text is measured rather than editor nodes. */
+/** The document's text. Yjs types the string form of XML text as `any`. */
 const wordsOf = (doc: Y.Doc): string => String(textOf(doc));
 
 function textOf(doc: Y.Doc): Y.XmlText {
@@ -113,7 +113,7 @@ interface Typed {
   /** The empty paragraph, then every edit, in a causal order. */
   readonly beginning: Written;
   readonly edits: readonly Written[];
-  /** What everybody has in the end. */
+  /** Each writer's final text. */
   readonly texts: readonly string[];
 }
 
@@ -135,7 +135,7 @@ function retype({ agents, edits }: Recorded): Typed {
   return { beginning, edits: typed, texts: writers.map(({ text }) => text) };
 }
 
-/** Brings in of each other as many edits as `until` says, in the order of their logs. */
+/** Applies each other writer's edits in log order, up to the counts in `until`. */
 function catchUp(writer: Writer, writers: readonly Writer[], until: readonly number[]): void {
   writers.forEach((other, agent) => {
     const from = writer.received[agent] ?? 0;

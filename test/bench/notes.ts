@@ -1,6 +1,6 @@
 /**
- * Notes and their tree beside what the design holds itself to: how fast they open, what a key costs on the wire,
- * what thousands of notes and a vault of another program take. Then what single edits cost (`note.ts`).
+ * Measures notes and the note tree against their design goals: opening time, bytes per keystroke,
+ * and the cost of thousands of notes and of a vault import. `note.ts` then measures single edits.
  */
 import * as Automerge from "@automerge/automerge";
 import * as Y from "yjs";
@@ -48,7 +48,7 @@ export const notesBench: Bench = {
   },
 };
 
-/** Somebody who writes in a note; what they write is theirs alone until somebody receives it. */
+/** A note's author, whose edits stay local until another author receives them. */
 class Author {
   readonly session: NoteSession<Peer>;
   written: Written[] = [];
@@ -80,7 +80,7 @@ class Author {
   }
 }
 
-/** Keys that people press somewhere in a note, some of them to make words bold. */
+/** Generates keystrokes at random positions in a note, including some bold formatting. */
 function writtenBy(count: number, operations: number, isRich: boolean) {
   const authors = Array.from({ length: count }, (_, number) => new Author(number));
   const [first] = authors;
@@ -116,7 +116,7 @@ function writtenBy(count: number, operations: number, isRich: boolean) {
   return { bytes, stock: Y.encodeStateAsUpdateV2(first.session.doc) };
 }
 
-/** In Chromium, from what the device's database holds. */
+/** Measures opening a note from IndexedDB in Chromium. */
 async function openFigures(say: (words: string) => void, operations: number): Promise<Figure[]> {
   const count = operations.toLocaleString("en-GB");
   say(`writing a note of ${count} operations, twice`);
@@ -175,7 +175,7 @@ async function mergeFigure(say: (words: string) => void, keys: number): Promise<
   const [line] = away.lines;
   for (let key = 0; key < keys; key++) {
     line?.insert(line.length, "x");
-    // As many as people press between two entries.
+    // A typical number of keystrokes per entry.
     if (key % 4 === 3) away.session.flush();
   }
   away.session.flush();

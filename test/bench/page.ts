@@ -6,7 +6,7 @@ import { chromium, type Page } from "@playwright/test";
 import { build, preview } from "vite";
 import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
 
-/** @param run is given a way to the page, in a browser of its own each time. */
+/** @param run Receives a function that opens the page in a new browser on each call. */
 export async function withPage<T>(
   folder: string,
   run: (

@@ -1,6 +1,6 @@
 /**
- * One of the writers of `postgres.ts`, in a process of its own: a relay's store that is given appends, or
- * for comparison bare rows of the same bytes in batches of the same size. Says what came of it and ends.
+ * A writer process for `postgres.ts`. It appends through a relay's store or, as the baseline,
+ * inserts plain rows with the same size and batching. It reports the results and exits.
  */
 import { Client } from "pg";
 import { tuneGc } from "@skein/server/base/gc.ts";
@@ -13,7 +13,7 @@ import { epochId, type ReplicaId, replicaId, spaceTag } from "@skein/shared/id/i
 import { zeroHash } from "@skein/shared/log/chain.ts";
 import type { VerifiedRun } from "@skein/shared/log/store.ts";
 
-/** Appends a second, whatever becomes of those before; or so many at a time, as fast as they go. */
+/** Either a fixed rate regardless of responses, or a fixed concurrency at maximum speed. */
 export type Load = { readonly perSecond: number } | { readonly atATime: number };
 
 export interface Order {
@@ -27,16 +27,16 @@ export interface Order {
 }
 
 export interface Report {
-  /** Answered in these seconds, and with the time before. */
+  /** The appends acknowledged during the measurement, and the total including the warm-up. */
   readonly appends: number;
   readonly withWarmUp: number;
-  /** From when it was due to the answer. */
+  /** Latency from the scheduled start to the acknowledgement. */
   readonly p50Ms: number;
   readonly p99Ms: number;
   readonly cpuMs: number;
 }
 
-/** Not measured: connections are made, and plans. */
+/** Unmeasured time for opening connections and planning queries. */
 const warmUpMs = 3_000;
 const spaces = 500;
 const logsPerSpace = 4;
@@ -61,7 +61,7 @@ async function writeRuns(): Promise<Report> {
       throw error;
     });
     if (outcome?.kind === "held") return true;
-    // It would go on with a gap.
+    // Replace the log, because its next append would leave a gap.
     if (logs[index] === log) logs[index] = new Log(made++);
     return false;
   });
@@ -69,7 +69,7 @@ async function writeRuns(): Promise<Report> {
   return report;
 }
 
-/** Whatever a store takes for a log: it compares hashes and never computes them. */
+/** A log with fake hashes, which works because a store only compares them. */
 class Log {
   readonly #space;
   readonly #replica: ReplicaId;
@@ -115,7 +115,7 @@ const sealed = new Uint8Array(bodyBytes);
 const signature = new Uint8Array(64);
 const epoch = epochId(new Uint8Array(8));
 
-/** Spread as hashes are. */
+/** Returns ids that are evenly distributed, like hashes. */
 function idOf(series: number, index: number): Uint8Array {
   const id = new Uint8Array(16);
   const view = new DataView(id.buffer);
@@ -124,13 +124,13 @@ function idOf(series: number, index: number): Uint8Array {
   return id;
 }
 
-/** Bare rows in a bare table, each batch a transaction: the least that has to be done. */
+/** The baseline: plain rows in a plain table, with one transaction per batch. */
 async function writeBare(batch: number): Promise<Report> {
   const client = new Client({ connectionString: order.url });
   await client.connect();
   const text = `INSERT INTO bare (writer, id, bytes)
     SELECT $1::int, * FROM unnest($2::bigint[], $3::bytea[])`;
-  // Of ours without its keys: body, hash, signature.
+  // The size of a store's row without its keys: body, hash and signature.
   const rows = Array.from({ length: batch }, () => new Uint8Array(bodyBytes + 32 + 64));
   let next = 1;
   const insert = async (given: readonly Uint8Array[]): Promise<boolean> => {
@@ -156,7 +156,7 @@ async function writeBare(batch: number): Promise<Report> {
   }
 }
 
-/** @param append whether it was answered as it should be. */
+/** @param append Resolves to whether the append succeeded. */
 async function measure(append: () => Promise<boolean>): Promise<Report> {
   const { load, seconds } = order;
   const startedMs = performance.now() + warmUpMs;
@@ -167,7 +167,7 @@ async function measure(append: () => Promise<boolean>): Promise<Report> {
   const timed = async (dueMs: number): Promise<void> => {
     const isAnswered = await append();
     const nowMs = performance.now();
-    // On a machine that cannot do so much: as if it had waited to the end.
+    // On an overloaded machine, count a failed append as waiting until the end of the run.
     if (!isAnswered) return void waits.push(endsMs - dueMs);
     withWarmUp++;
     if (dueMs < startedMs) return;
@@ -203,7 +203,7 @@ async function measure(append: () => Promise<boolean>): Promise<Report> {
   return { appends, withWarmUp, p50Ms: at(0.5), p99Ms: at(0.99), cpuMs };
 }
 
-// Last, when all that is above is there.
+// This comes last, so that all declarations above are initialised.
 process.send?.(
   order.bareBatch === undefined ? await writeRuns() : await writeBare(order.bareBatch),
 );

@@ -1,8 +1,7 @@
 /**
- * What relays that share a PostgreSQL database get onto its disk, two of them on this machine: appends of
- * one short entry each, into logs of many spaces, every one answered when it would survive a power cut.
- * Beside it, from two clients, bare rows of the same bytes in batches of the same size: what PostgreSQL
- * does at all here.
+ * Measures the write throughput of two local relays that share a PostgreSQL database. Each append
+ * adds one short entry to a log in one of many spaces, and is acknowledged once durable. The
+ * baseline is two clients that insert plain rows with the same size and batching.
  */
 import { fork } from "node:child_process";
 import { once } from "node:events";
@@ -20,7 +19,7 @@ export const postgresBench: Bench = {
 };
 
 const writers = 2;
-/** A little more than was promised, so that what is answered a moment late costs nothing. */
+/** Slightly above the target rate, so that a few late acknowledgements do not miss the goal. */
 const offered = { perSecond: 10_050 };
 const light = { perSecond: 100 };
 const most = { atATime: 1_000 };
@@ -148,19 +147,19 @@ async function reportOf(order: Order): Promise<Report> {
   return report;
 }
 
-/** Of all its processes, those that have ended included. */
+/** The CPU time of all the server's processes, including those that have exited. */
 function cpuMsOf({ pid }: PostgresServer): number {
   const children = readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").trim().split(" ");
   const ticks = (of: string | number | undefined, ...fields: number[]): number => {
     const stat = statOf(of).split(") ")[1]?.split(" ") ?? [];
     return fields.reduce((total, field) => total + Number(stat[field] ?? 0), 0);
   };
-  // User and system time, and those of children that it has buried (proc(5), counted from the third).
+  // User and system time, plus those of reaped children (proc(5), counting from field 3).
   const own = ticks(pid, 11, 12, 13, 14);
   return 10 * children.reduce((total, child) => total + ticks(child, 11, 12), own);
 }
 
-/** Empty of a process that has just ended: its parent has counted it then. */
+/** Returns an empty string for a process that just exited. Its parent then includes its time. */
 function statOf(pid: string | number | undefined): string {
   try {
     return readFileSync(`/proc/${pid}/stat`, "utf8");

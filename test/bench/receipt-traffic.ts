@@ -1,8 +1,8 @@
 /**
- * What receipts cost a space in which everybody is here: an hour of virtual time, somebody writes once a
- * minute, all others get it at once and read it two seconds later. One reader's device runs the code that
- * ships, with real seals; all others send as much. Beside it what it costs if each publishes its whole
- * clock and read mark whenever they move, as in small spaces.
+ * Measures receipt traffic over a virtual hour with all members online. One message per minute is
+ * delivered immediately and read two seconds later. One reader runs production code with real
+ * encryption, and the others are assumed to send as much. In the baseline, each device publishes
+ * its whole clock and read mark on every change, as in small spaces.
  */
 import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
 import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
@@ -22,16 +22,16 @@ const random = {
   fraction: () => Math.random(),
 };
 const channel = documentId(new Uint8Array(8).fill(1));
-/** A read mark names those who write in that channel. */
+/** A read mark lists the channel's writers. */
 const writersMax = 20;
 const messages = 60;
 const smallAlways: RegisterPace = { ...registerPace, smallSpaceLogs: Number.POSITIVE_INFINITY };
 
 /** In bytes for each message. */
 export interface ReceiptTraffic {
-  /** By each reader. */
+  /** Bytes sent by each reader. */
   readonly sent: number;
-  /** By a relay to all together. */
+  /** Bytes that the relay forwards to all devices in total. */
   readonly forwarded: number;
 }
 
@@ -96,7 +96,7 @@ async function hourOf(
     }
   };
 
-  // All know what there is.
+  // Start with all existing messages delivered and read.
   desk.clockMoved(clock);
   desk.markRead({ kind: "read", document: channel }, mark);
   nowMs = 24 * 3_600_000;
@@ -111,7 +111,7 @@ async function hourOf(
     desk.markRead({ kind: "read", document: channel }, new Map([[writer, seq]]));
     await pass(58);
   }
-  // Everybody gets a register, one device a whisper.
+  // A register goes to every device, and an ephemeral message to only one.
   return {
     sent: (published + whispered) / messages,
     forwarded: ((count - 1) * (published * (count - 1) + whispered)) / messages,

@@ -5,9 +5,9 @@ import { gunzipSync } from "node:zlib";
 
 export interface Edit {
   readonly agent: number;
-  /** Of each agent, how many of its edits are in the text that this one changes. */
+  /** For each agent, the number of its edits that precede this edit. */
   readonly past: readonly number[];
-  /** At a position so many characters are deleted, then these inserted. */
+  /** Each patch deletes a number of characters at a position, then inserts text there. */
   readonly patches: readonly (readonly [position: number, deleted: number, inserted: string])[];
 }
 
@@ -34,7 +34,7 @@ export function recorded(name: string): Recorded {
   if ((file.startContent ?? "") !== "") throw new Error(`${name} does not begin empty`);
   const agents = file.numAgents ?? 1;
   const nothing = Array.from({ length: agents }, () => 0);
-  /** What is in the text after each edit. */
+  /** The version vector after each edit. */
   const after: (readonly number[])[] = [];
   const edits = file.txns.map(({ parents, agent = 0, patches }, index): Edit => {
     const before = parents ?? (index === 0 ? [] : [index - 1]);

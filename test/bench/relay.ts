@@ -1,8 +1,8 @@
 /**
- * What a relay takes for each message that it hands on, beside a broadcaster that does nothing else (the
- * limit) and other servers of shared documents. Server and clients have a processor each, and rounds take
- * turns, so that what disturbs one disturbs all. With NODE_OPTIONS="--cpu-prof --cpu-prof-dir=…" every
- * process leaves a profile.
+ * Measures a relay's cost per forwarded message against a plain broadcast server (the lower bound)
+ * and other collaboration servers. The server and the clients each have a core, and rounds
+ * alternate so that noise affects all servers. With NODE_OPTIONS="--cpu-prof --cpu-prof-dir=…",
+ * every process writes a profile.
  */
 import { loadavg } from "node:os";
 import type { Bench, Figure } from "./figure.ts";
@@ -36,16 +36,19 @@ interface Subject {
   readonly crowd: Crowd;
 }
 
-/** As long as an entry with a key or two. */
+/** The size of an entry with one or two keystrokes. */
 const messageBytes = 118;
 const fanOutPerSecond = 45_000;
 const lightPerSecond = 10_000;
 /** Prepared for a saturated server. A faster one ends its round early. */
 const saturatedPerSecondMax = 300_000;
 const whispersPerSecond = 17_000;
-/** Of a round. What a server does after the last message counts, too: so long that it matters little. */
+/**
+ * A round's duration. Work after the last message counts too, so it must be long enough to make
+ * that negligible.
+ */
 const measuredSeconds = 6;
-/** Beyond it a server is no longer in time. */
+/** The latency above which a server counts as overloaded. */
 const lateMs = 50;
 
 const parts = {
@@ -77,7 +80,7 @@ export const relayBench: Bench = {
     for (const [name, measure] of Object.entries(parts)) {
       if (part !== undefined && part !== name) continue;
       const found = await makingWay(say, () => measure(plain, say, isShort));
-      // It takes minutes: what is known is told at once.
+      // The run takes minutes, so print results as they become available.
       for (const { figure, value, unit } of found)
         say(`${figure}: ${value.toPrecision(3)} ${unit}`);
       figures.push(...found);
@@ -194,7 +197,7 @@ async function saturated(bare: Subject, say: Say, isShort: boolean): Promise<Fig
   return [...figures, ...latencyFigures(title, subjects, taken, null)];
 }
 
-/** More and more, until what is said comes late. Two rates may be tried again: machines hiccup. */
+/** Raises the rate until messages arrive late. Allows two retries, because of machine noise. */
 async function mostPerSecond(bare: Subject, say: Say, isShort: boolean): Promise<Figure[]> {
   const rates = isShort
     ? [100_000]
@@ -258,7 +261,7 @@ async function mostPerSecond(bare: Subject, say: Say, isShort: boolean): Promise
 const againMax = 2;
 const thousand = (count: number): number => count * 1_000;
 
-/** Five speak to hundreds. */
+/** Five writers and hundreds of readers. */
 async function oneLargeRoom(bare: Subject, say: Say, isShort: boolean): Promise<Figure[]> {
   const seconds = isShort ? 1 : measuredSeconds;
   const seats = isShort ? 100 : 500;
@@ -278,7 +281,7 @@ async function oneLargeRoom(bare: Subject, say: Say, isShort: boolean): Promise<
   ];
 }
 
-/** Cursors and the like, which nobody stores. */
+/** Ephemeral messages such as cursors, which are not stored. */
 async function whispers(bare: Subject, say: Say, isShort: boolean): Promise<Figure[]> {
   const seconds = isShort ? 1 : measuredSeconds;
   const size = roomsOfTen(isShort, whispersPerSecond, seconds + warmSeconds);
@@ -298,7 +301,7 @@ async function whispers(bare: Subject, say: Say, isShort: boolean): Promise<Figu
   ];
 }
 
-/** Everybody is there, in rooms of ten, and says nothing. */
+/** Idle connections in rooms of ten. */
 async function idleSessions(bare: Subject, say: Say, isShort: boolean): Promise<Figure[]> {
   const size = { rooms: isShort ? 50 : 1_000, seats: 10, writers: 0, messages: 0, long: 0 };
   const count = size.rooms * size.seats;
@@ -333,7 +336,7 @@ async function idleSessions(bare: Subject, say: Say, isShort: boolean): Promise<
 
 const idleMs = 2_000;
 
-/** One of three stops reading while much passes. */
+/** One of three clients stops reading during heavy traffic. */
 async function stalledReader(bare: Subject, say: Say, isShort: boolean): Promise<Figure[]> {
   const bytes = 65_536;
   const messages = (isShort ? 15 : 150) * 16;
@@ -375,17 +378,17 @@ async function stalledReader(bare: Subject, say: Say, isShort: boolean): Promise
 
 const warmMessages = 32;
 
-/** Enough for so many messages to arrive in so many seconds. */
+/** Sizes the workload for the given delivery rate and duration. */
 function roomsOfTen(isShort: boolean, deliveriesPerSecond: number, seconds: number): Size {
   const [rooms, seats] = [isShort ? 10 : 50, 10];
   const messages = (deliveriesPerSecond * seconds) / (seats - 1) / (rooms * seats - 1);
   return { rooms, seats, writers: seats, messages: Math.ceil(messages) + 1, long: longIn(seconds) };
 }
 
-/** As many as somebody can ask for, and those after the end. */
+/** The most latency probes that fit in this time, plus a margin for those after the end. */
 const longIn = (seconds: number): number => Math.ceil((seconds * 1_000) / askEveryMs) + 10;
 
-/** What each took, round by round. */
+/** Returns each server's measurements for every round. */
 async function inTurns(
   subjects: readonly Subject[],
   rounds: number,
@@ -402,7 +405,7 @@ async function inTurns(
   return taken;
 }
 
-/** What our relay has not delivered must not count for it. */
+/** Skein's relay must not get credit for messages that it did not deliver. */
 function whole({ name, server }: Subject, taken: Taken): Taken {
   if (server !== "skein" || taken.arrivedShare >= 1) return taken;
   throw new Error(`${name} has delivered ${100 * taken.arrivedShare} % only`);

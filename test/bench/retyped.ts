@@ -1,4 +1,4 @@
-/** A recorded session typed anew into a note, a paragraph a line, as an editor would change it. */
+/** Replays a recorded session into a note as an editor would, with one paragraph per line. */
 import * as Y from "yjs";
 import type { Edit } from "./recorded.ts";
 
@@ -41,7 +41,7 @@ export class RetypedNote {
       if (here > 0) text.delete(at, here);
       left -= here;
       if (left === 0) return;
-      // The end of the line, too: the next one comes up.
+      // The line break is deleted too, so join the next line.
       const next = String(this.#line(line + 1));
       this.#content.delete(line + 1);
       this.#lines.splice(line + 1, 1);

@@ -1,6 +1,6 @@
 /**
- * Looking for an old message among a million, in the built client: the first time that somebody searches on a
- * device, after the browser was started anew, and while the search is open.
+ * Measures searching for an old message among a million in the built client: on a device's first
+ * search, after a browser restart, and with the search already open.
  */
 import { expect, type Page } from "@playwright/test";
 import { Stage } from "./chat/history.ts";
@@ -69,7 +69,7 @@ export const searchBench: Bench = {
   },
 };
 
-/** With the pause for which the dialog waits for more keys. */
+/** Includes the dialog's debounce delay. */
 async function foundMs(page: Page, typed: string, found: RegExp): Promise<number> {
   const field = page.getByRole("combobox", { name: /^Find/ });
   await field.waitFor();

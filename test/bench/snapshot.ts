@@ -1,8 +1,8 @@
 /**
- * What a snapshot saves a device that is new to a large space: bytes from the relay until somebody can use
- * it (the newest messages of every channel, the list of members, and a note of their choice), against the
- * bytes of the whole log; and what making, confirming and taking it in costs. With the ciphers that
- * ship, a whole relay and whole devices; only the disks are memory.
+ * Measures what a snapshot saves a device that joins a large space. Compares the whole log's size
+ * with the bytes downloaded until the space is usable (each channel's newest messages, the member
+ * list and one chosen note). Also measures publishing, confirming and loading the snapshot. Uses
+ * production ciphers, a complete relay and complete devices, with in-memory disks.
  */
 import * as Y from "yjs";
 import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
@@ -41,12 +41,12 @@ const authors = 40;
 const entriesEach = 5_000;
 const notesEach = 5;
 const channels = 5;
-/** A tab is open for so many messages. */
+/** The number of messages per writer session. */
 const sessionMessages = 100;
 const keysPerEntry = 3;
 const origin = "http://localhost:8787";
 
-/** Words of ordinary length, as chat has them. */
+/** Text for chat messages of typical length. */
 const lorem =
   "shall we meet at the garden tomorrow morning and bring the seedlings from the shed before it rains again";
 
@@ -153,7 +153,7 @@ async function timed(task: () => Promise<unknown>): Promise<number> {
   return performance.now() - begun;
 }
 
-// What was written
+// Writers
 
 /** One person's log: messages in all channels and keystrokes in notes of their own, in turn. */
 async function writeLog(suite: Suite, space: NewSpace, author: number): Promise<VerifiedRun[]> {
@@ -263,10 +263,10 @@ function* batches<Item>(items: readonly Item[], size: number): Generator<readonl
   for (let at = 0; at < items.length; at += size) yield items.slice(at, at + size);
 }
 
-// Who reads it
+// Readers
 
 const never = Number.MAX_SAFE_INTEGER;
-/** Takes no part in snapshots; everything else is begun at once. */
+/** A policy that takes no part in snapshots, and starts all other work without delay. */
 const passive: SnapshotPolicy = {
   ...snapshotPolicy,
   worthEntries: never,
@@ -321,13 +321,13 @@ class Device {
     return count;
   }
 
-  /** A note with all that belongs to it. */
+  /** Whether a note is completely loaded. */
   async has(document: DocumentId): Promise<boolean> {
     const { pending, snapshot } = await this.#models.document(this.#space.tag, document);
     return !pending && snapshot !== undefined;
   }
 
-  /** The same device by another policy; how long `task` takes. */
+  /** Reopens the device with another policy, and times `task`. */
   async leadAgain(policy: Partial<SnapshotPolicy>, task: () => Promise<unknown>): Promise<number> {
     this.#cut();
     this.tab.close();

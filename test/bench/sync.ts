@@ -1,8 +1,8 @@
 /**
- * What an entry costs on its way, with the ciphers that ship: bytes of a keystroke from the relay to a
- * reader, counted on the wire between a whole relay and whole devices, and the time it takes to check
- * and open a log that was missed. References are the floors of the design (a key's own bytes and what
- * signing and sealing them takes at least) and Node's ciphers called for nothing else.
+ * Measures sync costs with production ciphers: the wire bytes per keystroke from a complete relay
+ * to a reader, and the time to verify and decrypt a missed log. The baselines are the design's
+ * minimum (the keystroke plus signature and encryption overhead) and direct calls to Node's
+ * ciphers.
  */
 import { createDecipheriv, createPublicKey, hash, verify } from "node:crypto";
 import * as Y from "yjs";
@@ -83,11 +83,11 @@ export async function keyFigures(say: (words: string) => void): Promise<Figure[]
   return figures;
 }
 
-/** Of all frames with entries that the relay sends a reader while somebody types, by the key. */
+/** The bytes per keystroke of all entry frames that the relay sends to a reader. */
 async function bytesPerKey(suite: Suite, keysPerEntry: number): Promise<number> {
   const entries = 200;
   const world = await TypingWorld.begin(suite);
-  // What has been typed before: numbers have the length they have in the middle of a note.
+  // Type some text first, so that varints are as long as in the middle of a real note.
   await world.type("x".repeat(20_000));
   for (let warm = 0; warm < 150; warm++) await world.type("y");
   world.bytes = 0;
@@ -97,7 +97,7 @@ async function bytesPerKey(suite: Suite, keysPerEntry: number): Promise<number> 
 
 /** An author and a reader at a relay, with an open note. */
 class TypingWorld {
-  /** Of frames with entries, from the relay to the reader. */
+  /** The bytes of entry frames sent from the relay to the reader. */
   bytes = 0;
   readonly #suite: Suite;
   readonly #space: NewSpace;
@@ -156,7 +156,7 @@ class TypingWorld {
     });
   }
 
-  /** One entry, until the reader has applied it. */
+  /** Writes one entry and waits until the reader has applied it. */
   async type(text: string): Promise<void> {
     this.#nowMs += 400;
     const { doc } = this.#session;
@@ -169,7 +169,7 @@ class TypingWorld {
       }
       const paragraph = content.get(0) as Y.XmlElement;
       const typed = paragraph.get(0) as Y.XmlText;
-      // Key by key, as an editor does it; the session hands them on together.
+      // Insert one character at a time, as an editor does. The session batches them.
       for (const key of text) typed.insert(typed.length, key);
     });
     this.#session.flush();
@@ -238,7 +238,7 @@ const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve)
 const missedEntries = 100_000;
 const missedAuthors = 40;
 
-/** What a person waits for, with the disk; its parts one by one, which overlap in the whole. */
+/** Measures the total wait including disk time, and each of its overlapping phases separately. */
 async function chromiumCatchUp(say: (words: string) => void): Promise<Figure[]> {
   say(`catching up ${missedEntries} entries of ${missedAuthors} authors in Chromium, three times`);
   const took = await catchUpInChromium(missedEntries, missedAuthors, 3);
@@ -255,7 +255,7 @@ async function chromiumCatchUp(say: (words: string) => void): Promise<Figure[]> 
       figure: `catch-up of ${took.entries} entries in Chromium: verified, opened, stored`,
       value: took.together,
       unit: "ms",
-      // Chromium's ciphers and database, one after the other, and nothing of ours.
+      // The baseline: direct, sequential WebCrypto and IndexedDB calls.
       reference: verify + open + store,
       goal: "<= 1.5 ×",
     },
@@ -273,7 +273,7 @@ async function chromiumCatchUp(say: (words: string) => void): Promise<Figure[]> 
 }
 
 const logLength = 10_000;
-/** As a store hands them out. */
+/** The run length that a store returns. */
 const runLength = 1_000;
 
 interface SealedLog {
@@ -284,7 +284,7 @@ interface SealedLog {
   readonly runs: readonly Run[];
 }
 
-/** Checking and opening a log that was missed. The disk is not in it. */
+/** Measures verifying and decrypting a missed log, excluding disk time. */
 async function catchUp(suite: Suite, say: (words: string) => void): Promise<Figure[]> {
   say(`sealing ${logLength} entries`);
   const log = await sealLog(suite);
@@ -349,7 +349,7 @@ async function sealLog(suite: Suite): Promise<SealedLog> {
   return { suite, keyring, sealer, nonce, runs };
 }
 
-/** As the intake and the replica do it: the chain, one signature a run, then all seals. */
+/** Follows the production path: checks the hash chain and one signature per run, then decrypts. */
 async function checkAndOpen({ suite, keyring, sealer, nonce, runs }: SealedLog): Promise<void> {
   const { space, publicKey } = sealer;
   let previous: Uint8Array = zeroHash;
@@ -370,7 +370,7 @@ async function rawKeyOf({ suite, sealer, nonce }: SealedLog): Promise<Uint8Array
   return suite.deriveBytes(contentKey, "skein/log/1", context);
 }
 
-/** The least that has to be done, by Node alone: two hashes and a seal an entry, a signature a run. */
+/** The baseline in plain Node: two hashes and a decryption per entry, and a signature per run. */
 function openRaw({ suite, sealer, runs }: SealedLog, key: Uint8Array): void {
   const { space, replica, publicKey } = sealer;
   const spki = concatBytes(fromHex("302a300506032b6570032100"), publicKey);

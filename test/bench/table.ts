@@ -1,4 +1,4 @@
-/** What a key costs in a table of 2,000 cells, against one of 20. */
+/** Compares the cost of a keystroke in tables of 2,000 and 20 cells. */
 import { chromium } from "@playwright/test";
 import { headlessLaunchOptions } from "../../scripts/chromium.ts";
 import { openTab } from "../browser/harness/device.ts";

@@ -1,7 +1,7 @@
 /**
- * What a key costs whoever types in a long note, alone and while others write in it: a real browser, a real relay, and
- * five devices without a screen. Beside it what the browser itself takes: the same text in a page with nothing else,
- * into which as many letters come.
+ * Measures keystroke latency in a long note, alone and while others type. Uses a real browser, a
+ * real relay and five headless devices. The baseline is a plain page with the same text and the
+ * same rate of inserted characters.
  */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -26,10 +26,10 @@ import { RetypedNote } from "./retyped.ts";
 
 const writersCount = 5;
 const title = "Long";
-/** One person wrote it, with 212,489 letters typed and 155,720 taken back. */
+/** A single author's session, with 212,489 characters inserted and 155,720 deleted. */
 const session = recorded("seph-blog1");
 const editsTogether = 250;
-/** Of somebody who types fast. */
+/** The keystroke interval of a fast typist. */
 const keyEveryMs = 120;
 
 export const typingBench: Bench = {
@@ -129,7 +129,7 @@ class Writer {
     const { kv, isReader } = folder;
     const platform = {
       ...nodePlatform({ kv, relay, newPeerSocket: undefined, isReader }),
-      // In one process, and yet not tabs of one device.
+      // Prefix the names, so that devices in one process do not act as tabs of one device.
       locks: prefixed(navigator.locks, path),
       newChannel: (name: string) => new BroadcastChannel(path + name),
     };
@@ -139,7 +139,7 @@ class Writer {
     return new Writer(path, folder, platform, app);
   }
 
-  /** Answers an invite to the space with the note. */
+  /** Creates the space with the note, and returns an invite. */
   async found(): Promise<string> {
     this.#space = this.#app.space(await this.#app.createSpace("Garden"));
     const space = this.#here;
@@ -171,7 +171,7 @@ class Writer {
     }
   }
 
-  /** Types on, in a line of their own. Returns its end. */
+  /** Keeps typing in this writer's own line. Returns a function that stops it. */
   write(writer: number): () => void {
     let count = 0;
     const timer = setInterval(() => this.#key(writer, count++), keyEveryMs);
@@ -235,7 +235,7 @@ async function until(isSo: () => boolean): Promise<void> {
   while (!isSo()) await pause(20);
 }
 
-/** The text of the note as it stands on the screen, to be written in by the browser's own means. */
+/** Copies the rendered note into a plain page that uses the browser's native editing. */
 async function bareCopy(page: Page): Promise<Page> {
   const text = await page.evaluate(() => {
     const prose = document.querySelector<HTMLElement>(".prose");
@@ -257,7 +257,9 @@ async function bareCopy(page: Page): Promise<Page> {
   return bare;
 }
 
-/** Runs in the page: as many letters as others write, as often as the app draws them at most. */
+/**
+ * Runs in the page. Inserts as much text as the other writers, at the app's maximum redraw rate.
+ */
 function writeOn(writers: number): void {
   const lines = [...document.querySelectorAll("[contenteditable] p")];
   setInterval(() => {
@@ -267,7 +269,7 @@ function writeOn(writers: number): void {
   }, 250);
 }
 
-/** Runs in the page: what lies between a key and its letter, and the frame after it. */
+/** Runs in the page. Times each key press until its character appears, and until the next frame. */
 export function watchKeys(): void {
   const times: { text: number; frame: number }[] = [];
   const afterwards = new MessageChannel();
@@ -282,7 +284,7 @@ export function watchKeys(): void {
     ({ timeStamp }) => {
       const time = { text: 0, frame: 0 };
       times.push(time);
-      // The letter comes with what the key does by itself: before the next task.
+      // The key's default action inserts the character before the next task.
       soon(() => (time.text = performance.now() - timeStamp));
       requestAnimationFrame(() => soon(() => (time.frame = performance.now() - timeStamp)));
     },

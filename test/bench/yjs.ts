@@ -1,6 +1,6 @@
 /**
- * What Yjs rooms cost beside their fan-out, which the bench `relay` has: entering a room with a long history,
- * a long text that is typed into one, and rooms that open and close. The same is asked of other servers.
+ * Compares Yjs rooms with other servers: joining a room with a long history, typing a long text,
+ * and opening and closing rooms. The `relay` benchmark measures fan-out.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -17,7 +17,7 @@ interface Subject {
   readonly name: string;
   readonly server: ServerKind;
   readonly dialect: YjsDialect;
-  /** Whether it has rooms again after a restart. */
+  /** Whether rooms survive a restart. */
   readonly keeps: boolean;
 }
 
@@ -69,7 +69,7 @@ async function measureAll(say: (words: string) => void, isShort: boolean): Promi
   });
 }
 
-/** A text with so many characters inserted or deleted behind it, as people once typed them. */
+/** A document with `operations` inserted or deleted characters from a recorded session. */
 function typed(operations: number): Uint8Array {
   const doc = new Y.Doc();
   let done = 0;
@@ -93,9 +93,9 @@ function typed(operations: number): Uint8Array {
 
 const [sync, step1, step2, update] = [0, 0, 1, 2];
 
-/** A client that says what it is told to, and notes when it has been answered. */
+/** A client that sends the given messages and records when the server responds. */
 class Guest {
-  /** How many bytes step 2 had. */
+  /** Resolves with the size of the sync step 2 message in bytes. */
   readonly answered: Promise<number>;
   readonly #wire: Wire;
   readonly #prefix: Uint8Array;
@@ -110,7 +110,7 @@ class Guest {
   private constructor(wire: Wire, prefix: Uint8Array) {
     this.#wire = wire;
     this.#prefix = prefix;
-    // What a client makes of a document is not what is measured.
+    // The client's processing of the document is not part of the measurement.
     wire.wholeBytesMax = 4_096;
     this.answered = new Promise((resolve) => {
       wire.onMessage = (bytes, begin, end) => {
@@ -161,7 +161,7 @@ async function entering(
     const restart = async (count: number): Promise<number> => {
       await server.kill();
       server = await ServerProcess.start(subject.server, server.folder);
-      // Its first connection pays for what every program does once.
+      // Warm up, because the first connection pays for one-time initialisation.
       await enter(server, subject, 1, "another");
       return enter(server, subject, count);
     };
@@ -203,7 +203,7 @@ async function untilServed(server: ServerProcess, subject: Subject, bytes: numbe
   }
 }
 
-/** When it uses its processor no more: what was put off is done. */
+/** Waits until the server's CPU is idle, which means that its deferred work is done. */
 async function settled(server: ServerProcess): Promise<void> {
   for (let before = (await server.usage()).cpuMs; ;) {
     await new Promise((resolve) => setTimeout(resolve, settleMs));
@@ -215,7 +215,7 @@ async function settled(server: ServerProcess): Promise<void> {
 
 const settleMs = 1_000;
 
-/** One types without a pause, one reads. */
+/** One client types continuously while another reads. */
 async function typing(subject: Subject, count: number): Promise<Figure[]> {
   const doc = new Y.Doc();
   const updates: Uint8Array[] = [];
@@ -234,7 +234,7 @@ async function typing(subject: Subject, count: number): Promise<Figure[]> {
       writer.say(update, each);
       if (at % 100 === 0) await new Promise((resolve) => setTimeout(resolve, 1));
     }
-    // Some tell of many letters at once, so nobody can say how often the reader hears of them.
+    // Some servers merge updates, so the number of messages to expect is unknown.
     await settled(server);
     writer.leave();
     reader.leave();
@@ -261,7 +261,7 @@ async function typing(subject: Subject, count: number): Promise<Figure[]> {
   }
 }
 
-/** Somebody comes, writes a word and leaves, again and again. */
+/** A client repeatedly connects, writes a word and disconnects. */
 async function closing(subject: Subject, count: number): Promise<Figure> {
   const doc = new Y.Doc();
   doc.getText("text").insert(0, "a word");
@@ -293,7 +293,7 @@ async function closing(subject: Subject, count: number): Promise<Figure> {
       value: Math.max(0, (after.heapBytes - before.heapBytes) / count),
       unit: "B",
       reference: null,
-      // The measure itself is no finer than that.
+      // The goal is the resolution of the measurement.
       goal: subject.server === "skein" ? "<= 20" : null,
     };
   } finally {

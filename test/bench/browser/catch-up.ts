@@ -1,7 +1,7 @@
 /**
- * A device that was away, in the page: the shipped replica over IndexedDB and the browser's own
- * ciphers, joined in memory to a relay that holds what it missed. The relay's work is in the time, too,
- * but for what it did when the entries came to it. `catch-up.ts` opens the page and asks.
+ * Measures a device catching up in a page: the production replica on IndexedDB and WebCrypto,
+ * connected in memory to a relay with the missed entries. The time includes the relay's work,
+ * except for originally receiving the entries. The outer `catch-up.ts` drives this page.
  */
 import { concatBytes } from "@skein/shared/bytes/bytes.ts";
 import { openIdbKv } from "@skein/client/storage/idb-kv.ts";
@@ -31,22 +31,22 @@ import { Relay } from "../../../server/src/sync/relay.ts";
 import { MemoryRelayStore } from "../../../server/src/store/memory.ts";
 import { Tab } from "@skein/shared/simulated/party.ts";
 
-/** In ms; measured one by one, each with nothing beside it. */
+/** The duration of each phase in ms, measured in isolation. */
 export interface Parts {
   readonly verify: number;
   readonly open: number;
   readonly store: number;
 }
 
-/** What catching up took. */
+/** The timings of one catch-up. */
 export interface CatchUp {
   readonly entries: number;
   /** From connecting until the last entry is in the read models, in ms. */
   readonly whole: number;
   readonly parts: Parts;
-  /** Verified, opened and stored as runs come from a relay, with nothing of it applied. */
+  /** The time to verify, decrypt and store runs as they arrive, without applying them. */
   readonly together: number;
-  /** The browser's own ciphers and database called for the same bytes, and nothing else. */
+  /** The baseline: direct WebCrypto and IndexedDB calls on the same bytes. */
   readonly bare: Parts;
 }
 
@@ -88,7 +88,7 @@ async function catchUp(entries: number, authors: number): Promise<CatchUp> {
   return { entries, whole: await measureWhole(world), parts, together, bare };
 }
 
-/** People who answer each other: every message depends on the one before, whoever wrote it. */
+/** Builds a conversation in which each message depends on the previous one, across authors. */
 async function conversation(suite: Suite, space: NewSpace, entries: number, authors: number) {
   const keyring = new Keyring(suite, space.tag, space.contentKey);
   const people = [];
@@ -98,7 +98,7 @@ async function conversation(suite: Suite, space: NewSpace, entries: number, auth
     const sealer = { keyring, space: space.tag, replica, ...pair };
     people.push({ sealer, nonce: random.bytes(16), seq: 0, head: zeroHash });
   }
-  /** Runs of one entry each, as they come while people write. */
+  /** One entry per run, as during live chat. */
   const runs: VerifiedRun[] = [];
   let last: { replica: ReplicaId; seq: number } | undefined;
   for (let count = 1; count <= entries; count++) {
@@ -149,7 +149,7 @@ function post(text: string): RawOperation {
   return draft.operation;
 }
 
-/** The runs as the relay hands them out. */
+/** The runs as the relay serves them. */
 async function* relayRuns({ store, space }: World): AsyncGenerator<VerifiedRun> {
   for (const { replica, publicKey, to } of await store.heads(space.tag)) {
     let previous: Uint8Array = zeroHash;
@@ -192,7 +192,7 @@ async function measureParts(world: World): Promise<Parts> {
   const kv = await freshKv("parts");
   const device = new KvDeviceStore(kv, suite);
   const storeFrom = performance.now();
-  // As many at a time as come while a commit is on its way: the window.
+  // Store one flow control window at a time, which is how much arrives during a commit.
   for (let at = 0; at < verified.length; at += runsPerWindow) {
     await device.append(space.tag, verified.slice(at, at + runsPerWindow));
   }
@@ -225,7 +225,7 @@ async function measureTogether(world: World): Promise<number> {
   let underway: Promise<unknown> = Promise.resolve();
   for (let at = 0; at < runs.length; at += runsPerWindow) {
     const verified = await Promise.all(runs.slice(at, at + runsPerWindow).map(checked));
-    // The next window is verified while this one is opened and stored.
+    // The next window is verified while this one is decrypted and stored.
     await underway;
     underway = Promise.all([device.append(space.tag, verified), ...verified.map(opened)]);
   }
@@ -276,7 +276,7 @@ async function measureBare(world: World): Promise<Parts> {
 const openedAtOnce = 128;
 const sealTagBytes = 16;
 
-/** As many records of a hundred bodies as it takes, in transactions of as much as a window brings. */
+/** Stores records of 100 bodies each, with one transaction per flow control window. */
 async function storeBare(bodies: readonly Uint8Array<ArrayBuffer>[]): Promise<number> {
   const opening = indexedDB.open(`bench-bare-${Date.now()}`);
   opening.addEventListener("upgradeneeded", () => opening.result.createObjectStore("segments"));
@@ -308,7 +308,7 @@ async function storeBare(bodies: readonly Uint8Array<ArrayBuffer>[]): Promise<nu
 
 const segmentEntries = 100;
 
-/** With bodies that are views of nothing else, as they come from a socket. */
+/** Gives each body its own buffer, as when it arrives from a socket. */
 const copied = (run: VerifiedRun): VerifiedRun => ({
   ...run,
   entries: run.entries.map((entry): Entry =>
@@ -386,7 +386,7 @@ async function freshKv(name: string): Promise<Kv> {
   return opening.kv;
 }
 
-/** In a task of its own, as a socket's message is, without the delay of a timer. */
+/** Deliver in a separate task, like a socket message, but without a timer's delay. */
 const channel = new MessageChannel();
 const tasks: (() => void)[] = [];
 channel.port1.addEventListener("message", () => tasks.shift()?.());

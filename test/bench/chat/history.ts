@@ -1,7 +1,7 @@
 /**
- * A channel with years of messages, as a browser has it on its disk: people write it, each on a device of
- * their own and offline, a relay gets it, and a browser profile with two devices joins and takes it all in.
- * Everything is done by what ships. It takes minutes, so that relay and profile are kept for the next run.
+ * Prepares a browser profile with years of messages, using only production code. Members write
+ * offline on separate devices and sync to a relay. A profile with two devices then joins and
+ * downloads everything. This takes minutes, so the relay's data and the profile are cached.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { mkdir, rm, writeFile } from "node:fs/promises";
@@ -25,28 +25,34 @@ import { DeviceTab, keepToRelays } from "../../browser/harness/device.ts";
 import { freePort } from "../../support/free-port.ts";
 import { RelayProcess } from "../../support/relay.ts";
 
-/** Raised when what is prepared here changes. */
+/** Increment this when the prepared data changes. */
 const version = 2;
 
 const people = ["Ana", "Ben", "Cora", "Deniz"];
-/** As many as an entry may hold beside the time of the clock; the newest stand in entries of their own, as people write them. */
+/**
+ * The most messages that fit in an entry beside its timestamp. The newest messages get one entry
+ * each, as in live chat.
+ */
 const entryMessages = 255;
 const newestEach = 500;
 const threadEvery = 10;
 export const threadAnswers = (people.length * newestEach) / threadEvery;
-/** One a minute, up to now. */
+/** One message per minute, ending now. */
 export const everyMs = 60_000;
 
-/** Of ordinary length, as chat has them. */
+/** Text for chat messages of typical length. */
 const lorem =
   "shall we meet at the garden tomorrow morning and bring the seedlings from the shed before it rains again";
 
 export interface History {
   readonly port: number;
-  /** Paths within the app, behind `#`. */
+  /** App routes, as URL fragments. */
   readonly long: string;
   readonly short: string;
-  /** As long as the short one, with all that `amendmentsAfter` says. The newest message is in a long thread. */
+  /**
+   * A channel as long as the short one, with the replies, reactions and pins of `amendmentsAfter`.
+   * Its newest message is in a long thread.
+   */
   readonly lively: string;
   readonly shortMessages: number;
 }
@@ -66,9 +72,9 @@ export class Stage {
     this.origin = `http://localhost:${history.port}`;
   }
 
-  /** @param messages in the long channel. */
+  /** @param messages The number of messages in the long channel. */
   static async open(messages: number, say: (words: string) => void): Promise<Stage> {
-    // Now, and not when all messages are written.
+    // Fail now, before spending time on writing the messages.
     requireChromium();
     const folder = join(tmpdir(), `skein-bench-chat-${messages}`);
     const file = join(folder, "history.json");
@@ -99,12 +105,12 @@ export class Stage {
     }
   }
 
-  /** The browser started anew, with everything on its disk. */
+  /** Restarts the browser with the prepared profile. */
   browser(): Promise<BrowserContext> {
     return openBrowser(this.#folder);
   }
 
-  /** The service worker would go on with the build that it has until somebody lets it take the new one. */
+  /** The service worker keeps serving its cached build until the update is accepted. */
   async #renewApp(): Promise<void> {
     await using context = await this.browser();
     const page = await context.newPage();
@@ -255,7 +261,7 @@ async function openDevice(origin: string, name: string): Promise<LiveApp> {
   if (relay === undefined) throw new Error(`${origin} is no relay`);
   const kv = new MemoryDisk(deviceStores).open();
   const platform = nodePlatform({ kv, relay, newPeerSocket: undefined, isReader: false });
-  // Several devices of one process differ as those of one browser do.
+  // Distinguish devices in one process by replica name, as in one browser.
   const app = await openApp({
     platform: { ...platform, replica: name.toLowerCase() },
     onBug: (error) => {
@@ -289,8 +295,9 @@ async function append(
 }
 
 /**
- * What goes with somebody's next message: two in five are answers, one has a reaction, and 48 in all are pinned. Since
- * people write offline it is about the `question` or about their own, 4 or 8 further up.
+ * The operations that accompany an author's next message. Of five messages, two are replies and one
+ * has a reaction; 48 in total are pinned. Authors write offline, so the target is either `question`
+ * or their own message 4 or 8 positions earlier.
  */
 function amendmentsAfter(said: readonly Stamp[], question: Stamp): RawOperation[] {
   const meant = said.at(-1 - (said.length % 2));
@@ -307,7 +314,7 @@ export async function until(isSo: () => boolean): Promise<void> {
   while (!isSo()) await new Promise((resolve) => setTimeout(resolve, 20));
 }
 
-/** A channel opens at its newest messages only for who has read them. */
+/** Marks channels as read, because only then do they open at the newest message. */
 async function readAll(page: Page, channels: readonly string[]): Promise<void> {
   await page.bringToFront();
   // A busy machine takes a while to count a million.
@@ -316,20 +323,20 @@ async function readAll(page: Page, channels: readonly string[]): Promise<void> {
     const link = page.getByRole("region", { name: "Channels" }).getByRole("link", { name });
     await link.click();
     await page.getByRole("log", { name: `Messages in ${name}` }).waitFor();
-    // Until then it may not have been counted.
+    // The unread count may not be ready before this.
     await page.waitForTimeout(2_000);
     const newest = page.getByRole("button", { name: /Newest|new$/ });
     while (/unread/.test(await link.innerText())) {
-      // It goes when the newest messages are there.
+      // The button disappears once the newest messages are shown.
       await newest.click({ timeout: 500 }).catch(() => {});
       await page.waitForTimeout(500);
     }
   }
 }
 
-/** Asks the browser's database itself: no view says how many messages there are. */
+/** Queries IndexedDB directly, because no view shows the message count. */
 async function untilHeld(page: Page, name: string, channel: DocumentId, count: number) {
-  // Not `waitForFunction`, which takes a promise for a yes.
+  // `waitForFunction` would treat the returned promise as truthy.
   const isHeld = () =>
     page.evaluate(
       async ([database, wanted, least]) => {

@@ -1,9 +1,12 @@
-/** How long somebody waits who is led far into a channel: to a day, a thread, or the first unread message. */
+/** Measures jumps within a channel: to a date, a thread or the first unread message. */
 import type { Page } from "@playwright/test";
 import { isoDay } from "@skein/client/ui/time-text.ts";
 import { led, ledToUnread, openingMs, threadShown } from "./watching.ts";
 
-/** From the key that says "go there". Answers also with when the message there was written; 0 leads to the first. */
+/**
+ * Times a jump to a date from the confirming key press, and also returns the timestamp of the
+ * message reached. An `atMs` of 0 jumps to the first message.
+ */
 export async function dayMs(page: Page, address: string, atMs: number) {
   await openingMs(page, address);
   await page
@@ -20,7 +23,7 @@ export async function dayMs(page: Page, address: string, atMs: number) {
   return { ms, writtenMs };
 }
 
-/** From the key that asks for the thread of the newest message. */
+/** Times opening the newest message's thread, from the key press. */
 export async function threadMs(page: Page, messages: number): Promise<number> {
   await page.locator("[data-message]").last().hover();
   await page
@@ -34,8 +37,8 @@ export async function threadMs(page: Page, messages: number): Promise<number> {
 }
 
 /**
- * From the navigation, for who presses *First unread* as soon as it is there. All from the day of `atMs` on is
- * marked unread for that, and read again afterwards.
+ * Times from navigation, pressing *First unread* as soon as it appears. Messages from the day of
+ * `atMs` onwards are marked unread first, and marked read afterwards.
  */
 export async function firstUnreadMs(page: Page, address: string, atMs: number): Promise<number> {
   const { writtenMs } = await dayMs(page, address, atMs);
@@ -48,10 +51,10 @@ export async function firstUnreadMs(page: Page, address: string, atMs: number): 
   const ms = await ledToUnread(page);
   const shown = await page.locator(".message-sought time").getAttribute("datetime");
   if (Date.parse(shown ?? "") !== writtenMs) {
-    // Each run adds messages, and no more than some 8,000 are looked through.
+    // Each run adds messages, and the app searches only about 8,000.
     throw new Error(`led to a message of ${shown}; after many runs, delete the bench's folder`);
   }
-  // Then it has been read.
+  // Wait for the channel to be marked as read.
   await page.waitForTimeout(2_000);
   await link.filter({ hasNotText: /unread/ }).waitFor();
   return ms;

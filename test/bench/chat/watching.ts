@@ -1,13 +1,13 @@
-/** What the bench asks of a page: when something is painted, and what the page takes for it. */
+/** Page instrumentation for paint times and resource use. */
 import type { CDPSession, Page } from "@playwright/test";
 
 /**
- * Put into a page before anything of the app runs. When words were painted the browser itself says (Element
- * Timing): the moment that they stood on the screen, to 4 ms. Frames that a script counts are up to two more.
+ * Injected before the app starts. Paint times come from Element Timing and are accurate to 4 ms.
+ * Counting frames in a script would add up to two frames.
  */
 export function watchPaints(): void {
   const frame = () => new Promise((resolve) => requestAnimationFrame(resolve));
-  // Only what is new is looked at: this runs between a key and its frame, and is counted.
+  // Inspect only added nodes, because this runs within the measured key-to-frame time.
   const marking = new MutationObserver((records) => {
     for (const added of records.flatMap(({ addedNodes }) => [...addedNodes])) {
       if (!(added instanceof Element)) continue;
@@ -17,7 +17,7 @@ export function watchPaints(): void {
     }
   });
   marking.observe(document, { childList: true, subtree: true });
-  /** Resolves with the moment at which a part of a message that is sought was painted. */
+  /** Resolves with the time at which a matching message element was painted. */
   const painted = (isSought: (part: Element) => boolean): Promise<number> =>
     new Promise((resolve) => {
       const observer = new PerformanceObserver((list) => {
@@ -32,7 +32,10 @@ export function watchPaints(): void {
     });
   const isNewest = (part: Element): boolean =>
     [...document.querySelectorAll('[role="log"] [data-message]')].at(-1)?.contains(part) === true;
-  /** How long each page of older messages was read: from the first question to the database until the last answer. */
+  /**
+   * The read time of each page of older messages, from the first database request to the last
+   * result.
+   */
   const readMs: number[] = [];
   let askedAt = 0;
   const ask = Object.getOwnPropertyDescriptor(IDBDatabase.prototype, "transaction")?.value as (
@@ -44,7 +47,7 @@ export function watchPaints(): void {
     const asked = ask.call(this, stores, ...rest);
     if (stores.includes("messages")) askedAt = performance.now();
     if (asked.mode !== "readonly" || !stores.includes("files")) return asked;
-    // Not `complete`: nobody waits for that, and it comes after the list was drawn and another frame.
+    // The app does not wait for `complete`, which fires a frame after the list is rendered.
     let storesLeft = stores.length;
     const answered = () => {
       if (--storesLeft === 0) readMs.push(performance.now() - askedAt);
@@ -55,21 +58,24 @@ export function watchPaints(): void {
   let keyAt = 0;
   addEventListener("keydown", ({ timeStamp }) => (keyAt = timeStamp), { capture: true });
   const opened = painted(isNewest);
-  /** It may have been painted on the way, out of sight: so frames are counted, and this is up to two too late. */
+  /**
+   * The message may already have been painted off screen, so count frames. This overestimates by up
+   * to two frames.
+   */
   const led = async (): Promise<number> => {
     while (document.activeElement?.matches(".message-sought") !== true) await frame();
     await frame();
     await frame();
     return performance.now();
   };
-  /** Marking is no part of what scrolling takes. */
+  /** Stop marking elements, so that it does not count towards scrolling time. */
   const listAlone = (): Element => {
     marking.disconnect();
     const list = document.querySelector('[role="log"]');
     if (list === null) throw new Error("no list");
     return list;
   };
-  /** Playwright sets no end to a script in the page: what never comes would keep the bench waiting for ever. */
+  /** Playwright has no timeout for page scripts, so a missing event would hang the benchmark. */
   const patient = (asks: Record<string, (given: never) => unknown>) => {
     const waitMsMax = 120_000;
     const bounded = Object.entries(asks).map(([name, each]) => [
@@ -90,7 +96,7 @@ export function watchPaints(): void {
   Object.assign(globalThis, {
     bench: patient({
       opened: () => opened,
-      /** Wall clock, as precise as it is. */
+      /** Returns wall-clock time, with that clock's precision. */
       said: async (text: string) => {
         const at = await painted((part) => part.textContent.includes(text));
         return { keyAt: performance.timeOrigin + keyAt, at: performance.timeOrigin + at };
@@ -110,9 +116,11 @@ export function watchPaints(): void {
         button()?.click();
         return led();
       },
-      /** How long pages of older messages took to be read since this was asked last. */
+      /** The read times of pages of older messages since the last call. */
       reads: () => readMs.splice(0),
-      /** Back by so many heights of the list. Resolves with the ms for which it stood, since nothing was above. */
+      /**
+       * Scrolls up by `pages` list heights. Resolves with the ms spent waiting for older messages.
+       */
       scrollBack: async (pages: number) => {
         const list = listAlone();
         let waitedMs = 0;
@@ -126,7 +134,9 @@ export function watchPaints(): void {
         }
         return waitedMs;
       },
-      /** As by a wheel, a message in a frame, until so many pages were read. */
+      /**
+       * Scrolls up one message per frame, like a mouse wheel, until `pages` pages have been read.
+       */
       wheelBack: async (pages: number) => {
         const list = listAlone();
         while (readMs.length < pages) {
@@ -158,13 +168,13 @@ declare const bench: Bench;
 
 /** Ms from the beginning of the navigation until the newest messages were painted. */
 export async function openingMs(page: Page, address: string): Promise<number> {
-  // Where only the fragment differs nothing would be loaded.
+  // A navigation that changes only the fragment would not reload the page.
   await page.goto("about:blank");
   await page.goto(address, { waitUntil: "commit" });
   return page.evaluate(() => bench.opened());
 }
 
-/** The same for a page of nothing but a few words: what the browser itself takes. */
+/** The baseline: the time to paint a page with only a few words. */
 export async function textMs(page: Page, origin: string): Promise<number> {
   await page.goto("about:blank");
   await page.goto(`${origin}/theme.js`, { waitUntil: "commit" });
@@ -181,7 +191,7 @@ export async function textMs(page: Page, origin: string): Promise<number> {
   );
 }
 
-/** From a key to a paragraph that it adds to such a page. */
+/** The baseline time from a key press to a new paragraph on a plain page. */
 export async function bareKeyMs(page: Page): Promise<number> {
   const shown = page.evaluate(
     () =>
@@ -205,13 +215,13 @@ export async function bareKeyMs(page: Page): Promise<number> {
         addEventListener("keydown", write, { once: true });
       }),
   );
-  // The page must listen by then.
+  // Wait until the page's listener is installed.
   await page.evaluate(() => undefined);
   await page.keyboard.press("Enter");
   return shown;
 }
 
-/** In such a page as many paragraphs as a height of the list has messages take the place of others, `times` over. */
+/** The scrolling baseline: replaces a screenful of paragraphs on a plain page `times` times. */
 const barePages = (page: Page, times: number): Promise<void> =>
   page.evaluate(async (count) => {
     const frame = () => new Promise((resolve) => requestAnimationFrame(resolve));
@@ -230,26 +240,26 @@ const barePages = (page: Page, times: number): Promise<void> =>
     }
   }, times);
 
-/** Of pages of 100 messages that were read since the last time. */
+/** The read times of 100-message pages since the last call. */
 export const reads = (page: Page) => page.evaluate(() => bench.reads());
 
-/** The same of so many pages, while somebody scrolls no faster than they can follow. */
+/** The read times of `pages` pages while scrolling at a readable speed. */
 export const readsByWheel = (page: Page, pages: number) =>
   page.evaluate((count) => bench.wheelBack(count), pages);
 
-/** Ms from the last key until the message that somebody is led to is on the screen. */
+/** Milliseconds from the last key press until the jump's target message is visible. */
 export const led = (page: Page) => page.evaluate(() => bench.led());
 
-/** The same from the navigation, by the button *First unread*. */
+/** Milliseconds from navigation until the *First unread* button has shown its message. */
 export const ledToUnread = (page: Page) => page.evaluate(() => bench.ledToUnread());
 
-/** Ms from the last key until a thread of so many messages, or more, is drawn. */
+/** Milliseconds from the last key press until a thread shows at least `messages` messages. */
 export const threadShown = (page: Page, messages: number) =>
   page.evaluate((count) => bench.threadShown(count), messages);
 
 export const said = (page: Page, text: string) => page.evaluate((words) => bench.said(words), text);
 
-/** What the page's main thread takes, in its own time, whatever else the machine does. */
+/** Measures the CPU time of the page's main thread, independently of other load on the machine. */
 export class Thread {
   readonly #page: Page;
   readonly #session: CDPSession;
@@ -265,7 +275,7 @@ export class Thread {
     return new Thread(page, session);
   }
 
-  /** `drawnMs` for each height of the list, `waitedMs` for all of them. */
+  /** `drawnMs` is per list height, and `waitedMs` is the total. */
   async pagesBack(pages: number): Promise<{ readonly drawnMs: number; readonly waitedMs: number }> {
     let waitedMs = 0;
     const drawnMs = await this.#msOfEach(pages, async () => {
@@ -284,7 +294,7 @@ export class Thread {
     return ((await this.taken()) - before) / count;
   }
 
-  /** Milliseconds of a processor, since the page began. */
+  /** CPU milliseconds since the page loaded. */
   async taken(): Promise<number> {
     return 1_000 * (await this.#metric("TaskDuration"));
   }

@@ -22,15 +22,15 @@ import { addMember } from "./members.ts";
 export interface Company {
   /** Each is a space of its own. */
   readonly conversations: number;
-  /** Besides this person. Each has written a message, and read those before it. */
+  /** The number of other members. Each has written a message, and read those before it. */
   readonly members: number;
 }
 
-/** The app is restarted after so many, which leaves the earlier ones idle. */
+/** The app restarts after this many conversations, which leaves the earlier ones idle. */
 const conversationsAtOnce = 40;
 const memberRoundsMax = 20;
 
-/** A device of its own in the browser. Resolves with the address of its first channel. */
+/** Creates a separate device in the browser. Resolves with the URL of its first channel. */
 export async function prepare(
   browser: BrowserContext,
   origin: string,

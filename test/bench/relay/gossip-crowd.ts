@@ -1,6 +1,7 @@
 /**
- * People of one space who gossip about who is here, at a relay that runs: the shipped code in real time.
- * Their whispers have the form of real ones and are neither sealed nor signed, which a relay cannot tell.
+ * Members of one space that gossip presence through a running relay, with production code in real
+ * time. Their messages are well-formed but neither encrypted nor signed, which a relay cannot
+ * detect.
  */
 import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -25,14 +26,14 @@ const random = {
 };
 const tagBytes = 16;
 const noEpoch = epochId(new Uint8Array(idBytes.epoch));
-/** As often as anybody is looked after. */
+/** The interval at which members' timers are checked. */
 const tickMs = 20;
 const atOnce = 25;
-/** Half seconds until what has not arrived is lost. */
+/** The number of half-second waits before an undelivered message counts as lost. */
 const waitsMax = 20;
 
 export interface Traffic {
-  /** Whispers that members sent to one another, and those that reached them. */
+  /** The number of gossip messages sent and received. */
   sent: number;
   received: number;
   sentBytes: number;
@@ -54,7 +55,7 @@ export class GossipCrowd {
   readonly #nonce = random.bytes(16);
   #ticking: ReturnType<typeof setInterval> | undefined;
 
-  /** All are there and know each other, as after a while. */
+  /** Starts in the steady state, with all members connected and known to each other. */
   static async gather(port: number, count: number): Promise<GossipCrowd> {
     const suite = await webSuite();
     const crowd = new GossipCrowd(await newSpace(suite, random));
@@ -97,7 +98,7 @@ export class GossipCrowd {
     this.#space = space;
   }
 
-  /** For so long, with as many changes a second among all. What is on its way then has arrived. */
+  /** Runs for `seconds` at this total change rate, then waits for messages in flight. */
   async live(seconds: number, changesPerSecond: number): Promise<Traffic> {
     const before = { ...this.traffic };
     this.#ticking ??= setInterval(() => this.#tick(), tickMs);
@@ -156,7 +157,7 @@ export class GossipCrowd {
     if (bytes[0] !== layouts.whisper.number) return;
     this.traffic.received++;
     this.traffic.receivedBytes += bytes.length;
-    // After the end they only count.
+    // After the run has ended, messages are only counted.
     if (this.#ticking === undefined) return;
     const frame = decodeFrame(new Uint8Array(bytes));
     if (isMalformed(frame) || frame.type !== "whisper") throw new Error("no whisper");

@@ -1,6 +1,6 @@
 /**
- * A server on one processor under a load from the other, and what it took: processor time by its own
- * account, and how long messages are on their way in one room that is asked again and again.
+ * Runs a server on one core and a load generator on the other. Measures the server's self-reported
+ * CPU time, and the latency of repeated probes in one room.
  */
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -13,7 +13,10 @@ import type { ServerKind, Usage } from "./server.ts";
 const canPin = availableParallelism() > 1 && spawnSync("taskset", ["--version"]).status === 0;
 const serverCore = "1";
 
-/** Keeps this process off the server's processor meanwhile. What it starts later would inherit that. */
+/**
+ * Keeps this process off the server's core during the measurement only, because processes that it
+ * starts later would inherit the affinity.
+ */
 export async function makingWay<T>(
   say: (words: string) => void,
   measure: () => Promise<T>,
@@ -34,11 +37,11 @@ export async function makingWay<T>(
 
 export class ServerProcess {
   readonly port: number;
-  /** Where it keeps what it keeps. */
+  /** The server's data folder. */
   readonly folder: string;
   readonly #child: ChildProcess;
 
-  /** @param folder what another has left there, to go on from. */
+  /** @param folder An earlier server's data folder to reuse. */
   static async start(
     kind: ServerKind,
     folder = mkdtempSync(join(tmpdir(), "skein-bench-")),
@@ -60,7 +63,7 @@ export class ServerProcess {
     this.port = port;
   }
 
-  /** @param of "live": garbage is collected before. */
+  /** @param of With "live", garbage is collected first. */
   async usage(of: "all" | "live" = "all"): Promise<Usage> {
     const answer = once(this.#child, "message");
     this.#child.send(of);
@@ -73,7 +76,7 @@ export class ServerProcess {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  /** At once, and what is on the disk stays there. */
+  /** Kills the server immediately and keeps its data. */
   async kill(): Promise<void> {
     const ended = once(this.#child, "exit");
     this.#child.disconnect();
@@ -84,7 +87,7 @@ export class ServerProcess {
 export interface Load extends Size {
   readonly server: ServerKind;
   readonly crowd: Crowd;
-  /** Messages that arrive, of all together. */
+  /** The total rate of messages received by all clients. */
   readonly deliveriesPerSecond: number;
   readonly seconds: number;
   /** Sends as fast as the server delivers. `deliveriesPerSecond` only caps the total. */
@@ -92,7 +95,7 @@ export interface Load extends Size {
 }
 
 export interface Taken {
-  /** Of the server's processor time, for each message that arrived at somebody. */
+  /** Server CPU time per delivered message. */
   readonly cpuUs: number;
   readonly deliveriesPerSecond: number;
   /** Share of its core that the load generator used. Near 1, it is the limit. */
@@ -102,11 +105,14 @@ export interface Taken {
   readonly p50Ms: number;
   /** 99 % of messages took no longer, in ms. */
   readonly p99Ms: number;
-  /** Of `deliveries`: less than 1 where a server has dropped messages or readers, or joins messages. */
+  /**
+   * The fraction of `deliveries` received. Below 1 if a server drops messages or readers, or merges
+   * messages.
+   */
   readonly arrivedShare: number;
 }
 
-/** Everybody enters, then speaks for so many seconds. */
+/** Connects all clients, then sends messages for the load's duration. */
 export async function underLoad(load: Load): Promise<Taken> {
   const server = await ServerProcess.start(load.server);
   try {
@@ -120,12 +126,12 @@ export async function underLoad(load: Load): Promise<Taken> {
   }
 }
 
-/** Until V8 has compiled what is hot, on the processor that it shares with it. */
+/** Time for V8 to optimise hot code, on the same core as the server. */
 export const warmSeconds = 3;
 
 /** All members of all rooms. */
 export class Speakers {
-  /** Seat by seat, each of all rooms. */
+  /** Ordered by seat, then by room. */
   readonly members: readonly Member[];
   readonly #writers: readonly Member[];
   readonly #first: readonly Member[];
@@ -172,7 +178,7 @@ export class Speakers {
   async speak(deliveriesPerSecond: number, seconds: number, saturates = false): Promise<Taken> {
     const heardBefore = this.#heard;
     const asking = new Asking(this.#first);
-    // Each once a second, and each at a moment of its own, as devices have.
+    // Tick each member once a second, staggered as real devices are.
     let slice = 0;
     const ticking = setInterval(() => {
       for (let index = slice; index < this.members.length; index += tickSlices) {
@@ -187,14 +193,14 @@ export class Speakers {
     const said = await (saturates
       ? this.#saturate(asking, messagesPerSecond * seconds, seconds)
       : this.#pace(messagesPerSecond, seconds));
-    // What is still on its way then is late by as much as `p99Ms` tells.
+    // `p99Ms` accounts for the delay of messages that are still in flight.
     const tookSeconds = (performance.now() - began) / 1_000;
     const own = process.cpuUsage(ownBefore);
     const { p50Ms, p99Ms, said: asked } = await asking.end();
     const serverLoad =
       ((await this.#server.usage()).cpuMs - before.cpuMs) / (performance.now() - began);
     await this.#quiet();
-    // Not what is counted at the other end: some servers join messages, some answer authors, too.
+    // Receivers' counts are unusable: some servers merge messages, and some echo them to authors.
     const deliveries = (said + asked) * this.#others;
     const after = await this.#server.usage();
     clearInterval(ticking);
@@ -210,7 +216,7 @@ export class Speakers {
     };
   }
 
-  /** How many messages were said. */
+  /** Returns the number of messages sent. */
   async #pace(messagesPerSecond: number, seconds: number): Promise<number> {
     const began = performance.now();
     let said = 0;
@@ -241,7 +247,9 @@ export class Speakers {
     return said;
   }
 
-  /** One member says so many, no faster than another hears them and the server confirms them. */
+  /**
+   * Sends `count` messages, no faster than the reader receives and the server acknowledges them.
+   */
   async pass(writer: Member, reader: Member, count: number): Promise<void> {
     const before = reader.heard;
     for (let said = 0; said < count; said++) {
@@ -260,7 +268,7 @@ export class Speakers {
     }
   }
 
-  /** What was said has arrived: what is on its way has cost something already. */
+  /** Waits for messages in flight, since part of their cost has already been counted. */
   async #quiet(): Promise<void> {
     for (let before = -1; before !== this.#heard;) {
       before = this.#heard;
@@ -279,10 +287,13 @@ const quietMs = 1_000;
 const passingMax = 8;
 
 const atOnce = 25;
-/** For what servers do after somebody has entered. */
+/** Time for the work that servers do after a client joins. */
 const settleMs = 300;
 
-/** The first of a room says one long thing at a time; how long until each of the others has it is noted. */
+/**
+ * Measures latency. A room's first member sends one long probe message at a time, and its arrival
+ * at each other member is timed.
+ */
 class Asking {
   readonly #room: readonly Member[];
   readonly #tookMs: number[] = [];
@@ -337,5 +348,5 @@ class Asking {
 }
 
 export const askEveryMs = 10;
-/** Beyond that it does not matter how long. */
+/** Latencies above this need not be measured exactly. */
 const tooLongMs = 2_000;

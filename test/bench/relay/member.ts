@@ -1,22 +1,22 @@
-/** Whoever is in a room of a server under load, whatever protocol is spoken there. */
+/** A protocol-independent interface for a load test client in a room. */
 
 export interface Member {
-  /** Messages of others that have come. */
+  /** The number of messages received from others. */
   readonly heard: number;
-  /** Own messages that the server has not confirmed, where it does: more than a window of them is too many. */
+  /** Sent messages that await acknowledgement, if the server sends any. Must fit in one window. */
   readonly unconfirmed?: number;
-  /** Told of each that is long: only one person in a server says such. */
+  /** Called for each long message (a latency probe). Only one client per server sends them. */
   onLong: (() => void) | undefined;
-  /** Says its next message, for everybody else in the room. */
+  /** Sends its next message to the rest of the room. */
   say(): void;
-  /** What a real client does now and then, called once a second. */
+  /** Performs a real client's periodic work. Called once a second. */
   tick(): void;
-  /** Stops reading, for good. */
+  /** Stops reading permanently. */
   stall(): void;
   close(): void;
 }
 
-/** Members for one kind of server; what they say is made beforehand and the same in every round. */
+/** Clients for one kind of server. Their messages are prepared once and reused in every round. */
 export interface Crowd {
   enter(port: number, room: number, seat: number): Promise<Member>;
 }
@@ -24,22 +24,22 @@ export interface Crowd {
 export interface Size {
   readonly rooms: number;
   readonly seats: number;
-  /** Those in each room who say something. */
+  /** The number of writers per room. */
   readonly writers: number;
-  /** That each of them may say. */
+  /** The maximum messages per writer. */
   readonly messages: number;
-  /** Long ones, that the first writer of the first room says, and nothing else. */
+  /** The number of latency probes. The first writer of the first room sends only these. */
   readonly long: number;
 }
 
-/** From here on a message counts as long. */
+/** The minimum size of a latency probe. */
 export const longBytes = 400;
 
-/** How many messages a seat has to say. */
+/** The number of messages that a seat sends. */
 export function messagesOf(size: Size, room: number, seat: number): number {
   if (isAsker(room, seat)) return size.long;
   return seat < size.writers ? size.messages : 0;
 }
 
-/** Whoever says the long ones. */
+/** Whether this seat sends the latency probes. */
 export const isAsker = (room: number, seat: number): boolean => room === 0 && seat === 0;

@@ -1,4 +1,6 @@
-/** Clients of a server that looks at nothing: messages as long as an entry with a key or two. */
+/**
+ * Clients of a plain broadcast server. Messages are the size of an entry with a keystroke or two.
+ */
 import { randomBytes } from "node:crypto";
 import { type Crowd, isAsker, longBytes, type Member } from "./member.ts";
 import { masked, Wire } from "./wire.ts";
@@ -18,14 +20,14 @@ export class PlainCrowd implements Crowd {
   }
 }
 
-/** Says what `next` gives, and counts what comes. */
+/** Sends the messages that `next` returns, and counts those received. */
 export class PlainMember implements Member {
   heard = 0;
   onLong: (() => void) | undefined;
   readonly #wire: Wire;
   readonly #next: () => Buffer;
 
-  /** @param isHeard whether a message is another's; without it, each is. */
+  /** @param isHeard Whether a message came from another client. By default, all count. */
   constructor(wire: Wire, next: () => Buffer, isHeard?: (bytes: Buffer, begin: number) => boolean) {
     this.#wire = wire;
     this.#next = next;

@@ -1,6 +1,6 @@
 /**
- * One of the servers that are compared, as a process of its own: `server.ts KIND FOLDER`. Says its port
- * over the channel to its parent, and then what it has used whenever it is asked.
+ * `server.ts KIND FOLDER` runs one of the compared servers. It sends its port to the parent over
+ * IPC, and then reports its resource use on request.
  */
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -15,7 +15,7 @@ export type ServerKind = "bare" | "skein" | "y-websocket" | "hocuspocus";
 /** What a server process has used since it began. */
 export interface Usage {
   readonly cpuMs: number;
-  /** Objects and buffers; live ones only, if garbage was to be collected. */
+  /** Objects and buffers. Counts only live ones if garbage collection was requested. */
   readonly heapBytes: number;
   readonly rssBytes: number;
 }
@@ -23,7 +23,7 @@ export interface Usage {
 const starters: Record<ServerKind, (folder: string) => Promise<number>> = {
   bare: async () => listen(broadcast),
 
-  /** The program itself, with its files in the folder. */
+  /** The real relay program, with its data in the folder. */
   async skein(folder) {
     const port = await freePort();
     Object.assign(process.env, {
@@ -56,7 +56,7 @@ const starters: Record<ServerKind, (folder: string) => Promise<number>> = {
   },
 };
 
-/** The limit: each message to everybody else in the room, without a look at it. */
+/** The lower bound: forwards each message to the rest of the room without parsing it. */
 function broadcast(sockets: WebSocketServer): void {
   const rooms = new Map<string, Set<WebSocket>>();
   sockets.on("connection", (ws, { url = "" }) => {
@@ -77,7 +77,7 @@ async function listen(speak: (sockets: WebSocketServer) => void): Promise<number
 }
 
 function usage(collects: boolean): Usage {
-  // What V8 keeps in reserve after a rush is given back, too.
+  // Also release the memory that V8 reserves after a burst.
   if (collects) globalThis.gc?.({ type: "major", execution: "sync", flavor: "last-resort" });
   const { user, system } = process.cpuUsage();
   const { heapUsed, external, rss } = process.memoryUsage();

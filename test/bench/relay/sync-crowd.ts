@@ -1,6 +1,6 @@
 /**
- * Devices at `/sync` as a relay sees them: keys proven, logs of signed entries, confirmations once a
- * second. Bodies are noise, which a relay cannot tell from sealed ones.
+ * Simulated devices on `/sync` that authenticate, send signed entries and acknowledge once a
+ * second. Bodies are random bytes, which a relay cannot distinguish from ciphertext.
  */
 import { createPrivateKey, randomBytes, sign } from "node:crypto";
 import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
@@ -30,7 +30,7 @@ import { type Crowd, isAsker, longBytes, type Member, messagesOf, type Size } fr
 import { frameAt, prepare, type Prepared } from "./prepared.ts";
 import { masked, Wire } from "./wire.ts";
 
-/** A key or two, sealed and padded. */
+/** One or two keystrokes, encrypted and padded. */
 const keysBytes = 48;
 const cursorBytes = 64;
 const clockBytes = 200;
@@ -44,17 +44,17 @@ const random: Random = {
 };
 
 export interface SyncSpeech {
-  /** Entries, or whispers as cursors make them. */
+  /** Whether clients send entries or ephemeral cursor messages. */
   readonly says: "entries" | "whispers";
-  /** Of an entry's body; without it, a key or two. */
+  /** The size of an entry's body. Defaults to one or two keystrokes. */
   readonly bodyBytes?: number;
-  /** Delivery clocks that each has to publish. */
+  /** The number of delivery clocks that each client publishes. */
   readonly clocks?: number;
 }
 
 interface Seat {
   readonly pair: SigningPair;
-  /** Said before the first message. */
+  /** Sent before the first message. */
   readonly alias: Buffer;
   readonly messages: Prepared;
   readonly clocks: readonly Buffer[];
@@ -94,7 +94,7 @@ export class SyncCrowd implements Crowd {
     this.#receipts = receipts;
   }
 
-  /** The same, who publish their delivery clocks once a second, as devices do while entries come. */
+  /** Returns clients that also publish delivery clocks once a second, as receiving devices do. */
   withReceipts(): SyncCrowd {
     return new SyncCrowd(this.#suite, this.#spaces, true);
   }
@@ -108,7 +108,9 @@ export class SyncCrowd implements Crowd {
   }
 }
 
-/** A device's way into a space where nothing was said yet, and whom the relay names there. */
+/**
+ * Connects a device to an empty space. Also returns the replicas that the relay lists as online.
+ */
 export async function enterSpace(
   suite: Suite,
   port: number,
@@ -162,7 +164,7 @@ export async function enterSpace(
     replicas: [{ publicKey, proof: await suite.sign(secret, accessLabels.replica, keyProof) }],
   });
   const { present } = await next("welcome");
-  // Whoever enters before anything was said holds what the relay holds.
+  // The space is empty, so the client's digest equals the relay's.
   const digest = await next("digest");
   say({ ...digest, space: 0 });
   return { wire, present };
@@ -239,7 +241,7 @@ class SyncMember implements Member {
   readonly #seat: Seat;
   #said = 0;
   #clocks = 0;
-  /** What came of each log, and was not confirmed yet. */
+  /** For each log, the received position that has not been acknowledged yet. */
   readonly #came = new Map<number, number>();
 
   constructor(wire: Wire, seat: Seat) {
@@ -284,7 +286,7 @@ class SyncMember implements Member {
   #hear(bytes: Buffer, begin: number, end: number): void {
     const type = bytes[begin];
     if (type === layouts.entry.number) {
-      // Log and seq, without a decoder: as many as there are deliveries.
+      // Read the log and seq without the decoder, because this runs for every delivery.
       let at = begin + 1;
       const read = (): number => {
         let value = 0;

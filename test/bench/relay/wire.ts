@@ -1,6 +1,6 @@
 /**
- * A WebSocket client that is cheap enough not to be what is measured: it looks at the head of each
- * frame and copies nothing. What it sends often is masked beforehand.
+ * A WebSocket client that is fast enough not to distort measurements. It parses only frame headers,
+ * copies nothing, and masks frequent messages in advance.
  */
 import { randomBytes } from "node:crypto";
 import { connect, type Socket } from "node:net";
@@ -11,10 +11,10 @@ const readBuffer = Buffer.alloc(65_536);
 
 export class Wire {
   readonly #socket: Socket;
-  /** The beginning of a frame whose end has not come. */
+  /** The start of an incomplete frame. */
   #rest = nothing;
   #long: LongMessage | undefined;
-  /** Of longer messages only the beginning is kept: for who does not read them. */
+  /** Longer messages are truncated. For callers that do not read them. */
   wholeBytesMax = Number.POSITIVE_INFINITY;
   /** A message is `bytes` from `begin` to `end`; the next read overwrites them. */
   onMessage: (bytes: Buffer, begin: number, end: number) => void = () => {};
@@ -51,7 +51,7 @@ export class Wire {
         wire.#rest = answer.subarray(end + 4);
         hear = (more) => wire.#read(more);
         resolve(wire);
-        // Whoever opened it listens by then.
+        // By then the caller has attached its listener.
         setImmediate(() => wire.#read(nothing));
       };
     });
@@ -63,7 +63,7 @@ export class Wire {
     socket.on("error", () => {});
   }
 
-  /** @param frames whole ones, as `masked` makes them. */
+  /** @param frames Complete frames, as returned by `masked`. */
   write(frames: Uint8Array): void {
     this.#socket.write(frames);
   }
@@ -103,7 +103,7 @@ export class Wire {
     if (at < chunk.length) this.#rest = Buffer.from(chunk.subarray(at));
   }
 
-  /** Lets its bytes go by; what comes behind it. */
+  /** Skips the rest of a long message, and returns the bytes after it. */
   #pass(long: LongMessage, bytes: Buffer): Buffer {
     long.missing -= bytes.length;
     if (long.missing > 0) return nothing;
@@ -113,7 +113,7 @@ export class Wire {
   }
 }
 
-/** A binary message whose end has not come. */
+/** An incomplete binary message. */
 interface LongMessage {
   readonly bytes: Buffer;
   readonly begin: number;
@@ -121,7 +121,7 @@ interface LongMessage {
   missing: number;
 }
 
-/** How much of it is there in any case. */
+/** The minimum prefix of a message that is always kept. */
 const headBytes = 64;
 
 /** A binary message as a client frames it. */

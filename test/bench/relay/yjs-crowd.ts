@@ -1,4 +1,4 @@
-/** Clients of servers of Yjs documents: each types into the text of its room, key by key. */
+/** Clients for Yjs servers. Each types into its room's text, one keystroke at a time. */
 import { Awareness, encodeAwarenessUpdate } from "y-protocols/awareness";
 import * as Y from "yjs";
 import { masked, Wire } from "./wire.ts";
@@ -8,9 +8,9 @@ import { frameAt, prepare, type Prepared } from "./prepared.ts";
 
 export interface YjsDialect {
   readonly path: (room: string) => string;
-  /** What stands before every message. */
+  /** The prefix of every message. */
   readonly prefix: (room: string) => Uint8Array;
-  /** Said once before anything else. */
+  /** Sent once, before any other message. */
   readonly opening?: (room: string) => Uint8Array;
 }
 
@@ -31,7 +31,7 @@ export const hocuspocusDialect: YjsDialect = {
 
 const [sync, update, awareness] = [0, 2, 1];
 
-/** Keys, or where the cursor is. */
+/** Whether clients send keystrokes or cursor positions. */
 export type YjsSpeech = "updates" | "awareness";
 
 export class YjsCrowd implements Crowd {
@@ -80,7 +80,7 @@ export class YjsCrowd implements Crowd {
 
 const roomName = (room: number): string => `room${String(room).padStart(5, "0")}`;
 
-/** Of somebody who goes through `texts` again and again. */
+/** The updates of a user who types `texts` repeatedly. */
 function typedUpdates(count: number, texts: string | readonly string[]): Uint8Array[] {
   const doc = new Y.Doc();
   const text = doc.getText("text");
@@ -92,7 +92,7 @@ function typedUpdates(count: number, texts: string | readonly string[]): Uint8Ar
   return updates;
 }
 
-/** As editors tell them. */
+/** Cursor updates in the format that editors send. */
 function movedCursors(count: number, texts: string | readonly string[]): Uint8Array[] {
   const own = new Awareness(new Y.Doc());
   const states = Array.from({ length: count }, (_, clock) => {

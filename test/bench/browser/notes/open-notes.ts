@@ -1,6 +1,6 @@
 /**
- * A device's notes in the page: bytes in IndexedDB that become text, or the app's own editor with a caret in it.
- * `open-notes.ts` beside the bench opens the page and asks.
+ * Measures loading a note from IndexedDB, as text or into the app's focused editor. The `notes`
+ * benchmark drives this page.
  */
 import { Awareness } from "y-protocols/awareness";
 import { noteEditor } from "@skein/client/features/notes/editor/note-editor.ts";
@@ -17,9 +17,9 @@ import { stockNotes } from "./stock-notes.ts";
 
 export interface Notes {
   readonly keep: (note: number, base64: string) => Promise<void>;
-  /** Ms until its text is there. */
+  /** Milliseconds until the text is available. */
   readonly read: (note: number) => Promise<number>;
-  /** Ms until somebody can write in it. It stays open, alone. */
+  /** Milliseconds until the note is editable. It remains the only open note. */
   readonly edit: (note: number) => Promise<number>;
   readonly close: () => void;
 }
@@ -85,7 +85,7 @@ const notes: Notes = {
     });
     if (made === undefined) return broken();
     made.editor.view.focus();
-    // With its lines laid out, as somebody sees it.
+    // Force layout, so that the time includes it.
     const { height } = element.getBoundingClientRect();
     const took = performance.now() - begun;
     end = () => {
