@@ -4,53 +4,29 @@
  * leases that keep them on relays. An owner's device also orders relays to prune old entries.
  *
  *     idle ──due──▶ publishing | witnessing | renewing | ordering ──done or failed──▶ idle
- *
- * Invariants:
- * 1. A published snapshot was replayed from entries (checkpoint-builder.ts), and a relay has all
- *    its chunks before the notice that offers it is sent.
- * 2. A device confirms only what it has replayed itself, from the first entry or from a snapshot
- *    that more than one member vouches for.
- * 3. A prune order cites only its author's own snapshot, refused by no device. Another device has
- *    confirmed it, unless the space has only connected documents and the author holds every entry.
  */
-import { isMalformed } from "../../bytes/malformed.ts";
-import { covers, entriesWithin, type VersionVector } from "../../clock/version-vector.ts";
+import type { VersionVector } from "../../clock/version-vector.ts";
 import type { OpId } from "../../crdt/crdt.ts";
-import { objectKeyBytes, sealObject } from "../../crypto/sealed-object.ts";
 import type { Suite } from "../../crypto/suite.ts";
 import type { Env } from "../../env.ts";
 import type { ReplicaId, SpaceTag } from "../../id/id.ts";
-import { ifBranch } from "../../log/branch.ts";
 import type { TruncationRow } from "../../log/truncation.ts";
 import type { Session } from "../../sync/session.ts";
 import type { RegisterValues } from "../register-topics.ts";
 import type { OwnRegisterStore } from "../own-register-store.ts";
 import type { CheckpointPorts, CheckpointRules } from "./checkpoint-builder.ts";
 import type { DoneErasure, ErasedDocuments } from "./erasures.ts";
-import {
-  canonicalDigest,
-  decodeManifest,
-  encodeManifest,
-  entriesIn,
-  manifestBytesMax,
-  vectorOf,
-} from "./manifest.ts";
-import {
-  largeHistoryMark,
-  type MemberOf,
-  type Offer,
-  offersOf,
-  type SnapshotNotice,
-  withVerdict,
-} from "./notice.ts";
+import { type MemberOf, type Offer, offersOf, type SnapshotNotice } from "./notice.ts";
 import type { SnapshotPolicy } from "./policy.ts";
-import type { HeldSnapshot, SnapshotStore } from "./stored-snapshots.ts";
+import type { SnapshotStore } from "./stored-snapshots.ts";
 import type { SnapshotSource } from "./source.ts";
 import { LocalCheckpoints } from "./local-checkpoints.ts";
 import { Witnessing } from "./witnessing.ts";
 import { DocumentHistory, type DocumentPorts } from "./document-history.ts";
 import { trimLogs, trimmable, type TrimmingOptions } from "./log-trimming.ts";
 import { Leases } from "./leases.ts";
+import { Pruning } from "./pruning.ts";
+import { Publishing } from "./publishing.ts";
 import { StaleSnapshots } from "./stale-snapshots.ts";
 
 /** Why a job failed, for diagnostics. */
@@ -110,8 +86,6 @@ export class SnapshotMaintenance {
   #canReplay = true;
   /** Someone was invited, so a due snapshot does not wait for the device to be idle. */
   #isInvited = false;
-  /** A snapshot is due whatever the number of new entries. */
-  #isRequired = false;
   /** Set by each renewal: once per connection, and daily. */
   #mayReclaim = false;
   /**
@@ -120,17 +94,12 @@ export class SnapshotMaintenance {
    */
   readonly #atMs = new Map<Job, number>();
   #checkAtMs = Number.NEGATIVE_INFINITY;
-  #publishedAtMs = Number.NEGATIVE_INFINITY;
-  #publishedEntries = 0;
-  /** The number of entries that the last prune order covered. */
-  #orderedTo = 0;
-  /** The offer for which an early order was last considered. */
-  #consideredEarly: string | undefined;
   /** Jobs whose last attempt failed. They are not hurried. */
   readonly #failed = new Set<Job>();
   readonly #history: DocumentHistory;
   readonly #trimming: TrimmingOptions;
-  readonly #checkpoints: LocalCheckpoints;
+  readonly #publishing: Publishing;
+  readonly #pruning: Pruning;
   readonly #witnessing: Witnessing;
   readonly #leases: Leases;
   readonly #stale: StaleSnapshots;
@@ -139,7 +108,6 @@ export class SnapshotMaintenance {
     this.#options = options;
     const common = { ...options, isClosed: () => this.#closed, offers: () => this.#offers() };
     const checkpoints = new LocalCheckpoints(common);
-    this.#checkpoints = checkpoints;
     this.#history = new DocumentHistory(options);
     this.#trimming = { ...common, checkpoints, connected: () => this.#connected() };
     this.#witnessing = new Witnessing({
@@ -150,10 +118,19 @@ export class SnapshotMaintenance {
       retryAtMs: () => this.#retryAtMs(slowRetryFactor),
     });
     this.#leases = new Leases({ ...common, connected: () => this.#connected() });
+    const shared = { ...common, history: this.#history, leases: this.#leases };
+    this.#publishing = new Publishing({
+      ...shared,
+      checkpoints,
+      witnessing: this.#witnessing,
+      coveredEntries: () => this.#usableOffers()[0]?.entries ?? 0,
+      requestIntervalMs: slowRetryFactor * options.policy.againAfterMs,
+    });
+    this.#pruning = new Pruning({ ...shared, connected: () => this.#connected() });
     this.#stale = new StaleSnapshots({
       ...common,
       checkpoints,
-      publish: () => this.#publish(),
+      publish: () => this.#publishing.publish(),
       withdraw: () => this.withdraw(),
     });
   }
@@ -181,12 +158,8 @@ export class SnapshotMaintenance {
   }
 
   /** Makes a snapshot due, unless the one that this device holds covers the operation. */
-  async publishUpTo({ replica, seq }: OpId): Promise<void> {
-    const { shelf, suite, space } = this.#options;
-    const held = await shelf.held();
-    const manifest = held && decodeManifest(suite, space, held.manifest);
-    this.#isRequired =
-      !manifest || isMalformed(manifest) || !covers(vectorOf(manifest), replica, seq);
+  publishUpTo(id: OpId): Promise<void> {
+    return this.#publishing.require(id);
   }
 
   onNotice(): void {
@@ -302,7 +275,7 @@ export class SnapshotMaintenance {
   }
 
   #isWanted(job: Job, nowMs: number): boolean {
-    const { policy, host } = this.#options;
+    const { host } = this.#options;
     switch (job) {
       case "measure":
         return this.#history.needsMeasuring;
@@ -313,24 +286,13 @@ export class SnapshotMaintenance {
       case "check":
         return this.#stale.isDue;
       case "publish":
-        return (
-          host.mayWrite &&
-          this.#canReplay &&
-          (this.#isRequired ||
-            this.#history.isLong ||
-            this.#unpublished() >= policy.publishEntries ||
-            this.#isAskedForMore(nowMs))
-        );
+        return host.mayWrite && this.#canReplay && this.#publishing.isDue(nowMs);
       case "witness":
         return this.#canReplay && this.#witnessing.toWitness() !== undefined;
       case "renew":
         return this.#leases.isDue(nowMs);
-      case "order": {
-        const offer = host.isOwner ? this.#undisputed() : undefined;
-        if (offer === undefined) return false;
-        const isNew = this.#history.share !== "none" && stateOf(offer) !== this.#consideredEarly;
-        return isNew || this.#isPruningDue(offer);
-      }
+      case "order":
+        return this.#pruning.isDue;
     }
   }
 
@@ -345,16 +307,16 @@ export class SnapshotMaintenance {
       case "check":
         return this.#stale.check();
       case "publish":
-        return this.#ifReplayable(() => this.#publish());
+        return this.#ifReplayable(() => this.#publishing.publish());
       case "witness":
         return this.#ifReplayable(() => this.#witnessing.witness());
       case "renew":
         // A relay ignores an order while an earlier one is pending.
-        this.#consideredEarly = undefined;
+        this.#pruning.reconsider();
         this.#mayReclaim = true;
         return this.#leases.renew();
       case "order":
-        return this.#order();
+        return this.#pruning.order();
     }
   }
 
@@ -384,40 +346,10 @@ export class SnapshotMaintenance {
       .sort((a, b) => b.entries - a.entries);
   }
 
-  /** The number of applied entries that no usable snapshot covers. */
-  #unpublished(): number {
-    return entriesWithin(this.#options.host.applied) - (this.#usableOffers()[0]?.entries ?? 0);
-  }
-
   /** An owner measures from its own snapshot, because it prunes only by that. */
   #measuredOffer(): Offer | undefined {
     const { self, host } = this.#options;
     return this.#usableOffers().find(({ author }) => author === self || !host.isOwner);
-  }
-
-  /** Whether a member asks for a snapshot, and a new one would cover more than our last. */
-  #isAskedForMore(nowMs: number): boolean {
-    const { board, desk, host } = this.#options;
-    // Rate-limit this, because a device could ask forever.
-    if (nowMs < this.#publishedAtMs + slowRetryFactor * this.#options.policy.againAfterMs)
-      return false;
-    const isAsked = [...board.notices].some(
-      ([replica, { wants }]) => wants && host.memberOf(replica) !== undefined,
-    );
-    return isAsked && entriesWithin(host.applied) > (desk.notice.published?.entries ?? 0);
-  }
-
-  /** This device's own offer, unless a member has refused it. */
-  #undisputed(): Offer | undefined {
-    const { self } = this.#options;
-    return this.#offers().find(
-      ({ author, refusedBy }) => author === self && refusedBy.length === 0,
-    );
-  }
-
-  #isPruningDue(offer: Offer): boolean {
-    const { truncateEntries } = this.#options.policy;
-    return isConfirmed(offer) && offer.entries - this.#orderedTo >= truncateEntries;
   }
 
   #connected(): Session[] {
@@ -426,46 +358,7 @@ export class SnapshotMaintenance {
     );
   }
 
-  // Publishing
-
-  async #publish(): Promise<boolean> {
-    const { env, suite, desk, shelf, host, policy } = this.#options;
-    const base = await this.#checkpoints.base();
-    const made = await this.#checkpoints.replay(base, host.applied);
-    if (made === undefined || this.#closed) return false;
-    const vector = vectorOf(made);
-    const left = entriesWithin(host.applied) - entriesWithin(vector);
-    // Back off, or the entries that could not be replayed would make it due again at once.
-    if (left >= policy.publishEntries) return false;
-    // Likewise, if it would not shorten the history.
-    if (this.#history.isLong && entriesIn(made) === this.#publishedEntries) return false;
-    const manifest = encodeManifest(made);
-    if (manifest.length > manifestBytesMax) {
-      this.#checkpoints.cannot("its list of parts is too long");
-      return false;
-    }
-    const root = await sealObject(suite, env.random.bytes(objectKeyBytes), manifest);
-    await shelf.put(root.blobs);
-    const held: HeldSnapshot = { manifest, root: root.ref.chunks };
-    if (!(await this.#leases.bring(made, held.root))) return false;
-    if (this.#closed || !(await this.#checkpoints.isOfOurLogs(made))) return false;
-    await shelf.hold(held);
-    await this.#checkpoints.sweep(made);
-    const digest = canonicalDigest(suite, made);
-    const published = { digest, root: root.ref, entries: entriesIn(made) };
-    const notice = { ...desk.notice, published };
-    desk.setNotice(this.#history.isLong ? withVerdict(notice, largeHistoryMark) : notice);
-    this.#witnessing.withdrawSuperseded();
-    this.#history.onOffersChanged();
-    this.#publishedEntries = published.entries;
-    this.#isRequired = false;
-    this.#publishedAtMs = env.clock.now();
-    host.onKept("published");
-    host.onChanged();
-    return true;
-  }
-
-  // Leases and pruning
+  // Leases
 
   renewOffered(relay: Session): Promise<boolean> {
     return this.#leases.renewOffered(relay);
@@ -477,41 +370,7 @@ export class SnapshotMaintenance {
     if (relay !== undefined) await this.#options.documents?.reclaim(relay);
     return true;
   }
-
-  async #order(): Promise<boolean> {
-    const { env, host, source } = this.#options;
-    const offer = this.#undisputed();
-    const manifest = offer && (await source.manifest(offer));
-    if (offer === undefined || manifest === undefined || manifest === "void") return false;
-    if (!this.#isPruningDue(offer) && !(await this.#history.mayPruneEarly(isConfirmed(offer)))) {
-      this.#consideredEarly = stateOf(offer);
-      return true;
-    }
-    // A relay that is being refilled gets the snapshot and the entries first.
-    const isRefilling =
-      this.#leases.isDue(env.clock.now()) ||
-      this.#connected().some((relay) =>
-        manifest.logs.some(({ replica, seq }) => relay.holdsTo(replica) < seq),
-      );
-    if (isRefilling && !isConfirmed(offer)) return false;
-    const rows = manifest.logs.map(({ publicKey, seq, hash, branch }) => ({
-      publicKey,
-      seq,
-      hash,
-      ...ifBranch(branch),
-    }));
-    // The entry count serves as the order's number, because one author's snapshots only grow.
-    if (!(await host.order(offer.entries, offer.digest, rows))) return false;
-    this.#orderedTo = offer.entries;
-    this.#consideredEarly = stateOf(offer);
-    return true;
-  }
 }
-
-const isConfirmed = ({ witnesses, isOwnWitness }: Offer): boolean =>
-  witnesses.length > 0 || isOwnWitness;
-
-const stateOf = (offer: Offer): string => `${offer.entries} ${isConfirmed(offer)}`;
 
 /** Idleness has no event, so it is polled, at most this often. */
 const pollIntervalMsMin = 1_000;

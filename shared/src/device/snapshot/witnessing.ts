@@ -1,6 +1,9 @@
 /**
  * Verifies ("witnesses") the snapshots that other devices offer. It replays the same entries
  * locally, and publishes whether the result was the same.
+ *
+ * Invariant: a device confirms only what it has replayed itself, from the first entry or from a
+ * snapshot that more than one member vouches for.
  */
 import { equalBytes, toHex } from "../../bytes/bytes.ts";
 import { dominates } from "../../clock/version-vector.ts";
