@@ -139,12 +139,13 @@ export const untoldEpochs = (
   suite: VerifyingSuite,
   certificates: readonly Uint8Array[],
   announced: readonly Epoch[],
-): readonly Epoch[] =>
-  certificates.flatMap((certificate) => {
+): readonly Epoch[] => {
+  const known = new Set(announced.map(({ hash }) => hash));
+  return certificates.flatMap((certificate) => {
     const parsed = parseAccessCertificate(certificate);
     if (isMalformed(parsed) || parsed.n === 0) return [];
     const hash = toHex(certificateHash(suite, parsed));
-    if (announced.some((epoch) => epoch.hash === hash)) return [];
+    if (known.has(hash)) return [];
     const since = { id: { replica: "" as ReplicaId, seq: 0, index: 0 }, lamport: 0 };
     const [previous, salt] = [toHex(parsed.previous), toHex(parsed.salt)];
     const { n } = parsed;
@@ -162,6 +163,7 @@ export const untoldEpochs = (
       },
     ];
   });
+};
 
 export interface Holding {
   /** Former members who have the keys. */

@@ -151,19 +151,20 @@ function evaluate(
   const attempted = withRanks(doneBy(sorted, authorOf), terms);
   const judgeValidJoins = (of: DoneBy): Judged => {
     const given = caseOf(of);
-    const revocations = revocationsOf(of, new Judgement(given), sights);
+    const withAllJoins = new Judgement(given);
+    const revocations = revocationsOf(of, withAllJoins, sights);
     const reasons = given.reasons.filter(
       ({ join }) => join === undefined || !isVoid(join, revocations),
     );
-    const unrestricted = judgeInTerm({ ...given, reasons }, departures, term);
+    const known = reasons.length === given.reasons.length ? withAllJoins : undefined;
+    const unrestricted = judgeInTerm({ ...given, reasons }, departures, term, known);
     return { given, revocations, reasons, unrestricted };
   };
   // A join through a revoked owner link must not protect anyone from removal.
-  const { done, forbidden } = withoutForbidden(
-    attempted,
-    () => judgeValidJoins(attempted).unrestricted,
-  );
-  const { given, revocations, reasons, unrestricted } = judgeValidJoins(done);
+  const judged = judgeValidJoins(attempted);
+  const { done, forbidden } = withoutForbidden(attempted, () => judged.unrestricted);
+  const { given, revocations, reasons, unrestricted } =
+    done === attempted ? judged : judgeValidJoins(done);
   const policy = new InvitePolicy(done.policy, unrestricted, knows);
   const judgement =
     done.policy.length === 0
@@ -333,9 +334,10 @@ function revocationsOf(
   const byInvite = Map.groupBy(revoked, ({ op }) => op.invite);
   const byMember = Map.groupBy(removed, ({ op }) => op.member);
   const words = [...removed, ...appointed].filter((ruling) => judgement.counts(ruling));
+  const rulingsAbout = Map.groupBy(words, ({ op }) => op.member);
   // Ignore a revoke that its author backdated, as joiners would appear to have known of it.
   const isForged = (act: Act) =>
-    words.some((ruling) => ruling.op.member === act.by && sights.disowns(ruling, act));
+    rulingsAbout.get(act.by)?.some((ruling) => sights.disowns(ruling, act)) === true;
   const revocations = new Map<Offer, readonly Stamp[]>();
   for (const offer of invited) {
     const against = [
@@ -380,8 +382,9 @@ function judgeInTerm(
   given: Case<Admission>,
   departures: Departures,
   term: Term | undefined,
+  known?: Judgement<Admission>,
 ): Judgement<Admission> {
-  const judgement = judge(given, departures);
+  const judgement = judge(given, departures, known);
   if (term === undefined || judgement.rankOf(term.primary) === owner) return judgement;
   const { primary: member, since } = term;
   // Dated at the start, so that it does not bring back someone who has left.
@@ -394,8 +397,11 @@ function judgeInTerm(
  * Ensures that the space has an owner. If all owners have left, the most senior member who was
  * still present becomes one.
  */
-function judge(given: Case<Admission>, departures: Departures): Judgement<Admission> {
-  const judgement = new Judgement(given);
+function judge(
+  given: Case<Admission>,
+  departures: Departures,
+  judgement = new Judgement(given),
+): Judgement<Admission> {
   const owners = judgement.members.filter((member) => judgement.rankOf(member) === owner);
   let last: Stamp | undefined;
   for (const member of owners) {

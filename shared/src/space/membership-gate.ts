@@ -56,6 +56,9 @@ export class MembershipGate {
   readonly #record = new MembershipRecord();
   readonly #rejected: Unfounded[] = [];
   #storedCount = 0;
+  /** The entries of the newest batch, until it starts. */
+  readonly #waiting: MembershipEntry[] = [];
+  #batch: Promise<void> = Promise.resolve();
 
   constructor(context: MembershipContext) {
     this.#context = context;
@@ -141,14 +144,21 @@ export class MembershipGate {
     this.#note(unfounded);
   }
 
-  /** Adds the membership operations of any decrypted entries, in any order and repeatedly. */
+  /**
+   * Adds the membership operations of any decrypted entries, in any order and repeatedly. Calls that
+   * wait for the same earlier one take effect together, so that many logs cost one evaluation.
+   */
   async examine(entries: readonly ExaminedEntry[]): Promise<void> {
-    for (const { replica, seq, hash, plain } of entries) {
-      if (plain?.document !== this.#document) continue;
+    const added = entries.flatMap(({ replica, seq, hash, plain }): MembershipEntry[] => {
+      if (plain?.document !== this.#document) return [];
       const operations = plain.operations.map((raw, index) => ({ ...raw, index }));
-      const { lamport, deps } = plain;
-      await this.#take({ replica, seq, hash, lamport, deps, operations });
-    }
+      return [{ replica, seq, hash, lamport: plain.lamport, deps: plain.deps, operations }];
+    });
+    if (added.length === 0) return;
+    const takeWaiting = (): Promise<void> => this.#take(this.#waiting.splice(0));
+    if (this.#waiting.length === 0) this.#batch = this.#batch.then(takeWaiting, takeWaiting);
+    this.#waiting.push(...added);
+    await this.#batch;
   }
 
   /**
@@ -208,8 +218,9 @@ export class MembershipGate {
     for (const verdict of await Promise.all(checking)) this.#apply(verdict, as);
   }
 
-  async #take(entry: MembershipEntry): Promise<void> {
-    this.#apply(await this.#verify(entry));
+  async #take(entries: readonly MembershipEntry[]): Promise<void> {
+    const verdicts = await Promise.all(entries.map((entry) => this.#verify(entry)));
+    for (const verdict of verdicts) this.#apply(verdict);
   }
 
   #verify(entry: MembershipEntry): Promise<MembershipVerdict> {

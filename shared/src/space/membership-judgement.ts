@@ -224,7 +224,7 @@ export class Judgement<Why extends Reason = Reason> {
   ): ReadonlySet<Act> {
     const counting = new Set(settled);
     // Iterate to a fixed point. A grant usually precedes its use, so extra passes are rare.
-    for (let before = -1; counting.size > before;) {
+    for (let before = -1; counting.size > before && counting.size < this.#case.acts.length;) {
       before = counting.size;
       for (const act of this.#case.acts) {
         if (counting.has(act)) continue;

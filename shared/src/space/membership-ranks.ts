@@ -72,6 +72,7 @@ export function withoutForbidden(
       (act) => isForbiddenPromotion(act) || judgement.isOwnerDuring(act.op.member, act),
     ),
   );
+  if (dropped.size === 0) return { done: attempted, forbidden: [] };
   const isKept = (act: Act): boolean => !dropped.has(act);
   return {
     done: { ...attempted, removed: removed.filter(isKept), appointed: appointed.filter(isKept) },

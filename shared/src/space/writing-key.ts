@@ -5,12 +5,12 @@
  * rotation, devices then write with a joined key: a hash of several, which needs them all.
  */
 import { compareBytes, equalBytes, toHex } from "../bytes/bytes.ts";
+import { getOrInsert } from "../bytes/maps.ts";
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import type { MemberId, ReplicaId } from "../id/id.ts";
 import { lamportMax } from "../log/plain.ts";
 import { earlierUsesOfKey, type Epoch, holdingOf } from "./epochs.ts";
-import type { MembershipEvent } from "./membership-events.ts";
 import type { Membership } from "./membership.ts";
 import { saltOf } from "./rotation.ts";
 import { isExposed, protectionFrom } from "./denials.ts";
@@ -119,11 +119,13 @@ function neededAncestors(
   candidates: readonly EpochKey[],
   ends: readonly EpochKey[],
 ): readonly EpochKey[] {
+  const holders = new Map<Epoch, ReadonlySet<MemberId>>();
+  const formerHolders = (epoch: Epoch): ReadonlySet<MemberId> =>
+    getOrInsert(holders, epoch, () => new Set(holdingOf(membership, epoch).gone));
   const requirements = [
     ...standingRemovals(membership).map(
       (removal) => (epoch: Epoch) =>
-        isAfter(membership, epoch, removal) &&
-        !holdingOf(membership, epoch).gone.includes(removal.member),
+        isAfter(epoch, removal) && !formerHolders(epoch).has(removal.member),
     ),
     (epoch: Epoch) => !isExposed(membership, epoch),
   ];
@@ -143,8 +145,21 @@ function neededAncestors(
   return chosen.slice(ends.length);
 }
 
-const standingRemovals = ({ events, members }: Membership): readonly MembershipEvent[] =>
-  events.filter(({ kind, member }) => kind === "removed" && members.get(member)?.hasLeft === true);
+interface Removal extends Stamp {
+  readonly member: MemberId;
+  /** Whether that member also left voluntarily at some time. */
+  readonly hasEverLeft: boolean;
+}
+
+function removalsIn({ events }: Membership): readonly Removal[] {
+  const left = new Set(events.filter(({ kind }) => kind === "left").map(({ member }) => member));
+  return events
+    .filter(({ kind }) => kind === "removed")
+    .map(({ id, lamport, member }) => ({ id, lamport, member, hasEverLeft: left.has(member) }));
+}
+
+const standingRemovals = (membership: Membership): readonly Removal[] =>
+  removalsIn(membership).filter(({ member }) => membership.members.get(member)?.hasLeft === true);
 
 /**
  * Returns the keys created with the removal of a member who knows all of `others`. They count even
@@ -157,9 +172,7 @@ function againstWhoKnows(
 ): readonly EpochKey[] {
   const gone = others.map(({ epoch }) => ({ epoch, ids: holdingOf(membership, epoch).gone }));
   const removals = standingRemovals(membership).filter((event) =>
-    gone.every(
-      ({ epoch, ids }) => ids.includes(event.member) || !isAfter(membership, epoch, event),
-    ),
+    gone.every(({ epoch, ids }) => ids.includes(event.member) || !isAfter(epoch, event)),
   );
   const entries = new Set(removals.map(entryOf));
   const against = known.filter(({ epoch }) => entries.has(entryOf(epoch.since)));
@@ -211,11 +224,11 @@ function leavesOf(known: readonly EpochKey[], epochs: readonly Epoch[]): readonl
 const isAfterRemovals = (membership: Membership, epoch: Epoch): boolean =>
   // No Lamport time is later than the maximum, so rotating again would never help.
   epoch.since.lamport === lamportMax ||
-  standingRemovals(membership).every((removal) => isAfter(membership, epoch, removal));
+  standingRemovals(membership).every((removal) => isAfter(epoch, removal));
 
 /** Whether the epoch's content key was created after the removal. */
-const isAfter = (membership: Membership, epoch: Epoch, removal: MembershipEvent): boolean =>
-  [epoch, ...earlierUsesOfKey(epoch)].every((use) => isAnnouncedAfter(membership, use, removal));
+const isAfter = (epoch: Epoch, removal: Removal): boolean =>
+  [epoch, ...earlierUsesOfKey(epoch)].every((use) => isAnnouncedAfter(use, removal));
 
 /**
  * Whether the epoch was announced after the removal. A later Lamport time usually suffices, because a
@@ -223,28 +236,16 @@ const isAfter = (membership: Membership, epoch: Epoch, removal: MembershipEvent)
  * had left gets no grant but could fetch the keys through their invite link, so then the epoch must
  * have seen the removal.
  */
-function isAnnouncedAfter(
-  membership: Membership,
-  { since, seen = [] }: Epoch,
-  removal: MembershipEvent,
-): boolean {
+function isAnnouncedAfter({ since, seen = [] }: Epoch, removal: Removal): boolean {
   if (entryOf(removal) === entryOf(since)) return true;
   if (compareStamps(removal, since) >= 0) return false;
   const { replica, seq } = removal.id;
-  return (
-    !hasEverLeft(membership, removal.member) ||
-    seen.some((log) => log.replica === replica && log.seq >= seq)
-  );
+  return !removal.hasEverLeft || seen.some((log) => log.replica === replica && log.seq >= seq);
 }
-
-const hasEverLeft = ({ events }: Membership, id: MemberId): boolean =>
-  events.some(({ kind, member }) => kind === "left" && member === id);
 
 /** Whether a new epoch must record the log positions that its creator has seen. */
 export const asksForSight = (membership: Membership): boolean =>
-  membership.events.some(
-    ({ kind, member }) => kind === "removed" && hasEverLeft(membership, member),
-  );
+  removalsIn(membership).some(({ hasEverLeft }) => hasEverLeft);
 
 /**
  * Whether another rotation is needed. It is if a concurrent rotation got at least as far as
