@@ -6,6 +6,7 @@ import nodeCrypto from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";
 import timerPromises from "node:timers/promises";
 import { virtualSubtle, virtualVerify } from "./crypto.ts";
+import { virtualCompression } from "./compression.ts";
 import { Kernel, type KernelOptions } from "./kernel.ts";
 import { virtualBroadcastChannel, virtualLocks } from "./tab-apis.ts";
 import { callbackTimers, promiseTimers, timeoutSignal } from "./timers.ts";
@@ -25,6 +26,7 @@ export async function onVirtualTime<T>(
   const restores = [
     replaceMethods(globalThis, callbackTimers(kernel)),
     replace(globalThis, { Date: virtualDate, BroadcastChannel: virtualBroadcastChannel(kernel) }),
+    replace(globalThis, virtualCompression),
     replace(timerPromises, promiseTimers(kernel)),
     replace(AbortSignal, { timeout: (delayMs: number) => timeoutSignal(kernel, delayMs) }),
     replace(navigator, { locks: virtualLocks(kernel) }),

@@ -14,6 +14,7 @@ import { kindOf } from "../core/space-kind.ts";
 import { LeaderHistories } from "../history/leader-histories.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { hasCarriers } from "../notes/has-carriers.ts";
+import { compressMembership, decompressMembership } from "../spaces/compressed-membership.ts";
 import { EngineSnapshots, type EngineSnapshotsOptions } from "../spaces/engine-snapshots.ts";
 
 /** @public */
@@ -50,6 +51,9 @@ export class LeaderSnapshots extends EngineSnapshots {
     super(options, {
       Coordinator: SnapshotKeeper,
       engines: () => enginesOf(core),
+      compress: (manifest) => compressMembership({ ...options, source: this.keeper }, manifest),
+      decompress: (author, manifest) =>
+        decompressMembership({ ...options, source: this.keeper }, author, manifest),
       hasDocuments: () => hasCarriers(core),
       firstChannel: () =>
         device.platform.page.visible.get() && kindOf(core) === "workspace"

@@ -25,6 +25,7 @@ export const deviceTopics: readonly RegisterTopic[] = [
   { kind: "profile" },
   { kind: "receipts" },
   { kind: "snapshot" },
+  { kind: "compressed" },
   { kind: "past" },
   { kind: "handovers" },
   { kind: "push" },

@@ -61,6 +61,8 @@ export interface EngineSnapshotsOptions {
 type Pruning = Pick<TruncationStatement, "number" | "rows">;
 type ContentHooks =
   | "engines"
+  | "compress"
+  | "decompress"
   | "canReplay"
   | "firstChannel"
   | "authorOf"

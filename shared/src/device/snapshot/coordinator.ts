@@ -43,6 +43,7 @@ import type { Rebased } from "./unsent.ts";
 import {
   SnapshotMaintenance,
   type SnapshotMaintenanceHost,
+  type SnapshotMaintenanceOptions,
   type SnapshotMaintenanceProblem,
 } from "./maintenance.ts";
 import { PartLoader } from "./part-loader.ts";
@@ -81,6 +82,9 @@ export interface KeeperHost {
   /** Called before derived data is replaced. It is the last chance to save any of it. */
   beforeInstalling?(vector: VersionVector): Promise<void>;
   engines(): Promise<SnapshotEngines>;
+  readonly compress?: SnapshotMaintenanceOptions["compress"];
+  /** Stores those of a snapshot's chunks that its author's compressed copy yields. */
+  decompress?(author: ReplicaId, manifest: Manifest): Promise<void>;
   /** False once the space has content of which this device cannot build a snapshot. */
   canReplay?(): Promise<boolean>;
   /** The channel that a new device's user is waiting for. It is installed before the catalog. */
@@ -171,6 +175,7 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
       desk,
       shelf,
       documents: options.documents,
+      compress: options.host.compress,
     });
     this.#installer = new OfferInstaller(options, this, parts, this.#pendingParts);
     this.#foundations = new Foundations(options, this, source, parts, this.#bootstrap);

@@ -36,7 +36,7 @@ export const snapshotPolicy: SnapshotPolicy = {
   idleAfterMs: 10_000,
   publishEntries: 2_000,
   publishBytes: 262_144,
-  retireBytes: 65_536,
+  retireBytes: 16_384,
   spreadMs: 5 * 60_000,
   stepEntries: 10_000,
   witnesses: 2,
