@@ -165,6 +165,14 @@ describe("the membership check", () => {
     expect(gate.admitted(ben.replica)).toBe(true);
   });
 
+  it("evaluates the members once for logs that are examined together", async () => {
+    const gate = new MembershipGate(context);
+    const entries = [await founding(), entry(ana, 2, [invite()]), await joining()];
+    const results = entries.map((each) => gate.examine([each]).then(() => gate.membership));
+    expect(new Set(await Promise.all(results)).size).toBe(1);
+    expect(gate.admitted(ben.replica)).toBe(true);
+  });
+
   it("admits a second device of a member by its certificates", async () => {
     const tablet = await person(ana.identity);
     const gate = await gateAfter(await founding(), entry(tablet, 1, [introduce(tablet)]));

@@ -62,6 +62,10 @@ export class ClubDevice implements AsyncDisposable {
     return space;
   }
 
+  async goOffline(): Promise<void> {
+    await this.#app?.setOffline(true);
+  }
+
   stop(): void {
     this.#app?.close();
     this.#app = undefined;

@@ -13,7 +13,14 @@ import { untilIdle } from "../../support/idle.ts";
 let world: AppWorld;
 beforeEach(() => {
   world = new AppWorld();
-  world.snapshots = { ...snapshotPolicy, spreadMs: 0, worthEntries: 1, publishEntries: 1 };
+  world.snapshots = {
+    ...snapshotPolicy,
+    spreadMs: 0,
+    againAfterMs: 100,
+    idleAfterMs: 100,
+    worthEntries: 1,
+    publishEntries: 1,
+  };
   world.relay();
 });
 afterEach(() => {

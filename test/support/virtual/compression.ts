@@ -1,5 +1,9 @@
 /** Compression streams in the `deflate` format that do not use the thread pool. */
+import { AsyncLocalStorage } from "node:async_hooks";
 import { deflateSync, inflateSync } from "node:zlib";
+
+/** Even a synchronous call creates a zlib handle, which vitest-run.ts would take for pending work. */
+const outsideTest = AsyncLocalStorage.snapshot();
 
 const withoutThreads = (real: typeof CompressionStream, convert: (bytes: Buffer) => Buffer) =>
   new Proxy(real, {
@@ -8,7 +12,7 @@ const withoutThreads = (real: typeof CompressionStream, convert: (bytes: Buffer)
       const chunks: Uint8Array[] = [];
       return new TransformStream<Uint8Array, Uint8Array>({
         transform: (chunk) => void chunks.push(chunk),
-        flush: (controller) => controller.enqueue(convert(Buffer.concat(chunks))),
+        flush: (controller) => controller.enqueue(outsideTest(convert, Buffer.concat(chunks))),
       });
     },
   });
