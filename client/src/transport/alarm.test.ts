@@ -86,3 +86,19 @@ it("runs overdue work on an explicit check, even if the browser throttles timers
   expect(sleeper.rang).toHaveLength(2);
   alarm.close();
 });
+
+it("reads the deadlines once after a tick that asks for a recheck", async () => {
+  const alarm = new Alarm({ now: () => Date.now() });
+  let atMs = Date.now() + 100;
+  const wakeAtMs = vi.fn(() => atMs);
+  const tick = vi.fn(() => {
+    atMs += 100;
+    wakeAtMs.mockClear();
+    alarm.look();
+  });
+  alarm.add({ wakeAtMs, tick });
+  await vi.advanceTimersByTimeAsync(250);
+  expect(tick).toHaveBeenCalledTimes(2);
+  expect(wakeAtMs).toHaveBeenCalledTimes(1);
+  alarm.close();
+});

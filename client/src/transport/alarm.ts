@@ -76,6 +76,7 @@ export class Alarm {
     const now = this.#clock.now();
     this.#ranAtMs = now;
     for (const sleeper of [...this.#sleepers]) if (sleeper.wakeAtMs() <= now) sleeper.tick();
-    this.#arm(this.#wakeAtMs());
+    // Most ticks call `look`, which sets the timer itself.
+    if (!this.#isCheckScheduled) this.#arm(this.#wakeAtMs());
   }
 }

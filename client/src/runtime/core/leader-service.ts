@@ -18,7 +18,9 @@ export class LeaderServices implements LeaderService {
   }
 
   wakeAtMs(): number {
-    return Math.min(...this.#all.map((service) => service.wakeAtMs?.() ?? Infinity));
+    let atMs = Infinity;
+    for (const service of this.#all) atMs = Math.min(atMs, service.wakeAtMs?.() ?? Infinity);
+    return atMs;
   }
 
   tick(): void {
