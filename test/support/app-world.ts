@@ -1,9 +1,9 @@
 /**
- * Whole apps in one process: browsers with their databases and tabs, and relays behind sockets that are only
- * objects. Everything above the platform is what ships. It runs on real or virtual time (virtual/time.ts).
+ * Whole apps in one process: browsers with their databases and tabs, and relays behind in-memory
+ * sockets. All code above the platform is the product's. It runs on real or virtual time (virtual/time.ts).
  */
 import "./virtual/time.ts";
-// A tab loads it when it leads. Here that means compiling half the app, which no test is to wait for.
+// A tab loads this on becoming the leader. Loading it now keeps compilation out of tests' time limits.
 import "@skein/client/runtime/compose/leader.ts";
 import type { RegisterPace } from "@skein/shared/device/register-pace.ts";
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
@@ -19,33 +19,33 @@ export type { RelayHost } from "./relay-host.ts";
 let worlds = 0;
 
 /**
- * With `SKEIN_TEST_STALLS=80`, three writes in ten wait for up to so many milliseconds, and all behind them. It shows
- * within minutes which tests, or which parts of the app, count on a quick disk; else a busy machine does, now and then.
+ * With `SKEIN_TEST_STALLS=80`, three writes in ten wait for up to 80 ms and delay the writes behind them.
+ * This exposes tests and product code that depend on a fast disk.
  */
 const stallsMsMax = Number(process.env["SKEIN_TEST_STALLS"] ?? 0);
 
 /**
  * Backoff has full jitter: after five short waits, which fit into two seconds about once in a hundred outages, the
- * sixth is up to 16 s, longer than tests wait. Up to this long devices come back by themselves.
+ * sixth is up to 16 s, longer than tests wait. `endLongWaits` skips any wait longer than this.
  */
 const backoffMsMax = 5_000;
 
 export class AppWorld {
-  /** What `storage.persisted()` answers in every browser. */
+  /** The result of `storage.persisted()` in every browser. */
   isPersistent = true;
-  /** Of browsers that are made from now on. */
+  /** The snapshot policy of tabs that are opened from now on. */
   snapshots: SnapshotPolicy | undefined;
-  /** Likewise. */
+  /** How often those tabs publish registers. */
   registers: RegisterPace | undefined;
   /** The origin of a real relay on loopback. Browsers at it use real sockets and HTTP. */
   realRelay: string | undefined;
-  /** Where a real relay has Yjs rooms: `ws://host:port`. */
+  /** The address of a real relay's Yjs rooms: `ws://host:port`. */
   rooms: string | undefined;
-  /** Browsers that are made from now on fetch files before anybody looks, as a headless peer does. */
+  /** Browsers that are made from now on download all files in advance, as a headless peer does. */
   keepsFiles = false;
-  /** Browsers that are made from now on reach each other directly over it. */
+  /** Browsers that are made from now on connect directly through this hub. */
   peers: PeerHub | undefined;
-  /** Tabs that are opened from now on gather news for so long. */
+  /** Tabs that are opened from now on batch notifications for this long. */
   notifyAfterMs = 100;
   /** How far all clocks are ahead of the real time. */
   aheadMs = 0;
@@ -73,7 +73,7 @@ export class AppWorld {
     return relay;
   }
 
-  /** Another one of the same fleet: it shares store and bus, and whoever is led `to` it comes there. */
+  /** Another relay of the same cluster, sharing its store and bus. Browsers reach it through `ledTo`. */
   relayBeside(relay: RelayHost): RelayHost {
     const beside = new RelayHost(this, relay.origin, relay);
     this.#closing.push(() => beside.stop());
@@ -88,7 +88,7 @@ export class AppWorld {
     return browser;
   }
 
-  /** A relay is back. Whoever reads that their next try is far off presses *Now*. */
+  /** Reconnects the apps whose next retry is far off, as their users would once a relay is back. */
   endLongWaits(): void {
     for (const app of this.#browsers.flatMap(({ apps }) => apps)) {
       const network = app.network.get();
@@ -103,7 +103,7 @@ export class AppWorld {
     return undefined;
   }
 
-  /** Fails if anything reported a bug meanwhile. */
+  /** Closes all browsers and relays. Rejects if any of them has reported a bug. */
   async end(): Promise<void> {
     for (const close of this.#closing) close();
     await new Promise((done) => setTimeout(done, 20));

@@ -2,7 +2,7 @@
 import { afterAll, expect, it } from "vitest";
 import type { AppOptions, Step } from "./options.ts";
 import { plantedBugs } from "./planted.ts";
-import { promiseOf, shrinkApp } from "./shrink.ts";
+import { failureOf, shrinkApp } from "./shrink.ts";
 import { AppThread } from "./thread.ts";
 
 const thread = new AppThread(true);
@@ -17,7 +17,7 @@ const withSteps = (...steps: Step[]): AppOptions => ({
 });
 
 /** A change to the runtime's timing can move a race to a later seed, so each search covers 300 seeds. */
-const findings: Record<string, readonly [seed: number, promise: RegExp]> = {
+const findings: Record<string, readonly [seed: number, summary: RegExp]> = {
   "a blocked conversation's note says Only me": [8, /a reader is not named/],
   "an export omits a blocked conversation": [8, /an export silently omits/],
   "a closed guest link is offered": [14, /a link that is offered does not admit/],
@@ -29,17 +29,17 @@ const findings: Record<string, readonly [seed: number, promise: RegExp]> = {
   "a deleted message stays on disk": [18, /deleted text stays on a device/],
 };
 
-it.each(Object.keys(plantedBugs))("finds that %s", async (name) => {
-  const [seed, promise] = findings[name]!;
+it.each(Object.keys(plantedBugs))("finds the planted bug: %s", async (name) => {
+  const [seed, summary] = findings[name]!;
   const found = await thread.hunt(name, seed, 300);
-  expect(found && promiseOf(found)).toMatch(promise);
+  expect(found && failureOf(found)).toMatch(summary);
 });
 
-it.each([8, 14, 39])("keeps every promise in seed %i", async (seed) => {
+it.each([8, 14, 39])("passes every check in seed %i", async (seed) => {
   expect((await thread.run({ seed })).violations).toEqual([]);
 });
 
-it("runs a seed and its printed options alike", async () => {
+it("replays a seed exactly from its printed options", async () => {
   const first = await thread.run({ seed: 10 });
   expect(
     (await thread.run(JSON.parse(JSON.stringify(first.options)) as AppOptions)).traceHash,
@@ -55,10 +55,10 @@ it("shrinks a failure to the steps that cause it", async () => {
   ];
   const planted = "an export omits a blocked conversation";
   const failed = await thread.run({ ...withSteps(...steps), planted });
-  expect(promiseOf(failed)).toMatch(/an export silently omits/);
+  expect(failureOf(failed)).toMatch(/an export silently omits/);
   const { outcome } = await shrinkApp(thread, failed);
   expect(outcome.options.steps.map(([name]) => name)).not.toContain("post");
-  expect(promiseOf(outcome)).toBe(promiseOf(failed));
+  expect(failureOf(outcome)).toBe(failureOf(failed));
 });
 
 const pinned: Record<string, AppOptions> = {
@@ -82,7 +82,7 @@ const pinned: Record<string, AppOptions> = {
     diskMsMax: 40,
     cryptoMsMax: 1,
   },
-  "ends the warning of a disk that was full while the note list was saved": withSteps([
+  "clears a full-disk warning that was raised while the note list was saved": withSteps([
     "fillDisk",
     1,
     0,
@@ -101,16 +101,16 @@ const pinned: Record<string, AppOptions> = {
     ...withSteps(["leaveWorkspace", 4787, 0], ["crash", 827, 100]),
     seed: 300058,
   },
-  "tells a new reader that their channel does not count": {
+  "tells a demoted member that their channel does not count": {
     ...withSteps(["goOffline", 4902, 20], ["createChannel", 144, 100], ["setRole", 217, 100]),
     seed: 300289,
     diskMsMax: 40,
   },
-  "tells a new reader that the note they wrote offline cannot be sent": {
+  "tells a demoted member that the note they wrote offline cannot be sent": {
     ...withSteps(["goOffline", 3218, 3], ["setRole", 8091, "sync"], ["attachToNote", 283, "sync"]),
     seed: 400204,
   },
-  "tells a new reader that trashing a note offline cannot be sent": {
+  "tells a demoted member that trashing a note offline cannot be sent": {
     ...withSteps(
       ["stopRelay", 1658, 3000],
       ["goOffline", 2090, 3],
@@ -121,7 +121,7 @@ const pinned: Record<string, AppOptions> = {
     seed: 412550,
     cryptoMsMax: 5,
   },
-  "undoes on one new reader's device what another wrote too late": {
+  "undoes a demoted member's late changes on another demoted member's device": {
     ...withSteps(
       ["stopRelay", 387, 0],
       ["createLink", 4372, 0],
@@ -147,7 +147,7 @@ const pinned: Record<string, AppOptions> = {
     people: 3,
     cryptoMsMax: 1,
   },
-  "undoes a new reader's late channel on their other device": {
+  "undoes a demoted member's late channel on their other device": {
     ...withSteps(
       ["setRole", 5959, 100],
       ["linkDevice", 1315, 0],
@@ -243,7 +243,7 @@ const pinned: Record<string, AppOptions> = {
     diskMsMax: 40,
     cryptoMsMax: 1,
   },
-  "ends the warning of a disk that was full while files were renewed": {
+  "clears a full-disk warning that was raised while files were renewed": {
     ...withSteps(
       ["visit", 6200, 20],
       ["setTopic", 1042, "sync"],

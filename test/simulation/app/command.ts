@@ -3,7 +3,7 @@ import type { Command } from "../command.ts";
 import type { AppOptions } from "./options.ts";
 import { plantedBugs } from "./planted.ts";
 import type { AppOutcome } from "./run.ts";
-import { promiseOf, shrinkApp } from "./shrink.ts";
+import { failureOf, shrinkApp } from "./shrink.ts";
 import { neverEffective, sumOf, type Tally } from "./tally.ts";
 import { AppThread } from "./thread.ts";
 
@@ -96,7 +96,7 @@ async function huntAll(command: Command, thread: AppThread): Promise<boolean> {
     command.summarize({
       planted: name,
       seed: found?.options.seed ?? null,
-      noticed: found ? promiseOf(found) : null,
+      noticed: found ? failureOf(found) : null,
     });
   }
   return missed === 0;

@@ -8,10 +8,10 @@ const anyone = (): boolean => true;
 const tabsMax = 3;
 const warningMs = 3_000;
 
-function crash({ sim, device, dice }: Turn, losesPower: boolean): void {
+function crash({ sim, device, random }: Turn, losesPower: boolean): void {
   for (const tab of device.tabs) sim.endTab(device, tab, "die");
   if (!losesPower) return;
-  for (const disk of device.browser.disks.values()) disk.cutPower(dice.between(0, disk.unsynced));
+  for (const disk of device.browser.disks.values()) disk.cutPower(random.between(0, disk.unsynced));
 }
 
 /** Ends the faults of one device, or the relay's. */
@@ -76,9 +76,10 @@ export const crashes: Feature = {
   crash: {
     weight: 4,
     // Mostly the device that has just acted, because it has work in progress.
-    by: (device, model, dice) => model.history.unpublishedBy(device).length > 0 || dice.chance(0.3),
+    by: (device, model, random) =>
+      model.history.unpublishedBy(device).length > 0 || random.chance(0.3),
     async run(turn) {
-      const [losesPower, restarts] = [turn.dice.chance(0.5), turn.dice.chance(0.7)];
+      const [losesPower, restarts] = [turn.random.chance(0.5), turn.random.chance(0.7)];
       turn.log(`${losesPower ? "loses power" : "crashes"}${restarts ? " and restarts" : ""}`);
       crash(turn, losesPower);
       if (restarts) await turn.device.openTab();
@@ -91,15 +92,15 @@ export const fullDisks: Feature = {
   fillDisk: {
     weight: 1.5,
     async run(turn) {
-      const { sim, device, dice } = turn;
+      const { sim, device, random } = turn;
       await sim.sync();
-      const target = dice.chance(0.5) ? pickChannel(turn) : await pickNote(turn);
+      const target = random.chance(0.5) ? pickChannel(turn) : await pickNote(turn);
       turn.log("has a full disk");
       device.browser.full = true;
       const { token } = await ("title" in target ? type(turn, target) : post(turn, target));
       await sim.kernel.sleep(warningMs);
       checkUnsavedWarning(sim, device, turn.app, token);
-      if (dice.chance(0.6)) device.browser.full = false;
+      if (random.chance(0.6)) device.browser.full = false;
     },
   },
 };

@@ -15,7 +15,7 @@ it.each(seeds)("passes every check in seed %i", async (seed) => {
   expect(violations.length > 0 ? [...lines, ...violations] : violations).toEqual([]);
 });
 
-it("has every action take effect in those seeds", () => {
+it("exercises every action at least once across the fixed seeds", () => {
   const total = sumOf(tallies);
   process.stdout.write(`${JSON.stringify(total, undefined, 2)}\n`);
   expect(tallies).toHaveLength(seeds.length);

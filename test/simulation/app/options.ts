@@ -1,4 +1,4 @@
-/** Turns a seed into a plain list of steps. Each step has its own dice, so that others can be dropped. */
+/** Turns a seed into a plain list of steps. Each step has its own seed, so that others can be dropped. */
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import {
   actions as allActions,
@@ -10,7 +10,7 @@ import {
 import type { Action } from "./turn.ts";
 
 /** After the action, the run waits for some milliseconds, or until the devices are idle. */
-export type Step = readonly [action: string, dice: number, pause: number | "sync"];
+export type Step = readonly [action: string, seed: number, pause: number | "sync"];
 
 export interface AppOptions {
   /** Seeds the keys and the timing. */
@@ -35,51 +35,51 @@ const featureChance = 0.35;
 const pausesMs = [0, 0, 3, 20, 100, 700, 3_000];
 
 export function optionsOf(seed: number): AppOptions {
-  const dice = new Prng(seed);
+  const random = new Prng(seed);
   const features = featuresOf(seed);
-  const chosen = features.filter(() => dice.chance(featureChance));
+  const chosen = features.filter(() => random.chance(featureChance));
   if (isLong(seed)) chosen.push(...longFeatures);
-  const actions = [...new Map([dice.pick(features), ...chosen].flatMap(Object.entries))];
-  const isLarge = dice.chance(0.08);
-  const syncChance = dice.pick([0.1, 0.3, 0.5]);
+  const actions = [...new Map([random.pick(features), ...chosen].flatMap(Object.entries))];
+  const isLarge = random.chance(0.08);
+  const syncChance = random.pick([0.1, 0.3, 0.5]);
   const step = (): Step => [
-    pickByWeight(dice, actions),
-    dice.between(0, 9_999),
-    dice.chance(syncChance) ? "sync" : dice.pick(pausesMs),
+    pickByWeight(random, actions),
+    random.between(0, 9_999),
+    random.chance(syncChance) ? "sync" : random.pick(pausesMs),
   ];
   const options = {
     seed,
-    people: isLarge || dice.chance(0.2) ? 3 : 2,
-    diskMsMax: dice.pick([0, 5, 40]),
-    cryptoMsMax: dice.pick([0, 1, 5]),
-    steps: Array.from({ length: isLarge ? dice.between(20, 35) : dice.between(6, 16) }, step),
+    people: isLarge || random.chance(0.2) ? 3 : 2,
+    diskMsMax: random.pick([0, 5, 40]),
+    cryptoMsMax: random.pick([0, 1, 5]),
+    steps: Array.from({ length: isLarge ? random.between(20, 35) : random.between(6, 16) }, step),
   };
   if (seed <= baseSeedMax) return options;
   if (!isLong(seed)) return { ...options, steps: withNeeds(options.steps) };
   return {
     ...options,
-    people: dice.pick([3, 4, 4, 5, 6, 8]),
-    snapshots: dice.chance(0.8),
+    people: random.pick([3, 4, 4, 5, 6, 8]),
+    snapshots: random.chance(0.8),
     rotationBytesMax: 14_000,
-    peers: dice.chance(0.3),
-    steps: withNeeds(Array.from({ length: dice.between(40, 60) }, step)),
+    peers: random.chance(0.3),
+    steps: withNeeds(Array.from({ length: random.between(40, 60) }, step)),
   };
 }
 
-/** An added step shares the dice of the one that needs it, so the same device usually takes both. */
+/** An added step shares the seed of the one that needs it, so the same device usually takes both. */
 function withNeeds(steps: readonly Step[]): Step[] {
   const all: Step[] = [];
   for (const step of steps) {
-    const [name, dice] = step;
+    const [name, seed] = step;
     for (const need of allActions[name]?.needs ?? [])
-      if (all.every(([taken]) => taken !== need)) all.push([need, dice, "sync"]);
+      if (all.every(([taken]) => taken !== need)) all.push([need, seed, "sync"]);
     all.push(step);
   }
   return all;
 }
 
-function pickByWeight(dice: Prng, actions: readonly [string, Action][]): string {
-  let left = dice.fraction() * actions.reduce((sum, [, { weight }]) => sum + weight, 0);
-  const [name] = actions.find(([, { weight }]) => (left -= weight) < 0) ?? dice.pick(actions);
+function pickByWeight(random: Prng, actions: readonly [string, Action][]): string {
+  let left = random.fraction() * actions.reduce((sum, [, { weight }]) => sum + weight, 0);
+  const [name] = actions.find(([, { weight }]) => (left -= weight) < 0) ?? random.pick(actions);
   return name;
 }

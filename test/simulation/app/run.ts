@@ -92,14 +92,14 @@ async function setUp(sim: Simulation, people: number): Promise<void> {
   await sim.sync();
 }
 
-async function takeStep(sim: Simulation, [name, diceSeed, pause]: Step): Promise<void> {
+async function takeStep(sim: Simulation, [name, stepSeed, pause]: Step): Promise<void> {
   const action = actions[name];
   if (action === undefined) throw new RangeError(`There is no action named ${name}.`);
-  const dice = new Prng(diceSeed);
+  const random = new Prng(stepSeed);
   const { by = members } = action;
-  const devices = sim.inUse.filter((device) => device.isRunning && by(device, sim.model, dice));
+  const devices = sim.inUse.filter((device) => device.isRunning && by(device, sim.model, random));
   if (devices.length === 0) return;
-  const turn = new Turn(sim, dice.pick(devices), dice);
+  const turn = new Turn(sim, random.pick(devices), random);
   turn.tab.active.set(true);
   try {
     await action.run(turn);
@@ -122,7 +122,7 @@ function judgeRefusal(turn: Turn, action: string, { message, isAllowed }: Refuse
     throw new Violation(`an allowed action is refused: ${action}\n    ${device.name}: ${message}`);
 }
 
-async function finish(sim: Simulation, dice: Prng): Promise<void> {
+async function finish(sim: Simulation, random: Prng): Promise<void> {
   await sim.endFaults();
   await sim.kernel.sleep(healingMs);
   await sim.sync();
@@ -138,7 +138,7 @@ async function finish(sim: Simulation, dice: Prng): Promise<void> {
   await checkWarnings(sim, survey);
   await checkReaders(sim, probes);
   for (const devices of Map.groupBy(sim.inUse.filter(members), ({ person }) => person).values()) {
-    const exporter = dice.pick(devices);
+    const exporter = random.pick(devices);
     await checkExport(sim, exporter, exporter.app);
   }
   await checkProfiles(sim, survey);
@@ -146,5 +146,5 @@ async function finish(sim: Simulation, dice: Prng): Promise<void> {
   await checkErasure(sim, survey);
   await checkLinks(sim);
   countRaces(sim);
-  if (sim.violations.length === 0) await checkRelayCopy(sim, survey, dice);
+  if (sim.violations.length === 0) await checkRelayCopy(sim, survey, random);
 }

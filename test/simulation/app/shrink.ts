@@ -1,11 +1,11 @@
-/** Makes a failing run smaller by dropping steps, as long as the same promise breaks. */
+/** Makes a failing run smaller by dropping steps, as long as the same check fails. */
 import type { AppOptions } from "./options.ts";
 import type { AppOutcome } from "./run.ts";
 import type { AppThread } from "./thread.ts";
 
 const runsMax = 60;
 
-export const promiseOf = ({ violations }: AppOutcome): string | undefined =>
+export const failureOf = ({ violations }: AppOutcome): string | undefined =>
   violations[0]?.split("\n", 1)[0];
 
 export async function shrinkApp(
@@ -17,7 +17,7 @@ export async function shrinkApp(
     if (runs >= runsMax) return;
     runs++;
     const outcome = await thread.run({ ...smallest.options, ...change });
-    if (promiseOf(outcome) === promiseOf(failed)) smallest = outcome;
+    if (failureOf(outcome) === failureOf(failed)) smallest = outcome;
   };
   // From the end, because later steps depend on earlier ones.
   for (const size of failed.options.steps.length > 8 ? [4, 1] : [1]) {

@@ -44,7 +44,7 @@ export class Simulation {
   readonly violations: string[] = [];
   readonly lines: string[] = [];
   readonly tally: Tally = emptyTally();
-  /** Precedes the promise of each failure. */
+  /** Precedes the summary of each failure. */
   context = "";
   #profiles = 0;
   #tokens = 0;
@@ -75,9 +75,9 @@ export class Simulation {
     this.lines.push(`${(this.kernel.elapsedMs / 1_000).toFixed(3).padStart(8)} ${line}`);
   }
 
-  /** The shrinker tells failures apart by `promise`, so names belong in `detail`. */
-  fail(promise: string, detail: string): void {
-    this.violations.push(`${this.context}${promise}\n    ${detail}`);
+  /** The shrinker tells failures apart by `summary`, so names belong in `detail`. */
+  fail(summary: string, detail: string): void {
+    this.violations.push(`${this.context}${summary}\n    ${detail}`);
   }
 
   /** Call it wherever a check lets something pass that it would otherwise report. */
@@ -164,12 +164,12 @@ export class Simulation {
   }
 
   async until(
-    promise: string,
+    summary: string,
     isDone: () => boolean | Promise<boolean>,
     detail = (): string => `waited for ${syncMsMax / 1_000} s`,
   ): Promise<void> {
     for (let waitedMs = 0; !(await isDone()); waitedMs += pollMs) {
-      if (waitedMs > syncMsMax) throw new Violation(`${promise}\n    ${detail()}`);
+      if (waitedMs > syncMsMax) throw new Violation(`${summary}\n    ${detail()}`);
       await this.kernel.sleep(pollMs);
     }
   }

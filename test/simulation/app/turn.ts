@@ -1,4 +1,4 @@
-/** What an action works with: one tab of one device, the step's own dice, and the model. */
+/** What an action works with: one tab of one device, the step's random numbers, and the model. */
 import type { App } from "@skein/client/runtime/api/app.ts";
 import type { Role } from "@skein/client/runtime/api/members.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
@@ -15,7 +15,7 @@ export interface Action {
   /** How often it is chosen, compared with the other actions of a seed. */
   readonly weight: number;
   /** Which devices can take it. By default, those of current and former members. */
-  readonly by?: (device: Device, model: Model, dice: Prng) => boolean;
+  readonly by?: (device: Device, model: Model, random: Prng) => boolean;
   /** Actions that give it something to act on. A seed that lacks them takes them first. */
   readonly needs?: readonly string[];
   run(turn: Turn): Promise<void> | void;
@@ -44,14 +44,14 @@ export function skipUnless(condition: boolean): asserts condition {
 export const members = (device: Device): boolean => !device.person.isGuest;
 
 /** Owners, and sometimes others, whose attempts must have no effect. */
-export const mostlyOwners = (device: Device, model: Model, dice: Prng): boolean =>
+export const mostlyOwners = (device: Device, model: Model, random: Prng): boolean =>
   members(device) &&
-  (hasRole(model.workspace, device.person, "owner") !== "no" || dice.chance(0.25));
+  (hasRole(model.workspace, device.person, "owner") !== "no" || random.chance(0.25));
 
 export class Turn {
   readonly sim: Simulation;
   readonly model: Model;
-  readonly dice: Prng;
+  readonly random: Prng;
   readonly device: Device;
   readonly person: Person;
   readonly tab: Tab;
@@ -59,19 +59,19 @@ export class Turn {
   /** False if the step ends without having done what its name says. */
   hasEffect = true;
 
-  constructor(sim: Simulation, device: Device, dice: Prng) {
+  constructor(sim: Simulation, device: Device, random: Prng) {
     this.sim = sim;
     this.model = sim.model;
-    this.dice = dice;
+    this.random = random;
     this.device = device;
     this.person = device.person;
-    this.tab = dice.pick(device.tabs);
+    this.tab = random.pick(device.tabs);
     this.app = this.tab.app;
   }
 
   pick<T>(items: readonly T[]): T {
     skipUnless(items.length > 0);
-    return this.dice.pick(items);
+    return this.random.pick(items);
   }
 
   log(text: string): void {

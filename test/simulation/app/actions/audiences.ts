@@ -30,7 +30,7 @@ async function converse(turn: Turn, kind: "direct" | "private"): Promise<void> {
   const { model } = turn;
   const others = [...new Set([turn.otherMember(), turn.otherMember()])].slice(
     0,
-    turn.dice.between(1, 2),
+    turn.random.between(1, 2),
   );
   const listed = turn.space(model.workspace).members.get();
   skipUnless([turn.person, ...others].every(({ id }) => listed.some((row) => row.id === id)));

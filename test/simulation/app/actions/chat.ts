@@ -107,7 +107,7 @@ export const publishing: Feature = {
         turn,
         () => true,
         async ({ token, isPinned, channel }, open, key) => {
-          const pins = turn.dice.chance(0.7);
+          const pins = turn.random.chance(0.7);
           await turn.attempt(open.pin(key, pins), mayWriteIn(turn, channel));
           const act = turn.did(`${pins ? "pins" : "unpins"} ${token}`);
           isPinned.write(act, pins, () => publishes(turn.model, act, channel));

@@ -60,7 +60,7 @@ export const revocation: Feature = {
       const { sim, model } = turn;
       const linked = sim.inUse.filter((each) => each.person === turn.person && !each.isManaging);
       const target = linked.length > 0 ? turn.pick(linked) : await linkDevice(turn);
-      if (turn.dice.chance(0.25)) await createLink(turn);
+      if (turn.random.chance(0.25)) await createLink(turn);
       await turn.prepareRuling();
       const manager = await turn.app.deviceManager();
       const result = await turn.attempt(manager.revoke(target.id), "yes");
@@ -68,8 +68,8 @@ export const revocation: Feature = {
       const act = turn.did(`revokes ${target.name}`);
       model.rulings.push(act);
       model.revocations.set(target, act);
-      if (turn.dice.chance(0.5)) await sim.sync();
-      if (turn.dice.chance(0.3)) await createLink(turn);
+      if (turn.random.chance(0.5)) await sim.sync();
+      if (turn.random.chance(0.3)) await createLink(turn);
     },
   },
 };

@@ -50,12 +50,12 @@ export async function createLink(turn: Turn): Promise<void> {
   });
 }
 
-async function visit({ sim, model, dice }: Turn, link: Link): Promise<void> {
-  const name = dice.pick(guestNames);
+async function visit({ sim, model, random }: Turn, link: Link): Promise<void> {
+  const name = random.pick(guestNames);
   const device =
     sim.devices.find(({ person }) => person.name === name) ?? (await sim.addPerson(name, true));
   skipUnless(device.isRunning);
-  const turn = new Turn(sim, device, dice);
+  const turn = new Turn(sim, device, random);
   skipUnless(turn.app.space(link.guests.tag) === undefined);
   const invite = turn.pick(link.invites);
   const result = await turn.app.join(invite.url);

@@ -34,12 +34,12 @@ export async function join(
   role: Role,
   joiner?: string,
 ): Promise<void> {
-  const { sim, model, dice } = inviter;
+  const { sim, model, random } = inviter;
   const number = model.people.filter(({ isGuest }) => !isGuest).length;
   const turn = new Turn(
     sim,
     await sim.addPerson(joiner ?? inviter.pick(names.slice(number, number + 1))),
-    dice,
+    random,
   );
   const tag = await turn.app.join(url);
   if (typeof tag !== "string")

@@ -15,7 +15,7 @@ export const moderation: Feature = {
     weight: 4,
     by: mostlyOwners,
     async run(turn) {
-      const [channel, isOn, { model }] = [pickChannel(turn), turn.dice.chance(0.75), turn];
+      const [channel, isOn, { model }] = [pickChannel(turn), turn.random.chance(0.75), turn];
       skipUnless(channel.audience === model.workspace);
       await turn.attempt(
         (await moderationOf(turn)).setAnnouncementOnly(channel.id, isOn),
@@ -51,8 +51,8 @@ export const blocking: Feature = {
   setBlocked: {
     weight: 3,
     async run(turn) {
-      if (turn.dice.chance(0.5)) await startDirect(turn);
-      const [other, isBlocked] = [turn.otherMember(), turn.dice.chance(0.8)];
+      if (turn.random.chance(0.5)) await startDirect(turn);
+      const [other, isBlocked] = [turn.otherMember(), turn.random.chance(0.8)];
       await turn.attempt((await moderationOf(turn)).setBlocked(other.id, isBlocked), "yes");
       turn.did(`${isBlocked ? "blocks" : "unblocks"} ${other.name}`);
     },

@@ -19,7 +19,7 @@ async function withPoll(
     if (row?.poll) return await task(open, row, row.poll, channel);
     turn.hasEffect = false;
     await open.post(
-      pollText("When?", ["Friday", "Sunday"], { allowsSeveral: turn.dice.chance(0.5) }),
+      pollText("When?", ["Friday", "Sunday"], { allowsSeveral: turn.random.chance(0.5) }),
     );
     turn.began(`posts a poll in ${audience.name}`);
   } finally {

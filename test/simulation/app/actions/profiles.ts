@@ -7,8 +7,8 @@ import { surelyIf } from "../model/verdict.ts";
 import { type Feature, mostlyOwners, type Turn } from "../turn.ts";
 import { chat } from "./chat.ts";
 
-const pickPicture = ({ dice }: Turn): ReturnType<typeof jpegHeader> | undefined =>
-  dice.chance(0.25) ? undefined : jpegHeader(dice.between(1, 999));
+const pickPicture = ({ random }: Turn): ReturnType<typeof jpegHeader> | undefined =>
+  random.chance(0.25) ? undefined : jpegHeader(random.between(1, 999));
 
 export const profiles: Feature = {
   setPhoto: {
@@ -45,7 +45,7 @@ export const profiles: Feature = {
     weight: 2,
     by: mostlyOwners,
     async run(turn) {
-      const [name, { model }] = [`Garden ${turn.dice.between(1, 999_999)}`, turn];
+      const [name, { model }] = [`Garden ${turn.random.between(1, 999_999)}`, turn];
       const { tag } = turn.space(model.workspace);
       await turn.attempt(
         (await turn.attempt(turn.app.profiles?.(), "yes")).renameSpace(tag, name),

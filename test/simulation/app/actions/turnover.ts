@@ -51,7 +51,7 @@ async function secondOwner(turn: Turn): Promise<Turn> {
   if (hasRole(model.workspace, person, "owner") === "no")
     model.rule(await rule(turn, person, "owner", "yes"), model.workspace, person, "owner");
   await sim.sync();
-  return new Turn(sim, device, turn.dice);
+  return new Turn(sim, device, turn.random);
 }
 
 async function ruleConcurrently(turn: Turn): Promise<void> {
@@ -82,7 +82,7 @@ async function ruleConcurrently(turn: Turn): Promise<void> {
     // Losing the owner role voids a concurrent ruling.
     if (ours.target !== other.person) model.rule(theirAct, workspace, theirs.target, theirs.role);
   }
-  for (const { device } of turn.dice.chance(0.5) ? [turn, other] : [other, turn]) {
+  for (const { device } of turn.random.chance(0.5) ? [turn, other] : [other, turn]) {
     device.network.restore();
     await sim.kernel.sleep(turn.pick([0, 2_000]));
   }

@@ -58,8 +58,8 @@ function checkNote(sim: Simulation, survey: Survey, note: Note): void {
       holdsUnsendable(sim, view);
     // Only its author may still see a note that they wrote offline after being made a reader.
     if (!isOwnUnsent && contradicts(exists, shown !== undefined)) {
-      const promise = shown ? "a deleted or forbidden note is shown" : "a note is missing";
-      sim.fail(promise, `${note.title} of ${note.audience.name} on ${view.device.name}`);
+      const summary = shown ? "a deleted or forbidden note is shown" : "a note is missing";
+      sim.fail(summary, `${note.title} of ${note.audience.name} on ${view.device.name}`);
     }
     if (shown !== undefined && exists === "yes") checkLines(sim, view, shown, due);
   }

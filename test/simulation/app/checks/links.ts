@@ -69,10 +69,10 @@ function checkRow(
   admits: boolean,
 ): void {
   if (row === undefined || openInvites([row], Date.now()).length > 0 === admits) return;
-  const promise = admits
+  const summary = admits
     ? "a link that is shown as ended admits"
     : "a link that is offered does not admit";
-  sim.fail(promise, `${invite.name} on ${device.name}`);
+  sim.fail(summary, `${invite.name} on ${device.name}`);
 }
 
 async function checkDialogs(

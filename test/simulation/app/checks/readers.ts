@@ -75,8 +75,8 @@ function checkAudience(
     const decrypts = devices.includes(device);
     const verdict = reads(sim.model, audience, device.person);
     if (contradicts(verdict, decrypts)) {
-      const promise = decrypts ? "an outsider decrypts new content" : "a reader cannot decrypt";
-      sim.fail(promise, `${device.name} in ${audience.name}`);
+      const summary = decrypts ? "an outsider decrypts new content" : "a reader cannot decrypt";
+      sim.fail(summary, `${device.name} in ${audience.name}`);
     }
     const space = device.app.space(audience.tag);
     if (space === undefined || verdict !== "yes") continue;
@@ -90,10 +90,10 @@ function checkAudience(
         sim.excuse("an awaited member lacks a conversation's keys");
         continue;
       }
-      const promise = people.has(person)
+      const summary = people.has(person)
         ? "a reader is not named"
         : "a named reader cannot decrypt";
-      sim.fail(promise, `${person.name} in ${audience.name} on ${device.name}`);
+      sim.fail(summary, `${person.name} in ${audience.name} on ${device.name}`);
     }
   }
 }

@@ -13,15 +13,15 @@ import { checkDelivery } from "./delivery.ts";
 import { checkRoles } from "./roles.ts";
 
 /** This check comes last, because it switches every device off. */
-export async function checkRelayCopy(sim: Simulation, survey: Survey, dice: Prng): Promise<void> {
+export async function checkRelayCopy(sim: Simulation, survey: Survey, random: Prng): Promise<void> {
   const { people, workspace, readmitted } = sim.model;
   const owner = sim.inUse.find(
     ({ person }) => hasRole(workspace, person, "owner") === "yes" && !readmitted.has(person),
   );
   if (owner === undefined) return sim.excuse("no owner is left to invite a final reader");
-  const person = dice.pick(people.filter((each) => hasRole(workspace, each, "reader") === "yes"));
+  const person = random.pick(people.filter((each) => hasRole(workspace, each, "reader") === "yes"));
   const before = comparable(sim, survey);
-  const inviter = new Turn(sim, owner, dice);
+  const inviter = new Turn(sim, owner, random);
   const link = await invite(inviter, "reader");
   await sim.sync();
 
