@@ -89,8 +89,8 @@ export interface Appending {
   readonly after?: number;
   /** Allows one atomic commit together with adjacent queued entries that also set this. */
   readonly shares?: boolean;
-  /** The entry states exactly these dependencies, for an entry that is about to be erased. */
-  readonly restates?: readonly PlainDependency[];
+  /** The entry states exactly these dependencies, such as those of an entry that is about to be erased. */
+  readonly restates?: readonly PlainDependency[] | undefined;
 }
 
 interface Queued extends Appending {

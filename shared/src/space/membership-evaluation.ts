@@ -36,7 +36,7 @@ import {
 } from "./membership-sorted.ts";
 import { type KeptTerm, type Term, Terms, termsPinning } from "./membership-terms.ts";
 import type { Invite, Member, Membership } from "./membership.ts";
-import { endingsOf, isEndedBy } from "./link-endings.ts";
+import { endingMark, endingsOf, isEndedBy } from "./link-endings.ts";
 
 type Offer = Done<"invited">;
 
@@ -149,10 +149,13 @@ function evaluate(
   });
   const term = terms.at(-1);
   const attempted = withRanks(doneBy(sorted, authorOf), terms);
+  const marked = new Set(
+    sorted.witnessed.flatMap(({ op, entry }) => (op.member === endingMark ? entry : [])),
+  );
   const judgeValidJoins = (of: DoneBy): Judged => {
     const given = caseOf(of);
     const withAllJoins = new Judgement(given);
-    const revocations = revocationsOf(of, withAllJoins, sights);
+    const revocations = revocationsOf(of, withAllJoins, sights, marked);
     const reasons = given.reasons.filter(
       ({ join }) => join === undefined || !isVoid(join, revocations),
     );
@@ -323,13 +326,21 @@ function closingsOf(closed: readonly Done<"closed">[]): ReadonlyMap<InviteId, re
   return closings;
 }
 
-type Revocations = ReadonlyMap<Offer, readonly Stamp[]>;
+interface Revocation {
+  /** A join that depends on one of these is void. */
+  readonly acts: readonly Stamp[];
+  /** False if they are only removals that a marked invite had seen (`readmitted-invites.ts`). */
+  readonly endsInvite: boolean;
+}
+
+type Revocations = ReadonlyMap<Offer, Revocation>;
 
 /** Lists the operations that revoke each invite: `revoke`, and the removal of its author. */
 function revocationsOf(
   { invited, revoked, removed, appointed }: DoneBy,
   judgement: Judgement<Admission>,
   sights: Sights,
+  markedEntries: ReadonlySet<string | undefined>,
 ): Revocations {
   const byInvite = Map.groupBy(revoked, ({ op }) => op.invite);
   const byMember = Map.groupBy(removed, ({ op }) => op.member);
@@ -338,7 +349,7 @@ function revocationsOf(
   // Ignore a revoke that its author backdated, as joiners would appear to have known of it.
   const isForged = (act: Act) =>
     rulingsAbout.get(act.by)?.some((ruling) => sights.disowns(ruling, act)) === true;
-  const revocations = new Map<Offer, readonly Stamp[]>();
+  const revocations = new Map<Offer, Revocation>();
   for (const offer of invited) {
     const against = [
       ...(byInvite.get(offer.op.invite) ?? []).filter(
@@ -348,15 +359,19 @@ function revocationsOf(
     ].filter(
       (act) => act.isSubordinate !== true || offer.op.role !== "owner" || act.by === offer.by,
     );
-    const genuine = against.filter((act) => !isForged(act));
-    if (against.length > 0) revocations.set(offer, genuine);
+    revocations.set(offer, {
+      acts: against.filter((act) => !isForged(act)),
+      endsInvite: against.some(
+        (act) => !(act.about && markedEntries.has(offer.entry) && sights.knows(offer, act)),
+      ),
+    });
   }
   return revocations;
 }
 
 /** Whether the join's entry directly depends on a revoke, or on a later entry of the same log. */
 const isVoid = ({ offer, fact }: Join, revocations: Revocations): boolean =>
-  (revocations.get(offer) ?? []).some(({ id }) =>
+  (revocations.get(offer)?.acts ?? []).some(({ id }) =>
     fact.op.deps.some(({ replica, seq }) => replica === prefixOf(id.replica) && seq >= id.seq),
   );
 
@@ -591,7 +606,7 @@ function invitesOf(
     // Count replicas, as a member whose role changes joins twice: in a log and in a register.
     const usesMade = new Set(uses.get(offer)?.map(({ said }) => said.id.replica)).size;
     const closed = closings.has(invite);
-    const revoked = closed || revocations.has(offer) || isBarred(offer);
+    const revoked = closed || revocations.get(offer)?.endsInvite === true || isBarred(offer);
     const terms = { invite, by: offer.by, role, codeHash, expiresMs, usesAllowed };
     return {
       ...stampOf(offer),

@@ -17,8 +17,8 @@
  *    revocations, to avoid circularity. A join is void if its entry directly depends on the revoke
  *    or a later entry of that log. A concurrent join, or one that depends on the revoke only
  *    indirectly, is admitted; the relay keeps strangers out by no longer serving the invite.
- *    Removing a member revokes their invites. An owner can *close* invites permanently, which voids
- *    all joins through them except those of the listed members.
+ *    Removing a member revokes their invites (but see `readmitted-invites.ts`). An owner can *close*
+ *    invites permanently, which voids all joins through them except those of the listed members.
  * 5. Expiry and use limits are not evaluated here, because wall clocks prove nothing and uses can
  *    be concurrent. The relay enforces them. Overuse is shown but never undone.
  * 6. A replica belongs to the member that its introduction names, whichever of that member's

@@ -248,10 +248,15 @@ export interface Space {
   /** The history of joins, departures and devices. */
   memberHistory(): Promise<MemberHistory>;
   deviceTrace(replica: ReplicaId): Promise<DeviceTrace>;
-  /** Owners and editors only. Needs the relay, which stores the encrypted invite bundle. */
+  /**
+   * Owners and editors only. Needs the relay, which stores the encrypted invite bundle. With
+   * `isExplained`, a failure's `detail` is a complete message with its remedy.
+   */
   createInvite(
     options: InviteOptions,
-  ): Promise<InviteLink | { readonly kind: "failed"; readonly detail: string }>;
+  ): Promise<
+    InviteLink | { readonly kind: "failed"; readonly detail: string; readonly isExplained?: true }
+  >;
   /** For a conversation, the relay of the space that it belongs to. */
   relay(): Promise<SpaceRelay>;
   /** Set once an owner has scheduled the space's deletion for all members and devices. */

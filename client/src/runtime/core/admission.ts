@@ -4,6 +4,7 @@ import { introductionPayload } from "@skein/shared/crypto/identity.ts";
 import { signAdmission } from "@skein/shared/space/admission.ts";
 import {
   encodeMembershipOperation,
+  inviteId,
   membershipKinds,
   type MembershipOperation,
 } from "@skein/shared/space/membership-operation.ts";
@@ -14,6 +15,7 @@ import {
 } from "@skein/shared/space/epoch-operation.ts";
 import type { EngineCore } from "./engine-core.ts";
 import { hostsGuests } from "./space-kind.ts";
+import { omitsDependencies } from "@skein/shared/space/readmitted-invites.ts";
 
 export async function admissionOperations(core: EngineCore): Promise<readonly RawOperation[]> {
   const { device, tag: space, replica } = core;
@@ -54,6 +56,14 @@ export async function admissionOperations(core: EngineCore): Promise<readonly Ra
   return admissionOperation.kind === "genesis"
     ? [...operations, ...firstDenials(core)]
     : operations;
+}
+
+/** An empty list if this device's join must have no dependencies, or undefined for the usual ones. */
+export async function joinDependencies(core: EngineCore): Promise<readonly [] | undefined> {
+  const { admission } = core.record.get();
+  if (admission.kind !== "joiner") return undefined;
+  const { publicKey } = await core.device.suite.signingPairFromSeed(admission.inviteSeed);
+  return omitsDependencies(core.membership.get(), inviteId(publicKey)) ? [] : undefined;
 }
 
 /**

@@ -17,6 +17,7 @@ const ownFeatures = [
   "note-deletion",
   "inbox",
   "ancestor-keys",
+  "readmission",
   "conversation-inbox",
   "key-checkpoints",
 ] as const;

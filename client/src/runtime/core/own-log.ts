@@ -21,6 +21,7 @@ import type { EngineCore } from "./engine-core.ts";
 import type { SentMarks } from "./status.ts";
 import type { Cancel, Scheduler } from "../../platform/scheduler.ts";
 import { schedulerOf } from "./engine-device.ts";
+import { joinDependencies } from "./admission.ts";
 
 /** The retry delay after a database failure. Pending writes wait in memory. */
 const retryMs = 3_000;
@@ -192,11 +193,12 @@ export class OwnLog {
         if (seq > 1) throw lostRace;
         return operations;
       };
+      const restates = await joinDependencies(this.#core);
       try {
         // A rejoin must be ordered after the departure, which may be in a register that did not
         // advance the Lamport clock.
         const after = this.#core.hasLeft ? this.#core.membership.get().spokenAt : 0;
-        await this.#writer.append(this.#core.documents.membership, build, { after });
+        await this.#writer.append(this.#core.documents.membership, build, { after, restates });
         return;
       } catch (error) {
         if (error !== lostRace) throw error;

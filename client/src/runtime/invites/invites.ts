@@ -66,6 +66,8 @@ import {
 } from "../core/relay-admission.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 import { shownMs } from "../core/shown-ms.ts";
+import { outdatedDevices } from "../core/features.ts";
+import { readmissionMark, wasRemoved } from "@skein/shared/space/readmitted-invites.ts";
 
 /** The relay's maximum lifetime, less a day for clock skew. */
 const relayLifeMsMax = limits.inviteLifeMsMax - 86_400_000;
@@ -77,8 +79,11 @@ const waitMs = { unstated: 10_000, max: 300_000, spread: 2_000 };
 const noteMark = "\u2063";
 
 const onlyOwners = t("only owners can invite to this space");
+const ownersMustUpdate = t(
+  "You were once removed from this space, so you can create links only after all owners update the app. Ask another member for a link.",
+);
 
-type Failed = { readonly kind: "failed"; readonly detail: string };
+type Failed = { readonly kind: "failed"; readonly detail: string; readonly isExplained?: true };
 
 // Creating invites
 
@@ -97,6 +102,11 @@ export async function createInvite(
   }
   const greatest = invitableRole(core.membership.get(), core.me, own);
   if (greatest === undefined) return { kind: "failed", detail: onlyOwners };
+  // Their apps would list the link as revoked while it works, and delete it at the next rotation.
+  const owners = [...members.values()].filter(({ role }) => role === "owner");
+  const hasOutdatedOwners = outdatedDevices(core, "readmission", owners).length > 0;
+  if (hasOutdatedOwners && wasRemoved(core.membership.get(), core.me))
+    return { kind: "failed", detail: ownersMustUpdate, isExplained: true };
   // An ordinary owner's link admits an editor, whom the primary owner can promote.
   const role = options.role === "owner" ? greatest : options.role;
   const { expiresMs, asks = false } = options;
@@ -137,7 +147,8 @@ export async function createInvite(
     }
     await publishJoinRequestKeys(core, id, desk);
   }
-  await core.appendMembership({ kind: "invite", publicKey, role, expiresMs, uses, codeHash });
+  const mark = readmissionMark(core.membership.get(), core.me);
+  await core.appendMembership({ kind: "invite", publicKey, role, expiresMs, uses, codeHash }, mark);
   const url = formatInviteLink(answer.relay, token);
   // A link that needs approval admits nobody by itself, so its seed is not kept.
   const made = {
@@ -197,14 +208,10 @@ export async function inviteByHand(core: EngineCore, link: EngineLink): Promise<
   const expiresMs = env.clock.now() + byHandLifeMs;
   const { token, codeHash, publicKey, preview, keys } = await sealInvite(core, "editor", expiresMs);
   const uses = 1;
-  await core.appendMembership({
-    kind: "invite",
-    publicKey,
-    role: "editor",
-    expiresMs,
-    uses,
-    codeHash,
-  });
+  await core.appendMembership(
+    { kind: "invite", publicKey, role: "editor", expiresMs, uses, codeHash },
+    readmissionMark(membership, core.me),
+  );
   const carried = parseHandCode(offer.code);
   if (typeof carried === "string")
     // Untranslated: an error for developers.

@@ -32,6 +32,7 @@ import type { Observable } from "../../platform/observable.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import type { AskerFact, DeskFact } from "../core/status.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { readmissionMark } from "@skein/shared/space/readmitted-invites.ts";
 
 /** @public */
 export type { AskerFact, DeskFact } from "../core/status.ts";
@@ -233,7 +234,8 @@ async function keysFor(core: EngineCore, role: Role) {
   const { publicKey } = await suite.signingPairFromSeed(inviteSeed);
   const codeHash = codeOfGiven;
   const said = { publicKey, role, expiresMs: undefined, uses: 1, codeHash };
-  await core.appendMembership({ kind: "invite", ...said });
+  const mark = readmissionMark(core.membership.get(), core.me);
+  await core.appendMembership({ kind: "invite", ...said }, mark);
   const record = core.record.get();
   return {
     seeds: seedsForRole(record.seeds, role),

@@ -14,6 +14,7 @@ import type { Effects } from "@skein/shared/sync/effects.ts";
 import type { Sleeper } from "../../transport/alarm.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { hasLeftBy } from "./members.ts";
+import { joinDependencies } from "../core/admission.ts";
 
 /** If catching up takes longer than this, the device introduces itself anyway. */
 const catchUpTimeoutMs = 10_000;
@@ -115,6 +116,7 @@ export class DeviceIntroduction implements Sleeper {
       ...(await core.admission()),
       ...(leaves ? [encodeMembershipOperation({ kind: "remove", member: core.me, cut: [] })] : []),
     ];
+    const required = await joinDependencies(core);
     const { frontier, lamport } = replica.applied;
     const deps = frontier
       .slice(0, dependenciesMax)
@@ -122,7 +124,7 @@ export class DeviceIntroduction implements Sleeper {
     const latest = Math.max(lamport, core.membership.get().spokenAt, this.#earlierDeparture);
     desk.introduce({
       // Keep the earlier dependencies: a join that depends on its link's revocation is void.
-      deps: desk.introduction?.deps ?? deps,
+      deps: required ?? desk.introduction?.deps ?? deps,
       // A departure must sort after every role change, and a return after the departure.
       lamport: leaves || core.hasLeft ? latest + 1 : lamport,
       document: core.documents.membership,

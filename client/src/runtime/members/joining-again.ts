@@ -14,6 +14,7 @@ import { signAdmission } from "@skein/shared/space/admission.ts";
 import { encodeMembershipOperation, inviteId } from "@skein/shared/space/membership-operation.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 import type { DeviceIntroductionOptions } from "./device-introduction.ts";
+import { joinDependencies } from "../core/admission.ts";
 
 const pollMs = 50;
 /** The invite's entry may follow a long history, or be invalid. */
@@ -86,10 +87,12 @@ async function joinInNewLog(
     }),
   ];
   // The device's own entries do not count yet, so the join does not depend on them.
-  const deps = applied.frontier
-    .filter((each) => core.memberOf(each.replica) !== member)
-    .slice(0, dependenciesMax)
-    .map((each) => ({ replica: prefixOf(each.replica), seq: each.seq }));
+  const deps =
+    (await joinDependencies(core)) ??
+    applied.frontier
+      .filter((each) => core.memberOf(each.replica) !== member)
+      .slice(0, dependenciesMax)
+      .map((each) => ({ replica: prefixOf(each.replica), seq: each.seq }));
   const lamport = Math.max(applied.lamport, core.membership.get().spokenAt) + 1;
   const nonce = env.random.bytes(16);
   const { entry, hash, signature } = await sealEntry(

@@ -1,0 +1,92 @@
+/** Invite links of a member who was removed and readmitted. */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
+import {
+  another,
+  arrive,
+  eventually,
+  inviteFrom,
+  joined,
+  type Person,
+  talking,
+  untilMembers,
+} from "../../support/app-people.ts";
+import { AppWorld } from "../../support/app-world.ts";
+import { untilIdle } from "../../support/idle.ts";
+
+let world: AppWorld;
+beforeEach(() => {
+  world = new AppWorld();
+  world.relay();
+});
+afterEach(() => world.end());
+
+async function removeAndReadmit(owner: Person, { space, tab, browser }: Person): Promise<void> {
+  await untilIdle(owner.browser, browser);
+  await owner.space.removeMember(space.core.me);
+  await vi.waitUntil(() => space.isRemoved.get(), eventually);
+  await owner.space.setRole(space.core.me, "editor");
+  tab.app.connectNow();
+  await vi.waitUntil(() => !space.isRemoved.get() && !space.core.hasLeft, eventually);
+  await untilIdle(owner.browser, browser);
+}
+
+/** Whether each of the author's invites is revoked, as the viewer sees them. */
+const revocations = (viewer: Person, author: Person): boolean[] =>
+  viewer.space.core.membership
+    .get()
+    .invites.flatMap(({ by, revoked }) => (by === author.space.core.me ? revoked : []));
+
+it.each(["editor", "reader"] as const)(
+  "admits a new %s through a readmitted member's link when the remover wrote last",
+  async (role) => {
+    const [ana, ben] = await talking(world, "Ana", "Ben");
+    await removeAndReadmit(ana, ben);
+    const link = await inviteFrom(ben.space, role);
+    await untilIdle(ana.browser, ben.browser);
+    await ana.channel.post("Welcome");
+    const cleo = await joined((await arrive(world, "Cleo")).tab, link);
+    for (const space of [ana.space, ben.space, cleo]) await untilMembers(space, 3);
+    expect(ana.space.core.membership.get().members.get(cleo.core.me)?.role).toBe(role);
+  },
+);
+
+it("revokes a member's earlier links with each removal", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await inviteFrom(ben.space);
+  await removeAndReadmit(ana, ben);
+  await inviteFrom(ben.space);
+  await expect.poll(() => revocations(ana, ben), eventually).toEqual([true, false]);
+  await removeAndReadmit(ana, ben);
+  expect(revocations(ana, ben)).toEqual([true, true]);
+});
+
+it("keeps a link revoked that a readmitted member created with an older app", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await removeAndReadmit(ana, ben);
+  await ben.space.core.appendMembership({
+    kind: "invite",
+    publicKey: new Uint8Array(32).fill(1),
+    codeHash: new Uint8Array(16).fill(2),
+    role: "editor",
+    expiresMs: undefined,
+    uses: undefined,
+  });
+  await expect.poll(() => revocations(ana, ben), eventually).toEqual([true]);
+});
+
+it("refuses to create a readmitted member's link until the owners have updated", async () => {
+  const silent = vi.spyOn(OwnRegisterStore.prototype, "setItems").mockReturnValue(false);
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await removeAndReadmit(ana, ben).finally(() => silent.mockRestore());
+  const options = { role: "editor", expiresMs: undefined, uses: undefined } as const;
+  expect(await ben.space.createInvite(options)).toEqual({
+    kind: "failed",
+    detail: expect.stringContaining("only after all owners update the app"),
+    isExplained: true,
+  });
+
+  ana.browser.closeAll();
+  await another(ana);
+  await expect.poll(() => ben.space.createInvite(options), eventually).toHaveProperty("url");
+});
