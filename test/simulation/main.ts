@@ -107,11 +107,16 @@ const huntsFrom = [0, 1_000, 2_000, 3_000, 4_000];
 const started = performance.now();
 const elapsedS = (): number => (performance.now() - started) / 1_000;
 
+/** The number of membership seeds that passed each limit. */
+const reached = new Map<string, number>();
 const workloads = new Map([
   ["tree", runTree],
   [
     "membership",
-    (seed: number) => runMembership(seed, JSON.parse(values.options ?? "{}") as MembershipFault),
+    (seed: number) =>
+      runMembership(seed, JSON.parse(values.options ?? "{}") as MembershipFault, (milestone) =>
+        add(reached, [[milestone, 1]]),
+      ),
   ],
 ]);
 const named = values.tree ? "tree" : values.workload;
@@ -199,7 +204,8 @@ async function simulateAlone(
     failed++;
     say(`seed ${first + seeds}: ${wrong}`);
   }
-  const summary = { simulation, seeds, firstSeed: first, failed };
+  const summary = { simulation, seeds, firstSeed: first, failed, reached: sorted(reached) };
+  for (const [milestone, times] of reached) say(`${times} seeds: ${milestone}`);
   if (values.json) console.log(JSON.stringify(summary));
   else say(`${seeds} seeds from ${first} on, ${failed} failed, ${elapsedS().toFixed(0)} s`);
   if (failed > 0) process.exitCode = 1;

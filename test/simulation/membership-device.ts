@@ -47,6 +47,8 @@ import { numberOfRole, seedsForRole } from "@skein/shared/crypto/access-keys.ts"
 import { type DeviceKeys, type HeldKeys, NoKeys, SimKeys } from "./sim-keys.ts";
 import { contentKeyBytes, epochIdOf } from "@skein/shared/crypto/keyring.ts";
 import type { World } from "./membership.ts";
+import { keysToHand } from "@skein/client/runtime/core/key-record.ts";
+import { readmissionMark } from "@skein/shared/space/readmitted-invites.ts";
 
 const devicesMax = 9;
 /** Few, so that logs wait for each other as large ones do. */
@@ -235,7 +237,7 @@ export class Device {
     await coming?.();
   }
 
-  comeIn(coming: readonly MembershipOperation[] = [], past?: Past): Promise<void> {
+  comeIn(coming: readonly MembershipOperation[] = [], past?: Partial<Past>): Promise<void> {
     const operations = [{ kind: "introduce", payload: this.#introduction } as const, ...coming];
     return this.#append(this.#world.membership, operations.map(encodeMembershipOperation), past);
   }
@@ -266,17 +268,23 @@ export class Device {
       renewedWith,
     });
     if (token !== undefined) this.keys.keepUp(inviteId(pair.publicKey), token);
-    await this.word({
+    const invite = this.#withSight({
       ...{ kind: "invite", publicKey: pair.publicKey, role, codeHash },
       ...{ expiresMs: undefined, uses: undefined },
     });
+    const mark = fault.ages ? readmissionMark(this.gate.membership, this.person.member) : [];
+    await this.#append(this.#world.membership, [...invite, ...mark]);
   }
 
   /** As an invite has them. */
   #keysFor(role: Role): HeldKeys | undefined {
     const { certificates, contentKeys, seeds } = this.keys.held;
     if (numberOfRole[role] > numberOfRole[seeds.role]) return undefined;
-    return { certificates, contentKeys, seeds: seedsForRole(seeds, role) };
+    const all = { certificates, contentKeys };
+    return {
+      ...(this.#world.fault.ages ? keysToHand(all) : all),
+      seeds: seedsForRole(seeds, role),
+    };
   }
 
   /** Links outlive a change of keys (renewed-invites.ts). */

@@ -11,6 +11,7 @@ import { LackingKeys } from "@skein/client/runtime/keys/lacking-keys.ts";
 import { LeaderKeys } from "@skein/client/runtime/keys/leader-keys.ts";
 import { SimKeys } from "./sim-keys.ts";
 import type { MembershipFault } from "./membership.ts";
+import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 
 export interface MembershipMutant {
   readonly name: string;
@@ -21,6 +22,11 @@ export interface MembershipMutant {
 
 /** Mistakes with keys, which show only where there are some. */
 export const keyMutants: readonly MembershipMutant[] = [
+  {
+    name: "the relay forgets an absent member's certificate",
+    fault: { ages: true, onlyAtRelay: true },
+    plant: () => patched(MemoryRelayStore.prototype, "putMarkers", () => () => Promise.resolve()),
+  },
   {
     name: "nobody gives the keys of before to who was never given them",
     fault: { onlyAtRelay: true },

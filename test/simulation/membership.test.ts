@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { forgerSeed, runMembership, World } from "./membership.ts";
+import { milestones } from "./membership-ageing.ts";
 
 it("leaves all honest devices with the same members and entries, whatever is done at once", async () => {
   for (const seed of [...Array.from({ length: 100 }, (_, at) => at + 1), 3092, 4148]) {
@@ -84,6 +85,15 @@ it.each([
   },
   180_000,
 );
+
+it("passes every limit of an aged space and keeps all members in sync", async () => {
+  const reached = new Set<string>();
+  for (const seed of [1, 2]) {
+    const fault = { ages: true, onlyAtRelay: true };
+    expect(await runMembership(seed, fault, (each) => reached.add(each))).toBeUndefined();
+  }
+  expect(reached).toEqual(new Set(milestones));
+}, 180_000);
 
 it("lets any owner remove an editor whose join through an owner link is void", async () => {
   const fault = { withoutKeys: true, ranks: true, steals: true, forges: true };

@@ -4,7 +4,7 @@
  * end all honest ones agree, everything that counts has come out everywhere, and what somebody wrote after all
  * others knew of their removal nowhere. `pnpm simulate --workload membership` runs many seeds.
  */
-import { shownKeys } from "@skein/client/runtime/core/key-record.ts";
+import { knownCertificate, shownKeys } from "@skein/client/runtime/core/key-record.ts";
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { entriesWithin, type VersionVector } from "@skein/shared/clock/version-vector.ts";
@@ -31,6 +31,7 @@ import type { MembershipContext } from "@skein/shared/space/membership-fact.ts";
 import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import {
   encodeMembershipOperation,
+  inviteId,
   type SeenLog,
 } from "@skein/shared/space/membership-operation.ts";
 import type { unsaidSight, withSight } from "@skein/shared/space/membership-sight.ts";
@@ -42,6 +43,8 @@ import { Prng } from "@skein/shared/simulated/prng.ts";
 import { Forger } from "./forger.ts";
 import { Broken, Device, type Link, nameOf, type Past, type Person } from "./membership-device.ts";
 import { Trust } from "./membership-trust.ts";
+import { agedRotationBytes, Ageing, type Milestone } from "./membership-ageing.ts";
+import { omitsDependencies } from "@skein/shared/space/readmitted-invites.ts";
 
 const rounds = 8;
 /** A world has settled once nothing has happened for this long. */
@@ -51,6 +54,7 @@ const unloggedKeysMs = 30_000;
 /** Its dice are its own, so that what it learns leaves other worlds as they are. */
 export const forgerSeed = 0x5eed;
 const endingSeed = 0xe4d5;
+const ageingSeed = 0xa9ed;
 
 /** Mistakes that devices can make, each of which has to be noticed. */
 export interface MembershipFault {
@@ -71,6 +75,8 @@ export interface MembershipFault {
   readonly steals?: boolean;
   /** Most removals also end links, which the shipped code keeps up. Needs keys. */
   readonly endsInvites?: boolean;
+  /** The space passes the limits in membership-ageing.ts, and readmitted members mark their invites. Needs keys. */
+  readonly ages?: boolean;
   readonly withSight?: typeof withSight;
   readonly unsaidSight?: typeof unsaidSight;
   readonly closingFor?: typeof closingBy;
@@ -80,11 +86,14 @@ export interface MembershipFault {
 export async function runMembership(
   seed: number,
   fault: MembershipFault = {},
+  onMilestone: (milestone: Milestone) => void = () => {},
 ): Promise<string | undefined> {
   const world = await World.begin(new Prng(seed), fault, new Prng(seed + forgerSeed));
   if (fault.endsInvites === true) world.endingDice = new Prng(seed + endingSeed);
+  if (fault.ages === true) world.ageing = new Ageing(world, new Prng(seed + ageingSeed));
   try {
     await world.run();
+    for (const milestone of world.stage.milestones) onMilestone(milestone);
     return undefined;
   } catch (error) {
     if (error instanceof Broken) return error.message;
@@ -138,6 +147,7 @@ export class World {
   readonly owners = new Set<MemberId>();
   /** Certificates, in hexadecimal, that the attacker made while no honest device doubted that it was an owner. */
   readonly #forgedByOwner = new Set<string>();
+  ageing: Ageing | undefined;
   /** Decides which removals end links. */
   endingDice: Prng | undefined;
   /** The entries of those removals. */
@@ -200,11 +210,15 @@ export class World {
     this.stage.cheats = (log) =>
       (fault.forges === true || fault.tricks === true) &&
       this.devices.some(({ replica, person }) => person.cheats && replica === log);
-    this.relay = new KeyRelay(this.stage, {
-      onGiving: (from, to) => this.#noteGiving(from, to),
-      onGivenAway: (from) => this.#lookAtGiving(from),
-      onRenewed: (codeHash, sealed) => this.#noteRenewal(codeHash, sealed),
-    });
+    this.relay = new KeyRelay(
+      this.stage,
+      {
+        onGiving: (from, to) => this.#noteGiving(from, to),
+        onGivenAway: (from) => this.#lookAtGiving(from),
+        onRenewed: (codeHash, sealed) => this.#noteRenewal(codeHash, sealed),
+      },
+      fault.ages === true ? agedRotationBytes : undefined,
+    );
     this.forger = new Forger(suite, space.tag, forgery);
     this.membership = knownDocument(suite, space.tag, "membership");
     this.channel = knownDocument(suite, space.tag, "general");
@@ -241,6 +255,9 @@ export class World {
     const isThere = !this.relay.withdrawn.has(toHex(link.codeHash));
     const device = await this.newDevice(person, isThere ? link.keys : link.firstKeys);
     person.links.add(link);
+    const [, second] = device.keys.held.certificates;
+    if (second !== undefined && knownCertificate(this.suite, second).n > 1)
+      this.stage.milestones.add("an invite omits certificates");
     this.given(person.member, device, host.read, link);
     device.coming = () => this.#admit(device, link);
     if (this.fault.onlyAtRelay === true) await device.visitRelay(1);
@@ -253,7 +270,10 @@ export class World {
     const admission = { space: this.space.tag, member: person.member, replica };
     const signature = await signAdmission(this.suite, pair.secret, "skein/join", admission);
     const { publicKey } = pair;
-    await device.comeIn([{ kind: "join", publicKey, name: "Ben", signature }], past);
+    const isIndependent =
+      this.fault.ages === true && omitsDependencies(device.gate.membership, inviteId(publicKey));
+    const join = { kind: "join", publicKey, name: "Ben", signature } as const;
+    await device.comeIn([join], past ?? (isIndependent ? { deps: [] } : {}));
   }
 
   given(member: MemberId, { keys }: Device, read: VersionVector, link?: Link): void {
@@ -269,6 +289,7 @@ export class World {
 
   async run(): Promise<void> {
     for (let round = 0; round < rounds; round++) {
+      await this.ageing?.beforeRound(round);
       await this.trust.beforeRound(round);
       // Apart from each other, as people are who work offline: only so do their words cross.
       for (const device of [...this.devices]) {

@@ -5,7 +5,12 @@
  */
 import { changeMember, leave, type MemberChange } from "@skein/client/runtime/keys/key-change.ts";
 import { HandedKeys } from "@skein/client/runtime/core/handed-keys.ts";
-import { shownKeys, withKeysToRead } from "@skein/client/runtime/core/key-record.ts";
+import {
+  exceedsHello,
+  knownCertificate,
+  shownKeys,
+  withKeysToRead,
+} from "@skein/client/runtime/core/key-record.ts";
 import { LeaderKeys } from "@skein/client/runtime/keys/leader-keys.ts";
 import type { LeaderPresence } from "@skein/client/runtime/peers/leader-presence.ts";
 import { PresentDevices } from "@skein/client/runtime/spaces/present-devices.ts";
@@ -16,7 +21,7 @@ import { readEarlier, takeRotation } from "@skein/server/sync/rotations.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
-import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
+import { compareStamps, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type Identity, publicKeysOf } from "@skein/shared/crypto/identity.ts";
 import { deviceIdOf } from "@skein/shared/crypto/identity.ts";
 import type { SigningPair, Suite } from "@skein/shared/crypto/suite.ts";
@@ -40,6 +45,8 @@ import {
   replicaProofMessage,
   shownCertificates,
 } from "@skein/shared/protocol/access.ts";
+import { linksOf } from "@skein/shared/protocol/certificate-chain.ts";
+import { parseRotation } from "@skein/shared/protocol/rotation.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { Epochs, holdingOf, untoldEpochs } from "@skein/shared/space/epochs.ts";
 import { formatInviteLink, type InviteToken } from "@skein/shared/space/invite-link.ts";
@@ -51,9 +58,16 @@ import {
 import type { Membership } from "@skein/shared/space/membership.ts";
 import { contentKeyOf, openGrants } from "@skein/shared/space/rotation.ts";
 import { allJoinedKeys, joinedKeys } from "@skein/shared/space/writing-key.ts";
+import { logMissingCertificates } from "@skein/client/runtime/core/whole-chain.ts";
+import { maintainKeyCheckpoints } from "@skein/client/runtime/keys/key-checkpoints.ts";
+import { rememberCertificates } from "@skein/server/sync/certificate-history.ts";
+import { orderKey } from "@skein/shared/crdt/order-key.ts";
+import type { Milestone } from "./membership-ageing.ts";
 
 const origin = "https://relay.example";
 const utf8 = new TextEncoder();
+
+type OperationRow = Stamp & RawOperation & { readonly hash: Uint8Array };
 
 export type HeldKeys = Pick<SpaceRecord, "certificates" | "contentKeys" | "seeds"> &
   Partial<Pick<SpaceRecord, "ahead">>;
@@ -69,7 +83,8 @@ export class KeyStage {
   /** Whether anything happens here at all. */
   hasKeys = false;
   /** The features that every device sees the others advertise. */
-  features: readonly string[] = ["revocation", "ancestor-keys"];
+  features: readonly string[] = ["revocation", "ancestor-keys", "key-checkpoints"];
+  readonly milestones = new Set<Milestone>();
   /** Whose words about keys may be invented. */
   cheats: (log: ReplicaId) => boolean = () => false;
   /** The payloads of forged `epoch` operations that grant an existing content key, which the attacker holds. */
@@ -139,7 +154,7 @@ export type DeviceKeys = Pick<
   SimKeys,
   | ("allWithin" | "change" | "current" | "hasOthers" | "held" | "isInside")
   | ("examine" | "know" | "leave" | "opens" | "order" | "restart" | "tick" | "visit")
-  | ("hasUnloggedKeys" | "keepToRead" | "keepUp" | "wakeAtMs")
+  | ("hasUnloggedKeys" | "keepToRead" | "keepUp" | "maintain" | "rotate" | "wakeAtMs")
 >;
 
 export class SimKeys {
@@ -153,7 +168,7 @@ export class SimKeys {
   readonly #core: SpaceCore;
   readonly #membership: Cell<Membership>;
   readonly #applied = new Events<readonly ReadyEntry[]>();
-  readonly #said: (Stamp & RawOperation)[] = [];
+  readonly #said: OperationRow[] = [];
   #handed = new HandedKeys();
   #keys: LeaderKeys;
   #names: { of?: readonly Uint8Array[]; names: ReadonlySet<string> } = { names: new Set() };
@@ -291,6 +306,36 @@ export class SimKeys {
     return changeMember(this.#core, change);
   }
 
+  /** Changes the keys as a departure would. */
+  async rotate(): Promise<void> {
+    await changeMember(this.#core, undefined, true);
+  }
+
+  /** Runs the leader tab's periodic jobs for a long chain, if this device is caught up. */
+  async maintain(): Promise<void> {
+    const isCaughtUp = this.isInside && this.holder.isLevel();
+    if (!isCaughtUp || !exceedsHello(this.#stage.suite, this.record.get())) return;
+    this.#said.sort(compareStamps);
+    await logMissingCertificates(this.#core);
+    await maintainKeyCheckpoints(this.#core);
+    await this.#stage.calm();
+  }
+
+  /** The transaction in which a key checkpoint rewrites the stored operations. */
+  get #transaction() {
+    const rows = this.#said;
+    const indexOf = (key: readonly string[]): number =>
+      rows.findIndex((row) => orderKey(row) === key.at(-1));
+    return {
+      get: (_store: string, key: readonly string[]) => rows[indexOf(key)],
+      delete: (_store: string, key: readonly string[]) => rows.splice(indexOf(key), 1),
+      put: (_store: string, key: readonly string[], row: OperationRow) => {
+        rows[indexOf(key)] = row;
+        this.#stage.milestones.add("a checkpoint retires grants");
+      },
+    };
+  }
+
   /** Asks the relay for what only a modified app would. */
   async order(order: Uint8Array): Promise<void> {
     await this.#relay.request(this, { type: "truncate", order });
@@ -337,10 +382,10 @@ export class SimKeys {
         appliedAtMs: 0,
       };
     });
-    for (const { replica, seq, lamport, document, operations } of ready) {
+    for (const { replica, seq, hash, lamport, document, operations } of ready) {
       if (document !== this.holder.membershipDocument) continue;
       operations.forEach((operation, index) =>
-        this.#said.push({ ...operation, lamport, id: { replica, seq, index } }),
+        this.#said.push({ ...operation, hash, lamport, id: { replica, seq, index } }),
       );
     }
     this.#membership.set(membership);
@@ -463,7 +508,12 @@ export class SimKeys {
       onMissed: new Events<void>(),
       device: {
         ...{ suite, env, name: holder.replica },
+        kv: {
+          write: (_stores: unknown, _durability: unknown, body: (tx: object) => unknown) =>
+            body(this.#transaction),
+        },
         platform: {
+          snapshots: { retireBytes: 0 },
           locks: {
             request: (_name: string, task: () => unknown) =>
               holder.makesKeys ? task() : Promise.resolve(false),
@@ -527,10 +577,15 @@ export class KeyRelay {
   /** Invites that were taken away, by the hash of their code. */
   readonly withdrawn = new Set<string>();
   readonly #stage: KeyStage;
-  readonly #store = new MemoryRelayStore();
+  readonly #store: MemoryRelayStore;
+  /** The devices that were refused when their next rotation had been deleted. */
+  readonly #farBehind = new Set<SimKeys>();
+  /** The hashes of the certificates from which a stored rotation has ever started. */
+  readonly #rotatedFrom = new Set<string>();
   readonly #watch: KeyWatch;
 
-  constructor(stage: KeyStage, watch: KeyWatch) {
+  constructor(stage: KeyStage, watch: KeyWatch, rotationBytesMax?: number) {
+    this.#store = new MemoryRelayStore(undefined, rotationBytesMax);
     this.#stage = stage;
     this.#watch = watch;
   }
@@ -540,6 +595,15 @@ export class KeyRelay {
     const known = await this.#store.certificate(this.#stage.space);
     const isKnown = (bytes: Uint8Array) => known !== undefined && equalBytes(bytes, known.bytes);
     return known === undefined || certificates.some(isKnown);
+  }
+
+  /** Whether the rotation that follows the device's keys was stored here, and has been deleted. */
+  async hasDeletedRotationFor({ held }: DeviceKeys): Promise<boolean> {
+    const { suite, space } = this.#stage;
+    const shown = held.certificates.at(-1 - (held.ahead?.certificates ?? 0));
+    const { hash } = knownCertificate(suite, shown);
+    const stored = await this.#store.rotations(space, hash);
+    return stored.length === 0 && this.#rotatedFrom.has(toHex(hash));
   }
 
   get #desk() {
@@ -557,14 +621,23 @@ export class KeyRelay {
   }
 
   async #opens(device: SimKeys): Promise<boolean> {
-    const { suite, space } = this.#stage;
+    const { suite, space, milestones } = this.#stage;
     const context = await this.#helloOf(device);
+    const isPartial = knownCertificate(suite, context.hello.certificates[0]).n > 0;
     const verdict = await checkHello(suite, context);
     if (!isHelloRefusal(verdict)) {
-      if (verdict.news) await this.#store.putCertificate(space, verdict.certificate);
-      if (verdict.news) await this.#rekeyed();
+      if (verdict.news) {
+        await this.#store.putCertificate(space, verdict.certificate);
+        await rememberCertificates(this.#desk, space, context.hello.certificates);
+        await this.#rekeyed();
+      }
+      if (isPartial) milestones.add("a hello omits certificates");
+      if (this.#farBehind.delete(device))
+        milestones.add("a device returns after its rotation was deleted");
       return true;
     }
+    // A whole chain proves itself, so the relay needs no memory of it.
+    if (isPartial && (await this.hasDeletedRotationFor(device))) this.#farBehind.add(device);
     const isEarlier = context.known !== undefined && mayBeEarlier(verdict);
     const earlier = isEarlier ? await readEarlier(this.#desk, context) : undefined;
     for (const rotation of earlier?.rotations ?? []) device.take(rotation);
@@ -620,11 +693,19 @@ export class KeyRelay {
     if (request.type !== "truncate") return { kind: "done" };
     const taken = await takeRotation(this.#desk, this.#stage.space, request.order);
     if (isRefusal(taken)) return { ...refused, detail: taken.words };
+    if (taken.news) this.#noteRotation(request.order);
     if (taken.news && !(await this.isNewest(device.held))) {
       await this.#watch.onGivenAway(device.holder.replica);
     }
     if (taken.news) await this.#rekeyed();
     return { kind: "done" };
+  }
+
+  #noteRotation(order: Uint8Array): void {
+    const rotation = parseRotation(order);
+    if (isMalformed(rotation)) throw rotation;
+    const [first] = linksOf(this.#stage.suite, rotation.certificates);
+    if (first !== undefined) this.#rotatedFrom.add(toHex(first.previous));
   }
 
   /** Only the newest keys open the space: whoever is here with others has to come again. */
@@ -697,6 +778,8 @@ export class NoKeys implements DeviceKeys {
     return Promise.resolve();
   }
 
+  async maintain(): Promise<void> {}
+  async rotate(): Promise<void> {}
   examine(): void {}
   keepToRead(): void {}
   keepUp(): void {}
