@@ -1,8 +1,7 @@
 /**
- * What really happened in a world, written down from outside, and what everybody says about it. Each
- * check stands where the claim is made, at that moment; docs/testing.md lists them. Nothing in here
- * asks the code under test what is true: disks are watched by their transactions, writes by the
- * hand that made them.
+ * An independent record of what happened in a run, against which each claim is checked when it is
+ * made. docs/testing.md lists the invariants. It never asks the code under test: it observes disk
+ * transactions, and records writes as the simulator makes them.
  */
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -37,7 +36,7 @@ export const channel: DocumentId = documentId(new Uint8Array(8).fill(0xc4));
 export const note: DocumentId = documentId(new Uint8Array(8).fill(0xd0));
 export const catalog: DocumentId = documentId(new Uint8Array(8).fill(0xca));
 
-/** What an older version of the app knows: nothing of notes. */
+/** The older app version does not understand note updates. */
 export const olderModelOf: ModelOf = (kind) => (kind === updateKind ? "parked" : modelOf(kind));
 
 const clockKind = 0x02;
@@ -45,51 +44,51 @@ const changeKind = 0x20;
 const postKind = 0x30;
 const updateKind = 0x40;
 
-/** Something a person wrote, as a message, into the note or into the catalog. */
+/** A user's write: a message, a note edit or a catalog change. */
 export interface Write {
   readonly name: string;
   readonly device: SimDevice;
   readonly document: DocumentId;
   /** How many rows its entry adds to the read model of its document. */
   readonly rows: number;
-  /** What the device had applied when it was written, and the greatest Lamport time of that. */
+  /** The device's applied vector at the time of writing. `pastLamport` is its greatest Lamport time. */
   readonly past: VersionVector;
   readonly pastLamport: number;
-  /** It is to be gone some day. */
+  /** Whether it is a disappearing message. */
   readonly disappears: boolean;
-  /** Seq of the entry that carries it, as its author's device committed it or somebody applied it. */
+  /** The seq of its entry, once that is committed or applied. */
   entry: number | undefined;
 }
 
-/** Rows that read models show: messages of the channel, updates of the note, changes of the catalog. */
+/** Row counts in the read models: channel messages, note updates and catalog changes. */
 interface Rows {
   messages: number;
   updates: number;
   changes: number;
 }
 
-/** An entry as somebody applied it, with how many rows its log adds up to it. */
+/** An applied entry, with the total rows that its log has added up to that entry. */
 interface Known extends Readonly<Rows> {
   readonly hash: Uint8Array;
   readonly lamport: number;
   readonly write: Write;
 }
 
-/** What a device has shown to its person or kept in its read models. */
+/** The state that a device has displayed or stored in its read models. */
 interface Shown extends Rows {
-  /** Entries that views were told of, by log: a frozen leader may tell late what it applied in time. */
+  /** The entries reported to views, by log. A frozen leader may report them late. */
   readonly told: Map<ReplicaId, Set<number>>;
-  /** The applied vector as committed; the most it ever was. */
+  /** The committed applied vector. `appliedEver` is its maximum over time. */
   applied: VersionVector;
   readonly appliedEver: Map<ReplicaId, number>;
-  /** Parts of a snapshot that are still to come, and what was applied before it. */
+  /** The snapshot parts that have not arrived yet. */
   readonly pending: Set<string>;
   beforeSnapshot: VersionVector;
-  /** Operations that wait for a version which knows them, by their keys. */
+  /** The keys of operations that wait for an app version that understands them. */
   readonly parked: Set<string>;
-  /** All is applied anew: a frozen leader may still tell what it had applied before. */
+  /** Set when all entries are reapplied. A frozen leader may still report earlier ones. */
   tellsAgain: boolean;
-  /** Its updates are no longer numbered from the first. */
+  /** Set once a snapshot is installed, after which updates are not numbered from the start. */
   isInstalled: boolean;
   readonly clocks: Map<ReplicaId, VersionVector>;
   readonly marks: Map<ReplicaId, VersionVector>;
@@ -99,24 +98,24 @@ interface Attempts {
   readonly atMs: number[];
 }
 
-/** Of one device at one relay. By its backoff it comes to a dozen; tabs that come and go add theirs. */
+/** Connection attempts per device and relay. Backoff allows about twelve, and new tabs add more. */
 const attemptsAMinuteMax = 60;
-/** Of one tab. What wants to be called every 10 ms for a second does not wait: it spins. */
+/** Per tab. A timer that fires every 10 ms for a second is a busy loop. */
 const alarmsASecondMax = 100;
-/** Entries of one log read ahead of delivery: a full run beyond the mark at which reading stops. */
+/** The most entries of one log that are read ahead of delivery: the threshold plus one full run. */
 const aheadMax = 2 * limits.runEntriesMax;
 
 export class Books {
-  /** Shown as waiting: committed on the device that wrote it. */
+  /** The writes that are committed on their author's device, and so shown as waiting. */
   readonly waiting: Write[] = [];
   readonly endings = new Map<number, number>();
   readonly #ground: Ground;
   readonly #writesByName = new Map<string, Write>();
-  /** By what engines made of them (`nameOfPart`). */
+  /** Keyed by the updates that the CRDT engines produced (`nameOfPart`). */
   readonly #writesByPart = new Map<string, Write>();
   readonly #entries = new Map<ReplicaId, Known[]>();
   readonly #devices = new Map<ReplicaId, SimDevice>();
-  /** Own entries as their devices committed them: hashes by seq. */
+  /** The hashes of each device's own committed entries, by seq. */
   readonly #own = new Map<SimDevice, Map<number, string>>();
   readonly #shown = new Map<SimDevice, Shown>();
   readonly #relays = new WeakMap<
@@ -127,10 +126,10 @@ export class Books {
   readonly #attempts = new Map<string, Attempts>();
   readonly #whispers = new Set<string>();
   #hasForked = false;
-  /** Who equivocates. Of its logs nothing is known here but that all agree on them in the end. */
+  /** The replica that forks deliberately. Its logs are checked only for final agreement. */
   #mistrusted: ReplicaId | undefined;
 
-  /** What people do to messages; undefined in seeds where they do nothing. */
+  /** Changes to messages. Undefined in seeds without them. */
   readonly chat: SimChat | undefined;
   readonly #expiry: SimExpiry | undefined;
 
@@ -143,9 +142,9 @@ export class Books {
   }
 
   /**
-   * Some log has two entries at one seq. From then on nobody here knows which of them stands under which
-   * id before everybody has taken the log apart, so what counts logs by their ids is not asked any more;
-   * what was written is, and that all agree in the end.
+   * Whether a log has two entries at one seq. Log ids are then ambiguous until every party has
+   * split the log, so the checks that rely on them are skipped. Written content and final agreement
+   * are still checked.
    */
   get hasForked(): boolean {
     return this.#hasForked;
@@ -160,7 +159,7 @@ export class Books {
     this.#mistrusted = replica;
   }
 
-  /** Whether a device of the world writes that log. */
+  /** Whether one of the simulated devices writes the log. */
   isHonest(replica: ReplicaId): boolean {
     return this.#mistrusted === undefined || this.#devices.has(replica);
   }
@@ -195,7 +194,7 @@ export class Books {
 
   // Writing
 
-  /** Somebody is about to write something: it depends on all that is applied on the device now. */
+  /** Records a new write, which depends on everything that the device has applied. */
   write(
     { device, isOlder }: SimTab,
     nowMs: number,
@@ -215,7 +214,7 @@ export class Books {
     };
   }
 
-  /** The same, of what an engine made of it: its updates or changes, by their names. */
+  /** Like `write`, for the named updates or changes that a CRDT engine produced. */
   writeParts(device: SimDevice, document: DocumentId, parts: readonly string[]): Write {
     const write = this.#begin(device, document, parts.length);
     for (const part of parts) this.#writesByPart.set(part, write);
@@ -252,7 +251,10 @@ export class Books {
 
   // Applying
 
-  /** A leader is about to project these entries: what they say, and that it is the same everywhere. */
+  /**
+   * Records the entries that a leader is about to apply, and checks that they are the same
+   * everywhere.
+   */
   learn(entries: readonly ReadyEntry[]): void {
     if (this.#hasForked) return;
     for (const entry of entries) {
@@ -293,7 +295,7 @@ export class Books {
     }
   }
 
-  /** Views were told of these entries, on top of `before`: in causal order, none twice, none left out. */
+  /** Checks that views receive the entries after `before` in causal order, without repeats or gaps. */
   applied(tab: SimTab, entries: readonly ReadyEntry[], before: VersionVector): void {
     if (this.#hasForked) return;
     const { device } = tab;
@@ -320,7 +322,7 @@ export class Books {
       if (write !== undefined && !dominates(seen, write.past)) {
         this.#ground.violated(`${who} applied ${what} before what its author had seen`);
       }
-      // What is gone does not say when it was.
+      // An erased entry has no Lamport time of its own.
       if (write !== undefined && operations.length > 0 && lamport <= write.pastLamport) {
         this.#ground.violated(`${what} does not come after what its author had seen`);
       }
@@ -328,7 +330,7 @@ export class Books {
     }
   }
 
-  /** A transaction of a device is through: its read models hold exactly what is applied, once. */
+  /** Checks after a commit that the read models reflect each applied entry exactly once. */
   committed(device: SimDevice, commit: Commit): void {
     const shown = this.#shownBy(device);
     const who = `device ${device.index}`;
@@ -367,7 +369,7 @@ export class Books {
         const name = (key as readonly string[]).slice(1).join(" ");
         if (value === cleared) {
           shown.pending.clear();
-          // The channel's row is gone with all others, and comes again if there is anything in it.
+          // The channel's row was cleared with the others. It is rewritten if there are messages.
           shown.messages = 0;
         } else if (value === undefined) {
           shown.pending.delete(name);
@@ -380,7 +382,7 @@ export class Books {
     if (touched) this.#compareModels(device, shown);
   }
 
-  /** A snapshot took the place of what was applied: what it covers came with it, the rest comes again. */
+  /** A snapshot has replaced the applied state. Entries beyond it are applied again. */
   #installed(device: SimDevice, shown: Shown, vector: VersionVector): void {
     const isNew = [...shown.appliedEver.keys()].every((replica) => replica === device.replica);
     this.#ground.struck(isNew ? "snapshot taken in" : "snapshot taken in over entries");
@@ -393,7 +395,7 @@ export class Books {
     this.#ground.say(`device ${device.index} takes in a snapshot`);
   }
 
-  /** An own entry is committed where another one stood: after the profile was put back. */
+  /** Detects an own entry that takes the seq of another, as can happen after a profile restore. */
   #ownHead(device: SimDevice, { to, hash }: { to: number; hash: Uint8Array }): void {
     const { faults, forks } = this.#ground.options;
     if (faults["profile restored"] === 0) return;
@@ -407,7 +409,7 @@ export class Books {
     this.#ground.struck("log forked");
   }
 
-  /** The power is back: relaxed rows may be gone, whole transactions of them; nothing strict is. */
+  /** Checks the disk after a power cut. Whole relaxed transactions may be lost, but no strict ones. */
   async powerCut(device: SimDevice): Promise<void> {
     const { tag } = this.#ground.space;
     if (this.#hasForked) return;
@@ -423,7 +425,7 @@ export class Books {
     await this.#readBack(device);
   }
 
-  /** All that the device has stored is as it was a while ago: it shows what it showed then. */
+  /** Resets the record of a device whose storage was restored from a backup. */
   async restored(device: SimDevice): Promise<void> {
     const shown = this.#shownBy(device);
     shown.clocks.clear();
@@ -461,7 +463,7 @@ export class Books {
     this.#compareModels(device, shown);
   }
 
-  /** A device says that it has published a snapshot: a relay has the manifest, or has lost it since. */
+  /** Checks that a relay has, or once had, the manifest of a snapshot that a device announces. */
   published({ index, relays }: SimDevice, { published }: SnapshotNotice): void {
     for (const id of published?.root.chunks ?? []) {
       if (relays.some(({ store }) => store.blobsEver.has(id))) continue;
@@ -479,7 +481,7 @@ export class Books {
     this.#peers.set(connection, peer);
   }
 
-  /** A device is told that a relay, or another one, holds its log up to `seq`: their disk has it. */
+  /** Checks that a relay or peer that acknowledges a device's log up to `seq` has it on disk. */
   stored(tab: SimTab, session: Session, seq: number): void {
     const { device } = tab;
     const peer = this.#peers.get(session.connection);
@@ -488,7 +490,8 @@ export class Books {
     if (connected === undefined) throw new Error("a session over no connection");
     const { relay, times } = connected;
     const { durable, restored } = relay.store;
-    // Of a store that was put back since, this connection hears nothing: it is cut, and does not know it yet.
+    // The store was restored after this connection opened, and the device has not noticed the
+    // disconnection.
     const isStale = restored.times > times;
     const held = seqOf(isStale ? restored.before : durable, device.replica);
     this.#ground.say(`device ${device.index} is told that ${relay.name} holds ${seq}`);
@@ -507,13 +510,16 @@ export class Books {
     );
   }
 
-  /** A device confirms that it holds a log up to `seq`: its disk would after a power cut. */
+  /** Checks that the entries that a device acknowledges would survive a power cut. */
   confirmed({ index, disk }: SimDevice, replica: ReplicaId, seq: number): void {
     if (seqOf(disk.durable, replica) >= seq || this.#hasForked || !this.isHonest(replica)) return;
     this.#ground.violated(`device ${index} confirms ${short(replica)}:${seq}, which it could lose`);
   }
 
-  /** What a tab shows of another device's clock and marks: true, and never less than before. */
+  /**
+   * Checks that the delivery clock and read marks shown for another device are true and never
+   * decrease.
+   */
   receipts(tab: SimTab, replica: ReplicaId): void {
     if (this.#hasForked) return;
     const subject = this.#devices.get(replica);
@@ -533,8 +539,8 @@ export class Books {
         if (seqOf(appliedEver, author) < seq) {
           this.#ground.violated(`${about} to have ${short(author)}:${seq}, which it never applied`);
         }
-        // Who begins with a snapshot where a log is taken apart has had all of it before, and so may a
-        // profile that was put back.
+        // A device that reloads a snapshot after a fork already had these entries, and a restored
+        // profile may have.
         const isTold = pending.size > 0 && !this.#ground.options.forks;
         if (isTold && seqOf(beforeSnapshot, author) < seq) {
           this.#ground.violated(`${about} to have ${short(author)}:${seq}, which is still to come`);
@@ -561,13 +567,13 @@ export class Books {
     }
   }
 
-  /** What a device showed until now, to be compared with what its next leader shows. */
+  /** The receipts that a device has shown so far, for comparison with its next leader's. */
   shownBy(device: SimDevice): { readonly clocks: Vectors; readonly marks: Vectors } {
     const { clocks, marks } = this.#shownBy(device);
     return { clocks: new Map(clocks), marks: new Map(marks) };
   }
 
-  /** A tab leads and has read what its device knows: it shows no less than the tab before. */
+  /** Checks that a new leader tab shows at least the receipts that the previous one showed. */
   leads(tab: SimTab, before: { readonly clocks: Vectors; readonly marks: Vectors }): void {
     if (this.#hasForked) return;
     const { board } = tab.tab;
@@ -584,14 +590,14 @@ export class Books {
     for (const replica of this.#devices.keys()) this.receipts(tab, replica);
   }
 
-  /** A restored device that cannot read its newest entry does not know its time. */
+  /** A restored device that cannot read its newest entry does not know that entry's Lamport time. */
   #mayBeEarly({ isRestored }: SimDevice): boolean {
     return isRestored && this.#ground.fired.has("flipped bits");
   }
 
   /**
-   * A restored device may number a register as one of its own that it has forgotten. Stores keep one of
-   * the two, and what the other one said is back a second later, when both are published as one.
+   * A restored device may reuse a register's version number. Stores keep one of the two values, and
+   * the other returns a second later, when the device publishes their merge.
    */
   #mayForget(replica: ReplicaId): boolean {
     return this.#devices.get(replica)?.isRestored === true;
@@ -604,7 +610,7 @@ export class Books {
   heard(tab: SimTab, from: ReplicaId, text: string): void {
     const name = `${from} ${text}`;
     if (!this.#whispers.has(name)) this.#ground.violated(`nobody whispered ${text}`);
-    // Two devices of one replica may say the same.
+    // Two copies of one replica may send the same message.
     if (tab.heard.has(name) && !this.#hasForked) {
       this.#ground.violated(`device ${tab.device.index} heard ${text} twice`);
     }
@@ -612,15 +618,15 @@ export class Books {
     this.#ground.fire("whisper heard");
   }
 
-  // Others
+  // Other checks
 
-  /** A store is asked to keep something of that replica. */
+  /** Checks that a store writes data only for known replicas. */
   stores(who: string, replica: ReplicaId): void {
     if (this.#devices.has(replica) || replica === this.#mistrusted) return;
     this.#ground.violated(`${who} stores something of a party that only ever sent rubbish`);
   }
 
-  /** An honest connection is over. */
+  /** Records how an honest connection ended. */
   ended(end: Ending): void {
     this.endings.set(end.code, (this.endings.get(end.code) ?? 0) + 1);
     this.#ground.say(`a connection ended with ${end.code} by ${end.by}: ${end.detail}`);
@@ -651,13 +657,13 @@ export class Books {
     }
   }
 
-  /** What waits in memory stays within its limits. */
+  /** Checks that the sessions' queues stay within their limits. */
   backlog(sessions: Iterable<Session>): void {
     for (const session of sessions) {
       const { sentBytes, receivedBytes, wants, logs } = session.backlog;
       const isBounded =
         sentBytes <= sentBytesMax &&
-        // A comparison may cross a window that is under way, and have all of it sent again.
+        // A comparison can overlap a window in flight, and cause all of it to be resent.
         receivedBytes <= 2 * sentBytesMax &&
         wants <= limits.wantsMax &&
         logs <= 3 * limits.logsMax;
@@ -702,7 +708,7 @@ export class Books {
     return this.#shownBy(device);
   }
 
-  /** The entry that stands there, as whoever applied it first saw it. */
+  /** The entry's hash, as seen by the first device that applied it. */
   hashOf(replica: ReplicaId, seq: number): Uint8Array | undefined {
     return this.#entriesOf(replica)[seq - 1]?.hash;
   }
@@ -711,14 +717,14 @@ export class Books {
     return this.#writesByName.get(name);
   }
 
-  /** What was written, as it stands in the read model of a document. */
+  /** The name of the write that produced an update in a document's read model. */
   nameOf(update: Operation & Partial<Pick<TailUpdate, "nonce">>): string | undefined {
     return this.#writeOf(update, () => update.nonce)?.name;
   }
 
   #writtenAs({ replica, operations, nonces, seq }: ReadyEntry): Write | undefined {
     const device = this.#devices.get(replica);
-    // What a message that disappears depends on is said by an entry before it.
+    // A disappearing message's dependencies are in a separate, earlier entry.
     const isSilent = operations.every(({ kind }) => kind === clockKind);
     if (this.#expiry !== undefined && isSilent && device !== undefined) {
       const nothing = { name: "", rows: 0, disappears: false, past: new Map(), pastLamport: 0 };
@@ -753,7 +759,10 @@ export class Books {
 type Build = (position: WriterPosition) => readonly RawOperation[];
 type Vectors = ReadonlyMap<ReplicaId, VersionVector>;
 
-/** How connections of honest parties may end: by faults of the network, of stores, or on purpose. */
+/**
+ * The allowed close codes of honest connections: network faults, store faults and deliberate
+ * closes.
+ */
 const honestEndings: ReadonlySet<number> = new Set([
   codes.closed,
   codes.goingAway,
@@ -770,7 +779,7 @@ function raise(vector: Map<ReplicaId, number>, replica: ReplicaId, seq: number):
   if (seqOf(vector, replica) < seq) vector.set(replica, seq);
 }
 
-/** Several tabs may have shown something; what counts is all of it. */
+/** Merges the vectors that a device's tabs have shown. */
 function raiseAll(
   vectors: Map<ReplicaId, VersionVector>,
   replica: ReplicaId,
@@ -787,7 +796,7 @@ function post(text: string, nowMs: number): RawOperation {
   return draft.operation;
 }
 
-/** Of an engine that nobody here has: what counts is that it comes through once and in order. */
+/** An opaque update, which only has to arrive once and in order. */
 function update(text: string, { seq, openedAt }: WriterPosition): RawOperation {
   const peer = { distance: seq - openedAt, counter: 0 };
   const payload = encodeNoteUpdate({ peer, update: new TextEncoder().encode(text) });
@@ -804,10 +813,10 @@ function textOfUpdate(kind: number, payload: Uint8Array): string | undefined {
   return isMalformed(decoded) ? undefined : new TextDecoder().decode(decoded.update);
 }
 
-/** Nonce of the writer session that was opened so many entries ago. */
+/** Returns the nonce of the writer session that began `distance` entries earlier. */
 type NonceAt = (distance: number) => Uint8Array | undefined;
 
-/** An engine's update or change does not say whose it is, and two people may do the same. */
+/** The name includes the session nonce, because two users can produce identical updates. */
 export const nameOfPart = (nonce: Uint8Array, counter: number, part: Uint8Array): string =>
   `${toHex(nonce)}/${counter}/${toHex(part)}`;
 
@@ -819,5 +828,5 @@ function partOf(kind: number, payload: Uint8Array, nonceAt: NonceAt): string | u
   return nonce && nameOfPart(nonce, read.peer.counter, read.part);
 }
 
-/** A run is begun while the window is open, however little: its bodies and 64 bytes an entry. */
+/** A run may start while the window has any room. It adds its bodies and 64 bytes per entry. */
 const sentBytesMax = limits.windowBytes + limits.runBytesMax + 64 * runEntriesMax;

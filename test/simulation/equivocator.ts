@@ -1,8 +1,8 @@
 /**
- * A member who signs other entries for one seq on purpose, again and again, tells each relay another
- * story, claims what it does not have and names branches that are none. All it says is well formed and
- * signed by its key. It costs nobody anything: everybody comes to hold the same of its logs, and all
- * that is promised of honest ones holds.
+ * A member who repeatedly forks its log on purpose. It sends each relay a different history, claims
+ * entries that it lacks, and names branches that do not exist. All of its frames are well formed.
+ * Every party must end with the same copies of its logs, and all invariants must hold for honest
+ * logs.
  */
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
@@ -17,18 +17,18 @@ import { Prng } from "@skein/shared/simulated/prng.ts";
 import type { SimRelay } from "./sim-relay.ts";
 import { Stranger } from "./stranger.ts";
 
-/** Entries of one, each with the signature of a head. What is in them nobody can open. */
+/** A signed run of one entry, which no device can decrypt. */
 interface Signed {
   readonly run: Run;
   readonly hash: Uint8Array;
 }
 
-/** Entry by entry from seq 1; all begin in common. */
+/** One version of the log, from seq 1. All versions share their beginning. */
 type Story = Signed[];
 
-/** More than anybody keeps would leave them with different ones (`limits.branchesMax`). */
+/** Beyond `limits.branchesMax`, parties would store different branches. */
 const storiesMax = 6;
-/** So much of a question is answered at a time. */
+/** The size limit of one reply to a request. */
 const answeredMax = 20;
 
 export class Equivocator {
@@ -47,7 +47,7 @@ export class Equivocator {
     this.replica = replicaIdOf(ground.suite, pair.publicKey);
   }
 
-  /** Comes to that relay with one of its stories, an old or a new one. */
+  /** Connects to the relay with an existing or a new version of its log. */
   async strike(relay: SimRelay): Promise<void> {
     const { dice } = this.#ground;
     let story = dice.pick(this.#stories.length === 0 ? [[]] : this.#stories);
@@ -85,9 +85,9 @@ export class Equivocator {
 
 class Liar extends Stranger {
   readonly #story: Story;
-  /** Where the relay says the log ends. */
+  /** The log's last seq according to the relay. */
   #theirs = 0;
-  /** Dice of its own: others fall as they did before it spoilt signatures. */
+  /** A separate random stream for corrupting signatures, so that pinned seeds do not change. */
   readonly #spoils: Prng;
 
   constructor(ground: Ground, relay: SimRelay, pair: SigningPair, story: Story) {
@@ -122,7 +122,7 @@ class Liar extends Stranger {
     }
   }
 
-  /** However it ends: that is its own affair. */
+  /** Any close code is acceptable. */
   protected override ended(): void {
     this.ground.fire("equivocator gone");
   }
@@ -135,7 +135,7 @@ class Liar extends Stranger {
     const { publicKey } = this.pair;
     switch (dice.between(0, 4)) {
       case 0:
-        // As if what they hold went on like this.
+        // Pretend that these entries continue the relay's copy.
         this.#tell(this.#theirs + 1, length);
         break;
       case 1:
@@ -164,7 +164,10 @@ class Liar extends Stranger {
     }
   }
 
-  /** Entries of its own under a wrong signature; now and then it says them again, or a later one covers them. */
+  /**
+   * Sends its entries with a wrong signature. Sometimes it then resends them, or sends a later
+   * entry that covers them.
+   */
   #tellSpoilt(run: Run): void {
     const signature = run.signature.slice();
     signature[this.#spoils.between(0, 63)] = this.#spoils.between(0, 255);

@@ -1,4 +1,4 @@
-/** Each fault as it strikes, and the end of all of them. */
+/** Injects each kind of fault, and ends all faults. */
 import { seqOf } from "@skein/shared/clock/version-vector.ts";
 import { Equivocator } from "./equivocator.ts";
 import { attack } from "./hostile.ts";
@@ -10,7 +10,7 @@ import type { SimRelay } from "./sim-relay.ts";
 import type { SimStore } from "./sim-store.ts";
 import type { World } from "./world.ts";
 
-/** Strikes where it can, in no time; what cannot be struck now is left alone. */
+/** Injects a fault without advancing time. Does nothing if the fault cannot apply now. */
 export async function strike(world: World, kind: FaultKind): Promise<void> {
   const { ground } = world;
   const { dice, schedule } = ground;
@@ -34,7 +34,7 @@ export async function strike(world: World, kind: FaultKind): Promise<void> {
     case "slow reader": {
       if (wires.length === 0) return;
       const wire = dice.pick(wires);
-      // So much that what a window holds is through before anybody is missed.
+      // Fast enough for a full window to arrive before the connection times out.
       wire.bytesPerMs = ground.options.textBytesMax > 1_000 ? 50 : dice.between(1, 10);
       schedule.after(laterMs, () => {
         wire.bytesPerMs = Number.POSITIVE_INFINITY;
@@ -75,13 +75,13 @@ export async function strike(world: World, kind: FaultKind): Promise<void> {
       break;
     case "tab frozen": {
       if (device.awake.length === 0) return;
-      // Best in the middle of something: while it leads, or holds the lock of the log.
+      // Prefer a busy tab: the leader, or one that holds the log's lock.
       const busy = device.awake.filter(
         (each) => each === device.leader || each.tab.writer.pending > 0,
       );
       const tab = dice.pick(dice.chance(0.7) && busy.length > 0 ? busy : device.awake);
       device.freeze(tab);
-      // Others rob it after three to five seconds.
+      // Another tab takes over after three to five seconds.
       const forMs = dice.chance(0.3) ? dice.between(500, 3_000) : dice.between(3_000, 9_000);
       schedule.after(forMs, () => tab.actor.thaw());
       break;
@@ -102,7 +102,7 @@ export async function strike(world: World, kind: FaultKind): Promise<void> {
     case "profile restored": {
       const copy = await device.disk.copy();
       putBackLater(world, device, copy, ground.nowMs + dice.between(100, 2_000));
-      // It counts when it is put back.
+      // The fault is counted at the restore.
       return;
     }
     case "profile cloned":
@@ -116,12 +116,12 @@ export async function strike(world: World, kind: FaultKind): Promise<void> {
       break;
     case "equivocation":
       equivocate(world, relay).catch((error: unknown) => ground.bug(error));
-      // It counts when somebody is there to hear it.
+      // The fault is counted only if a relay is running.
       return;
     case "duplicate":
     case "clock jump":
     case "bus loss":
-      // These strike where they may: between tabs and relays, and when a tab starts.
+      // These are injected elsewhere: in transit, and when a tab starts.
       return;
   }
   ground.struck(kind);
@@ -134,7 +134,7 @@ async function equivocate(world: World, relay: SimRelay): Promise<void> {
   await equivocator.strike(relay);
 }
 
-/** All relays that stand on it stop, and start again with the store as it was then. */
+/** Stops all relays that use the store, and restarts them with its state at `atMs`. */
 async function restoreStore(world: World, store: SimStore, atMs: number): Promise<void> {
   const relays = world.relays.filter((relay) => relay.store === store);
   for (const relay of relays) relay.crash();
@@ -142,13 +142,16 @@ async function restoreStore(world: World, store: SimStore, atMs: number): Promis
   for (const relay of relays) relay.start();
 }
 
-/** Best when the device has sent something since: at the latest then, if it may be at all. */
+/**
+ * Restores the copy once the device has sent something newer, or at `untilMs`, if a restore is
+ * allowed then.
+ */
 function putBackLater(world: World, device: SimDevice, copy: DiskCopy, untilMs: number): void {
   const { ground } = world;
   const { disk, replica } = device;
   const head = seqOf(disk.durable, replica);
   const tryIt = async (): Promise<void> => {
-    // What is kept elsewhere is told by seqs, which say nothing where a log has forked.
+    // Other parties' copies are compared by seq, which is ambiguous after a fork.
     if (!ground.faulty || world.books.hasForked || !device.hasOwnLog) return;
     const isLate = ground.nowMs >= untilMs;
     const isGrown = seqOf(disk.durable, replica) > head;
@@ -164,7 +167,7 @@ function putBackLater(world: World, device: SimDevice, copy: DiskCopy, untilMs: 
     );
     ground.schedule.after(ground.dice.between(10, 1_000), () => {
       if (device.tabs.length === 0) device.openTab();
-      // Before anything can be heard.
+      // Write before the device can sync.
       if (ground.options.forks && device.awake.length > 0) ground.dice.pick(device.awake).write();
     });
   };
@@ -173,7 +176,7 @@ function putBackLater(world: World, device: SimDevice, copy: DiskCopy, untilMs: 
   later();
 }
 
-/** A second device with all that this one has kept, which goes on as if it were the same; one in a world. */
+/** Starts a second device with this one's identity and storage, at most once per run. */
 async function cloneProfile(world: World, device: SimDevice): Promise<boolean> {
   const { ground, devices } = world;
   if (devices.length > ground.options.devices || !device.hasOwnLog) return false;
@@ -189,7 +192,7 @@ async function cloneProfile(world: World, device: SimDevice): Promise<boolean> {
   return true;
 }
 
-/** All faults end; what they broke stays broken until the code mends it, and who is frozen wakes later. */
+/** Ends all faults. Their damage stays until the code repairs it, and frozen tabs wake later. */
 export function heal(world: World): void {
   const { ground } = world;
   ground.faulty = false;

@@ -1,7 +1,7 @@
 /**
- * What somebody who cheats makes up in a simulated space (membership.ts), with the keys that they were given: times
- * that nobody can have counted to, changes of keys that are none or leave people out, words that they never said, and
- * orders to the relay. Whatever it is, all others go on as if they had not.
+ * The forgeries of the membership simulation's attacker, made with the keys that it was given:
+ * impossible Lamport times, invalid or incomplete key rotations, rulings that are in no log, and
+ * relay commands. None may affect the other members.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
@@ -37,7 +37,7 @@ import {
 import { encodeUnheardWord } from "@skein/shared/space/unheard-word.ts";
 import type { HeldKeys } from "./sim-keys.ts";
 
-/** More is never counted to. */
+/** The greatest certificate number. */
 const certificatesMax = 2 ** 32 - 1;
 
 export class Forger {
@@ -51,12 +51,15 @@ export class Forger {
     this.dice = dice;
   }
 
-  /** @param entries that have come out. */
+  /** @param entries the number of applied entries. */
   lamport(entries: number): number {
     return this.dice.pick([lamportMax, lamportLimitAfter(entries), lamportLimitAfter(entries) + 1]);
   }
 
-  /** Of members, whatever its author may: they name whom they like, and links of others as their own. */
+  /**
+   * A membership operation that ignores its author's role. It names any member, or claims another's
+   * link.
+   */
   word(members: readonly MemberId[], { invites }: Membership): RawOperation {
     const { dice } = this;
     const whom = dice.pick(members);
@@ -68,7 +71,7 @@ export class Forger {
     return encodeMembershipOperation(dice.pick(operations));
   }
 
-  /** A change of keys as it would stand in the log, for some of those who are there, or for nobody. */
+  /** A key rotation for the log, with grants for some members or none. */
   async epoch(
     held: HeldKeys,
     membership: Membership,
@@ -82,7 +85,10 @@ export class Forger {
     return { operation, certificate, contentKey: keys.contentKey };
   }
 
-  /** One for everybody, after a certificate that nobody knows: so no signature can be found wrong. */
+  /**
+   * A rotation for all members that follows an unknown certificate, so its signature cannot be
+   * checked.
+   */
   async rootless(held: HeldKeys, membership: Membership) {
     const { dice } = this;
     const before = { certificate: dice.pick(held.certificates), admin: dice.bytes(seedBytes) };
@@ -94,7 +100,7 @@ export class Forger {
     return { operation, contentKey: keys.contentKey };
   }
 
-  /** A change of keys for a relay. */
+  /** A rotation command for a relay. */
   async order(held: HeldKeys, membership: Membership): Promise<readonly Uint8Array[]> {
     const { certificates, keys } = await this.#change(held);
     const [before = new Uint8Array()] = held.contentKeys;
@@ -105,7 +111,7 @@ export class Forger {
     return sealRotation(this.#suite, this.dice, this.#space, before, by, handed);
   }
 
-  /** To whoever is in: who they are, and words that stand in no log. */
+  /** A key request with the attacker's introduction, and rulings that are in no log. */
   plea(
     { certificates, contentKeys }: HeldKeys,
     admission: readonly RawOperation[],
@@ -131,7 +137,10 @@ export class Forger {
     return seeds.role === "owner" ? seeds.admin : this.dice.bytes(seedBytes);
   }
 
-  /** Signed as well as they can; or with another number, or as the keys of a time before. */
+  /**
+   * A rotation signed with the attacker's best key. It may have a wrong number, or reuse earlier
+   * keys.
+   */
   async #change(
     held: HeldKeys,
   ): Promise<{ readonly certificates: readonly Uint8Array[]; readonly keys: NewKeys }> {

@@ -1,6 +1,6 @@
 /**
- * Presence by gossip, with a fifth of all whispers lost. Some seeds of each; `pnpm bench gossip` runs many
- * and prints the figures. Times are virtual: a seed takes the same course everywhere.
+ * A few seeds of presence gossip with 20% message loss, on virtual time. `pnpm bench gossip` runs
+ * more and prints the figures.
  */
 import { describe, expect, it } from "vitest";
 import { comeBack, death, heal, quantile, quiet, spread, stall } from "./gossip/stories.ts";
@@ -9,12 +9,12 @@ import { Crowd } from "./gossip/crowd.ts";
 const loss = 0.2;
 const seeds = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
 
-describe("a change", () => {
+describe("a presence change", () => {
   it.each([
     [10, 20, 5],
     [100, 2, 7],
     [1_000, 1, 9],
-  ])("is known to all of %i within so many rounds", (count, seedCount, roundsMax) => {
+  ])("reaches all %i devices within the limit on gossip rounds", (count, seedCount, roundsMax) => {
     const all = seeds(seedCount).map((seed) => spread({ seed, count, loss }, 10));
     const rounds = all.flatMap(({ allKnewS }) => allKnewS);
     expect(quantile(rounds, 0.99)).toBeLessThanOrEqual(roundsMax);
@@ -25,7 +25,7 @@ describe("a change", () => {
   });
 });
 
-it("costs the same for few and for many while nothing happens", () => {
+it("idle traffic per device is about the same for 10 and 300 devices", () => {
   const [few, many] = [
     quiet({ seed: 1, count: 10, loss: 0 }, 20),
     quiet({ seed: 1, count: 300, loss: 0 }, 20),
@@ -47,7 +47,7 @@ it.each([2, 40])(
 );
 
 it.each([4, 100])(
-  "%i devices that are away probe about once a minute, and notice a death",
+  "%i devices that are away probe about once a minute, and detect a crashed device",
   (count) => {
     const crowd = new Crowd({ seed: 1, count, loss: 0 });
     for (const { gossiper } of crowd.members)
@@ -65,29 +65,32 @@ it.each([4, 100])(
   },
 );
 
-it.each([1, 4])("devices that are away rest soon after many have arrived, seed %i", (seed) => {
-  const crowd = new Crowd({ seed, count: 40, loss: 0 });
-  const away = { status: "away", where: undefined, typing: false } as const;
-  for (const { gossiper } of crowd.members) gossiper.set(away);
-  crowd.run(100_000);
-  for (const member of crowd.members.slice(25)) {
-    crowd.restart(member);
-    member.gossiper.set(away);
-    crowd.run(2_500);
-  }
-  crowd.run(43_000);
-  const before = crowd.sent.bytes + crowd.received.bytes;
-  crowd.run(132_000);
-  const bytes = crowd.sent.bytes + crowd.received.bytes - before;
-  expect((bytes / 40 / 132) * 3_600).toBeLessThan(60_000);
-});
+it.each([1, 4])(
+  "devices that are away return to idle traffic soon after many restart, seed %i",
+  (seed) => {
+    const crowd = new Crowd({ seed, count: 40, loss: 0 });
+    const away = { status: "away", where: undefined, typing: false } as const;
+    for (const { gossiper } of crowd.members) gossiper.set(away);
+    crowd.run(100_000);
+    for (const member of crowd.members.slice(25)) {
+      crowd.restart(member);
+      member.gossiper.set(away);
+      crowd.run(2_500);
+    }
+    crowd.run(43_000);
+    const before = crowd.sent.bytes + crowd.received.bytes;
+    crowd.run(132_000);
+    const bytes = crowd.sent.bytes + crowd.received.bytes - before;
+    expect((bytes / 40 / 132) * 3_600).toBeLessThan(60_000);
+  },
+);
 
 describe("a device that dies", () => {
   it.each([
     [3, 20],
     [10, 50],
     [100, 10],
-  ])("is noticed among %i, and shown as gone to everybody", (count, seedCount) => {
+  ])("is detected and shown as offline in a group of %i", (count, seedCount) => {
     const deaths = seeds(seedCount).map((seed) => death({ seed, count, loss }));
     const [noticed, all] = [deaths.map(({ noticedS }) => noticedS), deaths.map(({ allS }) => allS)];
     expect(quantile(noticed, 0.99)).toBeLessThanOrEqual(10);
@@ -101,36 +104,39 @@ describe("a device that dies", () => {
     }
   });
 
-  it.each(seeds(5))("is gone for the only other one, who may be cut off, seed %i", (seed) => {
+  it.each(seeds(5))("is shown as offline by the only other device, seed %i", (seed) => {
     expect(death({ seed, count: 2, loss }).allS).toBeLessThanOrEqual(25);
   });
 });
 
-describe("a relay that was late for eight seconds", () => {
-  it.each(seeds(3))("is not asked more for it, and nobody is gone, seed %i", (seed) => {
-    const count = 100;
-    const { goneMost, whispersAfter, whispersMost } = stall(
-      { seed, count, loss: 0, perSecond: 4 * count },
-      8,
-    );
-    expect(goneMost).toBeLessThan(0.01);
-    expect(whispersMost).toBeLessThan(8);
-    expect(whispersAfter).toBeLessThan(2.5);
-  });
+describe("a relay that stalls for eight seconds", () => {
+  it.each(seeds(3))(
+    "causes no traffic surge, and almost no device appears offline, seed %i",
+    (seed) => {
+      const count = 100;
+      const { goneMost, whispersAfter, whispersMost } = stall(
+        { seed, count, loss: 0, perSecond: 4 * count },
+        8,
+      );
+      expect(goneMost).toBeLessThan(0.01);
+      expect(whispersMost).toBeLessThan(8);
+      expect(whispersAfter).toBeLessThan(2.5);
+    },
+  );
 });
 
-describe("all know each other again", () => {
-  it.each(seeds(5))("after a cut between two halves, seed %i", (seed) => {
+describe("all devices see each other again", () => {
+  it.each(seeds(5))("after a network partition, seed %i", (seed) => {
     expect(heal({ seed, count: 40, loss }, 60)).toBeLessThanOrEqual(30);
-    // So short that hardly anybody was missed.
+    // A partition so short that few devices are marked offline.
     expect(heal({ seed, count: 40, loss }, 3)).toBeLessThanOrEqual(15);
   });
 
-  it.each(seeds(5))("after a device has started anew, seed %i", (seed) => {
+  it.each(seeds(5))("after a device restarts, seed %i", (seed) => {
     expect(comeBack({ seed, count: 40, loss })).toBeLessThanOrEqual(15);
   });
 
-  it("also where three hundred are to be learned", () => {
+  it("after a device restarts in a group of 300", () => {
     expect(comeBack({ seed: 1, count: 300, loss })).toBeLessThanOrEqual(10);
   });
 });

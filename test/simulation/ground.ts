@@ -1,4 +1,4 @@
-/** What everything in a simulated world stands on: time, dice, delays, and what is written down. */
+/** The shared environment of a run: time, randomness, delays and the trace. */
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import type { Env } from "@skein/shared/env.ts";
 import type { NewSpace } from "@skein/shared/space/new-space.ts";
@@ -25,7 +25,7 @@ export class Ground {
   readonly frames = new Map<number, number>();
   readonly trace = new Trace();
   space!: NewSpace;
-  /** Faults strike only while it holds. */
+  /** Faults are injected only while this is true. */
   faulty = true;
 
   constructor(options: Options, mutant: Mutant | undefined) {
@@ -52,12 +52,12 @@ export class Ground {
     return this.dice.between(1, this.options.latencyMsMax);
   }
 
-  /** Some time up to `mostMs`; where everything is instant, not even an event. */
+  /** Waits for up to `mostMs`. With 0, it schedules no event. */
   pause(actor: Actor, mostMs: number): Promise<void> {
     return mostMs > 0 ? actor.delay(this.dice.between(0, mostMs)) : none;
   }
 
-  /** The toy suite whose answers come late and out of order, as a browser's do. */
+  /** The toy suite with delayed, out-of-order results, as in a browser. */
   suiteFor(actor: Actor): Suite {
     const mostMs = this.options.cipherMsMax;
     if (mostMs === 0) return this.suite;
@@ -75,7 +75,7 @@ export class Ground {
     };
   }
 
-  /** Whether a fault of this kind happens where it may; counts it. */
+  /** Decides whether a fault of this kind happens now, and counts it. */
   strikes(kind: FaultKind): boolean {
     const rate = this.options.faults[kind];
     if (!this.faulty || rate === 0 || !this.dice.chance(Math.min(0.5, rate))) return false;
@@ -88,7 +88,7 @@ export class Ground {
     this.say(what);
   }
 
-  /** Counts something that every long run should have seen. */
+  /** Counts an event that every long sweep should include. */
   fire(what: string): void {
     this.fired.set(what, (this.fired.get(what) ?? 0) + 1);
   }
@@ -109,8 +109,8 @@ export class Ground {
 }
 
 /**
- * Every promise that can settle has settled: Node runs a tick asked for from within a promise's
- * reaction only when no reaction is left (lib/internal/process/task_queues.js), a tenth of the cost of
- * a turn of its event loop. Which therefore stands still: whoever runs many seeds lets it turn.
+ * Resolves once the microtask queue is empty. Node runs a tick requested from a microtask only then
+ * (lib/internal/process/task_queues.js), at a tenth of the cost of an event loop turn. The event
+ * loop does not advance, so callers must yield between seeds.
  */
 const allPromises = (): Promise<void> => new Promise((resolve) => process.nextTick(resolve));

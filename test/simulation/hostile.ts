@@ -1,8 +1,7 @@
 /**
- * A hostile party at a relay: it connects, does one thing that no honest party does, and must be sent
- * away with the code that the protocol names; nobody else's connection ends with it, and nothing of
- * it is kept (the books see to both). Half of the attacks need no key, half are a member's with the
- * keys of the space.
+ * An attacker that connects to a relay and violates the protocol once. The relay must disconnect it
+ * with the specified code. books.ts checks that no other connection ends and that none of its data
+ * is stored. Half of the attacks need no key, and half use a member's keys.
  */
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
 import { frameOfRun } from "@skein/shared/protocol/codec.ts";
@@ -38,11 +37,11 @@ export const attackNames = [
 type AttackName = (typeof attackNames)[number];
 
 interface Attack {
-  /** With what it proves access; `nothing`: it never gets in. */
+  /** The access that it proves. With `nothing`, it is never admitted. */
   readonly key: Mode | "nothing";
-  /** How it may end. */
+  /** The acceptable close codes. */
   readonly codes: readonly Code[];
-  /** Others may be faster: then it comes too late to matter, and is let be. */
+  /** The relay may ignore the attack if other traffic has made it irrelevant. */
   readonly ignorable?: boolean;
   readonly begin: (party: HostileParty) => void | Promise<void>;
 }
@@ -81,7 +80,7 @@ const attacks: Readonly<Record<AttackName, Attack>> = {
   },
   "many attempts": {
     key: "nothing",
-    // While the store is out of reach none of them counts.
+    // Failed proofs are not counted while the store is unavailable.
     codes: [codes.unproven, codes.deadline],
     begin: (party) => {
       for (let sent = 0; sent < 6; sent++) party.hello("write", party.bytes(64));
@@ -133,7 +132,7 @@ const attacks: Readonly<Record<AttackName, Attack>> = {
       const { disk } = party.relay.store;
       const [register] = await disk.registers(party.space.tag);
       if (register === undefined) return party.begin("forged entry");
-      // A newer number, under the signature of this one.
+      // Raise the version number, and keep the signature.
       const forged = register.bytes.slice();
       new DataView(forged.buffer).setBigUint64(50, BigInt(register.number + 1_000));
       party.say({ type: "register", space: 0, publicKey: register.publicKey, register: forged });
@@ -162,12 +161,12 @@ const attacks: Readonly<Record<AttackName, Attack>> = {
   },
 };
 
-/** From the attack to its end: the longest deadline for who has not proven anything, and delays. */
+/** The time limit for disconnecting an attacker: the proof deadline plus delays. */
 const endsWithinMs = 20_000;
 
 class HostileParty extends Stranger {
   readonly victim: SimDevice;
-  /** What the relay says it holds. */
+  /** The log heads that the relay has listed. */
   heads: readonly HeadRow[] = [];
   name: AttackName;
   #over = false;
@@ -189,13 +188,13 @@ class HostileParty extends Stranger {
     });
   }
 
-  /** Does another thing than it meant to, where the relay has nothing to do it to. */
+  /** Starts an attack. One whose target the relay lacks switches to another. */
   begin(name: AttackName): void {
     this.name = name;
     void attacks[name].begin(this);
   }
 
-  /** One entry that nobody signed. */
+  /** A run of one entry without a valid signature. */
   run(replica: ReplicaId, first: number): Parameters<typeof frameOfRun>[2] {
     return {
       replica,
@@ -242,7 +241,7 @@ class HostileParty extends Stranger {
         return;
       case "welcome":
         if (attack.key !== "nothing") {
-          // With the relay's list at hand it knows what to forge.
+          // Request the relay's heads, to know what to forge.
           this.say({ type: "digest", space: 0, logs: this.bytes(16), registers: this.bytes(16) });
           this.after(() => this.after(() => this.after(() => this.begin(this.name))));
         } else this.ground.violated(`${this.name}: it was let in`);
@@ -251,7 +250,7 @@ class HostileParty extends Stranger {
         this.heads = frame.heads.map((head) => ({ ...head, hash: head.hash.slice() }));
         return;
       case "leave":
-        // A failed proof is no end yet; whoever was let in and is sent out has met it.
+        // A failed proof does not end the attack, but the expulsion of an admitted attacker does.
         if (attack.key !== "nothing") this.#met(frame.code);
         return;
       default:
@@ -267,14 +266,14 @@ class HostileParty extends Stranger {
     this.#over = true;
     const attack = attacks[this.name];
     this.ground.struck(`hostile: ${this.name}`);
-    // A store that fails sends everybody away, rightly or not.
+    // A failing store disconnects all clients.
     const storeFails = this.ground.options.faults["relay disk failure"] > 0;
     if (attack.codes.includes(code) || (storeFails && code === codes.unavailable)) return;
     this.ground.violated(`${this.name}: it ended with ${code}`);
   }
 }
 
-/** A hostile party comes to that relay. */
+/** Connects an attacker to the relay. */
 export async function attack(ground: Ground, relay: SimRelay, victim: SimDevice): Promise<void> {
   const pair = await ground.suite.newSigningPair();
   if (relay.relay === undefined) return;

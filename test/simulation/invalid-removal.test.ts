@@ -33,14 +33,14 @@ describe.each([1, 2, 3])("seed %i", (seed) => {
     return { world, ana, ben, cleo, dan, eve, overrule, key: ben.keys.current };
   }
 
-  it("Eve sees a departure written under the removal's key", async () => {
+  it("the target of an invalid removal sees a departure encrypted with that removal's key", async () => {
     const { ben, eve, overrule } = await afterRemoval();
     await ben.keys.leave();
     await overrule();
     expect([isGone(eve, eve), isGone(eve, ben)]).toEqual([false, true]);
   });
 
-  it("both targets of successive removals see it", async () => {
+  it("the targets of two successive invalid removals both see a later departure", async () => {
     const { ana, ben, eve, overrule } = await afterRemoval();
     await remove(ben, ana);
     await ben.keys.leave();
@@ -48,7 +48,7 @@ describe.each([1, 2, 3])("seed %i", (seed) => {
     expect([isGone(ana, ben), isGone(eve, ben)]).toEqual([true, true]);
   });
 
-  it("Eve agrees about someone who was invited under that key", async () => {
+  it("the target of an invalid removal lists a member who was invited under that removal's key", async () => {
     const { world, ben, cleo, eve, overrule } = await afterRemoval();
     await ben.invite("editor");
     await world.join(await world.newPerson(false), ben, world.links.at(-1));
@@ -59,14 +59,14 @@ describe.each([1, 2, 3])("seed %i", (seed) => {
     expect(eve.drawn).toBe(cleo.drawn);
   });
 
-  it("Eve gets no key if the removal counts", async () => {
+  it("the target of a valid removal does not get its key", async () => {
     const { world, ana, ben, eve, key } = await afterRemoval();
     await ben.keys.leave();
     await world.settle();
     expect([isGone(ana, eve), eve.keys.opens(key)]).toEqual([true, false]);
   });
 
-  it("Eve cannot read new entries if the removal comes to count later", async () => {
+  it("the target cannot read new entries once an invalid removal becomes valid", async () => {
     const { world, ana, ben, cleo, dan, eve, overrule, key } = await afterRemoval();
     await ben.invite("editor");
     // Ana is offline, and her demotion of Cleo will invalidate Cleo's demotion of Ben.

@@ -1,8 +1,8 @@
 /**
- * The loss that the design permits, and what must hold all the same: it is told on the device that has
- * it, its log stays as it is everywhere else, and nobody else is disturbed. Own entries whose second
- * copy was damaged, too, before anybody else had them cannot come back, and what the device writes behind
- * them stays on it (docs/design/logs.md).
+ * The one permitted data loss. If both copies of a device's own entry are corrupted before it
+ * syncs, that entry is lost, and later ones cannot leave the device (docs/design/logs.md). The
+ * device must report this, other copies of its log must not change, and no other device may be
+ * affected.
  */
 import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
 import { damageOf, mostElsewhere } from "./rot.ts";
@@ -10,7 +10,7 @@ import type { SimDevice } from "./sim-device.ts";
 import type { World } from "./world.ts";
 
 export interface Loss {
-  /** Own entries up to there are everybody's; those behind nobody else will have. */
+  /** The last own entry that other devices can get. */
   readonly heldTo: number;
 }
 
@@ -32,7 +32,7 @@ async function hasSpare({ ground }: World, device: SimDevice, seq: number): Prom
   return spare !== undefined;
 }
 
-/** Why the device's person does not know what was lost. */
+/** Describes the problem if the device has not reported the loss. */
 export function untold({ leader, replica: own }: SimDevice, { heldTo }: Loss): string | undefined {
   const holes = leader?.tab.replica?.exchange.holes.get(own) ?? [];
   const isTold = holes.some(({ first, last }) => first <= heldTo + 1 && last > heldTo);

@@ -1,16 +1,16 @@
 /**
- * `pnpm simulate [--seeds N] [--seed S] [--minutes M] [--threads T] [--json]`: runs seeds S, S+1, … and
- * prints what happened. Every 50th seed runs twice and must leave the same trace. In a twentieth of
- * them documents are real ones; `--docs` in all, `--opaque` in none. A failure prints its seed, its
- * last events and the smallest world in which the same promise breaks; run it again with `--seed S
- * --seeds 1`, or with `--options` and what was printed.
+ * `pnpm simulate [--seeds N] [--seed S] [--minutes M] [--threads T] [--json]` runs seeds S, S+1, …
+ * and prints a summary. Every 50th seed runs twice and must give the same trace. One in twenty uses
+ * real documents: all with `--docs`, and none with `--opaque`. A failure prints its seed, its last
+ * events and the smallest options that violate the same invariant. Replay it with `--seed S --seeds
+ * 1`, or with `--options` and the printed JSON.
  *
- * `pnpm simulate --tree` runs the tree of notes instead (tree.ts), and `--workload membership` members who
- * remove each other (membership.ts), in one thread; `--options '{"onlyAtRelay":true}'` as `MembershipFault` has them.
+ * `--tree` simulates the note tree (tree.ts), and `--workload membership` concurrent membership
+ * changes (membership.ts), both in one thread. The latter takes a `MembershipFault` as `--options`.
  *
- * `--workload app` runs whole apps (app/command.ts), and takes the same options.
+ * `--workload app` runs whole apps (app/command.ts), and takes the same flags.
  *
- * `pnpm simulate --mutants` plants each bug of mutants.ts and prints how many seeds it takes to notice.
+ * `--mutants` plants each bug of mutants.ts, and prints how many seeds it takes to find.
  */
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
@@ -57,7 +57,7 @@ const mix: Mix = {
 };
 const say = values.json ? (_line: string) => {} : (line: string) => console.log(line);
 
-/** What every long run must have seen: each fault, each attack, each way out of trouble. */
+/** The faults, attacks and recoveries that every long sweep must include. */
 const expected: readonly string[] = [
   ...faultKinds,
   ...attackNames.map((name) => `hostile: ${name}`),
@@ -95,13 +95,13 @@ const expected: readonly string[] = [
     ? []
     : ["documents compared", "documents compacted", "snapshot met", "peer continued"]),
 ];
-/** Fewer seeds may leave some out: windows fill up in three of a thousand, snapshots are few. */
+/** Shorter sweeps may miss some. Windows fill in three seeds of a thousand, and snapshots are rare. */
 const expectedFromSeeds = 10_000;
 const seedsPerMutantMax = 60;
 
-/** Of the failures of one run; those after them are printed as they are. */
+/** The most failures to shrink in one sweep. Later ones are printed unchanged. */
 const shrunkMax = 3;
-/** Where a hunt for planted bugs begins, beside `--seed`. */
+/** The offsets from `--seed` at which searches for planted bugs start. */
 const huntsFrom = [0, 1_000, 2_000, 3_000, 4_000];
 
 const started = performance.now();
@@ -192,7 +192,7 @@ async function simulate(): Promise<void> {
   }
 }
 
-/** @param runSeed answers what is wrong. */
+/** @param runSeed resolves to the violation, if any. */
 async function simulateAlone(
   simulation: string,
   runSeed: (seed: number) => Promise<string | undefined>,
@@ -211,14 +211,14 @@ async function simulateAlone(
   if (failed > 0) process.exitCode = 1;
 }
 
-/** In several threads; in whatever order they come. */
+/** Runs the seeds in several threads. Results arrive in any order. */
 async function forEachSeed(done: (result: Result) => void): Promise<void> {
   const shares = Array.from({ length: Math.min(threads, count) }, (_, index) => {
     const end = first + count;
     const share: Share = { first: first + index, end, step: threads, mix };
     const worker = new Worker(new URL("worker.ts", import.meta.url), {
       workerData: share,
-      // Nearly all that a seed makes is gone with it: seldom looked at, it is cheap to collect.
+      // Most objects die with their seed, so a large young generation makes collection cheap.
       resourceLimits: { maxYoungGenerationSizeMb: 128 },
     });
     const overtime = setTimeout(
@@ -237,7 +237,7 @@ async function forEachSeed(done: (result: Result) => void): Promise<void> {
   await Promise.all(shares);
 }
 
-/** From several seeds on, so that one lucky seed says little. */
+/** Searches from several starting seeds, so that one lucky seed does not decide the result. */
 async function huntAll(): Promise<void> {
   const width = Math.max(...mutants.map(({ name }) => name.length));
   say(`${"planted bug".padEnd(width)}  ${"seeds from each base".padEnd(24)}  median  noticed by`);
@@ -273,10 +273,10 @@ function medianOf(counts: readonly number[]): number {
   return counts.toSorted((a, b) => a - b)[counts.length >> 1] ?? Infinity;
 }
 
-/** One world, as it was printed. */
+/** Replays the options that a failure printed. */
 async function replay(options: Options): Promise<void> {
   const outcome = await run(options);
-  if (outcome.violations.length === 0) return say("every promise held");
+  if (outcome.violations.length === 0) return say("every invariant held");
   report(outcome);
   process.exitCode = 1;
 }

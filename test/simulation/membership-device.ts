@@ -1,6 +1,6 @@
 /**
- * One device in a world of membership.ts: what it holds and lets through, by the gate and the causal delivery that
- * ship, what an honest person does with it, and what the one who cheats does.
+ * One device in the membership simulation. It applies entries through the production gate and
+ * causal delivery, and performs an honest user's or an attacker's actions.
  */
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { entriesWithin, type VersionVector } from "@skein/shared/clock/version-vector.ts";
@@ -51,19 +51,19 @@ import { keysToHand } from "@skein/client/runtime/core/key-record.ts";
 import { readmissionMark } from "@skein/shared/space/readmitted-invites.ts";
 
 const devicesMax = 9;
-/** Few, so that logs wait for each other as large ones do. */
+/** The read-ahead per log. It is small, so that logs wait for each other as large ones do. */
 const aheadMax = 3;
 const roles: readonly Role[] = ["reader", "editor", "editor", "owner"];
 
-/** What a seed shows to be wrong. */
+/** A violated invariant. */
 export class Broken extends Error {}
 
 export interface Person {
   readonly identity: Identity;
   readonly member: MemberId;
-  /** Does whatever it likes, and has the keys of a member. */
+  /** An attacker, who has a member's keys and ignores the rules. */
   readonly cheats: boolean;
-  /** By which they came. */
+  /** The links that they joined through. */
   readonly links: Set<Link>;
 }
 
@@ -81,11 +81,11 @@ export interface Link {
   readonly firstKeys: HeldKeys;
   /** How far its maker knew the rulings in each log. */
   readonly rulings: VersionVector;
-  /** As its maker has put them at the relay last. */
+  /** The keys that its creator last uploaded to the relay. */
   keys: HeldKeys;
-  /** What it is sealed under, where the code that ships keeps it up. */
+  /** The link's secret, if the production code renews it. */
   readonly token: InviteToken | undefined;
-  /** Content keys that were ever brought to the relay for it afterwards, in hexadecimal. */
+  /** All content keys that renewals have uploaded for it, in hexadecimal. */
   readonly renewedWith: Set<string>;
 }
 
@@ -104,7 +104,7 @@ export class Device {
   readonly #held = new Map<ReplicaId, number>();
   readonly #scouted = new Map<ReplicaId, number>();
   readonly #openedTo = new Map<ReplicaId, number>();
-  /** Says who they are, as their log's first entry does, whatever makes them write. */
+  /** Writes the pending introduction, which must precede the device's other entries. */
   coming: (() => Promise<void>) | undefined;
   #taking: Promise<void> = Promise.resolve();
 
@@ -151,7 +151,7 @@ export class Device {
       : new SimKeys(world.stage, world.relay, holder, this.gate.membership, held);
   }
 
-  /** What this device knew of members when it had nothing more to do by itself. */
+  /** The membership when this device was last idle. */
   knownInPeace: Membership;
 
   get locked(): ReadonlyMap<ReplicaId, EpochId> {
@@ -202,7 +202,7 @@ export class Device {
     return this.#delivery.state.vector;
   }
 
-  /** A copy. */
+  /** A copy of the applied vector. */
   get read(): VersionVector {
     return new Map(this.#applied);
   }
@@ -229,7 +229,7 @@ export class Device {
     return [...this.#applied].map(String).sort().join("\n");
   }
 
-  // What people do
+  // User actions
 
   async begin(): Promise<void> {
     const { coming } = this;
@@ -249,7 +249,7 @@ export class Device {
       fault.tricks === true || fault.endsInvites === true ? newInviteToken(dice) : undefined;
     const codeHash = token === undefined ? dice.bytes(16) : inviteCodeHash(suite, token.code);
     const keys = this.#keysFor(role);
-    // Nobody can hand on more than they hold, whatever they may.
+    // A device cannot share keys that it lacks, whatever its role.
     if (keys === undefined) return;
     const renewedWith = new Set<string>();
     const rulings = new Map(this.gate.membership.words).set(
@@ -276,7 +276,7 @@ export class Device {
     await this.#append(this.#world.membership, [...invite, ...mark]);
   }
 
-  /** As an invite has them. */
+  /** The keys for an invite with this role. */
   #keysFor(role: Role): HeldKeys | undefined {
     const { certificates, contentKeys, seeds } = this.keys.held;
     if (numberOfRole[role] > numberOfRole[seeds.role]) return undefined;
@@ -287,7 +287,7 @@ export class Device {
     };
   }
 
-  /** Links outlive a change of keys (renewed-invites.ts). */
+  /** Updates this device's links after a key rotation, as renewed-invites.ts does. */
   renewLinks(): void {
     if (this.keys.held.ahead !== undefined) return;
     for (const link of this.#world.links.filter(({ token }) => token === undefined)) {
@@ -298,7 +298,7 @@ export class Device {
     }
   }
 
-  /** Something that the app offers to this person. */
+  /** Performs a random action that the app offers to this user. */
   async act(): Promise<void> {
     const { dice, people, devices, links, fault, trust } = this.#world;
     if (this.#me?.role === "owner" && this.isHere)
@@ -324,7 +324,7 @@ export class Device {
         ?.findLast(({ plain }) => plain?.operations[0]?.kind === membershipKinds.remove);
       if (spared && removal) this.#world.endings.add(nameOf(removal));
       if (this.gate.membership.members.get(whom)?.hasLeft !== true) {
-        throw new Broken("who is removed stays");
+        throw new Broken("a removal has no effect");
       }
     } else if (what < 0.82) {
       const role = dice.pick(roles);
@@ -334,13 +334,13 @@ export class Device {
       if (!(await this.keys.change({ kind: "role", member: whom, role }))) return;
       if (wasOut) {
         this.#world.given(whom, this, read);
-        // They are given keys also if they have left meanwhile by their own word.
+        // They get keys even if they have left voluntarily in the meantime.
         this.#overrule((member) => member === whom);
       }
       const now = this.gate.membership.members.get(whom);
-      // Who leaves at the same time has left.
+      // `hasLeft` is not checked, because a concurrent departure stands.
       if (now?.role !== role || now.removedBy !== undefined) {
-        throw new Broken("who is given a role has another");
+        throw new Broken("a role change has no effect");
       }
     } else if (what < 0.9) {
       const role = dice.pick(roles);
@@ -352,7 +352,7 @@ export class Device {
         const person = isNew ? await this.#world.newPerson(false) : dice.pick(people);
         const link = dice.pick(links);
         const isOut = membership.members.get(person.member)?.hasLeft === true;
-        // Whoever has a link has the space: somebody who was removed has only those by which they came.
+        // A link gives access, so a removed member gets only those that they joined through.
         const isFetched = this.#world.fault.onlyAtRelay !== true || this.keys.isInside;
         const mayCome = !isOut || person.links.has(link);
         if (isFetched && mayCome && this.#world.mayBe(person.member, link.role)) {
@@ -362,7 +362,7 @@ export class Device {
     } else if (await trust.handOver(this)) await this.keys.leave();
   }
 
-  /** Something that only a modified app does, whatever this person may. */
+  /** Performs a random action that needs a modified app. */
   async cheat(): Promise<void> {
     const { dice, people, logs, fault, forger, trust } = this.#world;
     if ((fault.ranks === true || fault.steals === true) && dice.chance(0.15))
@@ -408,7 +408,7 @@ export class Device {
       if (held.contentKeys.includes(contentKey)) this.#world.stage.passedOn.add(operation.payload);
       await this.#append(document, [operation]);
     } else if (!(await relay.isNewest(held))) {
-      // Whoever has an owner's newest keys can shut out everybody (docs/security.md).
+      // A holder of the newest owner keys can lock everyone out (docs/security.md).
       for (const order of await forger.order(held, membership)) await this.keys.order(order);
     }
   }
@@ -418,7 +418,7 @@ export class Device {
     const { membership } = this.gate;
     const what = forger.dice.fraction();
     if (what < 0.45) {
-      // Their app gives it to whoever says that they lack it.
+      // The attacker's app gives this key to any device that requests it.
       const key = forger.dice.bytes(contentKeyBytes);
       madeUp.add(toHex(key));
       this.keys.keepToRead(key);
@@ -426,7 +426,7 @@ export class Device {
     } else if (what < 0.9) {
       const { operation, contentKey } = await forger.rootless(this.keys.held, membership);
       await this.#append(document, [operation]);
-      // An owner's word for it is taken where no relay knows better (signed-epochs.ts).
+      // Without a relay, devices trust an owner's announcement (signed-epochs.ts).
       this.#world.onOwnersWord.set(toHex(contentKey), this.person.member);
     } else {
       const { replica } = forger.dice.pick(devices);
@@ -442,13 +442,13 @@ export class Device {
     return forger.plea(held, admission, others);
   }
 
-  /** Answers whether there was anything to say. */
+  /** Writes any due `seen` or `close` operation. Returns whether it wrote one. */
   async saySight(): Promise<boolean> {
     if (!this.mayWrite) return false;
     const unsaid = this.#world.fault.unsaidSight ?? unsaidSight;
     const logs = unsaid(this.gate.membership, this.#applied);
     if (logs.length > 0) await this.word({ kind: "seen", logs });
-    // Where there are keys the app itself sees to it.
+    // With keys, the production code closes links.
     const isOwner = this.#me?.role === "owner" && this.#world.fault.withoutKeys === true;
     const close = this.#world.fault.closingFor ?? closingBy;
     const closing = isOwner ? close(this.gate.membership, this.person.member, 0) : undefined;
@@ -503,7 +503,7 @@ export class Device {
     const others = frontier.filter(({ replica }) => replica !== this.replica);
     const deps = others.map(({ replica, seq }) => ({ replica: prefixOf(replica), seq }));
     const { spokenAt } = this.gate.membership;
-    // Who comes in says nothing of others.
+    // A log's first entry contains no rulings.
     const isWord = document === this.#world.membership && own.length > 0;
     const after = isWord ? Math.max(lamport, spokenAt) : lamport;
     const plain = { deps, lamport: after + 1, document, operations, ...past };
@@ -524,25 +524,26 @@ export class Device {
     this.#note();
   }
 
-  // What comes from others
+  // Receiving
 
-  /** Some of what the other has and this device has not. */
+  /** Receives a share of the entries that only the other device has. */
   async hear(other: Device, share: number): Promise<void> {
     for (const [log, held] of other.#held) {
       const own = this.#held.get(log) ?? 0;
-      // Keys change with a removal: nobody passes on what was written after it but to who knows of it.
+      // A removal rotates the keys, so later entries reach only devices that know of it.
       const refusedFrom = this.#world.tooLate.get(log) ?? Infinity;
       const to = this.#mayWrite(log) ? Math.min(held, refusedFrom - 1) : held;
       if (to > own) this.#held.set(log, own + Math.ceil((to - own) * share));
     }
     await this.#takeIn();
     this.#note();
-    // Keys that came with it are there before anybody writes on; who comes in says so first.
+    // Process received keys before the next write, unless the device has yet to write its
+    // introduction.
     const isIn = (this.#world.logs.get(this.replica)?.length ?? 0) > 0;
     if (isIn) await this.#world.stage.calm();
   }
 
-  /** Comes to the relay, and exchanges entries there if it is let in. */
+  /** Connects to the relay, and syncs if it is admitted. */
   async visitRelay(share: number): Promise<void> {
     const { atRelay } = this.#world;
     if (!(await this.keys.visit())) return;
@@ -562,13 +563,13 @@ export class Device {
     return !memberByReplica.has(log) || !reach.has(log);
   }
 
-  /** One after the other: keys that have just come may open more at any time. */
+  /** Serialized, because new keys can trigger another pass at any time. */
   #takeIn(): Promise<void> {
     this.#taking = this.#taking.then(() => this.#takeInNow());
     return this.#taking;
   }
 
-  /** How much of a log this device has and can open. */
+  /** The last entry of a log that this device has and can decrypt. */
   #opened(log: ReplicaId, to: number): number {
     if (log === this.replica) return to;
     let opened = this.#openedTo.get(log) ?? 0;
@@ -605,7 +606,7 @@ export class Device {
       delivered.push(...taken);
       this.#noteReturns(taken);
       if (taken.length > 0) isNew = true;
-      // Without keys no log stands still for good, and the rules have to do without this.
+      // Without keys, no log is blocked permanently, and the rules must work without reading ahead.
       if (isNew || !this.#world.stage.hasKeys || (this.keys.isInside && !this.#isLevel)) continue;
       for (const [log, held] of this.#held) {
         if (await this.#scout(log, this.#opened(log, held))) isNew = true;
@@ -614,7 +615,7 @@ export class Device {
     this.keys.know(this.gate.membership, delivered);
   }
 
-  /** Half of what somebody says can let another one in again, and the other half send them away. */
+  /** A partly received log can readmit a member whom the rest of it removes again. */
   #noteReturns(taken: readonly DeliveredEntry[]): void {
     const { reach } = this.gate.membership;
     for (const { entry } of this.person.cheats ? [] : taken) {
@@ -623,8 +624,8 @@ export class Device {
   }
 
   /**
-   * As `Replica` does it: a log that is held back, or stands still when nothing more is coming, is read to its end for
-   * what it says of members. Answers whether there was more of it.
+   * Reads the membership operations in the rest of a blocked log, as `Replica` does. Returns
+   * whether there were unread entries.
    */
   async #scout(log: ReplicaId, to: number): Promise<boolean> {
     const first = Math.max(this.#delivery.nextSeq(log), (this.#scouted.get(log) ?? 0) + 1);
@@ -652,17 +653,17 @@ export class Device {
       if (event.kind !== "removed") continue;
       this.#world.removals.set(nameOf(event.id), { ...event.id, member: event.member });
     }
-    // Whoever is a member to somebody who has read of their removal is to read what there is.
+    // A member may read if a device that has read their removal still counts them as a member.
     this.#overrule((member) => members.get(member)?.hasLeft === false);
-    // Whoever is let in again brings along what they wrote meanwhile.
+    // A readmitted member's entries from the meantime count.
     for (const log of tooLate.keys()) if (!reach.has(log)) tooLate.delete(log);
   }
 
-  /** Of removals that this device has read. */
+  /** Marks removals that this device has read as overruled. */
   #overrule(isIn: (member: MemberId) => boolean): void {
     const { removals, overruled, secrets } = this.#world;
     for (const [name, { member, replica, seq }] of removals) {
-      // Of who was removed as well it is read and not applied.
+      // If the remover was removed too, the entry is read but not applied.
       const readTo = Math.max(this.appliedTo(replica), this.#scouted.get(replica) ?? 0);
       if (overruled.has(name) || readTo < seq || !isIn(member)) continue;
       overruled.add(name);

@@ -1,4 +1,4 @@
-/** Mistakes that are planted among members who remove each other: each must be noticed. */
+/** The membership simulation must find each planted bug. */
 import { expect, it } from "vitest";
 import { keyMutants, type MembershipMutant, membershipMutants } from "./membership-mutants.ts";
 import { type MembershipFault, runMembership } from "./membership.ts";
@@ -17,7 +17,7 @@ async function hunt({ fault, plant }: MembershipMutant, more: MembershipFault, s
 }
 
 it.each(membershipMutants)(
-  "is found out when $name",
+  "finds the planted bug: $name",
   async (mutant) => {
     expect(await hunt(mutant, { withoutKeys: true }, 120)).toBeDefined();
   },
@@ -25,7 +25,7 @@ it.each(membershipMutants)(
 );
 
 it.each(keyMutants)(
-  "is found out when $name",
+  "finds the planted bug: $name",
   async (mutant) => {
     expect(await hunt(mutant, {}, 10)).toBeDefined();
   },

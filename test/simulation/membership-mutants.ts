@@ -1,4 +1,4 @@
-/** Mistakes in the rules of members that `membership.ts` has to notice. */
+/** Planted bugs that `membership.ts` must find. */
 import { compareStamps } from "@skein/shared/crdt/crdt.ts";
 import { lamportMax } from "@skein/shared/log/plain.ts";
 import { Delivery } from "@skein/shared/device/delivery.ts";
@@ -16,11 +16,11 @@ import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 export interface MembershipMutant {
   readonly name: string;
   readonly fault?: MembershipFault;
-  /** In code that nothing is handed to; returns its own undoing. */
+  /** Patches code that cannot be injected. Returns a function that undoes the patch. */
   readonly plant?: () => () => void;
 }
 
-/** Mistakes with keys, which show only where there are some. */
+/** Bugs in key handling, which need seeds with keys. */
 export const keyMutants: readonly MembershipMutant[] = [
   {
     name: "the relay forgets an absent member's certificate",
@@ -28,16 +28,16 @@ export const keyMutants: readonly MembershipMutant[] = [
     plant: () => patched(MemoryRelayStore.prototype, "putMarkers", () => () => Promise.resolve()),
   },
   {
-    name: "nobody gives the keys of before to who was never given them",
+    name: "requests for earlier content keys get no reply",
     fault: { onlyAtRelay: true },
     plant: () => patched(LackingKeys.prototype, "answer", () => () => Promise.resolve()),
   },
   {
-    name: "nobody answers who was forgotten when keys changed",
+    name: "a device omitted from a rotation gets no reply to its key request",
     plant: () => patched(LeaderKeys.prototype, "answer", () => () => {}),
   },
   {
-    name: "everybody writes on under the first key",
+    name: "devices keep writing with the first key",
     plant: () =>
       patched(SimKeys.prototype, "sealsUnder", () => {
         return function (this: SimKeys) {
@@ -54,19 +54,19 @@ export const membershipMutants: readonly MembershipMutant[] = [
     plant: () => patched(RevokedLogs.prototype, "surviving", () => (sorted) => sorted),
   },
   {
-    name: "nobody says what they had seen when they judged",
+    name: "removals and role changes omit what their author had seen",
     fault: { withSight: (operation) => [operation] },
   },
   {
-    name: "nobody says that they have more of who was removed",
+    name: "devices do not report the late entries that they applied from a removed member",
     fault: { unsaidSight: () => [] },
   },
   {
-    name: "the links of who was removed stay open",
+    name: "a removed member's links stay open",
     fault: { closingFor: () => undefined },
   },
   {
-    name: "the time that somebody writes is taken as proof of what came first",
+    name: "Lamport times are trusted as proof of causal order",
     plant: () =>
       patched(
         Sights.prototype,
@@ -75,7 +75,7 @@ export const membershipMutants: readonly MembershipMutant[] = [
       ),
   },
   {
-    name: "what somebody writes after their removal is applied",
+    name: "entries written after their author's removal are applied",
     plant: () =>
       patched(MembershipGate.prototype, "passes", (passes) => {
         return function (this: MembershipGate, entry) {
@@ -84,7 +84,7 @@ export const membershipMutants: readonly MembershipMutant[] = [
       }),
   },
   {
-    name: "what others build on waits like the rest",
+    name: "a removed member's entries stay blocked although valid entries depend on them",
     plant: () =>
       patched(MembershipGate.prototype, "passes", (passes) => {
         return function (this: MembershipGate, entry) {
@@ -94,11 +94,11 @@ export const membershipMutants: readonly MembershipMutant[] = [
       }),
   },
   {
-    name: "of who is removed no more is read than what waits",
+    name: "a removed member's blocked log is not read ahead",
     plant: () => patched(Delivery.prototype, "isHeldBack", () => () => false),
   },
   {
-    name: "what is said of members is heard whatever time it bears",
+    name: "membership operations count whatever their Lamport time",
     fault: { forges: true },
     plant: () =>
       patched(MembershipRecord.prototype, "hear", (hear) => {
@@ -108,7 +108,7 @@ export const membershipMutants: readonly MembershipMutant[] = [
       }),
   },
   {
-    name: "of two who remove each other each device lets another one stay",
+    name: "devices pick different winners when two owners remove each other",
     plant() {
       let turn = 0;
       return patched(Judgement.prototype, "bySeniority", (bySeniority) => {

@@ -1,16 +1,16 @@
-/** Some seeds of members who remove each other; `pnpm simulate --workload membership` runs as many as one likes. */
+/** A sample of membership seeds. `pnpm simulate --workload membership` runs more. */
 import { expect, it } from "vitest";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { forgerSeed, runMembership, World } from "./membership.ts";
 import { milestones } from "./membership-ageing.ts";
 
-it("leaves all honest devices with the same members and entries, whatever is done at once", async () => {
+it("converges on the same members and entries after concurrent membership changes", async () => {
   for (const seed of [...Array.from({ length: 100 }, (_, at) => at + 1), 3092, 4148]) {
     expect(await runMembership(seed, { withoutKeys: true }), `seed ${seed}`).toBeUndefined();
   }
 }, 180_000);
 
-it("leaves them with the keys for it, and nobody else", async () => {
+it("gives the keys to all members and to no removed member", async () => {
   for (const seed of [
     3, 11, 25, 32, 64, 68, 78, 92, 174, 295, 389, 395, 604, 692, 734, 785, 787, 824, 924, 1208,
     1281, 1528, 1530, 1622, 1886, 2074, 3055, 3435, 3464, 4006, 4133, 40438, 7000224, 8000174,
@@ -20,29 +20,29 @@ it("leaves them with the keys for it, and nobody else", async () => {
   }
 }, 180_000);
 
-it("goes on where somebody forges times and names whom they like", async () => {
+it("converges when an attacker forges Lamport times and membership operations", async () => {
   for (const seed of [...Array.from({ length: 60 }, (_, at) => at + 1), 30391, 101037, 101473]) {
     const found = await runMembership(seed, { withoutKeys: true, forges: true });
     expect(found, `seed ${seed}`).toBeUndefined();
   }
 }, 180_000);
 
-it("changes keys no more often for keys that somebody invents, and lets nobody in by what they say they had said", async () => {
+it("neither rotates endlessly for forged keys nor admits anyone through a forged key request", async () => {
   for (const seed of [11, 27, 35, 93, 115, 132, 180, 197, 209, 231]) {
     expect(await runMembership(seed, { forges: true }), `seed ${seed}`).toBeUndefined();
   }
 }, 180_000);
 
-it("writes under no key that an editor makes up, and gives new ones to no link of who was removed", async () => {
+it("never writes with a key that an editor invented, or renews a removed member's link", async () => {
   for (const seed of [9, 23]) {
     expect(await runMembership(seed, { tricks: true }), `seed ${seed}`).toBeUndefined();
   }
 }, 180_000);
 
 it.each([
-  [25, "all see the same members where an owner's log stands still with an editor's"],
-  [548, "no link is given keys that were made, in a log that is held back, against who came by it"],
-  [817, "nobody writes under keys from the link of somebody who had left and was removed"],
+  [25, "devices agree on members when an editor's log blocks an owner's"],
+  [548, "a link gets no keys from an unapplied removal of a member who used it"],
+  [817, "no device writes with keys from the link of a member who left and was then removed"],
 ])(
   "seed %i: %s",
   async (seed) => {
@@ -51,7 +51,7 @@ it.each([
   180_000,
 );
 
-it("lets in whom the log keeps where they hear of each other at the relay alone", async () => {
+it("restores every member's access when devices sync only through the relay", async () => {
   for (const seed of [
     3, 12, 37, 40, 99, 103, 118, 210, 228, 278, 291, 310, 336, 512, 698, 1052, 1546, 10019, 10030,
     10202, 20036, 40167, 40303,
@@ -105,7 +105,7 @@ it("keeps a former primary owner's links closed when a removal denies having see
   expect(await runMembership(810311, fault)).toBeUndefined();
 });
 
-it("applies no late entry for the sake of one whose forged time keeps it from being applied", async () => {
+it("does not apply a removed member's late entry as a dependency of an entry with a forged time", async () => {
   const fault = { withoutKeys: true, ranks: true, steals: true, forges: true };
   expect(await runMembership(901421, fault)).toBeUndefined();
 });
@@ -157,9 +157,9 @@ it.each([101107, 101221, 101903, 101941, 107791, 109151, 109275, 109471, 109725]
 );
 
 it.each([
-  [101492, false, "counts when they are no owner"],
-  [106402, false, "counts when they are no owner"],
-  [102951, true, "who is given a role has another"],
+  [101492, false, "a non-owner's ruling counts"],
+  [106402, false, "a non-owner's ruling counts"],
+  [102951, true, "a role change has no effect"],
 ])(
   "agrees on members in seed %i, which reaches a limit of equal owners",
   async (seed, forges, limit) => {

@@ -1,8 +1,9 @@
 /**
- * Who is a member, under people who invite, remove, raise and lower each other at once, and one who cheats: devices
- * of one space with the gate and the causal delivery that ship, which hear of each other late and in pieces. In the
- * end all honest ones agree, everything that counts has come out everywhere, and what somebody wrote after all
- * others knew of their removal nowhere. `pnpm simulate --workload membership` runs many seeds.
+ * Simulates members who concurrently invite, remove, promote and demote each other, and one
+ * attacker. Devices run the production gate and causal delivery, and sync late and partially.
+ * Honest devices must agree and apply every valid entry. None may apply an entry that was written
+ * after all others knew of its author's removal. `pnpm simulate --workload membership` runs many
+ * seeds.
  */
 import { knownCertificate, shownKeys } from "@skein/client/runtime/core/key-record.ts";
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
@@ -51,29 +52,29 @@ const rounds = 8;
 const quietMs = 15_000;
 /** How long owners wait before they replace keys that the log does not announce (docs/protocol/keys.md). */
 const unloggedKeysMs = 30_000;
-/** Its dice are its own, so that what it learns leaves other worlds as they are. */
+/** The forger has its own random stream, so that changing it does not affect other seeds. */
 export const forgerSeed = 0x5eed;
 const endingSeed = 0xe4d5;
 const ageingSeed = 0xa9ed;
 
-/** Mistakes that devices can make, each of which has to be noticed. */
+/** The options of a run, and replacement functions for planted bugs. */
 export interface MembershipFault {
-  /** Nobody seals anything: thirty times faster, and enough for the rules alone. */
+  /** Skips key handling. This is thirty times faster, and checks only the rules. */
   readonly withoutKeys?: boolean;
-  /** No device connects with another one: they hear of each other at the relay alone. */
+  /** Devices sync only through the relay. */
   readonly onlyAtRelay?: boolean;
-  /** The one who cheats also forges times, keys, orders and pleas (forger.ts). */
+  /** The attacker also forges times, keys, relay commands and key requests (forger.ts). */
   readonly forges?: boolean;
   /**
-   * The one who cheats is never made an owner, makes up content keys, and builds on entries that nobody has written. Links are kept up by the
-   * code that ships, and whoever is removed fetches theirs again.
+   * The attacker never becomes an owner, invents content keys, and depends on entries that do not
+   * exist. The production code renews links, and removed members fetch theirs again.
    */
   readonly tricks?: boolean;
   /** The space has a primary owner, from the start or by an upgrade. Owners also restrict inviting. */
   readonly ranks?: boolean;
   /** A second attacker has stolen an honest member's device, which is later revoked. */
   readonly steals?: boolean;
-  /** Most removals also end links, which the shipped code keeps up. Needs keys. */
+  /** Most removals also end links, which the production code renews. Needs keys. */
   readonly endsInvites?: boolean;
   /** The space passes the limits in membership-ageing.ts, and readmitted members mark their invites. Needs keys. */
   readonly ages?: boolean;
@@ -82,7 +83,7 @@ export interface MembershipFault {
   readonly closingFor?: typeof closingBy;
 }
 
-/** What one seed shows to be wrong; undefined if nothing. */
+/** Runs one seed. Returns the violation, if any. */
 export async function runMembership(
   seed: number,
   fault: MembershipFault = {},
@@ -118,32 +119,32 @@ export class World {
   readonly trust: Trust = new Trust(this);
   /** How much of each log the relay has. */
   readonly atRelay = new Map<ReplicaId, number>();
-  /** Under which content key each entry was sealed. */
+  /** The content key that encrypts each entry. */
   readonly sealedUnder = new Map<string, string>();
   /** Content keys that no owner has made. */
   readonly madeUp = new Set<string>();
-  /** Those that somebody only says are the newest, with who does. */
+  /** Keys that were announced without a valid chain, with the member who announced them. */
   readonly onOwnersWord = new Map<string, MemberId>();
-  /** By entry, whom somebody has removed. */
+  /** The removals, by entry. */
   readonly removals = new Map<string, SeenLog & { readonly member: MemberId }>();
-  /** Removals after which somebody who had read of them counted that member in again. */
+  /** Removals whose target was treated as a member by a device that had read them. */
   readonly overruled = new Set<string>();
-  /** Who was let in (again) or given keys, which, and what whoever did so had read by then. */
+  /** Each admission or grant of keys, with the keys and the giver's applied vector. */
   readonly returns: {
     member: MemberId;
     keys: ReadonlySet<string>;
     read: VersionVector;
     link: Link | undefined;
   }[] = [];
-  /** By member, content keys under which somebody honest wrote who knew of their removal, with the entry. */
+  /** By removed member, the content keys that honest devices used with knowledge of the removal. */
   readonly secrets = new Map<MemberId, Map<string, Stamp>>();
-  /** All that was ever written. */
+  /** Every entry ever written. */
   readonly logs = new Map<ReplicaId, OpenedEntry[]>();
-  /** By log, the first entry that was written when everybody honest knew that its author may not write. */
+  /** By log, the first entry written after all honest devices knew that its author may not write. */
   readonly tooLate = new Map<ReplicaId, number>();
-  /** The same of what who is no owner (any more) says of others, by entry. */
+  /** The authors of entries written while no honest device saw them as an owner. */
   readonly idle = new Map<string, MemberId>();
-  /** Who was an owner to anybody honest. */
+  /** The members whom an honest device has ever seen as owners. */
   readonly owners = new Set<MemberId>();
   /** Certificates, in hexadecimal, that the attacker made while no honest device doubted that it was an owner. */
   readonly #forgedByOwner = new Set<string>();
@@ -153,7 +154,7 @@ export class World {
   /** The entries of those removals. */
   readonly endings = new Set<string>();
   #judged: Membership | undefined;
-  /** Found between two looks at everything. */
+  /** A violation found between two full checks. */
   #wrong: string | undefined;
 
   static async begin(dice: Prng, fault: MembershipFault, forgery: Prng): Promise<World> {
@@ -248,10 +249,10 @@ export class World {
     return made;
   }
 
-  /** Somebody comes in by a link, once they have what the other one has. */
+  /** Joins through a link, after syncing with the host. */
   async join(person: Person, host: Device, link: Link | undefined): Promise<void> {
     if (link === undefined) throw new Error("no link");
-    // Of a link that was taken away they have what they had fetched before.
+    // For a withdrawn link, the joiner has the keys that they fetched earlier.
     const isThere = !this.relay.withdrawn.has(toHex(link.codeHash));
     const device = await this.newDevice(person, isThere ? link.keys : link.firstKeys);
     person.links.add(link);
@@ -291,7 +292,7 @@ export class World {
     for (let round = 0; round < rounds; round++) {
       await this.ageing?.beforeRound(round);
       await this.trust.beforeRound(round);
-      // Apart from each other, as people are who work offline: only so do their words cross.
+      // Devices act without syncing, so that their operations are concurrent.
       for (const device of [...this.devices]) {
         for (let left = this.dice.between(0, 2); left > 0; left--) {
           if (device.person.cheats) await device.cheat();
@@ -329,7 +330,7 @@ export class World {
     await this.settle();
   }
 
-  /** Somebody who was removed kept the key of a link, and comes by it as somebody else, who says it was long ago. */
+  /** A removed member uses a link's key to join under a new identity, and backdates the join. */
   async #comeAgain(): Promise<void> {
     const { members, events = [] } = this.#witness?.gate.membership ?? {};
     const isOut = ({ person }: Device) => members?.get(person.member)?.removedBy !== undefined;
@@ -341,8 +342,8 @@ export class World {
       (ending && this.#revokedBy(ending).at(-1)) ??
       this.links.find(({ by }) => by === removed) ??
       [...(removed?.person.links ?? [])][0];
-    // Owners close links; of who is one since all others left, or by their word, no word counts against an older one
-    // (docs/security.md).
+    // Only owners close links. Rulings by an heir, or by an heir's appointee, do not count against
+    // earlier operations (docs/security.md).
     const wasMade = (id: MemberId, before = events.length): boolean => {
       const at = events.findLastIndex(
         (event, at) =>
@@ -358,7 +359,7 @@ export class World {
       return keys.isInside && isOne && wasMade(person.member);
     };
     if (link === undefined || !this.honest.some(isOwner)) return;
-    // Where somebody unknown has written owners give them a minute to say who they are.
+    // Owners wait a minute for an unknown log's introduction.
     await this.#pass(60_000);
     await this.settle();
     const person = await this.newPerson(true);
@@ -366,11 +367,11 @@ export class World {
     await this.#admit(device, link, { lamport: 2, deps: [] });
     await this.settle();
     if (this.#witness?.gate.membership.members.get(person.member)?.hasLeft === false) {
-      throw new Broken("who was removed comes back as somebody else");
+      throw new Broken("a removed member rejoins under a new identity");
     }
   }
 
-  /** Time goes on, and devices do what is due. */
+  /** Advances time and runs due timers. */
   async #pass(ms: number): Promise<void> {
     this.stage.nowMs += ms;
     for (const { keys } of this.devices) keys.tick();
@@ -381,13 +382,13 @@ export class World {
     return [...this.logs.values()].reduce((sum, log) => sum + log.length, 0);
   }
 
-  /** Everybody hears of everything, and says what is to be said. */
+  /** Syncs all devices until they are idle, and checks the invariants. */
   async settle(): Promise<void> {
-    // At a relay one owner's device hears of another's keys before its own turn comes.
+    // Through a relay, an owner's device receives another's keys before its own turn to rotate.
     const stepMs = this.fault.onlyAtRelay === true ? 2_000 : 5_000;
     const quietMin = this.stage.hasKeys ? quietMs / stepMs : 1;
     for (let turn = 0, quiet = 0; quiet < quietMin; turn++) {
-      // People open the app again who were told that they are not let in.
+      // Users who are locked out reopen the app.
       for (const { keys } of this.devices)
         if (!keys.isInside && (turn * stepMs) % 50_000 === 0) keys.restart();
       const [before, broughtBefore] = [this.#written, entriesWithin(this.atRelay)];
@@ -414,7 +415,7 @@ export class World {
     await this.#checkSecrets();
   }
 
-  /** Whoever is always due keeps a processor busy. What one has done may be due for another, a few times. */
+  /** Detects a timer that is always due. One device's work may make another's due a few times. */
   async #checkRest(): Promise<void> {
     for (let turn = 0; this.devices.some(({ keys }) => keys.wakeAtMs <= this.stage.nowMs); turn++) {
       if (turn === 5) throw new Broken("a timer spins");
@@ -422,7 +423,10 @@ export class World {
     }
   }
 
-  /** Whose view of the space is that of everybody who gets in and can read all there is, or was the last to do so. */
+  /**
+   * The device whose view is the reference: preferably an honest, connected member's that can
+   * decrypt everything.
+   */
   get #witness(): Device | undefined {
     const entered = this.devices.filter(({ keys }) => keys.isInside);
     const here = entered.filter(({ isHere }) => isHere);
@@ -431,10 +435,7 @@ export class World {
     return honest.find(({ locked }) => locked.size === 0) ?? honest[0] ?? inside[0];
   }
 
-  /**
-   * Whether only somebody who cheats can give anybody keys: of owners whom the relay lets in with an owner's keys. Who
-   * is an owner and outside has none that would open the space.
-   */
+  /** Whether only an attacker can grant keys, because no honest owner is connected with owner keys. */
   get #restsWithCheater(): boolean {
     const members = this.#witness?.gate.membership.members;
     const isOwner = ({ person }: Device) => {
@@ -467,7 +468,7 @@ export class World {
     this.given(member, giver, giver.read);
   }
 
-  /** A relay may side with who was removed, and serve what it was told to take away. */
+  /** A relay may collude with a removed member, and serve links that were withdrawn. */
   async #noteRenewal(codeHash: Uint8Array, sealed: Uint8Array): Promise<void> {
     const link = this.links.find((each) => equalBytes(each.codeHash, codeHash));
     const keys = link?.token && (await openKeys(this.suite, link.token, sealed));
@@ -477,7 +478,10 @@ export class World {
     for (const key of contentKeys) link.renewedWith.add(toHex(key));
   }
 
-  /** Who gives an owner's keys away for good has to be no owner by all that the relay has, and they themselves. */
+  /**
+   * Checks that a device gives up its owner keys only if its own and the relay's entries show that
+   * it is not an owner.
+   */
   async #lookAtGiving(replica: ReplicaId): Promise<void> {
     const giver = this.devices.find((device) => device.replica === replica);
     if (giver === undefined || giver.person.cheats) return;
@@ -492,27 +496,26 @@ export class World {
       this.#wrong ??= "an owner gives their keys away";
   }
 
-  /** Devices of members that no relay lets in. */
+  /** Members' devices that the relay refuses. */
   get #lockedOut(): readonly Device[] {
     const witness = this.#witness;
     const membership = this.#judged ?? witness?.gate.membership;
-    // Nobody else can let anybody in, and a relay knows no members.
+    // Only an owner can restore access, because the relay does not know the members.
     const isOwner = ({ keys, isHere }: Device) =>
       keys.isInside && isHere && keys.held.seeds.role === "owner";
     if (this.#judged !== undefined && !this.honest.some(isOwner)) return [];
     return this.honest.filter(({ keys, person, isHere, hasLeftByWord }) => {
       const member = membership?.members.get(person.member);
       const isMember = witness === undefined ? isHere : member?.hasLeft === false;
-      // On a device whose person has left nothing is kept that could come back by itself.
+      // A device whose user has left deletes its keys, so it cannot return by itself.
       return !keys.isInside && isMember && !hasLeftByWord;
     });
   }
 
   /**
-   * Who is a member if all that honest people have written counts, also what they could bring to nobody yet: where
-   * devices hear of each other at the relay alone, those who are let in may know nothing of it. Who is no member even
-   * so is let in by nobody, so what they have told nobody never counts
-   * (docs/design/membership.md).
+   * The membership that includes honest devices' unsent entries, of which connected devices may
+   * know nothing. A device that is not a member even then never regains access, so its unsent
+   * entries are left out (docs/design/membership.md).
    */
   async #judge(): Promise<Membership> {
     const known = this.#witness?.gate.membership.members;
@@ -522,7 +525,7 @@ export class World {
       gate.cameOut(this.#written);
       for (const device of this.devices) {
         const { replica, person } = device;
-        // Who was late with a link has not come in by it.
+        // This person used a link too late, and never joined.
         if (known?.has(person.member) === false) continue;
         const isHeard = !person.cheats && !outside.has(device);
         const log = this.logs.get(replica) ?? [];
@@ -545,7 +548,10 @@ export class World {
     );
   }
 
-  /** An owner who keeps the keys to their own words from some decides who sees which members (docs/security.md). */
+  /**
+   * An owner who withholds the keys to their rulings can make member lists differ
+   * (docs/security.md).
+   */
   mayBe(member: MemberId, role: Role): boolean {
     return this.fault.tricks !== true || role !== "owner" || !this.#cheats(member);
   }
@@ -554,11 +560,12 @@ export class World {
     return this.people.some((person) => person.member === member && person.cheats);
   }
 
-  /** Somebody is to come in, or to read on. */
+  /** Whether a device still waits for access or for a content key. */
   get #isWaiting(): boolean {
     const readers = this.honest.filter(({ keys, isHere }) => keys.isInside && isHere);
     const inside = this.devices.filter(({ keys }) => keys.isInside);
-    // What was made up and has gone with whoever had it would be waited for as long as anything may, again and again.
+    // Do not wait for an invented key that no connected device has, or every settling would time
+    // out.
     const mayCome = (key: string) =>
       !this.madeUp.has(key) || inside.some(({ keys }) => keys.opens(key));
     return (
@@ -567,7 +574,7 @@ export class World {
     );
   }
 
-  /** Whoever has written it knew whom it is not for. */
+  /** Records an entry's key, and the removed members who must not have it. */
   sealed(entry: SeenLog, author: Device, key = author.keys.current): void {
     this.sealedUnder.set(nameOf(entry), key);
     const sayer = this.onOwnersWord.get(key);
@@ -575,12 +582,12 @@ export class World {
     if (!author.person.cheats && isMadeUp) {
       this.#wrong ??= "somebody writes under a key that no owner has made";
     }
-    // Some have no other key until an owner's device has seen to it (docs/security.md).
+    // A device may have no safe key until an owner rotates (docs/security.md).
     if (author.person.cheats || !author.isHere || !author.keys.hasOthers) return;
     const { members, events } = author.knownInPeace;
     for (const { id, removedBy } of members.values()) {
       const said = events.findLast((event) => event.kind === "removed" && event.member === id);
-      // With the entry come the keys, unless it is the word of somebody who makes none.
+      // New keys arrive with the removal's entry, unless the attacker wrote it.
       if (said === undefined || author.appliedTo(said.id.replica) < said.id.seq) continue;
       if (removedBy === undefined || this.#cheats(removedBy)) continue;
       if (this.overruled.has(nameOf(said.id))) continue;
@@ -590,8 +597,8 @@ export class World {
   }
 
   /**
-   * What somebody can open who was removed: they have kept all keys, know every entry of all logs and all that the
-   * relay has, and try whatever follows from it.
+   * Checks what a removed member can decrypt if they keep all their keys, get every entry, and
+   * derive all possible keys.
    */
   async #checkSecrets(): Promise<void> {
     const members = this.#witness?.gate.membership.members;
@@ -607,7 +614,7 @@ export class World {
       for (const key of [...(await keys.allWithin([...this.logs.values()].flat())), ...fetched]) {
         const said = secrets.get(key);
         if (said === undefined || this.#isGivenAnew(person.member, key, said)) continue;
-        throw new Broken("who was removed opens what was not for them");
+        throw new Broken("a removed member decrypts a later entry");
       }
     }
   }
@@ -643,7 +650,7 @@ export class World {
 
   #check(): void {
     if (this.#wrong !== undefined) throw new Broken(this.#wrong);
-    // Of them it takes an owner to let in who was forgotten.
+    // Only an owner can restore access for an overlooked member.
     const isHelpless = this.#restsWithCheater;
     if (this.#lockedOut.length > 0 && !isHelpless) throw new Broken("a member is locked out");
     const inside = this.honest.filter(({ keys, isHere, locked }) => {
@@ -653,7 +660,7 @@ export class World {
     const writers = inside.filter((device) => device.mayWrite);
     for (const device of inside) {
       if (first !== undefined && device.drawn !== first.drawn) {
-        throw new Broken("two see other members");
+        throw new Broken("two devices list different members");
       }
       this.trust.check(device.gate.membership);
       for (const [log, seq] of this.tooLate) {
@@ -671,19 +678,20 @@ export class World {
     for (const event of events ?? []) {
       if (!["removed", "given role", "let in"].includes(event.kind) || !("by" in event)) continue;
       if (this.idle.has(nameOf(event.id))) {
-        throw new Broken("what somebody says of others counts when they are no owner");
+        throw new Broken("a non-owner's ruling counts");
       }
       if (!this.owners.has(event.by)) {
-        throw new Broken("somebody's word counts who was never an owner");
+        throw new Broken("a ruling counts whose author was never an owner");
       }
     }
     for (const device of writers) {
       for (const other of writers) {
         if (device.appliedTo(other.replica) < (this.logs.get(other.replica)?.length ?? 0)) {
-          throw new Broken("an entry of a member never comes out");
+          throw new Broken("a member's entry is never applied");
         }
       }
-      if (device.shown !== writers[0]?.shown) throw new Broken("two show different entries");
+      if (device.shown !== writers[0]?.shown)
+        throw new Broken("two devices have applied different entries");
     }
   }
 }

@@ -1,4 +1,4 @@
-/** Proof that the simulator would notice: bugs that are planted are caught, and what is left of a world that fails is small. */
+/** Tests the simulator itself: it finds planted bugs, and shrinks failures. */
 import { describe, expect, it } from "vitest";
 import { hunt, mutants } from "./mutants.ts";
 import { faultKinds } from "./options.ts";
@@ -7,20 +7,17 @@ import { promiseOf, shrink } from "./shrink.ts";
 
 describe("planted bugs", () => {
   it.each(mutants.map((mutant) => [mutant.name, mutant] as const))(
-    "%s is caught",
+    "finds the bug: %s",
     async (_name, mutant) => {
       const found = await hunt(mutant, 1, 60);
-      expect(
-        found,
-        `60 seeds did not notice that it is untrue that ${mutant.breaks}`,
-      ).toBeDefined();
+      expect(found, `60 seeds found no violation of: ${mutant.breaks}`).toBeDefined();
     },
     360_000,
   );
 });
 
 describe("a failing seed", () => {
-  it("shrinks to a world that breaks the same promise and has nothing else in it", async () => {
+  it("shrinks to minimal options that violate the same invariant", async () => {
     const mutant = mutants.find(({ name }) => name === "relaxed own commits");
     const found = mutant && (await hunt(mutant, 2, 60));
     if (found === undefined) throw new Error("nothing to shrink");
@@ -35,7 +32,7 @@ describe("a failing seed", () => {
     expect(again.traceHash).toBe(outcome.traceHash);
   }, 180_000);
 
-  it("is told by its promise, whoever broke it and when", () => {
+  it("is classified by its invariant, ignoring device names and numbers", () => {
     const told = promiseOf({ violations: ["device 2 lost 1f3a:7 with its power"] });
     expect(promiseOf({ violations: ["device 0 lost beef:12 with its power", "more"] })).toBe(told);
     expect(promiseOf({ violations: ["device 0 lost m4"] })).not.toBe(told);

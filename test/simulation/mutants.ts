@@ -1,6 +1,6 @@
 /**
- * Planted bugs. Each breaks one promise in the way a plausible mistake would; the simulator must
- * catch every one, or it proves nothing. They live here and nowhere else.
+ * Planted bugs. Each violates one invariant as a plausible mistake would, and the simulator must
+ * find them all. They exist only in this file.
  */
 import { type Delivered, keyOfId } from "@skein/shared/crdt/crdt.ts";
 import { AmendedMessage, type Amendment } from "@skein/shared/crdt/op/amendment.ts";
@@ -47,9 +47,9 @@ import { ReceiptScope } from "@skein/shared/receipt/scope.ts";
 
 export interface Mutant {
   readonly name: string;
-  /** What is then untrue. */
+  /** The invariant that it violates. */
   readonly breaks: string;
-  /** Where a mistake can show only in some kind of seeds. */
+  /** For a bug that shows only in certain kinds of seed. */
   readonly mix?: Partial<Mix>;
   readonly relayStore?: (store: RelayStore) => RelayStore;
   readonly relaySuite?: (suite: Suite) => Suite;
@@ -58,7 +58,7 @@ export interface Mutant {
   readonly tab?: (tab: Tab, kv: Kv) => void;
   readonly desk?: (desk: OwnRegisterStore) => void;
   readonly documents?: (documents: SimDocuments) => void;
-  /** In code that no port leads to; returns its own undoing. */
+  /** Patches code that cannot be injected. Returns a function that undoes the patch. */
   readonly plant?: () => () => void;
   readonly retry?: (retry: Retry) => void;
 }
@@ -68,7 +68,7 @@ const disappearingMix: Partial<Mix> = { disappearing: 1, amendments: 0 };
 export const mutants: readonly Mutant[] = [
   {
     name: "acknowledge before commit",
-    breaks: "a relay says `stored` of what is on its disk",
+    breaks: "a relay acknowledges only entries that are on its disk",
     relayStore: (store) => ({
       ...store,
       append: async (space, runs) => {
@@ -119,7 +119,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "commit taken for a failure",
-    breaks: "what was written once stands in the log once",
+    breaks: "each write appears in the log once",
     kv: (kv, dice) => ({
       ...kv,
       write: async (names, durability, body) => {
@@ -133,7 +133,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "failure taken for a commit",
-    breaks: "read models hold what views were told of",
+    breaks: "read models contain the entries reported to views",
     tab: ({ store }) => {
       const apply = store.apply.bind(store);
       store.apply = async (...step) => {
@@ -158,8 +158,8 @@ export const mutants: readonly Mutant[] = [
     },
   },
   {
-    name: "no fence",
-    breaks: "a leader that was robbed of the lead changes nothing",
+    name: "a replaced leader can still write",
+    breaks: "a replaced leader changes nothing",
     mix: { long: 1, often: ["tab frozen"] },
     tab: ({ store }, kv) => {
       store.apply = (space, _epoch, _before, entries, after) =>
@@ -172,14 +172,14 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "one session nonce for all tabs",
-    breaks: "a key and nonce never meet two plains",
+    breaks: "a key and nonce never encrypt two plaintexts",
     tab: (tab) => {
       tab.writer.nonce.set(new TextEncoder().encode(tab.replicaId).subarray(0, 16));
     },
   },
   {
     name: "registers not read back",
-    breaks: "a device that starts again goes on where its registers stood",
+    breaks: "a restarted device continues from its stored registers",
     tab: ({ store }) => {
       store.registers = async () => [];
     },
@@ -203,7 +203,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "no backoff",
-    breaks: "who cannot reach a relay waits before trying again",
+    breaks: "a device waits before reconnecting",
     retry: (retry) => {
       const ended = retry.ended.bind(retry);
       retry.ended = (end) => {
@@ -214,7 +214,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "proofs of access not verified",
-    breaks: "who has no key is not let in",
+    breaks: "a client without a key is refused",
     relaySuite: (suite) => believing(suite, accessLabels.access),
   },
   {
@@ -230,7 +230,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "confirm before commit",
-    breaks: "a device says `stored` of what is on its disk",
+    breaks: "a device acknowledges only entries that are on its disk",
     tab: ({ store }) => {
       const append = store.append.bind(store);
       store.append = async (space, runs) => {
@@ -266,7 +266,7 @@ export const mutants: readonly Mutant[] = [
     },
   },
   {
-    name: "time of the own log alone",
+    name: "Lamport time ignores other logs",
     breaks: "an entry comes later than all that its author had seen",
     tab: ({ store }) => {
       const writerBase = store.writerBase.bind(store);
@@ -278,14 +278,14 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "own append never tried again",
-    breaks: "what the disk refused is committed when it can be",
+    breaks: "a failed commit is retried",
     tab: ({ writer }) => {
       writer.retry = () => {};
     },
   },
   {
     name: "wakeup lost after a failed commit",
-    breaks: "what the disk refused is applied when it can be",
+    breaks: "applying is retried after a storage failure",
     plant: () => replaced(Replica.prototype, "wakeAtMs", () => () => Number.POSITIVE_INFINITY),
   },
   {
@@ -298,7 +298,7 @@ export const mutants: readonly Mutant[] = [
     },
   },
   {
-    name: "own registers begin at nothing",
+    name: "own registers restart from zero",
     breaks: "a register goes on above its last number and value",
     plant: () => replaced(OwnRegisterStore.prototype, "readBack", () => async () => {}),
   },
@@ -318,7 +318,7 @@ export const mutants: readonly Mutant[] = [
     plant: () => replaced(LogDigest.prototype, "value", () => () => new Uint8Array(16)),
   },
   {
-    name: "nobody compares",
+    name: "logs are never compared",
     breaks: "two parties that meet find out what the other lacks",
     plant: () => unsent((frame) => frame.type === "digest"),
   },
@@ -341,7 +341,7 @@ export const mutants: readonly Mutant[] = [
     breaks: "what was written under a peer id is never written over",
     mix: { documents: 1 },
     documents: ({ peers }) => {
-      // Goes on where the document ends, not where this tab has written to.
+      // Continues from the document's clock, instead of the last one that this tab wrote.
       const next = peers.next.bind(peers);
       let last: NotePeer | undefined;
       let tries = 0;
@@ -357,7 +357,7 @@ export const mutants: readonly Mutant[] = [
     },
   },
   {
-    name: "note not kept up",
+    name: "an open note is not updated",
     breaks: "what was applied is in the note that is open",
     mix: { documents: 1 },
     documents: (documents) => {
@@ -370,26 +370,26 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "check values not verified",
-    breaks: "damaged bytes are taken for no entries",
+    breaks: "corrupted bytes are never read as entries",
     mix: { often: ["flipped bits"] },
     kv: (kv, dice) => believingSegments(kv, toySuite(dice)),
   },
   {
     name: "damaged entries not asked for",
-    breaks: "what is damaged here is taken from whoever has it",
+    breaks: "corrupted entries are fetched from another party",
     mix: { often: ["flipped bits"] },
     plant: () => replaced(LogRepair.prototype, "ask", () => () => {}),
   },
   {
-    name: "mended in memory only",
-    breaks: "what came for damaged entries stands in their place",
+    name: "repairs are not stored",
+    breaks: "fetched entries replace corrupted ones",
     mix: { often: ["flipped bits"] },
     tab: ({ store }) => {
       store.repair = async () => "repaired";
     },
   },
   {
-    name: "second copies not looked for",
+    name: "spare copies are not read",
     breaks: "what is damaged before anybody else has it comes back from its second copy",
     mix: { lonelyDamage: 1 },
     tab: ({ store }) => {
@@ -397,7 +397,7 @@ export const mutants: readonly Mutant[] = [
     },
   },
   {
-    name: "lost entries not told",
+    name: "lost entries are not reported",
     breaks: "a device knows which own entries are lost",
     mix: { lonelyDamage: 1 },
     plant: () => {
@@ -408,7 +408,7 @@ export const mutants: readonly Mutant[] = [
     },
   },
   {
-    name: "relay deaf to its bus",
+    name: "a relay ignores its bus",
     breaks: "relays of one store hear from each other",
     mix: { sharedStores: 1, busForgets: 0 },
     relayBus: (bus) => ({
@@ -419,14 +419,14 @@ export const mutants: readonly Mutant[] = [
     }),
   },
   {
-    name: "losses of the bus not looked for",
+    name: "lost bus messages are not recovered",
     breaks: "what a bus loses is found in the store",
     mix: { busForgets: 1, often: ["bus loss"] },
     plant: () => replaced(StorePoller.prototype, "look", () => () => {}),
   },
   {
     name: "branch without its proof",
-    breaks: "whoever holds a branch holds what shows it to be one",
+    breaks: "a branch is stored with its fork proof",
     mix: { equivocators: 1, twoVersions: 0 },
     relayStore: (store) => ({
       ...store,
@@ -461,7 +461,7 @@ export const mutants: readonly Mutant[] = [
     },
   },
   {
-    name: "own entries not taken back",
+    name: "own entries are not recovered after a restore",
     breaks: "a restored device has its own log again before it writes",
     mix: { often: ["profile restored"] },
     tab: ({ store, replicaId }) => {
@@ -474,14 +474,14 @@ export const mutants: readonly Mutant[] = [
     },
   },
   {
-    name: "fork not looked for",
-    breaks: "whoever holds the branch that leaves takes its log apart",
+    name: "forks are not located",
+    breaks: "a party with the losing branch splits its log",
     mix: { forks: 1, often: ["profile restored"] },
     plant: () => replaced(Forks.prototype, "suspect", () => () => {}),
   },
   {
-    name: "branch from its base",
-    breaks: "what a branch has in common with its log does nothing there",
+    name: "a branch reapplies shared entries",
+    breaks: "entries before a fork are applied once",
     mix: { forks: 1, often: ["profile restored"] },
     plant: () =>
       replaced(
@@ -494,16 +494,16 @@ export const mutants: readonly Mutant[] = [
       ),
   },
   {
-    name: "clock of what is still to come",
-    breaks: "a device tells what it has once it has all of it",
+    name: "receipts cover snapshot parts that have not arrived",
+    breaks: "a device acknowledges a snapshot only when it is complete",
     mix: { snapshots: 1 },
     tab: ({ store }) => {
       store.isPartial = async () => false;
     },
   },
   {
-    name: "late part lost",
-    breaks: "what comes of a snapshot is put in its place",
+    name: "a late snapshot part is dropped",
+    breaks: "every snapshot part is installed",
     mix: { snapshots: 1 },
     tab: ({ store }, kv) => {
       store.fill = (space, _epoch, { document, name }) =>
@@ -514,7 +514,7 @@ export const mutants: readonly Mutant[] = [
     },
   },
   {
-    name: "snapshot over own words",
+    name: "a snapshot overwrites own entries",
     breaks: "what a device wrote beyond a snapshot stays and goes out",
     mix: { snapshots: 1 },
     tab: ({ store, replicaId }) => {
@@ -527,7 +527,7 @@ export const mutants: readonly Mutant[] = [
     },
   },
   {
-    name: "pieces never brought",
+    name: "snapshot chunks are not uploaded",
     breaks: "a snapshot is published when a relay has all of it",
     mix: { snapshots: 1 },
     plant: () =>
@@ -543,7 +543,7 @@ export const mutants: readonly Mutant[] = [
       ),
   },
   {
-    name: "held back for ever",
+    name: "a new device never lists its logs",
     breaks: "a newcomer says what it holds",
     mix: { snapshots: 1 },
     plant: () => replaced(Exchange.prototype, "tellHeads", () => () => {}),
@@ -558,7 +558,7 @@ export const mutants: readonly Mutant[] = [
       ),
   },
   {
-    name: "edits that take the place of those before",
+    name: "the last edit to arrive replaces the others",
     breaks: "the newest edit counts, in whatever order they come",
     mix: { amendments: 1 },
     kv: (kv) => {
@@ -574,8 +574,8 @@ export const mutants: readonly Mutant[] = [
     },
   },
   {
-    name: "one earlier version",
-    breaks: "all that a message said before can be looked at",
+    name: "only one earlier version of a message is stored",
+    breaks: "every earlier version of a message is available",
     mix: { amendments: 1 },
     plant: () =>
       replacedGetter(AmendedMessage.prototype, "versions", (versions) => versions.slice(-2)),
@@ -591,8 +591,8 @@ export const mutants: readonly Mutant[] = [
       }),
   },
   {
-    name: "edited back to life",
-    breaks: "who deletes a message wins over who edits it",
+    name: "an edit restores a deleted message",
+    breaks: "a deletion wins over an edit",
     mix: { amendments: 1 },
     plant: () =>
       replacedGetter(
@@ -606,7 +606,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "deleted until the next edit comes",
-    breaks: "who deletes a message wins, whichever comes first",
+    breaks: "a deletion wins in any order of arrival",
     mix: { amendments: 1 },
     kv: (kv) => {
       const deletions = new Map<string, Key>();
@@ -619,7 +619,7 @@ export const mutants: readonly Mutant[] = [
     },
   },
   {
-    name: "reactions taken back unseen",
+    name: "removing a reaction also removes concurrent ones",
     breaks: "a reaction stays when it is taken back at the same time",
     mix: { amendments: 1 },
     plant: () =>
@@ -629,8 +629,8 @@ export const mutants: readonly Mutant[] = [
       }),
   },
   {
-    name: "one of two reactions taken back",
-    breaks: "who takes a reaction back takes back all that they saw of it",
+    name: "only one of two identical reactions is removed",
+    breaks: "removing a reaction removes every copy that its author had seen",
     mix: { amendments: 1 },
     kv: (kv) =>
       keepingAmendments(kv, (tx, key, amendment, keep) => {
@@ -641,8 +641,8 @@ export const mutants: readonly Mutant[] = [
       }),
   },
   {
-    name: "answers that go with their question",
-    breaks: "an answer keeps its place when what it answers is deleted",
+    name: "replies are deleted with their parent",
+    breaks: "a reply stays when its parent is deleted",
     mix: { amendments: 1 },
     kv: (kv) => {
       const answers = new Map<string, Key[]>();
@@ -656,8 +656,8 @@ export const mutants: readonly Mutant[] = [
     },
   },
   {
-    name: "answers without a question",
-    breaks: "an answer keeps what it answers",
+    name: "replies lose their parent",
+    breaks: "a reply refers to its parent",
     mix: { amendments: 1 },
     plant: () =>
       replacedGetter(AmendedMessage.prototype, "answers", (answers, { versions }) =>
@@ -665,8 +665,8 @@ export const mutants: readonly Mutant[] = [
       ),
   },
   {
-    name: "one answer for each question",
-    breaks: "every answer is found from what it answers",
+    name: "only one reply per message is indexed",
+    breaks: "every reply is found from its parent",
     mix: { amendments: 1 },
     kv: (kv) =>
       keepingAmendments(kv, (tx, key, { op }, keep) => {
@@ -678,14 +678,14 @@ export const mutants: readonly Mutant[] = [
       }),
   },
   {
-    name: "anybody edits",
-    breaks: "only who wrote a message changes it",
+    name: "any member can change a message",
+    breaks: "only a message's author can change it",
     mix: { amendments: 1 },
     plant: () => replaced(AmendedMessage.prototype, "mayChange", () => () => true),
   },
   {
-    name: "edits that nobody asks whose they are",
-    breaks: "only who wrote a message edits it, as only they delete it",
+    name: "an edit's author is not checked",
+    breaks: "only a message's author can edit it",
     mix: { amendments: 1 },
     plant: () =>
       replacedGetter(AmendedMessage.prototype, "versions", (_versions, { message, amendments }) =>
@@ -695,7 +695,7 @@ export const mutants: readonly Mutant[] = [
       ),
   },
   {
-    name: "pinned for ever",
+    name: "unpinning has no effect",
     breaks: "the newest pin or unpin counts",
     mix: { amendments: 1 },
     kv: (kv) =>
@@ -704,7 +704,7 @@ export const mutants: readonly Mutant[] = [
       }),
   },
   {
-    name: "pinned by what comes last",
+    name: "pins follow arrival order",
     breaks: "the newest pin or unpin counts, in whatever order they come",
     mix: { amendments: 1 },
     kv: (kv) => {
@@ -720,7 +720,7 @@ export const mutants: readonly Mutant[] = [
     },
   },
   {
-    name: "gone from the list alone",
+    name: "expired messages stay on disk",
     breaks: "what disappears is gone from the disk, too",
     mix: disappearingMix,
     kv: (kv) => ({
@@ -737,8 +737,8 @@ export const mutants: readonly Mutant[] = [
     }),
   },
   {
-    name: "dependencies in what disappears",
-    breaks: "what disappears takes along nothing that others need",
+    name: "a disappearing entry carries dependencies",
+    breaks: "erasing a message loses nothing that other entries need",
     mix: disappearingMix,
     plant: () =>
       replaced(
@@ -751,7 +751,7 @@ export const mutants: readonly Mutant[] = [
       ),
   },
   {
-    name: "gone at once",
+    name: "disappearing messages are erased early",
     breaks: "a message stays as long as it says",
     mix: disappearingMix,
     kv: (kv) => ({
@@ -777,10 +777,10 @@ const withPut = (tx: Writing, put: Writing["put"]): Writing => ({
   deleteRange: (store, from, before) => tx.deleteRange(store, from, before),
 });
 
-/** For hunts: long seeds see more, in far more time. */
+/** The mix for finding planted bugs. Long seeds find more, but take much longer. */
 const huntMix: Mix = { ...usualMix, long: 0.3 };
 
-/** The first seed from `first` on that notices, among at most `countMax`. */
+/** Tries up to `countMax` seeds from `first`, and returns the first that fails. */
 export async function hunt(
   mutant: Mutant,
   first: number,
@@ -812,7 +812,7 @@ const believing = (suite: Suite, believed: string): Suite => ({
     label === believed ? Promise.resolve(true) : suite.verify(key, label, ...rest),
 });
 
-/** Changes a method of everybody until the returned undoing. */
+/** Replaces a method. Returns a function that restores it. */
 function replaced<T, Name extends keyof T>(
   of: T,
   name: Name,
@@ -825,7 +825,7 @@ function replaced<T, Name extends keyof T>(
   };
 }
 
-/** Changes what a getter of everybody says until the returned undoing. */
+/** Changes a getter's result. Returns a function that restores it. */
 function replacedGetter<T extends object, Name extends keyof T & string>(
   of: T,
   name: Name,
@@ -842,7 +842,7 @@ function replacedGetter<T extends object, Name extends keyof T & string>(
   return () => void Object.defineProperty(of, name, before);
 }
 
-/** Some frames are lost before they are sent. */
+/** Drops matching frames instead of sending them. */
 const unsent = (isMeant: (frame: Frame, by: Connection) => boolean): (() => void) =>
   replaced(
     Connection.prototype,
@@ -853,7 +853,7 @@ const unsent = (isMeant: (frame: Frame, by: Connection) => boolean): (() => void
       },
   );
 
-/** Lets `put` decide what becomes of what a device is to keep of a message's changes. */
+/** Routes a device's writes of message amendments through `put`. */
 function keepingAmendments(
   kv: Kv,
   put: (tx: Writing, key: Key, amendment: Delivered<Amendment>, keep: () => void) => void,
@@ -877,7 +877,7 @@ function keepingAmendments(
   };
 }
 
-/** Segments as they would be if whatever stands there had been written so. */
+/** Makes corrupted segments look intact when they are read. */
 function believingSegments(kv: Kv, suite: Suite): Kv {
   const believed = (store: string, value: unknown): unknown => {
     if (store !== stores.segments || value === undefined) return value;

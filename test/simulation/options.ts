@@ -1,6 +1,6 @@
 /**
- * What a seed means: sizes, delays and how often each fault strikes. Each seed leaves some faults
- * out altogether, so that rare combinations get their turn (swarm testing; Groce et al., ISSTA 2012).
+ * Derives sizes, delays and fault rates from a seed. Each seed omits some faults entirely, so that
+ * rare combinations occur (swarm testing; Groce et al., ISSTA 2012).
  */
 import { Prng } from "@skein/shared/simulated/prng.ts";
 
@@ -9,59 +9,59 @@ export interface Options {
   readonly devices: number;
   readonly tabsMax: number;
   readonly relays: number;
-  /** All relays stand on one store and one bus; otherwise each has its own, and devices join them. */
+  /** All relays share a store and a bus. Otherwise only devices carry data between them. */
   readonly sharedStore: boolean;
-  /** How long a bus takes at most. */
+  /** The bus's maximum delay. */
   readonly busMsMax: number;
-  /** It may lose what it is told, and a relay may die between a commit and its publication. */
+  /** The bus may lose messages, and a relay may die between a commit and its publication. */
   readonly busForgets: boolean;
-  /** A device speaks to that many relays at once. */
+  /** The number of relays that a device connects to at once. */
   readonly linksPerDevice: number;
   readonly latencyMsMax: number;
   readonly diskMsMax: number;
   readonly cipherMsMax: number;
   readonly faultySeconds: number;
-  /** How long people go on once everything has healed. */
+  /** How long users keep writing after the faults end. */
   readonly activeSeconds: number;
-  /** By each device. */
+  /** Per device. */
   readonly writesPerSecond: number;
-  /** What is written at once, by one person. */
+  /** The number of writes that a user makes at once. */
   readonly burst: number;
-  /** Most bytes of what is written; real time goes into ciphers, so few seeds write much. */
+  /** The maximum size of a write. Encryption costs real time, so few seeds use large ones. */
   readonly textBytesMax: number;
   readonly readsPerSecond: number;
   readonly whispersPerSecond: number;
   /** Note and catalog are real documents of Yjs and Automerge; otherwise updates are opaque. */
   readonly documents: boolean;
-  /** Bits turn over also in own entries that nobody else has, which nothing can bring back. */
+  /** Corruption also hits unsynced own entries, which cannot be recovered. */
   readonly lonelyDamage: boolean;
-  /** A restored device writes before it has heard of its own later entries: its log forks. */
+  /** A restored device writes before it has recovered its later entries, so its log forks. */
   readonly forks: boolean;
-  /** So many copies of one old backup of a device start, and all keep running. */
+  /** The number of copies of one old backup that start and keep running. */
   readonly copies?: number;
-  /** Devices make, confirm and take in snapshots, one of them comes late, and relays let go of entries. */
+  /** Devices publish, confirm and load snapshots, one device joins late, and relays prune entries. */
   readonly snapshots: boolean;
-  /** Devices also speak to each other directly. */
+  /** Devices also connect directly. */
   readonly peers: boolean;
-  /** People also edit, delete, react to, answer and pin messages. */
+  /** Users also edit, delete, react to, reply to and pin messages. */
   readonly amendments: boolean;
   /** Some messages disappear, on some devices weeks before the others. */
   readonly disappearing: boolean;
-  /** Before anything else all write for a while without a relay, and come back one after the other. */
+  /** All devices first write offline, and then reconnect one at a time. */
   readonly journey: boolean;
   /** Delivery clocks and read marks are held back for some seconds, as in spaces of many devices. */
   readonly largeSpace: boolean;
   /** Receipts go to their authors' inboxes. All relays must share one store. */
   readonly inboxes?: boolean;
-  /** Some tabs run an older app, which knows nothing of notes; in the end all are of the newer one. */
+  /** Some tabs run an older app that does not understand notes. All update before the end. */
   readonly twoVersions: boolean;
-  /** How long nobody does anything in the end, and nothing may happen. */
+  /** The length of the final idle period, in which nothing may change. */
   readonly quietSeconds: number;
-  /** Strikes per simulated second; 0 leaves the fault out. */
+  /** Faults per simulated second. 0 disables a fault. */
   readonly faults: Readonly<Record<FaultKind, number>>;
 }
 
-/** How often a fault strikes in a long seed. */
+/** The rate of each fault in a long seed. */
 const strikesPerSecond = {
   cut: 0.4,
   "half-open": 0.15,
@@ -89,13 +89,13 @@ const strikesPerSecond = {
 
 export type FaultKind = keyof typeof strikesPerSecond;
 export const faultKinds = Object.keys(strikesPerSecond) as FaultKind[];
-/** Rolled with dice of their own, so that a seed that was pinned before them keeps its others. */
+/** These use a separate random stream, so that earlier pinned seeds do not change. */
 const newerKinds: ReadonlySet<FaultKind> = new Set(["flipped bits", "profile restored"]);
 /** Only where logs may fork. */
 const forkingKinds: ReadonlySet<FaultKind> = new Set(["profile cloned"]);
-/** Only where a bus forgets. */
+/** Only with a lossy bus. */
 const busKinds: ReadonlySet<FaultKind> = new Set(["bus loss", "bus outage"]);
-/** Only where a member equivocates. */
+/** Only with a member who forks deliberately. */
 const memberKinds: ReadonlySet<FaultKind> = new Set(["equivocation"]);
 const laterKinds: ReadonlySet<FaultKind> = new Set([
   ...newerKinds,
@@ -104,47 +104,47 @@ const laterKinds: ReadonlySet<FaultKind> = new Set([
   ...memberKinds,
 ]);
 
-/** What kinds of seeds there are in a run. */
+/** The composition of a sweep. Unless noted, a number is the fraction of seeds with that feature. */
 export interface Mix {
-  /** In how many documents are real ones. */
+  /** Real CRDT documents. */
   readonly documents: number;
-  /** How many are long: many small worlds find more than few large ones in the same time. */
+  /** Long runs. Many short runs find more bugs in the same time. */
   readonly long: number;
-  /** How much time a short one takes, in which faults strike as often as in all of it. */
+  /** Not a fraction: scales a short seed's duration, and keeps its number of faults. */
   readonly pace: number;
-  /** In how many of the long ones so much is written that windows fill up. */
+  /** Among long seeds, enough data to fill the flow-control windows. */
   readonly bulky: number;
-  /** In how many of those with several relays they share a store and a bus. */
+  /** Among seeds with several relays, a shared store and bus. */
   readonly sharedStores: number;
-  /** In how many of those the bus forgets; 1: in all seeds, which have a shared store then. */
+  /** Among those, a lossy bus. With 1, every seed has a shared store and a lossy bus. */
   readonly busForgets: number;
-  /** In how many a device may lose own entries that nobody else has. */
+  /** Corruption of unsynced own entries. */
   readonly lonelyDamage: number;
-  /** In how many a restored device may fork its log. */
+  /** A restored device that may fork its log. */
   readonly forks: number;
-  /** In how many several copies of one device run. */
+  /** Several running copies of one device. */
   readonly copies: number;
-  /** In how many there are snapshots: one costs as much as thirty others. */
+  /** Snapshots. Such a seed costs as much as thirty others. */
   readonly snapshots: number;
-  /** In how many a member signs other entries for one seq on purpose. */
+  /** A member who forks deliberately. */
   readonly equivocators: number;
-  /** In how many tabs run two versions of the app. */
+  /** Tabs with two app versions. */
   readonly twoVersions: number;
-  /** In how many devices also speak to each other. */
+  /** Direct connections. */
   readonly peers: number;
-  /** In how many people change messages. */
+  /** Changes to messages. */
   readonly amendments: number;
-  /** In how many messages disappear. */
+  /** Disappearing messages. */
   readonly disappearing: number;
-  /** In how many everybody writes offline first. */
+  /** An initial offline period. */
   readonly journeys: number;
-  /** In how many clocks are held back, as in large spaces. */
+  /** Delayed delivery clocks, as in large spaces. */
   readonly largeSpace: number;
-  /** In how many of those with one store receipts go to inboxes. */
+  /** Among seeds with one store, receipts in inboxes. */
   readonly inboxes?: number;
-  /** Of the newer faults those that no seed has. */
+  /** The faults of `newerKinds` that no seed has. */
   readonly without: readonly FaultKind[];
-  /** Faults that all seeds have, and often. */
+  /** The faults that every seed has at a high rate. */
   readonly often: readonly FaultKind[];
 }
 
@@ -169,7 +169,7 @@ export const usualMix: Mix = {
   without: [],
   often: [],
 };
-/** The seeds as they were when all worlds were longer. */
+/** For seeds that were pinned when all runs were longer. */
 export const longerMix: Mix = {
   ...usualMix,
   pace: 1,
@@ -181,7 +181,7 @@ export const longerMix: Mix = {
   disappearing: 0,
   largeSpace: 0,
 };
-/** The seeds as they were before bits turned over, profiles were restored and relays shared a store. */
+/** For seeds that were pinned before corruption, profile restores and shared stores existed. */
 export const earlyMix: Mix = {
   ...longerMix,
   sharedStores: 0,
@@ -193,7 +193,7 @@ export const earlyMix: Mix = {
   twoVersions: 0,
   without: [...newerKinds],
 };
-/** In little time faults strike as often as in much, so that they meet. */
+/** Multiplies the fault rates of short seeds, so that faults overlap. */
 const haste = 4;
 
 export function optionsOf(seed: number, mix: Mix = usualMix): Options {
@@ -222,7 +222,7 @@ function withCopies(options: Options, mix: Mix): Options {
   };
 }
 
-/** Beside nothing that tells entries by what is in them. */
+/** Not combined with features whose checks identify entries by their content. */
 function withDisappearing(options: Options, { disappearing }: Mix): Options {
   const { seed, amendments, forks, lonelyDamage, twoVersions } = options;
   if (amendments || forks || lonelyDamage || twoVersions) return options;
@@ -231,7 +231,7 @@ function withDisappearing(options: Options, { disappearing }: Mix): Options {
   return { ...options, disappearing: true, writesPerSecond };
 }
 
-/** Some fifty messages or more, and as many changes of notes and messages. */
+/** About fifty messages or more, and as many changes to notes and messages. */
 function withJourney(options: Options, { journeys }: Mix): Options {
   const { seed, forks, snapshots } = options;
   if (forks || snapshots || !new Prng(seed ^ 0x10f4).chance(journeys)) return options;
@@ -240,13 +240,13 @@ function withJourney(options: Options, { journeys }: Mix): Options {
 
 function withAmendments(seed: number, mix: Mix): Options {
   const options = withPeers(seed, mix);
-  // Where a log has forked nobody here knows which branch of it is meant.
+  // After a fork, the checks cannot tell which branch an amendment refers to.
   const { forks, lonelyDamage, devices, writesPerSecond } = options;
   if (forks || lonelyDamage || !new Prng(seed ^ 0xa3ed).chance(mix.amendments)) return options;
   return {
     ...options,
     amendments: true,
-    // The first and the third are one person's.
+    // The first and third devices belong to one user.
     devices: Math.max(3, devices),
     writesPerSecond: Math.max(4, writesPerSecond),
   };
@@ -254,7 +254,7 @@ function withAmendments(seed: number, mix: Mix): Options {
 
 function withPeers(seed: number, mix: Mix): Options {
   const options = withoutPeers(seed, mix);
-  // Whatever else a seed has: what two devices do to each other then is what is looked for.
+  // Direct connections combine with every other feature.
   if (!new Prng(seed ^ 0x9ee5).chance(mix.peers)) return options;
   return { ...options, peers: true, devices: Math.max(3, options.devices) };
 }
@@ -273,13 +273,13 @@ function withoutPeers(seed: number, mix: Mix): Options {
   const hasBus = older.sharedStore || mix.busForgets === 1;
   const options = hasBus ? withBus(older, new Prng(seed ^ 0xb05), times, mix) : older;
   if (!hasDocuments) return withOthers(options, new Prng(seed ^ 0xe15), times, mix);
-  // Engines have more to disagree about the more is edited at once.
+  // More concurrent edits give the engines more chances to diverge.
   const writesPerSecond = Math.max(3, options.writesPerSecond);
   const diskMsMax = dice.pick([5, 60]);
   return { ...options, documents: true, textBytesMax: 16, writesPerSecond, diskMsMax };
 }
 
-/** What strikes since later, by dice of its own. */
+/** Adds the later features, from a separate random stream. */
 function withNewer(options: Options, dice: Prng, times: number, mix: Mix): Options {
   const faults = { ...options.faults };
   for (const kind of newerKinds) {
@@ -301,7 +301,7 @@ function withNewer(options: Options, dice: Prng, times: number, mix: Mix): Optio
   return dice.chance(mix.snapshots) ? snapshotting(newer) : newer;
 }
 
-/** A bus that forgets, sometimes between three relays. */
+/** Adds a lossy bus, sometimes with three relays. */
 function withBus(options: Options, dice: Prng, times: number, mix: Mix): Options {
   if (!dice.chance(mix.busForgets)) return options;
   const faults = { ...options.faults };
@@ -309,12 +309,15 @@ function withBus(options: Options, dice: Prng, times: number, mix: Mix): Options
     if (dice.chance(0.7)) faults[kind] = times * strikesPerSecond[kind];
   }
   const relays = dice.chance(0.3) ? 3 : Math.max(2, options.relays);
-  // So long that rooms look at their store unasked.
+  // Long enough for the relays' periodic reread of the store.
   const quietSeconds = dice.chance(0.03) ? 310 : options.quietSeconds;
   return { ...options, sharedStore: true, busForgets: true, relays, faults, quietSeconds };
 }
 
-/** Two versions of the app, or a member who equivocates; each beside nothing else that is rare. */
+/**
+ * Adds two app versions or a member who forks deliberately, unless the seed has another rare
+ * feature.
+ */
 function withOthers(options: Options, dice: Prng, times: number, mix: Mix): Options {
   const { snapshots, forks, lonelyDamage, faults } = options;
   if (snapshots || forks || lonelyDamage) return options;
@@ -328,14 +331,14 @@ function withOthers(options: Options, dice: Prng, times: number, mix: Mix): Opti
     faults: {
       ...faults,
       equivocation: times * strikesPerSecond.equivocation,
-      // Whether anybody has what is struck is told by seqs, and its logs have several entries at one.
+      // These faults compare copies by seq, which is ambiguous in forked logs.
       "flipped bits": 0,
       "profile restored": 0,
     },
   };
 }
 
-/** With enough to write that a snapshot is made of it, and somebody who comes when one is. */
+/** Enough writes to cause a snapshot, and a third device to load it. */
 const snapshotting = (options: Options): Options => ({
   ...options,
   snapshots: true,
@@ -347,7 +350,7 @@ const snapshotting = (options: Options): Options => ({
   faults: { ...options.faults, "profile restored": 0 },
 });
 
-/** The one loss stands alone: no second one takes what is left of the log. */
+/** Disables restores, which could lose the rest of the damaged log. */
 const lonely = (options: Options, times: number): Options => ({
   ...options,
   lonelyDamage: true,
@@ -359,7 +362,7 @@ const lonely = (options: Options, times: number): Options => ({
   },
 });
 
-/** With so much to write that it is written before anything is heard. */
+/** Writes often enough that a restored device writes before it syncs. */
 const forking = (options: Options, times: number): Options => ({
   ...options,
   forks: true,
@@ -375,8 +378,8 @@ const forking = (options: Options, times: number): Options => ({
 });
 
 /**
- * At one relay that keeps what it has: one that begins a log by an order from before the fork, with nothing
- * of it at hand, cannot tell which branch that was until the next order.
+ * Uses one relay that is never restored. A relay that starts an empty log from a pruning order made
+ * before the fork cannot identify the branch until the next order.
  */
 const forkingWithSnapshots = (options: Options): Options => ({
   ...snapshotting(options),
@@ -387,7 +390,7 @@ const forkingWithSnapshots = (options: Options): Options => ({
   faults: { ...options.faults, "relay store restored": 0 },
 });
 
-/** A few messages of two or three devices, in a second or two that are full of faults. */
+/** Two or three devices write a few messages during a second or two of frequent faults. */
 function shortOptions(seed: number, dice: Prng, pace: number): Options {
   const relays = dice.chance(0.15) ? 2 : 1;
   const tabsMax = dice.pick([1, 2]);
@@ -419,7 +422,7 @@ function longOptions(seed: number, dice: Prng, bulkyShare: number): Options {
   const faults = someFaults(dice, 1);
   const bulky = dice.chance(bulkyShare);
   const tabsMax = dice.between(1, 3);
-  // A frozen leader is robbed after some seconds and wakes up later still.
+  // A frozen leader is replaced after several seconds, and wakes later.
   const patient = tabsMax > 1 && faults["tab frozen"] > 0;
   return {
     seed,
@@ -444,7 +447,7 @@ function longOptions(seed: number, dice: Prng, bulkyShare: number): Options {
   };
 }
 
-/** What `withNewer` decides. */
+/** Defaults for the options that `withNewer` and later steps set. */
 const notNewer = {
   sharedStore: false,
   busMsMax: 0,

@@ -1,7 +1,6 @@
 /**
- * Bits that turn over in the logs on a device's disk, where they strike and what of them is left.
- * Others must have what is struck: it is asked of them. Only where a seed says so it may be something
- * that nobody else has, which nothing can bring back (losses.ts).
+ * Flips bits in the logs on a device's disk, and finds the remaining corruption. It corrupts only
+ * entries that another party can supply, unless the seed allows permanent loss (losses.ts).
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { seqOf } from "@skein/shared/clock/version-vector.ts";
@@ -19,7 +18,7 @@ import type { Prng } from "@skein/shared/simulated/prng.ts";
 import type { SimDevice } from "./sim-device.ts";
 import type { World } from "./world.ts";
 
-/** One to three bits of a segment; whether there was one that may be struck. */
+/** Flips one to three bits of a segment. Returns false if no segment is eligible. */
 export async function flipBits(world: World, device: SimDevice): Promise<boolean> {
   const { dice, options, space } = world.ground;
   const disk = device.disk.inspect();
@@ -31,7 +30,7 @@ export async function flipBits(world: World, device: SimDevice): Promise<boolean
   const segment = value as Segment;
   const replica = partOf<ReplicaId>(key, 1);
   const range = { first: partOf<number>(key, 2), last: segment.last };
-  // Own entries that nobody else has are left out where they may be lost.
+  // If the seed allows loss, unsynced own entries need no other copy.
   const isOwn = options.lonelyDamage && replica === device.replica;
   const wanted = isOwn ? Math.min(range.last, mostElsewhere(world, device)) : range.last;
   const kept = { first: range.first, last: wanted };
@@ -48,7 +47,7 @@ export async function flipBits(world: World, device: SimDevice): Promise<boolean
   return true;
 }
 
-/** The second copies of those entries, too: then nothing brings back what nobody else has. */
+/** Also corrupts the spare copies, which makes unsynced entries unrecoverable. */
 async function flipSpares(
   { ground }: World,
   device: SimDevice,
@@ -58,7 +57,7 @@ async function flipSpares(
   const range = { from: [tag, device.replica, first], before: [tag, device.replica, last + 1] };
   await device.disk.inspect().write([stores.spares], "relaxed", async (tx) => {
     for (const { key, value } of await tx.range(stores.spares, range)) {
-      // Not a bit that a second strike would put right.
+      // Overwrite the checksum, because a second flip could undo a flipped bit.
       tx.put(stores.spares, key, { ...(value as object), check: new Uint8Array(32) });
     }
   });
@@ -91,7 +90,7 @@ function flipOne(dice: Prng, segment: Segment): Segment {
   }
 }
 
-/** Whether these entries stay whole somewhere, whatever becomes of those of the device. */
+/** Whether another party will keep intact copies of these entries. */
 async function isKeptElsewhere(
   world: World,
   device: SimDevice,
@@ -113,14 +112,14 @@ async function isKeptElsewhere(
   return false;
 }
 
-/** The greatest own entry of the device that anybody else holds. */
+/** The device's last own entry that another party stores. */
 export function mostElsewhere({ relays, devices }: World, device: SimDevice): number {
   const others = devices.filter((each) => each !== device).map(({ disk }) => disk.durable);
   const held = [...relays.map(({ durable }) => durable), ...others];
   return Math.max(0, ...held.map((vector) => seqOf(vector, device.replica)));
 }
 
-/** Whether all that the device holds does. */
+/** Whether other parties will keep all entries that the device stores. */
 export async function isAllKeptElsewhere(world: World, device: SimDevice): Promise<boolean> {
   for (const [replica, last] of device.disk.durable) {
     if (!(await isKeptElsewhere(world, device, replica, { first: 1, last }))) return false;
@@ -128,7 +127,7 @@ export async function isAllKeptElsewhere(world: World, device: SimDevice): Promi
   return true;
 }
 
-/** The first entry of a log that a device keeps, or would. */
+/** The first seq of a log that a device stores, or would store. */
 async function beginningOf(
   { ground }: Pick<World, "ground">,
   device: SimDevice,
@@ -139,7 +138,7 @@ async function beginningOf(
   return heads.find((head) => head.replica === replica)?.from ?? 1;
 }
 
-/** What cannot be read of a log on a device's disk. */
+/** The unreadable ranges of a log on a device's disk. */
 export async function damageOf(
   { ground }: Pick<World, "ground">,
   device: SimDevice,
@@ -161,7 +160,7 @@ export async function damageOf(
   return holes;
 }
 
-/** Why a log on a device's disk, in which nothing is damaged, is not the one that everybody applied. */
+/** Describes how an uncorrupted log on a device's disk differs from the applied one, if it does. */
 export async function strangeness(
   { ground, books }: World,
   device: SimDevice,

@@ -1,7 +1,6 @@
 /**
- * One seed from beginning to end: faults on; heal and require convergence; activity again, and
- * require it once more; in some seeds a quiet time in which nothing may happen. docs/testing.md
- * lists what must hold.
+ * Runs one seed: activity with faults, convergence, activity without faults, and convergence again.
+ * Some seeds end with an idle period. docs/testing.md lists the invariants.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { dominates, seqOf } from "@skein/shared/clock/version-vector.ts";
@@ -33,7 +32,7 @@ export interface Outcome {
   readonly events: number;
   readonly virtualMs: number;
   readonly writes: number;
-  /** How often each fault struck and each rare thing happened. */
+  /** How often each fault and rare event occurred. */
   readonly fired: ReadonlyMap<string, number>;
   /** Frames sent, by type number. */
   readonly frames: ReadonlyMap<number, number>;
@@ -44,10 +43,11 @@ export interface Outcome {
 }
 
 export async function run(options: Options, mutant?: Mutant): Promise<Outcome> {
-  // Events do not wait for the loop (schedule.ts); between two runs signals and timers get their turn.
+  // Simulated events block the event loop (schedule.ts), so let signals and timers run between
+  // seeds.
   await new Promise((resolve) => setImmediate(resolve));
   if (options.documents) await loadEngines();
-  // Who waits for a file in the middle of something waits for the real world.
+  // Load this now, because an import during the run would take real time.
   if (options.snapshots) await import("@skein/shared/device/snapshot/installation.ts");
   const undo = mutant?.plant?.();
   const world = await World.begin(options, mutant);
@@ -90,7 +90,7 @@ async function play(world: World): Promise<void> {
   await quiet(world, options.quietSeconds * 1_000);
 }
 
-/** They part when they have something in common, and nobody hears of anybody until they come back. */
+/** Devices sync, write offline, and reconnect one at a time. */
 async function journey(world: World): Promise<boolean> {
   const { ground, devices, relays } = world;
   await activity(world, 300, false);
@@ -109,7 +109,7 @@ async function journey(world: World): Promise<boolean> {
   return converges(world, "after a journey");
 }
 
-/** Everybody has the newer app in the end; who is frozen, when it wakes. */
+/** Updates every tab to the newer app. A frozen tab updates when it wakes. */
 async function update({ ground, devices }: World): Promise<void> {
   const older = () => devices.flatMap(({ tabs }) => tabs.filter(({ isOlder }) => isOlder));
   while (older().length > 0) {
@@ -118,7 +118,7 @@ async function update({ ground, devices }: World): Promise<void> {
   }
 }
 
-/** What people do, and faults if there are to be any, for so long. */
+/** Runs user activity for `forMs`, optionally with faults. */
 async function activity(world: World, forMs: number, faulty: boolean): Promise<void> {
   const { ground } = world;
   const { options, dice, schedule } = ground;
@@ -137,7 +137,7 @@ async function activity(world: World, forMs: number, faulty: boolean): Promise<v
     }
     for (const kind of faulty ? faultKinds : []) {
       if (!perStep(options.faults[kind])) continue;
-      // Nobody dies in the middle of a step: what has no delay is done.
+      // Finish all undelayed work first, so that nothing crashes in the middle of a step.
       await schedule.runUntil(ground.nowMs);
       await strike(world, kind);
     }
@@ -162,7 +162,7 @@ async function converges(world: World, when: string): Promise<boolean> {
   return false;
 }
 
-/** The first reason why not everything is everywhere, applied, known to be stored and delivered. */
+/** Describes the first entry that is not yet stored, applied or acknowledged everywhere. */
 async function disagreement(world: World): Promise<string | undefined> {
   if (world.books.hasForked) return forkedDisagreement(world);
   const losses = await lossesOf(world);
@@ -184,7 +184,10 @@ async function disagreement(world: World): Promise<string | undefined> {
   return world.equivocator && mistrustedDisagreement(world);
 }
 
-/** Of who equivocates everybody comes to hold the same logs, and has applied all of them. */
+/**
+ * All parties must store the same logs of the member who forks deliberately, and devices must apply
+ * them.
+ */
 async function mistrustedDisagreement(world: World): Promise<string | undefined> {
   for (const { index, leader } of world.devices) {
     const unapplied = leader?.tab.replica?.unapplied ?? 0;
@@ -193,7 +196,7 @@ async function mistrustedDisagreement(world: World): Promise<string | undefined>
   return differentLogs(world, ({ replica }) => !world.books.isHonest(replica));
 }
 
-/** Who holds other logs than the first device, of those that count. */
+/** Describes the first party whose selected logs differ from the first device's. */
 async function differentLogs(
   { devices, relays }: World,
   counts: (head: LogHead) => boolean,
@@ -223,8 +226,8 @@ const nameOfLog = ({ replica, to, hash }: LogHead): string =>
   `${replica.slice(0, 4)}:${to}/${toHex(hash).slice(0, 4)}`;
 
 /**
- * The same where a log has forked: what stands under which id is not known until it has healed. Then
- * everybody holds the same logs, has applied all of them, and is told so.
+ * Like `disagreement`, after a fork. Log ids are unknown until it heals. Then all parties must
+ * store the same logs, and devices must have applied and acknowledged them.
  */
 async function forkedDisagreement(world: World): Promise<string | undefined> {
   for (const device of world.devices) {
@@ -263,7 +266,7 @@ function behind(
   if (device.tabs.some((each) => each.tab.writer.pending > 0)) return "has not committed all";
   const loss = losses.get(device);
   for (const [author, seq] of all) {
-    // A tab that dies with its commit tells nobody: the leader looks for itself after a while.
+    // A tab that dies right after a commit notifies no one. The leader rereads the log later.
     const held = replica.exchange.holdings.to(author);
     if (held < seq) return `knows of ${held} of ${author.slice(0, 4)}, not ${seq}`;
   }
@@ -308,10 +311,10 @@ function behind(
   return undefined;
 }
 
-/** Leaders that were made to read what is damaged on their disk, so that they may know of it. */
+/** The corrupted ranges that each leader was made to read, so that it can detect them. */
 const nudged = new WeakMap<Replica, Set<string>>();
 
-/** What of the logs cannot be read on a device. Somebody looks at it, once. */
+/** Describes a device's unreadable entries, and makes it read each range once. */
 async function damage(
   world: World,
   device: SimDevice,
@@ -325,7 +328,7 @@ async function damage(
     let letGo = -1;
     for (const { first, last } of await damageOf(world, device, author)) {
       if (first > seq) continue;
-      // What stands right behind what cannot be brought back cannot be joined to anything.
+      // Entries directly after an unrecoverable range cannot be linked to the chain.
       if (await isLetGo(device, author, { first, last }, letGo === first - 1)) {
         letGo = last;
         continue;
@@ -346,8 +349,8 @@ async function damage(
 }
 
 /**
- * Relays have let go of what a snapshot covers, and other devices are not spoken to: the device shows all
- * that was in it, and its person is told that those entries cannot be read any more.
+ * Whether relays have pruned the corrupted entries, so that they cannot be repaired. The device
+ * must have applied them, and must report them as unreadable.
  */
 async function isLetGo(
   device: SimDevice,
@@ -365,12 +368,12 @@ async function isLetGo(
   return known.some(({ first, last }) => first <= hole.last && last >= hole.first);
 }
 
-/** What must hold once all agree. */
+/** Checks the invariants that apply after convergence. */
 async function check(world: World): Promise<void> {
   const { ground, books } = world;
   if (ground.options.disappearing) {
     await checkGone(world, async (device) => (await contentOf(world, device)).messages);
-    // Time has passed, in which hostile devices went on.
+    // Attackers kept running during that check.
     if (!(await converges(world, "after messages were let go of"))) return;
   }
   const losses = await lossesOf(world);
@@ -383,13 +386,14 @@ async function check(world: World): Promise<void> {
   for (const device of world.devices) {
     const { messages, updates, changes } = await contentOf(world, device);
     const seen = new Set([...messages, ...updates, ...changes]);
-    // Engines make several updates of what is typed at once.
+    // Real engines produce several updates for one write.
     if (!ground.options.documents && seen.size !== messages.length + updates.length) {
       ground.violated(`device ${device.index} shows something twice`);
     }
     for (const { name, document, disappears } of books.waiting) {
       if (disappears) continue;
-      // A snapshot of an engine says by seqs alone what is in it: all have the same, or not.
+      // An engine's snapshot lists its contents by seq, which a fork makes ambiguous. Only equality
+      // is checked.
       if (books.hasForked && ground.options.documents && document !== channel) continue;
       if (!seen.has(name) && !isLost(name)) ground.violated(`device ${device.index} lost ${name}`);
     }
@@ -401,7 +405,7 @@ async function check(world: World): Promise<void> {
   if (ground.options.documents) await sameDocuments(world);
 }
 
-/** What became of messages is the same everywhere, and what the rules promise. */
+/** Checks that amended messages are the same everywhere, and follow the merge rules. */
 async function sameMessages({ ground, books, devices }: World): Promise<void> {
   if (books.chat === undefined) return;
   const { tag } = ground.space;
@@ -417,7 +421,7 @@ async function sameMessages({ ground, books, devices }: World): Promise<void> {
   ground.fire("messages changed");
 }
 
-/** In every tab, and read anew from every disk, the note and the catalog are the same. */
+/** Checks that the note and catalog are the same in every tab, and when reloaded from every disk. */
 async function sameDocuments(world: World): Promise<void> {
   const { ground } = world;
   let first: { readonly note: string; readonly catalog: string } | undefined;
@@ -467,7 +471,7 @@ async function contentOf(
   };
 }
 
-/** Logs are equal to the byte on all devices and on every relay somebody speaks to. */
+/** Checks that logs are identical on all devices and relays. */
 async function sameLogs(world: World, losses: ReadonlyMap<SimDevice, Loss>): Promise<void> {
   const heads = new Map<ReplicaId, string>();
   const compare = (who: string, replica: ReplicaId, to: number, hash: Uint8Array): void => {
@@ -502,10 +506,10 @@ async function sameLogs(world: World, losses: ReadonlyMap<SimDevice, Loss>): Pro
   }
 }
 
-/** Of one connection in a minute: pings and pongs both ways, a comparison, slack. */
+/** Per idle connection: pings and pongs in both directions, one comparison, and a margin. */
 const framesPerMinuteMax = 28;
 
-/** While nobody does anything, hardly anything is said. */
+/** Checks that idle connections carry little traffic. */
 async function quiet(world: World, forMs: number): Promise<void> {
   const { ground } = world;
   if (forMs === 0 || ground.violations.length > 0) return;

@@ -201,7 +201,7 @@ describe("a change of primary owner", () => {
     },
   );
 
-  it("admits no second founder where the address names none", async () => {
+  it("admits no second founder in a space whose id does not name its founder", async () => {
     const { space, ana, ben, cleo } = await garden(false);
     const charter = await space.propose(ana, ana);
     for (const owner of [ben, cleo]) await space.sign(owner, charter);
@@ -279,7 +279,7 @@ describe("a revoked device", () => {
     expect(await space.roles(ben)).toBe("owner");
   });
 
-  it("is named by its own member only, and no other carrier can erase its past", async () => {
+  it("can be revoked only by its own member, and others who relay the revocation cannot void its past", async () => {
     const { space, ana, ben, dan } = await garden();
     await space.revoke(ben, ana, { signer: ben });
     expect(isRevokedLog(await space.membership(), ana.replica)).toBe(false);
@@ -300,7 +300,7 @@ describe("a revoked device", () => {
 });
 
 it.each([4, 8])(
-  "a device that stores 8 entries and has applied %i hears a ruling at the Lamport bound",
+  "a device that stores 8 entries and has applied %i counts a ruling at the Lamport bound",
   async (applied) => {
     const { space, ben, dan } = await garden();
     space.write(ben, [{ kind: "remove", member: dan.member, cut: [] }], lamportLimitAfter(7));

@@ -1,20 +1,20 @@
 /**
- * Makes a failing seed smaller (delta debugging; Zeller and Hildebrandt, 2002): faults are left out one
- * by one, devices, tabs, relays, phases and delays reduced, as long as the same promise still breaks.
- * Other options roll other dice, so each smaller world is tried under a few seeds.
+ * Shrinks a failing seed (delta debugging; Zeller and Hildebrandt, 2002). It removes faults, and
+ * reduces devices, tabs, relays, phases and delays, while the same invariant still fails. Changed
+ * options change the random choices, so each candidate is tried with several seeds.
  */
 import type { Mutant } from "./mutants.ts";
 import { faultKinds, type Options } from "./options.ts";
 import { type Outcome, run } from "./run.ts";
 
-/** Each with the same options, before they count as harmless. */
+/** The number of seeds that must pass before a candidate is rejected. */
 const seedsPerTry = 12;
-/** In all worlds that are tried: a shrunk seed is for people, and may take a minute and not an hour. */
+/** The event budget for all candidates, which limits shrinking to about a minute. */
 const eventsMax = 2_000_000;
 
 export interface Shrunk {
   readonly outcome: Outcome;
-  /** Worlds that were run to find it. */
+  /** The number of candidates that were run. */
   readonly runs: number;
 }
 
@@ -47,7 +47,7 @@ export async function shrink(failed: Outcome, mutant?: Mutant): Promise<Shrunk> 
   return { outcome: smallest, runs };
 }
 
-/** Which promise the first violation is about: its words without names and numbers. */
+/** Identifies the first violated invariant by its message, without names and numbers. */
 export function promiseOf({ violations }: Pick<Outcome, "violations">): string | undefined {
   const [line] = violations[0]?.split("\n", 1) ?? [];
   const isUnrest = line?.startsWith("no convergence") === true;
@@ -92,7 +92,7 @@ const reductions: readonly Reduction[] = [
   to("writesPerSecond", (writes) => (writes < 0.5 ? writes : writes / 2)),
 ];
 
-/** Undefined where it would change nothing. */
+/** The reduction returns undefined if it would change nothing. */
 function to<Name extends keyof Options>(
   name: Name,
   reduced: (value: Options[Name]) => Options[Name],

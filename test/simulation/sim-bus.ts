@@ -1,8 +1,8 @@
 /**
- * The bus of relays that share a store: messages take their time, those of one relay to another stay
- * in their order, and now and then one comes twice. Whoever has published something may die: it is under
- * way. Where the bus forgets, one message is lost, or an end or the whole bus is out for a while; as the
- * port has it, who lacks something is told so a little later, by whoever published it.
+ * The bus between relays that share a store. Messages are delayed, ordered per pair of relays, and
+ * sometimes duplicated. They arrive even if their publisher dies. A lossy bus drops messages, and
+ * has outages for one relay or all. As the `Bus` contract requires, a receiver learns of a loss
+ * from the publisher shortly afterwards.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Bus, BusHealth, Subscription } from "../../server/src/bus/bus.ts";
@@ -16,7 +16,7 @@ interface Receiver {
   readonly lost: () => void;
 }
 
-/** A publisher says once a second how much it has published. */
+/** A publisher announces its message count once a second. */
 const toldWithinMs = 1_500;
 
 export class SimBusHub {
@@ -27,14 +27,14 @@ export class SimBusHub {
     this.#ground = ground;
   }
 
-  /** The end of one relay's process. */
+  /** Creates the endpoint for one relay process. */
   connect(process: Actor): Bus {
     const bus: SimBus = new SimBus(this.#ground, process, this.#ends);
     this.#ends.add(bus);
     return bus;
   }
 
-  /** For so long nothing comes through, to one end or to all. */
+  /** Drops all messages for `forMs`, to one endpoint or to all. */
   outage(forMs: number): void {
     const { dice, schedule } = this.#ground;
     const ends = [...this.#ends];
@@ -56,7 +56,7 @@ class SimBus implements Bus {
   readonly #process: Actor;
   readonly #ends: Set<SimBus>;
   readonly #receivers = new Map<SpaceTag, Set<Receiver>>();
-  /** When the last message to each other end arrives there. */
+  /** The arrival time of the last message to each other endpoint. */
   readonly #arrivals = new WeakMap<SimBus, number>();
 
   constructor(ground: Ground, process: Actor, ends: Set<SimBus>) {
@@ -101,7 +101,7 @@ class SimBus implements Bus {
     this.#ends.delete(this);
   }
 
-  /** Who hears the bus again may have missed anything. */
+  /** Ends an outage, and tells receivers that they may have missed messages. */
   comeBack(): void {
     if (!this.isDown) return;
     this.isDown = false;
@@ -114,7 +114,7 @@ class SimBus implements Bus {
     return this.isDown || end.isDown || this.#ground.strikes("bus loss");
   }
 
-  /** By the publisher's count, while it lives and the bus works. */
+  /** The receiver detects the loss from the publisher's count, if the publisher and the bus are up. */
   #tellOfLoss(end: SimBus, space: SpaceTag): void {
     const { dice } = this.#ground;
     this.#process.after(dice.between(1, toldWithinMs), () => {

@@ -1,7 +1,7 @@
 /**
- * What people do to messages in the simulation: edit, delete, react, answer and pin, also what they may not.
- * In the end every device must show the same, and what the rules promise (docs/design/chat.md,
- * *Edits, reactions and deletion*): that is read off what each author had seen, without stamps and without asking
+ * Simulates edits, deletions, reactions, replies and pins, including unauthorized ones. All devices
+ * must show the same result, which must follow docs/design/chat.md, *Edits, reactions and
+ * deletion*. The expected result is derived from what each author had seen, without stamps or
  * `AmendedMessage`.
  */
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
@@ -27,24 +27,24 @@ interface Done extends Delivered<Amendment> {
 
 const emoji = "👍";
 const lamportMax = 2 ** 48;
-/** So few messages are changed that people meet at them. */
+/** Few messages are changed, so that changes conflict. */
 const changedMax = 3;
 
 export class SimChat {
-  /** Of its own, so that a seed means the same with and without it. */
+  /** A separate random stream, so that the rest of the seed does not change. */
   readonly #dice: Prng;
   readonly #authors: Authors;
   readonly #posts: Stamp[] = [];
   readonly #done: Done[] = [];
 
-  /** @param persons whose log is whose: several devices may be one person's. */
+  /** @param persons maps a log to its user, who may have several devices. */
   constructor(seed: number, persons: (log: ReplicaId) => number) {
     this.#dice = new Prng(seed ^ 0xc4a7);
     const memberOf = (log: ReplicaId) => `person ${persons(log)}` as MemberId;
     this.#authors = { memberOf, signerOf: (log) => log };
   }
 
-  /** What somebody does who writes a post now: stands behind it in its entry. */
+  /** Random amendments to add to a new post's entry. */
   amend(author: ReplicaId, past: VersionVector): RawOperation[] {
     const known = this.#posts.filter((post) => isIn(post, past)).slice(0, changedMax);
     if (known.length === 0) return [];
@@ -60,7 +60,7 @@ export class SimChat {
     if (isFirst && dice.chance(0.3)) return { kind: "answer", message };
     if (dice.chance(0.05)) return { kind: "delete", message };
     const kind = dice.pick(["edit", "react", "unreact", "pin", "unpin"] as const);
-    // Whoever goes by wall clocks shows it.
+    // Random times expose code that orders by wall clock.
     const timeMs = dice.between(0, 1_000_000);
     if (kind === "edit") return { kind, message, timeMs, text: `text ${dice.u32()}` };
     if (kind === "react") return { kind, message, emoji };
@@ -72,7 +72,7 @@ export class SimChat {
     return { kind, message, emoji, observed: own.map(({ id }) => id) };
   }
 
-  /** Somebody applies an entry that nobody has applied before. */
+  /** Records an entry when the first device applies it. */
   learn({ replica, seq, lamport, operations }: ReadyEntry, past: VersionVector): void {
     for (const [index, operation] of operations.entries()) {
       const understood = understandChannel(operation);
@@ -83,7 +83,7 @@ export class SimChat {
     }
   }
 
-  /** What a device shows, to be compared, and which promises that breaks. */
+  /** Returns the device's displayed state for comparison, and the rules that it violates. */
   async look(
     models: ReadModels,
     space: SpaceTag,
@@ -178,13 +178,13 @@ const isAbout = ({ op }: Done, message: Stamp): boolean =>
 
 const textOf = ({ op }: Done): string => (op.kind === "edit" ? op.text : "");
 
-/** Who did the later one had seen it, or did both in this order. */
+/** Whether the author of `later` had seen `done`, or wrote both in that order. */
 const isBefore = (done: Done, later: Done): boolean =>
   isIn(done, later.past) ||
   (later.id.replica === done.id.replica &&
     (later.id.seq > done.id.seq ||
       (later.id.seq === done.id.seq && later.id.index > done.id.index)));
 
-/** Those that nobody had seen who did the same later; of one entry the last. */
+/** The amendments that no other in the list follows. */
 const lastOf = (done: readonly Done[]): readonly Done[] =>
   done.filter((each) => !done.some((later) => isBefore(each, later)));

@@ -1,4 +1,4 @@
-/** A device: one disk, one identity, and tabs that come and go; one of them leads. */
+/** A device with one disk, one identity, and tabs that open and close. One tab is the leader. */
 import type { SigningKey, SigningPair } from "@skein/shared/crypto/suite.ts";
 import { seqOf } from "@skein/shared/clock/version-vector.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
@@ -28,7 +28,7 @@ export class SimDevice {
   readonly replica: ReplicaId;
   readonly relays: readonly SimRelay[];
   readonly devices: readonly SimDevice[];
-  /** What its person has read of the channel. */
+  /** How far its user has read the channel. */
   readonly readTo = new Map<ReplicaId, number>();
   /** Hashes of the entries that its store was ever given, in worlds with forks. */
   readonly entriesEver = new Set<string>();
@@ -37,11 +37,11 @@ export class SimDevice {
   logLock: SimLock;
   tabs: SimTab[] = [];
   leader: SimTab | undefined;
-  /** Its profile was put back at some time. */
+  /** Whether its profile was ever restored from a backup. */
   isRestored = false;
   readonly #ground: Ground;
   readonly #books: Books;
-  /** Some of its own entries are on other disks alone. */
+  /** Whether some of its own entries exist only on other disks. */
   #lacksOwn = false;
   readonly #unreachable = new Set<SimRelay>();
 
@@ -69,13 +69,13 @@ export class SimDevice {
     return this.tabs.filter((tab) => !tab.actor.frozen);
   }
 
-  /** Not after its profile was put back, until its own later entries have come back to it. */
+  /** False after a profile restore, until the device has recovered its later entries. */
   get hasOwnLog(): boolean {
     const { durable, durableEver } = this.disk;
     return seqOf(durable, this.replica) >= seqOf(durableEver, this.replica);
   }
 
-  /** Who joins says so before they hear of anybody. */
+  /** A joining device writes before it syncs. */
   arrive(): void {
     this.openTab();
     this.tabs[0]?.write();
@@ -90,7 +90,7 @@ export class SimDevice {
     else if (this.leader.actor.frozen) this.#watch(this.leader);
   }
 
-  /** Opened again, with the newer app. */
+  /** Reopens the tab with the newer app. */
   update(tab: SimTab): void {
     if (!tab.isOlder || tab.actor.frozen) return;
     this.close(tab);
@@ -113,21 +113,21 @@ export class SimDevice {
     if (this.leader === tab) this.#watch(tab);
   }
 
-  /** A transaction of that tab found that another leads. */
+  /** Called when one of the tab's transactions finds that another tab is the leader. */
   fenced(tab: SimTab): void {
     this.#ground.struck("fenced");
     tab.follow();
     if (this.leader === tab) this.#elect();
   }
 
-  /** Everything dies at once; what was relaxed may be gone. */
+  /** Kills all tabs. Relaxed transactions may be lost. */
   powerCut(): void {
     this.#killAll();
     this.disk.cutPower();
     this.#books.powerCut(this).catch((error: unknown) => this.#ground.bug(error));
   }
 
-  /** Somebody puts all it has stored back as it was when `copy` was taken. */
+  /** Restores the device's storage from `copy`. */
   async restore(copy: DiskCopy): Promise<void> {
     this.#killAll();
     await this.disk.restore(copy);
@@ -153,7 +153,7 @@ export class SimDevice {
     }
   }
 
-  /** Its leader has applied something: whoever has a document open looks at it again. */
+  /** Refreshes the open documents after the leader has applied entries. */
   applied(leader: SimTab): void {
     if (leader.documents === undefined) return;
     leader.documents.pull();
@@ -190,7 +190,7 @@ export class SimDevice {
     if (this.leader === tab) this.#elect();
   }
 
-  /** Other tabs find the leader silent and rob it; it learns so some time after it wakes. */
+  /** Another tab replaces an unresponsive leader, which finds out some time after it wakes. */
   #watch(leader: SimTab): void {
     const { schedule, dice } = this.#ground;
     schedule.after(dice.between(3_000, 5_000), () => {
@@ -200,7 +200,7 @@ export class SimDevice {
       this.#ground.struck("lead taken");
       this.leader = other;
       other.lead();
-      // Deferred until it wakes; then the news is on its way, among all that has waited.
+      // This runs when the tab wakes, so the notification races with its other queued work.
       leader.actor.after(0, () => {
         leader.actor.after(dice.between(0, 200), () => {
           if (this.leader !== leader) leader.follow();
@@ -213,7 +213,7 @@ export class SimDevice {
     const next = this.awake[0] ?? this.tabs[0];
     this.leader = next;
     if (next === undefined) return;
-    // A frozen tab is given the lock too, and learns so when it wakes.
+    // A frozen tab can get the lock too, and finds out when it wakes.
     next.actor.after(0, () => {
       if (this.leader === next) next.lead();
     });

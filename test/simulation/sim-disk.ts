@@ -1,7 +1,7 @@
 /**
- * A device's database: slow, sometimes full, and forgetful when the power goes; it can be put back as
- * it was. It keeps a ledger of what would survive a power cut, made from the transactions themselves
- * and not from what anybody says about them, and shows every commit to the books.
+ * A device's database. It is slow, can be full, loses data in a power cut, and can be restored from
+ * a copy. It tracks the durable state from the transactions themselves, and reports every commit to
+ * books.ts.
  */
 import { seqOf } from "@skein/shared/clock/version-vector.ts";
 import {
@@ -18,14 +18,14 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Actor } from "@skein/shared/simulated/actor.ts";
 import type { Ground } from "./ground.ts";
 
-/** What a transaction put, of the stores that are watched. */
+/** A transaction's writes to the watched stores. */
 export type Commit = readonly {
   readonly store: string;
   readonly key: Key;
   readonly value: unknown;
 }[];
 
-/** All rows of all stores at some moment. What is stored is never changed, so they need no copying. */
+/** All rows of all stores at one moment. Stored values are immutable, so they are shared. */
 export type DiskCopy = readonly Commit[number][];
 
 const watched: ReadonlySet<string> = new Set([
@@ -39,14 +39,14 @@ const watched: ReadonlySet<string> = new Set([
 
 export class SimDisk {
   full = false;
-  /** Entries that a power cut now would leave: greatest seq by log. */
+  /** The last seq of each log that would survive a power cut. */
   readonly durable = new Map<ReplicaId, number>();
-  /** The same without what was lost when the profile was put back. */
+  /** Like `durable`, but a profile restore does not lower it. */
   readonly durableEver = new Map<ReplicaId, number>();
   readonly #ground: Ground;
   readonly #onCommit: (commit: Commit) => void;
   #disk = newDisk();
-  /** Heads that were written relaxed, after which nothing strict was. */
+  /** The heads written with relaxed durability since the last strict transaction. */
   readonly #unsynced = new Map<ReplicaId, number>();
 
   constructor(ground: Ground, onCommit: (commit: Commit) => void) {
@@ -54,7 +54,7 @@ export class SimDisk {
     this.#onCommit = onCommit;
   }
 
-  /** A tab's connection: it stops with the tab. */
+  /** Opens a connection that stops with the tab. */
   open(actor: Actor): Kv {
     const ground = this.#ground;
     const inner = this.#disk.open();
@@ -87,7 +87,7 @@ export class SimDisk {
     };
   }
 
-  /** To look at it from outside the simulation: at once, and nobody notices. */
+  /** Opens the database for checks, without delays or effects on the simulation. */
   inspect(): Kv {
     return this.#disk.open();
   }
@@ -102,7 +102,7 @@ export class SimDisk {
     });
   }
 
-  /** Whoever had it open is dead. */
+  /** All tabs must have been killed first. */
   async restore(copy: DiskCopy): Promise<void> {
     this.#disk = newDisk();
     this.#unsynced.clear();
@@ -118,7 +118,7 @@ export class SimDisk {
     this.#disk.cutPower(this.#ground.dice.between(0, this.#disk.unsynced));
   }
 
-  /** When the disk is full some writes still fit. A refused one leaves nothing behind. */
+  /** Some writes still fit on a full disk. A refused write changes nothing. */
   #mayBeFull(): void {
     if (!this.full || this.#ground.dice.chance(0.7)) return;
     this.#ground.fire("refused write");
@@ -150,7 +150,7 @@ function* headsIn(commit: Commit): Generator<readonly [ReplicaId, number]> {
   }
 }
 
-/** In the place of a row: all rows of the store are gone, as a snapshot that is taken in begins. */
+/** Replaces a row's key to record that the whole store was cleared, as when a snapshot is installed. */
 export const cleared = "cleared";
 
 function watching(tx: Writing, commit: Commit[number][]): Writing {

@@ -1,7 +1,7 @@
 /**
- * A note and the catalog as one tab has them open, with their real engines: Yjs and Automerge behind the
- * shipped sessions, put together as client/src/runtime/notes/note.ts and catalog-engine.ts do it. What was
- * applied is pulled from the database, what is edited goes into the log.
+ * A tab's open note and catalog, with real Yjs and Automerge behind the production sessions. They
+ * are wired as in client/src/runtime/notes/note.ts and catalog-engine.ts: applied updates are read
+ * from the database, and edits are appended to the log.
  */
 import { readFileSync } from "node:fs";
 import { initializeWasm } from "@automerge/automerge/slim";
@@ -37,14 +37,14 @@ import type { SimDevice } from "./sim-device.ts";
 
 const changeKind = 0x20;
 const updateKind = 0x40;
-/** After the disk refused to be read. */
+/** The retry delay after a failed read. */
 const openAgainMs = 1_000;
-/** As long as a person waits for what they wrote a moment ago before the note opens without it. */
+/** How long a reopened note waits for the user's latest edits. */
 const ownWithinMs = 1_500;
 
 let loading: Promise<void> | undefined;
 
-/** Once for a process, before the first world with documents. */
+/** Call this before the first run with documents. It loads once per process. */
 export function loadEngines(): Promise<void> {
   const path = new URL(import.meta.resolve("@automerge/automerge/automerge.wasm"));
   loading ??= initializeWasm(new Uint8Array(readFileSync(path)));
@@ -112,7 +112,7 @@ export class SimDocuments {
     this.#begin();
   }
 
-  // What a person does
+  // User actions
 
   /** Types, deletes or makes something bold somewhere in the note. */
   edit(): void {
@@ -164,7 +164,7 @@ export class SimDocuments {
     }).catch((error: unknown) => this.#ground.bug(error));
   }
 
-  /** Types a last word, closes the note and opens it again: under the same peer, where that may be. */
+  /** Edits, closes and reopens the note, with the same peer id if possible. */
   reopen(): void {
     const open = this.#open;
     if (open === undefined) return;
@@ -172,9 +172,9 @@ export class SimDocuments {
     this.#reopen(open).catch((error: unknown) => this.#failed(error));
   }
 
-  // What happens to it
+  // Events
 
-  /** Something was applied on this device. */
+  /** Reads the updates that this device has applied since the last call. */
   pull(): void {
     if (this.#closed || this.#open === undefined) return;
     if (this.#pulling) {
@@ -204,7 +204,7 @@ export class SimDocuments {
     return this.#pulling;
   }
 
-  /** Why this tab does not show all of the first `updates` and `changes` of its device yet. */
+  /** Describes what this tab still lacks of its device's first `updates` and `changes`. */
   behind(updates: number, changes: number): string | undefined {
     const open = this.#open;
     if (open === undefined) return "has a note that does not open";
@@ -214,7 +214,7 @@ export class SimDocuments {
     return undefined;
   }
 
-  /** Equal exactly where two tabs hold and show the same. */
+  /** Equal for two tabs exactly if their documents have the same state and content. */
   state(): { readonly note: string; readonly catalog: string } | undefined {
     const open = this.#open;
     if (open === undefined) return undefined;
@@ -299,7 +299,7 @@ export class SimDocuments {
     });
   }
 
-  /** A disk may refuse, and a world may die in the middle. */
+  /** Storage failures are expected. Any other error is a bug. */
   #expect(error: unknown): void {
     if (!(error instanceof KvFailure)) this.#ground.bug(error);
   }
@@ -323,7 +323,7 @@ export class SimDocuments {
     if (leads && updates.updates.length > 0 && this.#ground.dice.chance(0.1)) await this.#compact();
   }
 
-  /** A snapshot has swallowed some of what we lack: it holds all before it. */
+  /** Loads the snapshots into which missing updates were compacted. */
   async #pullSnapshots(open: OpenDocuments): Promise<void> {
     const { tag } = this.#ground.space;
     const [state, anew] = await Promise.all([
@@ -343,7 +343,7 @@ export class SimDocuments {
     this.#writeTo(open.catalog);
   }
 
-  /** Puts snapshots in the place of both tails, as a leader does where they have grown long. */
+  /** Replaces both documents' updates with snapshots, as a leader does when there are many. */
   async #compact(): Promise<void> {
     const { store, leaderEpoch } = this.#tab;
     const { tag } = this.#ground.space;
@@ -370,9 +370,9 @@ export class SimDocuments {
     if (this.#pullAgain) this.pull();
   }
 
-  /** Everybody here is honest: nothing is void, nothing comes before its past. */
+  /** All authors are honest, so no update may be invalid or precede its dependencies. */
   #judge(outcomes: readonly Applied[]): void {
-    // Who depends on an entry of a log that has forked may have seen the other branch's.
+    // A dependency on a forked log may refer to the other branch.
     if (this.#books.hasForked) return;
     for (const outcome of outcomes) {
       if (outcome.kind === "applied" || outcome.kind === "known") continue;
@@ -464,7 +464,7 @@ export class SimDocuments {
   }
 }
 
-/** What a device's disk says of both documents, read by engines that have seen nothing else. */
+/** Loads both documents from a device's disk into new engines. */
 export async function readAnew(
   ground: Ground,
   device: SimDevice,

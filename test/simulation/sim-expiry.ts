@@ -1,6 +1,6 @@
 /**
- * Messages that disappear, in the simulation. Some devices let go of them weeks before the others, who write
- * on, meet them and make snapshots meanwhile; in the end all have, and each has kept everything else.
+ * Simulates disappearing messages. Some devices erase them weeks before the others, which keep
+ * writing, syncing and making snapshots. In the end all must have erased them, and nothing else.
  */
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
@@ -16,28 +16,28 @@ import type { World } from "./world.ts";
 
 const days = 7;
 const hourMs = 3_600_000;
-/** Whatever year a clock was in when something came. */
+/** Long enough for any message to expire, however wrong a clock was. */
 const laterMs = 100 * 365 * 24 * hourMs;
 
 export class SimExpiry {
-  /** Of its own, so that a seed means the same with and without it. */
+  /** A separate random stream, so that the rest of the seed does not change. */
   readonly #dice: Prng;
 
   constructor(seed: number) {
     this.#dice = new Prng(seed ^ 0xe4b1);
   }
 
-  /** What stands behind a post in its entry; none if it is to stay. */
+  /** The operations to add to a post's entry. Empty for a permanent message. */
   operations(nowMs: number): readonly RawOperation[] {
     if (this.#dice.chance(0.5)) return [];
-    // A month ago: what goes by the author's clock alone, as relays do, is due.
+    // Dated a month ago, so that it is due at relays, which use the author's time.
     return [encodeAmendment({ kind: "expire", writtenMs: nowMs - 30 * 24 * hourMs, days })];
   }
 }
 
-/** Some are weeks ahead of the others. */
+/** Erases expired messages on some devices, as if weeks had passed there. */
 export async function letSomeGo({ ground, devices }: World): Promise<void> {
-  // A clock that jumps may say that anything is due.
+  // After a clock jump, any message may appear to be due.
   if (!ground.fired.has("clock jump")) {
     for (const device of devices) {
       const gone = await letGo(ground, device, hourMs);
@@ -47,7 +47,7 @@ export async function letSomeGo({ ground, devices }: World): Promise<void> {
   for (const device of devices) if (ground.dice.chance(0.5)) await letGo(ground, device, laterMs);
 }
 
-/** What must hold once everybody has. */
+/** Checks the state once all devices have erased expired messages. */
 export async function checkGone(
   { ground, books, devices, relays }: World,
   shownBy: (device: SimDevice) => Promise<readonly string[]>,
@@ -72,10 +72,10 @@ export async function checkGone(
       if (!write.disappears && body === "hollow") ground.violated(`${who} let go of what stays`);
     }
   }
-  // Its clock says when it lets go, and those of authors may be ten years ahead.
+  // A relay erases by its own clock, and an author's may have jumped ten years ahead.
   for (const relay of ground.fired.has("clock jump") ? [] : relays) {
     for (const write of books.waiting) {
-      // Whose author does not speak to it hears of nothing.
+      // A relay gets no erasure command from an author who does not connect to it.
       if (!write.device.relays.includes(relay)) continue;
       const body = await bodyIn(relay.store.disk, write);
       if (body === undefined || (body === "hollow") === write.disappears) continue;
@@ -85,7 +85,7 @@ export async function checkGone(
   ground.fire("messages gone");
 }
 
-/** How many its leader lets go of when so much time has passed. */
+/** Erases the messages that are due in `inMs`, and returns their number. */
 async function letGo(ground: World["ground"], device: SimDevice, inMs: number): Promise<number> {
   const { leader } = device;
   if (leader === undefined) return 0;
@@ -105,7 +105,7 @@ async function letGo(ground: World["ground"], device: SimDevice, inMs: number): 
   return count;
 }
 
-/** Again and again, for a connection may just have ended. */
+/** Retries, because a connection may just have ended. */
 async function tellRelays(leader: SimTab | undefined): Promise<void> {
   for (let tries = 0; tries < 10; tries++) {
     if (leader === undefined || (await leader.orderDrops())) return;

@@ -1,7 +1,7 @@
 /**
- * The keys of a simulated space: on each device the code that ships (client/src/runtime/keys/leader-keys.ts and
- * key-change.ts), on a core that is made of the simulation's own parts; and a relay that opens the space, takes
- * changes of keys and hands them out by the rules of the real one.
+ * Key handling in the membership simulation. Each device runs the production code
+ * (client/src/runtime/keys/leader-keys.ts and key-change.ts) on a simulated core. The relay admits
+ * devices, and stores and serves rotations, with the real relay's functions.
  */
 import { changeMember, leave, type MemberChange } from "@skein/client/runtime/keys/key-change.ts";
 import { HandedKeys } from "@skein/client/runtime/core/handed-keys.ts";
@@ -72,7 +72,7 @@ type OperationRow = Stamp & RawOperation & { readonly hash: Uint8Array };
 export type HeldKeys = Pick<SpaceRecord, "certificates" | "contentKeys" | "seeds"> &
   Partial<Pick<SpaceRecord, "ahead">>;
 
-/** Time, dice and what happens in a moment, for all devices of one simulated space. */
+/** The clock, randomness and task queue that all devices of a simulated space share. */
 export class KeyStage {
   readonly suite: Suite;
   /** Draws nothing from the world's random stream, on which pinned seeds depend. */
@@ -80,12 +80,12 @@ export class KeyStage {
   readonly space: SpaceTag;
   readonly env: Env;
   nowMs = 1_000_000;
-  /** Whether anything happens here at all. */
+  /** False in runs without keys. */
   hasKeys = false;
   /** The features that every device sees the others advertise. */
   features: readonly string[] = ["revocation", "ancestor-keys", "key-checkpoints"];
   readonly milestones = new Set<Milestone>();
-  /** Whose words about keys may be invented. */
+  /** Whether a log's key announcements may be forged. */
   cheats: (log: ReplicaId) => boolean = () => false;
   /** The payloads of forged `epoch` operations that grant an existing content key, which the attacker holds. */
   readonly passedOn = new Set<Uint8Array>();
@@ -94,7 +94,7 @@ export class KeyStage {
    * owner keys delays rotations, so that more changes overlap.
    */
   turns: "keyHolders" | "app" = "keyHolders";
-  /** Are told when it is so. */
+  /** Called whenever all devices are idle. */
   readonly inPeace: (() => void)[] = [];
   #soon: (() => void)[] = [];
 
@@ -108,7 +108,7 @@ export class KeyStage {
     this.#soon.push(run);
   }
 
-  /** Until nothing more happens by itself at this time. */
+  /** Runs queued tasks until none is left, without advancing time. */
   async calm(): Promise<void> {
     while (this.hasKeys) {
       await new Promise((resolve) => setImmediate(resolve));
@@ -122,9 +122,9 @@ export class KeyStage {
   }
 }
 
-/** What the keys need of the simulated device that has them. */
+/** The simulated device, as its key handling sees it. */
 export interface KeyHolder {
-  /** An owner who means ill can shut everybody out of a relay by new keys, so whoever cheats here makes none. */
+  /** False for attackers, because a malicious owner can always lock others out by rotating the keys. */
   readonly makesKeys: boolean;
   readonly me: MemberId;
   readonly replica: ReplicaId;
@@ -133,23 +133,23 @@ export interface KeyHolder {
   readonly membershipDocument: DocumentId;
   append(operations: readonly RawOperation[]): Promise<void>;
   withSight(operation: MembershipOperation): readonly RawOperation[];
-  /** Says what a modified app would, in place of a plea of its own. */
+  /** Returns a forged key request to send instead of the real one. */
   forgedPlea?(held: HeldKeys): Uint8Array | undefined;
-  /** What it said when it came in. */
+  /** The device's introduction and join. */
   admission(): readonly RawOperation[];
-  /** It may open more than before. */
+  /** Retries entries that could not be decrypted. */
   reconsider(): void;
   isLevel(): boolean;
   hasStrangers(): boolean;
-  /** How much of its log others have. */
+  /** The last entry of its log that the relay has. */
   sentTo(): number;
-  /** What `MembershipGate` says. */
+  /** See `MembershipGate`. */
   supposing: MembershipGate["supposing"];
-  /** Logs whose next entry it cannot open. */
+  /** The logs whose next entry it cannot decrypt. */
   locked(): ReadonlyMap<ReplicaId, EpochId>;
 }
 
-/** What the simulated device asks of its keys. */
+/** The key handling, as the simulated device sees it. */
 export type DeviceKeys = Pick<
   SimKeys,
   | ("allWithin" | "change" | "current" | "hasOthers" | "held" | "isInside")
@@ -160,7 +160,7 @@ export type DeviceKeys = Pick<
 export class SimKeys {
   readonly record: Cell<SpaceRecord>;
   readonly holder: KeyHolder;
-  /** Whether the relay is to be asked (again). */
+  /** Whether the next visit sends a hello to the relay. */
   asks = true;
   isInside = false;
   readonly #stage: KeyStage;
@@ -213,8 +213,8 @@ export class SimKeys {
   }
 
   /**
-   * Whether it was given the newest keys that the log tells of, and nobody holds those who has gone. Of newer ones
-   * that came by the relay it cannot know who has them.
+   * Whether it has the newest logged keys, and no former member holds them. False if it has newer
+   * keys from the relay, whose holders it cannot know.
    */
   get hasOthers(): boolean {
     const { suite } = this.#stage;
@@ -232,8 +232,8 @@ export class SimKeys {
   }
 
   /**
-   * All content keys that it can come by, in hexadecimal, if somebody tells it what stands in all these entries.
-   * A key does not count if it has it only because an attacker who held it passed it on.
+   * All content keys that it could derive from the plaintext of these entries, in hexadecimal. A
+   * key does not count if it has it only because an attacker passed it on.
    */
   async allWithin(entries: readonly OpenedEntry[]): Promise<ReadonlySet<string>> {
     const { suite, space } = this.#stage;
@@ -291,12 +291,12 @@ export class SimKeys {
     return this.#names.names.has(contentKey);
   }
 
-  /** As an invite hands them on; `ahead` of what the relay knows they are not. */
+  /** The device's keys, including any that are `ahead` of the relay. */
   get held(): HeldKeys {
     return this.record.get();
   }
 
-  /** Answers whether the relay lets this device in. */
+  /** Returns whether the relay admits this device. */
   visit(): Promise<boolean> {
     return this.#relay.visit(this);
   }
@@ -336,12 +336,12 @@ export class SimKeys {
     };
   }
 
-  /** Asks the relay for what only a modified app would. */
+  /** Sends the relay a forged command. */
   async order(order: Uint8Array): Promise<void> {
     await this.#relay.request(this, { type: "truncate", order });
   }
 
-  /** A link that was made on this device. */
+  /** Stores a link that this device created, so that it is renewed. */
   keepUp(invite: string, token: InviteToken): void {
     const record = this.record.get();
     const url = formatInviteLink(origin, token);
@@ -353,12 +353,12 @@ export class SimKeys {
     this.record.set(withKeysToRead(this.record.get(), [contentKey]));
   }
 
-  /** This person leaves. */
+  /** Leaves the space. */
   leave(): Promise<void> {
     return leave(this.#core);
   }
 
-  /** What stands in entries that were opened and may wait. */
+  /** Collects grants from decrypted entries, which may not be applied yet. */
   examine(entries: readonly OpenedEntry[]): void {
     const { device, membershipDocument } = this.holder;
     const own = deviceIdOf(this.#stage.suite, publicKeysOf(device));
@@ -400,12 +400,12 @@ export class SimKeys {
     this.isInside = false;
   }
 
-  /** When there is something to do by itself. */
+  /** When the next timer is due. */
   get wakeAtMs(): number {
     return this.#keys.wakeAtMs();
   }
 
-  /** Somebody who was turned away whispers this. */
+  /** The key request that a refused device sends. */
   get plea(): Uint8Array | undefined {
     return this.#keys.plea && (this.holder.forgedPlea?.(this.held) ?? this.#keys.plea);
   }
@@ -428,7 +428,7 @@ export class SimKeys {
     this.#keys.hear(from, content);
   }
 
-  /** How it stands with the relay. */
+  /** Reports whether the relay admitted this device. */
   meet(isInside: boolean): void {
     this.isInside = isInside;
     const relay = origin;
@@ -439,7 +439,7 @@ export class SimKeys {
     );
   }
 
-  /** Its session ends, because there are newer keys. */
+  /** Ends the session because the relay has newer keys. */
   sentAway(): void {
     this.isInside = false;
     this.asks = true;
@@ -470,7 +470,7 @@ export class SimKeys {
         });
         return new Set(here.map(({ holder }) => holder.me));
       },
-      // Who speaks with nobody cannot know.
+      // A disconnected device cannot know whether it is in sync.
       isLevel: () => this.isInside && this.holder.isLevel(),
       hasStrangers: () => this.holder.hasStrangers(),
       request: (request) => this.#relay.request(this, request),
@@ -554,27 +554,27 @@ export class SimKeys {
       },
       admission: () => Promise.resolve(holder.admission()),
       untilApplied: () => Promise.resolve(),
-      // The relay passes it on to members alone.
+      // No encryption is needed, because the relay forwards it only to members.
       sealWhisper: (plain: Uint8Array) => Promise.resolve(plain),
     };
     return core as unknown as SpaceCore;
   }
 }
 
-/** Is told what devices do with keys by themselves. */
+/** Observes the devices' automatic key handling. */
 export interface KeyWatch {
-  /** Somebody is asked for keys, and gives them if they take the other one for a member. */
+  /** A device received a key request, which it grants if it sees the requester as a member. */
   onGiving(from: ReplicaId, to: ReplicaId): void;
-  /** Somebody has brought the relay keys that they do not have themselves. */
+  /** A device uploaded a rotation whose keys it does not keep. */
   onGivenAway(from: ReplicaId): Promise<void>;
-  /** Somebody brings the relay a link anew, with these sealed keys. */
+  /** A device renewed a link with these encrypted keys. */
   onRenewed(codeHash: Uint8Array, keys: Uint8Array): Promise<void>;
 }
 
-/** Whether a device that knocks may come in, and what it is given if not. */
+/** Admits devices with the current keys, and sends refused ones the rotations that they missed. */
 export class KeyRelay {
   readonly devices: SimKeys[] = [];
-  /** Invites that were taken away, by the hash of their code. */
+  /** The code hashes of withdrawn invites. */
   readonly withdrawn = new Set<string>();
   readonly #stage: KeyStage;
   readonly #store: MemoryRelayStore;
@@ -610,7 +610,7 @@ export class KeyRelay {
     return { store: this.#store, suite: this.#stage.suite };
   }
 
-  /** Answers whether it is let in. */
+  /** Returns whether the device is admitted. */
   async visit(device: SimKeys): Promise<boolean> {
     if (device.asks || device.isInside) {
       device.asks = false;
@@ -708,7 +708,7 @@ export class KeyRelay {
     if (first !== undefined) this.#rotatedFrom.add(toHex(first.previous));
   }
 
-  /** Only the newest keys open the space: whoever is here with others has to come again. */
+  /** Disconnects the devices that do not present the newest keys. */
   async #rekeyed(): Promise<void> {
     const { suite, space } = this.#stage;
     const newest = await this.#store.certificate(space);
@@ -722,7 +722,7 @@ export class KeyRelay {
     }
   }
 
-  /** Devices of owners that are here, in their order. */
+  /** The connected devices with owner keys, sorted by replica. */
   #owners(but: readonly MemberId[] = []): readonly SimKeys[] {
     return this.devices
       .filter(({ isInside, record, holder }) => {
@@ -736,7 +736,7 @@ export class KeyRelay {
   }
 }
 
-/** What a device has where nobody looks at keys: everything is open to everybody. */
+/** Replaces key handling in runs without keys. Every device can read every entry. */
 export class NoKeys implements DeviceKeys {
   readonly isInside = true;
   readonly hasOthers = false;
@@ -765,7 +765,7 @@ export class NoKeys implements DeviceKeys {
     return true;
   }
 
-  /** Where there is nothing to open there is no relay: devices hear of each other directly. */
+  /** Runs without keys have no relay. Devices sync directly. */
   visit(): Promise<boolean> {
     return Promise.resolve(false);
   }

@@ -1,7 +1,7 @@
 /**
- * The lock under which tabs append, with the manners of client/src/runtime/core/log-lock.ts over a Web
- * Lock: first come, first served; a dead holder lets go; who has waited too long takes it, and whoever
- * held it goes on, unknowing.
+ * The lock under which tabs append, modelled on client/src/runtime/core/log-lock.ts. Requests are
+ * served in order, and a dead tab releases the lock. A tab that waits too long steals it, and the
+ * previous holder continues unaware.
  */
 import type { Lock } from "@skein/shared/device/writer.ts";
 import type { Actor } from "@skein/shared/simulated/actor.ts";
@@ -51,7 +51,7 @@ export class SimLock {
       });
   }
 
-  /** The browser lets go for a tab that is gone. */
+  /** The browser releases a closed tab's lock. */
   released(actor: Actor): void {
     if (this.#holder?.actor === actor) this.#next();
   }

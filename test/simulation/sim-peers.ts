@@ -1,7 +1,6 @@
 /**
- * Direct connections between devices, in seeds that have them: whoever leads there speaks to whoever leads at
- * the others, over wires that are slow, break, and come back. How they find each other is played in
- * test/conformance/peers/peer-mesh.test.ts; here they just do.
+ * Direct connections between the devices' leader tabs, which are slow, break and reconnect.
+ * Discovery is not simulated; test/conformance/peers/peer-mesh.test.ts covers it.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { newFrameAllowance, PeerLink } from "@skein/shared/device/peer-link.ts";
@@ -18,7 +17,7 @@ const lookEveryMs = 200;
 interface End {
   readonly tab: SimTab;
   readonly link: PeerLink;
-  /** Of this end, as it has announced them. */
+  /** The log aliases that this end has announced. */
   readonly logs: Map<number, ReplicaId>;
   arrivesAtMs: number;
 }
@@ -32,7 +31,7 @@ export class SimPeers {
   readonly #ground: Ground;
   readonly #books: Books;
   readonly #devices: readonly SimDevice[];
-  /** By the two devices. */
+  /** Keyed by the pair of devices. */
   readonly #wires = new Map<string, Wire>();
 
   constructor(ground: Ground, books: Books, devices: readonly SimDevice[]) {
@@ -52,7 +51,7 @@ export class SimPeers {
     const { dice, faulty } = this.#ground;
     for (const [index, device] of this.#devices.entries()) {
       for (const other of this.#devices.slice(index + 1)) {
-        // Copies of one profile are one device to everybody.
+        // Copies of one profile count as one device.
         if (other.replica === device.replica) continue;
         const name = `${device.index} ${other.index}`;
         const wire = this.#wires.get(name);
@@ -99,7 +98,7 @@ export class SimPeers {
       this.#books.connectedTo(link.connection, other.device);
       return { tab, link, logs: new Map(), arrivesAtMs: 0 };
     };
-    // A greeting leaves before both ends are there; it arrives after.
+    // A greeting is sent before both ends exist, so its delivery waits.
     const early: (() => void)[] = [];
     const wire: { ends: readonly [End, End]; open: boolean } = { ends: [] as never, open: false };
     this.#early = early;
@@ -134,7 +133,7 @@ export class SimPeers {
     });
   }
 
-  /** What a device confirms it has committed, to whomever. */
+  /** Counts a frame, and checks that acknowledged entries are committed. */
   #watch(sender: End, receiver: End, bytes: Uint8Array): void {
     const { frames } = this.#ground;
     const type = bytes[0] ?? 0;
@@ -149,7 +148,7 @@ export class SimPeers {
     }
   }
 
-  /** What is under way is lost; each end notices in its own time. */
+  /** Drops the frames in flight. Each end notices after its own delay. */
   #cut(wire: Wire): void {
     if (!wire.open) return;
     wire.open = false;

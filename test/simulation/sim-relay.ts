@@ -1,6 +1,6 @@
 /**
- * A relay: the shipped one over a store, its own or one that it shares, with a disk's delays and
- * refusals. A crash loses everything but the store.
+ * The production relay on its own or a shared store, with disk delays and failures. A crash loses
+ * everything except the store.
  */
 import { signerOf } from "@skein/shared/log/branch.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
@@ -17,7 +17,7 @@ import type { SimStore } from "./sim-store.ts";
 import type { SimWire } from "./wire.ts";
 import { noteEntries } from "./sim-ticks.ts";
 
-/** The shipped relay looks at its clock a few times a second; nothing here depends on which. */
+/** The production relay ticks several times a second, but no check depends on the rate. */
 const tickMs = 1_000;
 const checkWithinMs = 1_000;
 const turnsSalt = 7_919;
@@ -29,15 +29,15 @@ export class SimRelay {
   process: Actor;
   relay: Relay | undefined;
   diskFails = false;
-  /** It crashes as soon as something is committed, before anybody is told. */
+  /** Crashes the relay after its next commit, before it notifies anyone. */
   diesUntold = false;
-  /** The newest proof of access that came by, for those who try it again. */
+  /** The latest hello, for replay attacks. */
   lastHello: Uint8Array | undefined;
-  /** Connections of hostile parties, each with who wants to know how it ended. */
+  /** Attackers' connections, each with a callback for its end. */
   readonly hostile = new Map<Connection, (end: Ending) => void>();
   readonly #ground: Ground;
   readonly #books: Books;
-  /** Dice of their own: others fall as they did before there were turns. */
+  /** A separate random stream, so that pinned seeds do not change. */
   readonly #turns: Prng;
 
   constructor(ground: Ground, books: Books, name: string, store: SimStore) {
@@ -50,7 +50,7 @@ export class SimRelay {
     this.start();
   }
 
-  /** What a power cut now would leave: greatest seq by log. */
+  /** The last seq of each log that would survive a power cut. */
   get durable(): ReadonlyMap<ReplicaId, number> {
     return this.store.durable;
   }
@@ -97,13 +97,13 @@ export class SimRelay {
     process.after(tickMs, tick);
   }
 
-  /** A relay that has much to do lets heads wait, so that more is covered by the next one. */
+  /** A busy relay delays signature checks, so that one check covers more entries. */
   #turnToCheck(process: Actor): Promise<void> | undefined {
     if (this.#turns.chance(0.4)) return undefined;
     return process.delay(this.#turns.between(0, checkWithinMs));
   }
 
-  /** What has come to its end, as the shipped relay does it each hour. */
+  /** Deletes expired data, as the production relay does every hour. */
   #sweep(): void {
     const { relay } = this;
     if (relay === undefined || this.diskFails) return;
@@ -136,7 +136,7 @@ export class SimRelay {
     });
   }
 
-  /** What resolved is on the disk. */
+  /** Wraps the store with delays and failures. A resolved write is durable. */
   #store(process: Actor): RelayStore {
     const ground = this.#ground;
     const { disk, durable, isShared } = this.store;
@@ -146,13 +146,13 @@ export class SimRelay {
         throw new StoreUnavailable("failed", "the disk refuses");
       }
       const value = await verb();
-      // Who dies between a commit and its publication leaves the other relays without it.
+      // If a relay dies between a commit and its publication, the other relays miss it.
       const mayLeaveUntold = !isTold || !isShared || ground.options.busForgets;
       if (!mayLeaveUntold) return value;
       const dies = isTold && isShared && this.diesUntold;
       if (dies) this.#dieUntold();
       await ground.pause(process, ground.options.diskMsMax);
-      // What is on the disk by then nobody hears of: nothing of a dead process goes on.
+      // The write is on disk, but a dead process never continues.
       return dies ? new Promise<never>(() => {}) : value;
     };
     return {

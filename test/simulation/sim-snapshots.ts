@@ -1,7 +1,6 @@
 /**
- * Snapshots in a small world: made after a few entries, by devices that come and go, of notes of an
- * engine that nobody has; and what watches them. One device opens its first tab late, when there is
- * something to come in by, and an owner orders relays to let go.
+ * Snapshot settings for small runs, which publish one every few entries. One device starts late, so
+ * that it loads a snapshot, and an owner orders relays to prune.
  */
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { snapshotEngines } from "@skein/shared/read-models/snapshot/engines.ts";
@@ -20,12 +19,12 @@ import type { Ground } from "./ground.ts";
 import type { Options } from "./options.ts";
 
 /**
- * What an owner lets go of stays that long at a relay of this world. Where logs may fork it stays for good:
- * a fork is found within the month that relays wait, and below where logs begin nobody can look for one.
+ * How long a relay keeps entries after a pruning order. Seeds with forks use the real month,
+ * because a fork among pruned entries cannot be found.
  */
 export const retentionMs = ({ forks }: Options): number => (forks ? month : 1_500);
 const month = 30 * 86_400_000;
-/** Blobs of which nobody speaks. */
+/** How long a relay keeps a blob whose lease is not renewed. */
 export const leaseMs = 60_000;
 
 const policy: SnapshotPolicy = {
@@ -42,20 +41,21 @@ const policy: SnapshotPolicy = {
   againAfterMs: 1_000,
 };
 
-/** How a tab of this device takes part. The first device is the owner's. */
+/** The snapshot options for a device's tabs. The first device is the owner's. */
 export const snapshotsOf = (ground: Ground, device: number): SnapshotOptions => ({
   policy,
   engines: async () => engines(ground),
   cutLimits: { messagesMin: 2, messagesMax: 6, textUnitsMax: 200, boundaryMask: 1 },
   isOwner: device === 0,
-  // No tab here remembers how far others had its log: in the place of own entries nothing is taken in.
+  // Simulated tabs do not remember which own entries were acknowledged, so no snapshot may replace
+  // those.
   ...(ground.options.forks && { ownStoredTo: 0 }),
 });
 
 const engines = (ground: Ground): SnapshotEngines =>
   ground.options.documents ? snapshotEngines(ground.suite, catalog) : opaqueEngine(ground);
 
-/** The state of a document is which updates it has had; of branches of a log two may have one id. */
+/** An engine whose state is the set of its updates. Updates on different branches may share an id. */
 const opaqueEngine = ({ suite }: Ground): SnapshotEngines => ({
   async advance(_document, snapshot, updates) {
     const known =

@@ -1,6 +1,6 @@
 /**
- * What one or several relays stand on: a store in memory. What it was really given is written down
- * beside it, to know what it holds and to give it again to one that is restored from a backup.
+ * The in-memory store of one or more relays. Its writes are recorded, so that checks know its
+ * contents and a restore can replay them.
  */
 import type { BlobId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
@@ -14,9 +14,9 @@ export class SimStore {
   readonly bus: SimBusHub;
   /** Several relays use it. */
   readonly isShared: boolean;
-  /** What would survive a power cut now: greatest seq by log. */
+  /** The last seq of each log that would survive a power cut. */
   durable: Map<ReplicaId, number> = new Map();
-  /** How often it was put back, and what it held the last time until then. */
+  /** The number of restores, and the durable state before the last one. */
   restored: { readonly times: number; readonly before: ReadonlyMap<ReplicaId, number> } = {
     times: 0,
     before: new Map(),
@@ -38,7 +38,7 @@ export class SimStore {
     this.#given.push({ atMs: this.#ground.nowMs, give });
   }
 
-  /** As it was then. Nobody uses it meanwhile. */
+  /** Restores the state at `atMs`. No relay may use the store meanwhile. */
   async restore(atMs: number): Promise<void> {
     this.disk = new MemoryRelayStore();
     this.#given = this.#given.filter((each) => each.atMs <= atMs);
@@ -48,7 +48,7 @@ export class SimStore {
     for (const [replica, { to }] of await this.heads()) this.durable.set(replica, to);
   }
 
-  /** Every seq that is held here. */
+  /** The head of each stored log. */
   async heads(): Promise<ReadonlyMap<ReplicaId, LogHead>> {
     const heads = await this.disk.heads(this.#ground.space.tag);
     return new Map(heads.map((head) => [head.replica, head]));

@@ -1,7 +1,7 @@
 /**
- * One tab of a device: people write, read and whisper in it, and it leads when it is its turn. What
- * runs in here is the shipped core as client/src/runtime puts it together: one alarm for all that
- * waits, a backoff per relay, registers read back, and everything let go when another tab leads.
+ * One tab of a device, in which a user writes, reads and sends ephemeral messages. It runs the
+ * production core, wired as in client/src/runtime: one timer for all waiting work, backoff per
+ * relay, registers read back at startup, and a full shutdown when another tab becomes the leader.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { orderDrops } from "@skein/shared/read-models/body-drops.ts";
@@ -34,13 +34,16 @@ import { routesOf } from "./sim-inboxes.ts";
 
 const topics: readonly RegisterTopic[] = [{ kind: "clock" }, { kind: "read", document: channel }];
 
-/** Every space is large, and nothing is whispered ahead: what is held back has to come by itself. */
+/**
+ * Treats every space as large. No ephemeral receipts are sent, so delayed registers must arrive by
+ * themselves.
+ */
 const largeSpacePace: RegisterPace = { smallSpaceLogs: 0, renewMs: 5_000 };
 
-/** Timers of a browser come no closer than that. */
+/** A browser timer's minimum delay. */
 const alarmMsMin = 1;
 const alarmMsMax = 30_000;
-/** After the disk refused to make a tab the leader, or to say what it holds. */
+/** The retry delay after a storage failure while becoming the leader. */
 const leadAgainMs = 3_000;
 const writeAgainMs = 1_000;
 
@@ -57,13 +60,13 @@ export class SimTab {
   readonly wires = new Set<SimWire>();
   /** Direct connections with other devices, while it leads. */
   readonly peers = new Set<PeerLink>();
-  /** What it has open, where documents are real. */
+  /** The open documents, in seeds with real ones. */
   readonly documents: SimDocuments | undefined;
   /** Where logs can fork. Snapshots bring entries without their hashes. */
   readonly ticks: SimTicks | undefined;
-  /** It runs an app that knows nothing of notes. */
+  /** Whether it runs the older app, which does not understand notes. */
   readonly isOlder: boolean;
-  // What the books remember of this tab.
+  // State that books.ts records for this tab.
   readonly clocksShown = new Map<ReplicaId, VersionVector>();
   readonly marksShown = new Map<ReplicaId, VersionVector>();
   readonly heard = new Set<string>();
@@ -76,7 +79,7 @@ export class SimTab {
   readonly #links: LinkState[] = [];
   readonly #window = new WhisperWindow();
   #whispers = 0;
-  /** Counts leaderships, so that what an earlier one began is not taken for this one's. */
+  /** Counts leadership terms, so that work from an earlier term is ignored. */
   #turn = 0;
   #leading = false;
   #looking = false;
@@ -123,7 +126,7 @@ export class SimTab {
     }
   }
 
-  // What a person does
+  // User actions
 
   write(): void {
     const { documents } = this;
@@ -143,7 +146,7 @@ export class SimTab {
     );
   }
 
-  /** Some of what is applied has been in view for a second. */
+  /** Marks some applied messages as read. */
   read(): void {
     const { replica, desk } = this.tab;
     if (replica === undefined || desk === undefined) return;
@@ -176,7 +179,7 @@ export class SimTab {
     );
   }
 
-  /** Has the relays that it speaks to let go of what this device wrote and has let go of. */
+  /** Tells the connected relays to drop the own entries that this device has erased. */
   orderDrops(): Promise<boolean> {
     const { suite, space } = this.#ground;
     const { kv, tab } = this;
@@ -193,9 +196,9 @@ export class SimTab {
     return orderDrops({ kv, suite, space: space.tag, clock, keyOf, send });
   }
 
-  // What happens to it
+  // Events
 
-  /** Another tab of the device has appended. Who is not leading yet reads it later. */
+  /** Called when another tab has appended. A tab that is not yet the leader reads the entry later. */
   hear(head: LogHead): void {
     this.tab.replica?.ownAppended(head);
   }
@@ -207,14 +210,14 @@ export class SimTab {
     const shown = this.#books.shownBy(this.device);
     this.#lead(turn, shown).catch((error: unknown) => {
       if (!(error instanceof KvFailure)) return this.#ground.bug(error);
-      // The disk refused: the lock is kept, and it is tried again.
+      // After a storage failure, keep the lock and retry.
       this.actor.after(leadAgainMs, () => {
         if (this.#leading && turn === this.#turn) this.lead();
       });
     });
   }
 
-  /** The lock was stolen, or a transaction was fenced: let go of everything, in order. */
+  /** Stops leading cleanly, after the lock was stolen or a transaction was fenced. */
   follow(): void {
     this.#turn++;
     this.#leading = false;
@@ -223,7 +226,7 @@ export class SimTab {
     this.tab.close();
   }
 
-  /** In order, as when somebody closes it. */
+  /** Closes the tab cleanly. */
   close(): void {
     this.documents?.close();
     this.tab.replica?.beforeLeaving();
@@ -236,18 +239,18 @@ export class SimTab {
     for (const wire of [...this.wires]) wire.cut();
   }
 
-  /** Something happened after which the alarm may have to ring at another time. */
+  /** Reschedules the timer after an event. */
   look(): void {
     if (this.#looking) return;
     this.#looking = true;
-    // After the step that is running: what it still does may set the time.
+    // Wait for the current step, which may still change the wake time.
     queueMicrotask(() => {
       this.#looking = false;
       this.#arm();
     });
   }
 
-  /** Who wants to be called, for a report. */
+  /** Lists the components' wake times, for a failure report. */
   wakes(): string {
     const now = this.env.clock.now();
     const links = this.#links.map(({ link }) => (link?.wakeAtMs() ?? Number.NaN) - now);
@@ -260,7 +263,7 @@ export class SimTab {
     return written;
   }
 
-  /** Until everything that was written here is on the disk. */
+  /** Retries until all of this tab's writes are committed. */
   #retryLater(): void {
     this.#retrying = true;
     this.actor.after(writeAgainMs, () => {
@@ -271,8 +274,8 @@ export class SimTab {
   }
 
   /**
-   * By `Object.assign`: V8 makes a function that is assigned to a property where it is written in its
-   * old generation, as if it were a class's method, and with it a whole world outlives its seed.
+   * Uses `Object.assign`, because V8 allocates a function that is assigned directly to a property
+   * in the old generation. That would keep the whole run alive after its seed.
    */
   #listen(): void {
     const { tab } = this;
@@ -348,7 +351,7 @@ export class SimTab {
     this.#books.leads(this, shown);
     if (this.#ground.options.inboxes === true)
       replica.routeReceipts(routesOf(this.device, replica));
-    // The last leader may have died between applying and telling.
+    // The previous leader may have died after applying entries, before it notified other tabs.
     this.device.applied(this);
     if (tab.desk !== undefined) this.#ground.mutant?.desk?.(tab.desk);
     if (tab.desk !== undefined) this.#watchNotices(tab.desk);
@@ -365,7 +368,7 @@ export class SimTab {
     this.look();
   }
 
-  /** What is published can be had, when it is; relays may lose it later. */
+  /** Checks that a snapshot is available when it is announced. Relays may lose it later. */
   #watchNotices(desk: OwnRegisterStore): void {
     const setNotice = desk.setNotice.bind(desk);
     const watched: Partial<OwnRegisterStore> = {
@@ -393,7 +396,7 @@ export class SimTab {
     const delayMs = Math.ceil(wakeAtMs - this.env.clock.now());
     const inMs = Math.min(Math.max(alarmMsMin, delayMs), alarmMsMax);
     const { nowMs } = this.#ground;
-    // One that rings earlier asks everybody again.
+    // An earlier timer recomputes all wake times when it fires.
     if (this.#alarmAtMs <= nowMs + inMs) return;
     const atMs = nowMs + inMs;
     this.#alarmAtMs = atMs;
@@ -424,7 +427,7 @@ export class SimTab {
     this.actor.after(alarmMsMin, () => this.#decide());
   }
 
-  /** Opens what should be open. */
+  /** Opens the connections that are due. */
   #decide(): void {
     for (const state of this.#links) {
       if (state.link === undefined && state.retry.due) this.#connect(state);

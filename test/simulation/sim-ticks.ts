@@ -56,7 +56,7 @@ export class SimTicks {
     }
   }
 
-  /** The tick that is still missing, once everybody has everything. */
+  /** Describes a tick that is still missing after convergence. */
   missing(): string | undefined {
     this.check();
     if (this.#ledger.storedTo(this.#log) < this.#head) return "does not show all as sent";

@@ -2,47 +2,51 @@ import { describe, expect, it } from "vitest";
 import { earlyMix, longerMix, type Mix, optionsOf, usualMix } from "./options.ts";
 import { run } from "./run.ts";
 
-/** Relays share a store, and a bus that forgets nothing. */
+/** Relays share a store and a reliable bus. */
 const sharedMix: Mix = { ...longerMix, sharedStores: 1, busForgets: 0, without: ["flipped bits"] };
-/** And profiles are often put back. */
+/** The same, with frequent profile restores. */
 const restoredMix: Mix = { ...sharedMix, long: 0.1, often: ["profile restored"] };
 const opaqueMix: Mix = { ...longerMix, lonelyDamage: 0, documents: 0, snapshots: 0 };
-/** Logs fork where profiles are put back. */
+/** Profile restores fork logs. */
 const forkingMix: Mix = { ...opaqueMix, forks: 1 };
-/** A member equivocates. */
+/** A member forks deliberately. */
 const mistrustMix: Mix = { ...opaqueMix, forks: 0, equivocators: 1, twoVersions: 0 };
-/** Whatever is looked for is all there is. */
+/** No rare features, so that a test can enable just one. */
 const calmMix: Mix = { ...opaqueMix, long: 0, forks: 0, equivocators: 0, twoVersions: 0 };
-/** Devices that speak to each other heal forks before a relay hears of them. */
+/** Directly connected devices heal forks before a relay sees them. */
 const healingMix: Mix = { ...usualMix, lonelyDamage: 0, documents: 0, forks: 1, peers: 1 };
 
 /**
- * Seeds that found a bug, and what it was. They do so again only while the simulator rolls the same
- * dice: docs/testing.md tells how to find them anew after it was changed.
+ * Seeds that found a bug, with its description. They reproduce it only while the simulator makes
+ * the same random choices. docs/testing.md explains how to find replacements.
  */
 const pinned: readonly (readonly [number, string, Mix])[] = [
   [408, "three refusals for a failing store counted as failed proofs", earlyMix],
-  [
-    12,
-    "entries of a log announced for a space that had just been left ended the connection",
-    earlyMix,
-  ],
+  [12, "entries for a space that had just been closed ended the connection", earlyMix],
   [129, "a new leader did not publish what the last one had applied", earlyMix],
   [366, "a log missing from a complete list was believed to be held", earlyMix],
-  [619, "a relay blamed who confirmed what it had passed on and could not keep itself", earlyMix],
-  [3927, "a register that a robbed leader had put was not heard by the one after it", earlyMix],
-  [3, "who had asked for a space again spun until the relay answered", earlyMix],
-  [6340, "what was published while a relay opened a room reached nobody in it", sharedMix],
-  [1189, "a restored device wrote at an earlier time than its newest entries have", restoredMix],
-  [43_551, "a log was asked for again and again of a holder that cannot read it", longerMix],
-  [70_647, "a run that was being read when another filled the window went beyond it", forkingMix],
-  [511_986, "an own entry was forgotten that came while the store refused another's", forkingMix],
-  [511_991, "what both logs had grown by was compared entry by entry", forkingMix],
-  [104_003, "a run on its way was held against who had listed another log since", mistrustMix],
-  [104_152, "what was written while all was applied anew came before what was shown", mistrustMix],
-  [9_340_005_240, "who came in by a snapshot could not be shown an older branch", usualMix],
-  [206_097, "a room that its store did not let read anew never tried again", mistrustMix],
-  [40_120, "a branch that an order had begun stayed in the log that it had left, too", healingMix],
+  [
+    619,
+    "a relay rejected an acknowledgement of entries that it forwarded but failed to store",
+    earlyMix,
+  ],
+  [3927, "a new leader missed a register that the replaced leader had stored", earlyMix],
+  [3, "a device that reopened a space busy-looped until the relay replied", earlyMix],
+  [6340, "bus messages were lost while a relay was loading the space", sharedMix],
+  [1189, "a restored device used a Lamport time below that of its newest entries", restoredMix],
+  [43_551, "a log was requested endlessly from a party that could not read it", longerMix],
+  [70_647, "two concurrent reads overfilled the flow-control window", forkingMix],
+  [511_986, "an own entry was missed while storing another device's entry failed", forkingMix],
+  [511_991, "the new entries of two branches were compared one at a time", forkingMix],
+  [104_003, "entries in flight counted as an error after a different log was listed", mistrustMix],
+  [104_152, "an entry written during a rebuild sorted before messages already shown", mistrustMix],
+  [
+    9_340_005_240,
+    "a device that started from a snapshot could not receive an older branch",
+    usualMix,
+  ],
+  [206_097, "a relay never retried a failed reload of a space", mistrustMix],
+  [40_120, "a branch started by a pruning order also stayed in its original log", healingMix],
   [61_104, "a snapshot from before a fork brought a branch back under the log's id", healingMix],
   [1_000_404, "a register from one relay reached another only a minute later", usualMix],
   [1_000_486, "entries from a copied profile were confirmed only a minute later", usualMix],
@@ -75,7 +79,7 @@ describe("devices, tabs and relays under faults", () => {
   const firsts = Array.from({ length: 8 }, (_, index) => 1_000_000 + index * chunk);
 
   it.each(firsts)(
-    `keep every promise in ${chunk} seeds from %i on`,
+    `keep every invariant in ${chunk} seeds starting at %i`,
     async (first) => {
       for (let seed = first; seed < first + chunk; seed++) await expectGreen(seed);
     },
@@ -83,22 +87,22 @@ describe("devices, tabs and relays under faults", () => {
   );
 
   it.each<readonly [string, Partial<Mix>]>([
-    ["where bits turn over", { often: ["flipped bits"] }],
-    ["where bits turn over in entries that nobody else has", { lonelyDamage: 1 }],
+    ["with disk corruption", { often: ["flipped bits"] }],
+    ["with corruption of unsynced entries", { lonelyDamage: 1 }],
     ["where relays share a store and a bus", { sharedStores: 1, busForgets: 0 }],
-    ["where the bus forgets", { busForgets: 1 }],
-    ["where profiles are put back", { often: ["profile restored"] }],
+    ["where the bus loses messages", { busForgets: 1 }],
+    ["where profiles are restored from backups", { often: ["profile restored"] }],
     ["where logs fork", { forks: 1 }],
     ["where several copies of a device run", { copies: 1 }],
-    ["where a member equivocates", { equivocators: 1, twoVersions: 0 }],
+    ["where a member forks its log deliberately", { equivocators: 1, twoVersions: 0 }],
     ["where tabs run two versions of the app", { twoVersions: 1 }],
-    ["where snapshots are made and taken in", { snapshots: 1 }],
-    ["where devices also speak to each other", { peers: 1 }],
-    ["where clocks are held back, as in large spaces", { largeSpace: 1 }],
+    ["where snapshots are published and loaded", { snapshots: 1 }],
+    ["where devices also connect directly", { peers: 1 }],
+    ["where receipts are delayed, as in large spaces", { largeSpace: 1 }],
     ["where receipts go to inboxes", { inboxes: 1, sharedStores: 1, forks: 0.2 }],
     ["where messages disappear", { disappearing: 1, amendments: 0 }],
   ])(
-    "keep every promise in 40 seeds %s",
+    "keep every invariant in 40 seeds %s",
     async (_, mix) => {
       for (let seed = 1_200_000; seed < 1_200_040; seed++) {
         await expectGreen(seed, { ...usualMix, ...mix });
@@ -107,7 +111,7 @@ describe("devices, tabs and relays under faults", () => {
     360_000,
   );
 
-  it("show the same list, with answers below their questions, after 20 journeys without a relay", async () => {
+  it("show the same messages, with replies after their parents, in 20 seeds that start offline", async () => {
     const mix = { ...calmMix, amendments: 1, journeys: 1 };
     for (let seed = 1_300_000; seed < 1_300_020; seed++) await expectGreen(seed, mix);
   }, 360_000);
@@ -119,7 +123,7 @@ describe("devices, tabs and relays under faults", () => {
   }, 360_000);
 
   it.each(pinned)(
-    "seed %i stays green: %s",
+    "pass seed %i, which found this bug: %s",
     async (seed, _, mix) => expectGreen(seed, mix),
     180_000,
   );

@@ -1,6 +1,6 @@
 /**
- * A party at a relay that is none of the world's devices and says what it likes: frames by hand, over a
- * wire of its own, in order. Who extends it decides what to make of the relay's answers.
+ * A relay client that is not one of the simulated devices, and sends arbitrary frames over an
+ * ordered connection. Subclasses handle the replies.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
@@ -30,7 +30,7 @@ export abstract class Stranger {
   #theirNonce: Uint8Array = new Uint8Array(16);
   #upAtMs = 0;
 
-  /** At a relay that runs. */
+  /** The relay must be running. */
   constructor(ground: Ground, relay: SimRelay, pair: SigningPair, capabilities: number) {
     this.ground = ground;
     this.relay = relay;
@@ -79,7 +79,7 @@ export abstract class Stranger {
     return this.dice.bytes(length);
   }
 
-  /** In order, as over any wire. */
+  /** Frames arrive in order. */
   send(frame: Uint8Array): void {
     const { nowMs } = this.ground;
     this.#upAtMs = Math.max(this.#upAtMs, nowMs + this.ground.latency());
@@ -105,7 +105,7 @@ export abstract class Stranger {
     });
   }
 
-  /** With the space's key and a proof of its own, once the relay has greeted. */
+  /** Opens the space with valid access and replica proofs. Call it after the relay's greeting. */
   enter(mode: Mode): void {
     this.#enter(mode).catch((error: unknown) => this.ground.bug(error));
   }
@@ -114,7 +114,7 @@ export abstract class Stranger {
     this.say({ type: "alias", log, space: 0, replica, epoch: this.epoch, publicKey });
   }
 
-  /** As long as a frame takes. */
+  /** Runs a callback after one network delay. */
   protected after(run: () => void): void {
     this.#process.after(this.ground.latency(), run);
   }

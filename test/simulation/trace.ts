@@ -1,4 +1,4 @@
-/** What happened in a run: a hash to compare two runs by, and the last lines for a report. */
+/** A run's event trace: a hash for comparing runs, and the last lines for a report. */
 const kept = 400;
 
 export class Trace {

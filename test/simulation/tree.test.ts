@@ -1,14 +1,14 @@
-/** Some seeds of the tree of notes; `pnpm simulate --tree` runs as many as one likes. */
+/** A sample of note tree seeds. `pnpm simulate --tree` runs more. */
 import { expect, it } from "vitest";
 import { runTree, treeMutants } from "./tree.ts";
 
-it("shows every note once and the same to everybody, whatever is done at once", async () => {
+it("converges on a tree with every note once after concurrent changes", async () => {
   for (let seed = 1; seed <= 20; seed++) {
     expect(await runTree(seed), `seed ${seed}`).toBeUndefined();
   }
 });
 
-it.each(treeMutants)("is found out when $name", async ({ plant }) => {
+it.each(treeMutants)("finds the planted bug: $name", async ({ plant }) => {
   const undo = plant();
   try {
     let found: string | undefined;

@@ -1,8 +1,8 @@
 /**
- * The tree of notes under people who move, rename, trash, restore and archive at once. Some catalogs of one
- * space do at random what its views offer, and hear of each other late and in pieces. After each gesture the
- * tree must show what was asked for and nothing else; always every note is in it once; in the end all show
- * the same. `pnpm simulate --tree` runs many seeds.
+ * Simulates users who concurrently move, rename, trash, restore and archive notes, and sync late
+ * and partially. Each action must make exactly the requested change, the tree must always contain
+ * each note once, and all users must end with the same tree. `pnpm simulate --tree` runs many
+ * seeds.
  */
 import type { AuthoredChange, WritingActor } from "@skein/shared/crdt/engine/automerge-document.ts";
 import { type DocumentId, documentId, type MemberId } from "@skein/shared/id/id.ts";
@@ -22,11 +22,11 @@ type Edit = CatalogEdit<WritingActor> | undefined;
 
 interface Person {
   readonly catalog: Catalog;
-  /** All changes this person has seen, in that order: any beginning of it is complete in itself. */
+  /** The changes that this user has seen, in causal order. */
   readonly seen: AuthoredChange[];
 }
 
-/** What one seed shows to be wrong; undefined if nothing. */
+/** Runs one seed. Returns the violation, if any. */
 export async function runTree(seed: number): Promise<string | undefined> {
   await loadEngines();
   const random = new Prng(seed);
@@ -34,7 +34,7 @@ export async function runTree(seed: number): Promise<string | undefined> {
   const made: DocumentId[] = [];
   try {
     for (let round = 0; round < rounds; round++) {
-      // Apart from each other, as people are who work offline: only so do their moves cross.
+      // Users act without syncing, so that their moves are concurrent.
       for (const person of all) {
         for (let left = random.between(1, 4); left > 0; left--) {
           gesture(person, random, made);
@@ -50,7 +50,8 @@ export async function runTree(seed: number): Promise<string | undefined> {
     for (const person of all) {
       checkForest(person, made);
       if (treeOf(person).size !== made.length) throw new Broken("a note is not there");
-      if (drawn(person) !== drawn(all[0] ?? person)) throw new Broken("two see different trees");
+      if (drawn(person) !== drawn(all[0] ?? person))
+        throw new Broken("two users see different trees");
     }
     return undefined;
   } catch (error) {
@@ -70,7 +71,7 @@ function personOf(index: number): Person {
   return { catalog, seen: [] };
 }
 
-/** Some of what the other has seen and this person has not. */
+/** Receives a share of the changes that only the other user has. */
 function hear({ catalog, seen }: Person, other: Person, share: number): void {
   const news = other.seen.filter((change) => !seen.includes(change));
   const heard = news.slice(0, Math.ceil(news.length * share));
@@ -118,7 +119,7 @@ function gesture(person: Person, random: Prng, made: DocumentId[]): void {
     if (flag === "trashed") log(catalog.trashNote(id, isOn, 0));
     else log(catalog.archiveNote(id, isOn, 0));
     if (after().is(flag, id) !== isOn)
-      throw new Broken(`a note is ${flag}, or not, against a wish`);
+      throw new Broken(`a note's ${flag} flag differs from the command`);
     expectStill(before, after(), id);
   } else {
     log(catalog.renameNote(id, `${random.between(0, 99)}`, 0));
@@ -126,7 +127,7 @@ function gesture(person: Person, random: Prng, made: DocumentId[]): void {
   }
 }
 
-/** All but one note are under the same one as before. */
+/** Checks that every note except `moved` has the same parent as before. */
 function expectStill(before: NoteTree, after: NoteTree, moved: DocumentId | undefined): void {
   for (const { id } of inTree(before)) {
     if (id !== moved && after.parentOf(id) !== before.parentOf(id)) {
@@ -137,7 +138,8 @@ function expectStill(before: NoteTree, after: NoteTree, moved: DocumentId | unde
 
 function expectPlace(siblings: readonly CatalogNote[], id: DocumentId, place: Place): void {
   const at = siblings.findIndex((note) => note.id === id);
-  // Two that were put at one place at once have the same key, and what comes after one is after both.
+  // Notes placed concurrently at one position share a sort key, so a note placed after one follows
+  // both.
   const isThere =
     place === "first"
       ? at === 0
@@ -147,7 +149,7 @@ function expectPlace(siblings: readonly CatalogNote[], id: DocumentId, place: Pl
   if (!isThere) throw new Broken("a moved note has another place among its siblings");
 }
 
-/** Whoever follows the tree from its top meets each note once, and nothing else. */
+/** Checks that a walk from the root visits each note exactly once. */
 function checkForest(person: Person, made: readonly DocumentId[]): void {
   const met = inTree(new NoteTree(person.catalog.view.notes)).map(({ id }) => id);
   const known = person.catalog.view.notes.length;
@@ -182,25 +184,25 @@ function drawn({ catalog }: Person): string {
   return lines.join("\n");
 }
 
-/** Mistakes that the above has to notice. `plant` answers how to take one out again. */
+/** Planted bugs that these checks must find. `plant` returns a function that undoes the bug. */
 export const treeMutants: readonly { readonly name: string; readonly plant: () => () => void }[] = [
   {
-    name: "a circle stays closed",
+    name: "a cycle of parents is not broken",
     plant: () => patched("topOf", () => "" as DocumentId),
   },
   {
-    name: "each device opens a circle where it likes",
+    name: "devices break a cycle at different notes",
     plant() {
       let turn = 0;
       return patched("topOf", (circle) => circle[turn++ % circle.length] ?? general);
     },
   },
   {
-    name: "whoever leaves a circle drags others along",
+    name: "moving a note out of a cycle also moves others",
     plant: () => patched("heldUpBy", () => undefined),
   },
   {
-    name: "what is restored stays in a folder in the trash",
+    name: "a restored note stays in a trashed folder",
     plant: () => patched("highest", () => undefined),
   },
   {
@@ -208,7 +210,7 @@ export const treeMutants: readonly { readonly name: string; readonly plant: () =
     plant: () => patched("isWithin", () => false),
   },
   {
-    name: "what is in a folder in the trash is shown",
+    name: "notes in a trashed folder are shown",
     plant: () =>
       patched("is", function (this: NoteTree, flag, id) {
         return this.childrenOf(this.parentOf(id)).some((note) => note.id === id && note[flag]);

@@ -45,7 +45,7 @@ describe.each(["demotes", "removes"] as const)("Ben %s Dan", (action) => {
     return { ...scene, bensKey, key };
   }
 
-  it("Cleo, who has read both, writes under a key that only members derive", async () => {
+  it("a device that has read both rotations writes with a key that only members can derive", async () => {
     const { world, ana, cleo, dan, eve, known, key } = await afterBoth();
     expect(await known(eve)).not.toContain(key);
     expect((await known(dan)).has(key ?? "")).toBe(action === "demotes");
@@ -53,7 +53,7 @@ describe.each(["demotes", "removes"] as const)("Ben %s Dan", (action) => {
     expect(ana.shown).toBe(cleo.shown);
   });
 
-  it("Cleo writes under Ben's key while a member's device could not derive the combination", async () => {
+  it("a device writes with the newest key while an older app could not derive the combined key", async () => {
     const { bensKey, key } = await afterBoth(["revocation"]);
     expect(key).toBe(bensKey);
   });

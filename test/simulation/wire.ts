@@ -1,6 +1,6 @@
 /**
- * An ordered wire between a tab and a relay that may be slow, broken, or dead without telling. Frames
- * travel as bytes; each kind that passed is counted, to show which parts of the protocol had a turn.
+ * An ordered connection between a tab and a relay, which can be slow, cut or half-open. It carries
+ * encoded frames, and counts them by type to show protocol coverage.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { RelayLink } from "@skein/shared/device/link.ts";
@@ -17,15 +17,15 @@ const weightyBytes = 8_192;
 const helloNumber = 0x02;
 const aliasNumber = 0x12;
 const storedNumber = 0x16;
-/** Pieces of snapshots, asked for, brought and kept: as many as there are, which idle devices make. */
+/** Blob frames, which carry snapshot chunks. Idle devices may send any number of them. */
 const pieceNumbers: ReadonlySet<number> = new Set([0x25, 0x26, 0x27]);
 
 export class SimWire {
   open = true;
   halfOpen = false;
-  /** Who reads slowly holds back what comes after. */
+  /** A slow reader delays later frames. */
   bytesPerMs = Number.POSITIVE_INFINITY;
-  /** Frames sent either way, but for pieces of snapshots. */
+  /** The frames sent in both directions, except blob frames. */
   frames = 0;
   readonly tab: SimTab;
   readonly relay: SimRelay;
@@ -33,7 +33,7 @@ export class SimWire {
   connection: Connection | undefined;
   readonly #ground: Ground;
   readonly #books: Books;
-  /** The relay's numbers of logs. */
+  /** The relay's log aliases. */
   readonly #logs = new Map<number, ReplicaId>();
   #upAtMs = 0;
   #downAtMs = 0;
@@ -73,7 +73,7 @@ export class SimWire {
     });
   }
 
-  /** What is under way is lost; each end notices in its own time. */
+  /** Drops the frames in flight. Each end notices after its own delay. */
   cut(): void {
     if (!this.open) return;
     this.open = false;
@@ -84,14 +84,14 @@ export class SimWire {
     this.tab.actor.after(notice(), () => this.link?.connection.wireClosed(1006, "cut"));
   }
 
-  /** Nothing arrives for so long; then all of it at once, in its order. */
+  /** Holds all frames for `forMs`, and then delivers them in order. */
   clog(forMs: number): void {
     const untilMs = this.#ground.nowMs + forMs;
     this.#upAtMs = Math.max(this.#upAtMs, untilMs);
     this.#downAtMs = Math.max(this.#downAtMs, untilMs);
   }
 
-  /** One end closed in order: what it had sent still arrives. */
+  /** Closes cleanly, so frames in flight still arrive. */
   close(): void {
     const { schedule, nowMs } = this.#ground;
     schedule.after(Math.max(this.#upAtMs, this.#downAtMs) - nowMs + 1, () => this.cut());
@@ -102,7 +102,7 @@ export class SimWire {
     return Math.max(afterMs, nowMs + this.#ground.latency()) + frame.length / this.bytesPerMs;
   }
 
-  /** What fills windows is looked at more often than once in a while. */
+  /** Checks the queue limits after each large frame. */
   #weigh(frame: Uint8Array, connection: Connection | undefined): void {
     if (frame.length > weightyBytes && connection !== undefined) {
       this.#books.backlog(connection.sessions);
@@ -114,7 +114,7 @@ export class SimWire {
     if (!isMalformed(alias) && alias.type === "alias") this.#logs.set(alias.log, alias.replica);
   }
 
-  /** The device says that it has committed what the relay sent. */
+  /** Checks a device's acknowledgement of the relay's entries. */
   #confirms(frame: Uint8Array): void {
     const stored = decodeFrame(frame);
     if (isMalformed(stored) || stored.type !== "stored") return;

@@ -1,29 +1,29 @@
-/** One of several threads that share the seeds of a run: every so manyth is its own. */
+/** A worker thread that runs every nth seed of a sweep. */
 import { parentPort, workerData } from "node:worker_threads";
 import { type Mix, optionsOf } from "./options.ts";
 import { type Outcome, run } from "./run.ts";
 
 export interface Share {
   readonly first: number;
-  /** Seeds after `first`. */
+  /** The first seed that is not run. */
   readonly end: number;
   readonly step: number;
   readonly mix: Mix;
 }
 
-/** One seed's outcome; `repeated` if it ran twice, and then was the same. */
+/** One seed's outcome. `repeated` is set if it ran twice to check determinism. */
 export interface Result {
   readonly outcome: Outcome;
   readonly repeated: boolean;
 }
 
-/** Every so manyth seed runs twice and must leave the same trace. */
+/** Seeds divisible by this run twice, and must give the same trace. */
 const repeatEvery = 50;
 
 const { first, end, step, mix } = workerData as Share;
 for (let seed = first; seed < end; seed += step) {
   const { outcome, repeated } = await resultOf(seed);
-  // Copying hundreds of lines to the other thread takes as long as an event or ten.
+  // Copying the trace between threads is slow, so send it only for failures.
   const lines = outcome.violations.length > 0 ? outcome.lines : [];
   parentPort?.postMessage({ outcome: { ...outcome, lines }, repeated });
 }

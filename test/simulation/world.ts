@@ -1,7 +1,7 @@
 /**
- * A world of devices with tabs, relays, wires and disks in one process, driven by one seed. What
- * runs in it is the shipped core and storage logic; the world supplies time, dice, delays, faults
- * and the browser's manners (locks, channels between tabs, a disk that may lose what was relaxed).
+ * Devices, tabs, relays, connections and disks in one process, driven by one seed. They run the
+ * production core and storage logic. The simulation supplies time, randomness, delays, faults and
+ * browser behaviour: locks, channels between tabs, and relaxed durability.
  */
 import { newSpace } from "@skein/shared/space/new-space.ts";
 import { Books } from "./books.ts";
@@ -20,7 +20,7 @@ export class World {
   readonly books: Books;
   readonly relays: readonly SimRelay[];
   readonly devices: readonly SimDevice[];
-  /** Made when it strikes first. */
+  /** Created on first use. */
   equivocator: Promise<Equivocator> | undefined;
   readonly #everybody: SimDevice[];
 
@@ -39,7 +39,7 @@ export class World {
     const devices: SimDevice[] = [];
     for (let index = 0; index < options.devices; index++) {
       const pair = await suite.newSigningPair();
-      // Without a common store relays have nothing to do with each other: the first device joins them.
+      // Relays without a shared store are independent, so the first device connects to all of them.
       const count = index === 0 && !sharedStore ? options.relays : options.linksPerDevice;
       const reached = [...relays.slice(index % relays.length), ...relays].slice(0, count);
       devices.push(
@@ -48,7 +48,8 @@ export class World {
     }
     for (const device of devices) {
       if (options.snapshots && device.index === devices.length - 1) {
-        // Somebody new, when there is something to come in by; at the latest when all heals.
+        // A new device arrives when a snapshot is likely to exist, or at the latest when the faults
+        // end.
         const atMs = (options.faultySeconds * 1_000 * dice.between(60, 130)) / 100;
         ground.schedule.after(atMs, () => {
           if (device.tabs.length === 0) device.arrive();

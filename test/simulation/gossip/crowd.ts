@@ -1,7 +1,7 @@
 /**
- * Many devices that gossip about who is here, on a relay that loses, delays and now and then splits: the
- * code that ships, with toy signatures, virtual time and one seed for all dice. Every whisper is counted
- * with the bytes it takes on the wire.
+ * Many devices that run the production presence gossip through a relay that loses, delays and
+ * partitions messages. It uses toy signatures, virtual time and one seed, and counts each message's
+ * size on the wire.
  */
 import { varintLength } from "@skein/shared/bytes/writer.ts";
 import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
@@ -15,13 +15,13 @@ import { Prng } from "@skein/shared/simulated/prng.ts";
 export interface CrowdOptions {
   readonly seed: number;
   readonly count: number;
-  /** Of whispers, each by itself. */
+  /** The probability that a message is lost. */
   readonly loss: number;
-  /** Whispers that the relay can forward in a second; others wait for their turn. */
+  /** The messages that the relay can forward per second. Further ones queue. */
   readonly perSecond?: number;
 }
 
-/** One way, through a relay. */
+/** The one-way delay through a relay. */
 const delayMs = { least: 15, most: 120 };
 /** Frame type, space number, public key and the cipher's tag. */
 const frameBytes = whisperHeadBytes + 1 + 1 + 32 + 16;
@@ -32,7 +32,7 @@ export interface Member {
   readonly replica: ReplicaId;
   gossiper: Gossiper;
   isAlive: boolean;
-  /** Whispers do not cross from one to another. */
+  /** The member's side of a partition. Messages do not cross between sides. */
   side: number;
   wakeAt: number;
 }
@@ -47,18 +47,18 @@ export class Crowd {
   readonly members: Member[] = [];
   readonly random: Prng;
   nowMs = 1_000_000;
-  /** Since the start: what members said, and what reached them. */
+  /** The total traffic since the start. */
   readonly sent = { whispers: 0, bytes: 0 };
   readonly received = { whispers: 0, bytes: 0 };
-  /** After anything that may have changed what a member believes. */
+  /** Called whenever a member's view of presence may have changed. */
   onChanged: (member: Member) => void = () => {};
   readonly #options: CrowdOptions;
   readonly #membersById = new Map<ReplicaId, Member>();
-  /** When the relay has forwarded all that waits. */
+  /** When the relay's queue will be empty. */
   #busyUntilMs = 0;
   readonly #agenda = new Map<number, (Arrival | Member)[]>();
 
-  /** All know each other, as after a while. */
+  /** All members know each other from the start. */
   constructor(options: CrowdOptions) {
     this.#options = options;
     this.random = new Prng(options.seed);
@@ -103,7 +103,7 @@ export class Crowd {
     return one;
   }
 
-  /** Somebody opens another document; the version under which everybody is to know it. */
+  /** Opens another document. Returns the presence version that the others must learn. */
   change(member: Member): number {
     const where = documentId(this.random.bytes(idBytes.document));
     member.gossiper.set({ status: "online", where, typing: false });
@@ -111,7 +111,7 @@ export class Crowd {
     return member.gossiper.presence.voice.rumour?.version ?? 0;
   }
 
-  /** The device starts anew, and knows what a relay tells it: up to 20 who are present. */
+  /** Restarts the device, which then knows only the up to 20 present devices that a relay lists. */
   restart(member: Member): void {
     const present = this.#some(
       this.alive.filter((each) => each !== member).map(({ replica }) => replica),
@@ -123,7 +123,7 @@ export class Crowd {
     this.#look(member);
   }
 
-  /** The relay does nothing for a while, and then everything in its order. */
+  /** Pauses the relay, which then forwards its queue in order. */
   stall(ms: number): void {
     this.#busyUntilMs = Math.max(this.#busyUntilMs, this.nowMs) + ms;
   }
@@ -133,7 +133,10 @@ export class Crowd {
     return perSecond === undefined ? 0 : 1_000 / perSecond;
   }
 
-  /** Virtual time passes; `each` is called after every second, and ends it by returning true. */
+  /**
+   * Advances virtual time. `each` is called after every second, and stops the run by returning
+   * true.
+   */
   run(durationMs: number, each: () => boolean = () => false): void {
     const start = this.nowMs;
     while (this.nowMs < start + durationMs) {
@@ -151,7 +154,7 @@ export class Crowd {
   #newMember(index: number): Member {
     const id = new Uint8Array(16);
     new DataView(id.buffer).setUint32(12, index);
-    // Ids are hashes of keys: anywhere among all.
+    // Spread the ids evenly, as hashes of keys would be.
     new DataView(id.buffer).setUint32(0, Math.imul(index + 1, 0x9e37_79b1) >>> 0);
     const replica = Array.from(id, (byte) => byte.toString(16).padStart(2, "0")).join("");
     const gossiper = new Gossiper({
@@ -221,7 +224,7 @@ export class Crowd {
 
 const signed = (content: RumourContent): Rumour => ({ ...content, signature });
 
-/** On the wire: what encoding would say, which now and then is asked. */
+/** Wire sizes are calculated, and occasionally checked against the real encoding. */
 let asked = 0;
 function bytesOf({ content }: Outgoing): number {
   const length = plainLengthOf(content);

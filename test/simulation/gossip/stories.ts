@@ -1,21 +1,21 @@
 /**
- * What a crowd that gossips has to show: how soon all know a change, who is wrongly shown as gone, how
- * soon a dead device is noticed, and how soon all are together again after a cut. One seed, one course.
+ * Deterministic gossip scenarios. They measure how fast a change spreads, how many devices are
+ * wrongly shown as offline, how soon a dead device is noticed, and how soon a partition heals.
  */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { Crowd, type CrowdOptions, type Member } from "./crowd.ts";
 
 export interface Spread {
-  /** Of each change, the seconds until the last one knew it. */
+  /** For each change, the seconds until the last device knew of it. */
   readonly allKnewS: readonly number[];
-  /** By each replica and second, as it was said and as it came. */
+  /** Per replica and second. */
   readonly sentBytes: number;
   readonly receivedBytes: number;
-  /** Of live members, as shown to others, the part that was shown as gone. */
+  /** The fraction of live members that others showed as offline. */
   readonly wronglyGone: number;
 }
 
-/** One change a second among all, for so long. */
+/** Makes one change per second in the whole group. */
 export function spread(options: CrowdOptions, seconds: number, patienceS = 30): Spread {
   const crowd = new Crowd(options);
   const open = new Map<ReplicaId, { version: number; atMs: number; left: Set<Member> }>();
@@ -48,7 +48,7 @@ export function spread(options: CrowdOptions, seconds: number, patienceS = 30): 
     const member = crowd.anybody();
     if (!open.has(member.replica)) {
       const left = new Set(crowd.members.filter((each) => each !== member));
-      // Registered first: small crowds are told at once.
+      // Record the change first, because small groups receive it immediately.
       const change = { version: Number.POSITIVE_INFINITY, atMs: crowd.nowMs, left };
       open.set(member.replica, change);
       change.version = crowd.change(member);
@@ -66,7 +66,7 @@ export function spread(options: CrowdOptions, seconds: number, patienceS = 30): 
 }
 
 export interface Death {
-  /** Seconds until somebody found out, and until it was shown as gone to everybody. */
+  /** Seconds until the first device noticed. `allS` is the time until all showed it as offline. */
   readonly noticedS: number;
   readonly allS: number;
 }
@@ -96,7 +96,7 @@ export function death(options: CrowdOptions, patienceS = 60, afterMs = 2_000): D
   return { noticedS, allS };
 }
 
-/** A cut between two halves that heals by itself: seconds until everybody is shown to everybody again. */
+/** Partitions the group in half. Returns the seconds from healing until all devices see each other. */
 export function heal(options: CrowdOptions, cutS: number, patienceS = 120): number {
   const crowd = new Crowd(options);
   crowd.run(2_000);
@@ -113,7 +113,7 @@ export function heal(options: CrowdOptions, cutS: number, patienceS = 120): numb
   return healedS;
 }
 
-/** Seconds until a device that starts anew knows everybody, and everybody knows it again. */
+/** Seconds until a restarted device and all others see each other. */
 export function comeBack(options: CrowdOptions, patienceS = 60): number {
   const crowd = new Crowd(options);
   crowd.run(2_000);
@@ -132,14 +132,14 @@ export function comeBack(options: CrowdOptions, patienceS = 60): number {
 }
 
 export interface Stall {
-  /** Of what is shown of others, the part that was wrong at the worst moment. */
+  /** The peak fraction of devices that were wrongly shown as offline. */
   readonly goneMost: number;
-  /** What each said in a second when it was over, and in the worst one. */
+  /** Messages per device and second, after the stall and at the peak. */
   readonly whispersAfter: number;
   readonly whispersMost: number;
 }
 
-/** A relay does nothing for a while and has hardly more time than it needs: nobody is gone for it. */
+/** Pauses a relay that has little spare capacity. No device should appear offline as a result. */
 export function stall(options: CrowdOptions, seconds: number): Stall {
   const crowd = new Crowd(options);
   crowd.run(3_000);
@@ -157,7 +157,7 @@ export function stall(options: CrowdOptions, seconds: number): Stall {
   return { goneMost, whispersAfter, whispersMost };
 }
 
-/** What each says in a second while nothing happens, in bytes. */
+/** The bytes that an idle device sends per second. */
 export function quiet(options: CrowdOptions, seconds: number): number {
   const crowd = new Crowd(options);
   crowd.run(20_000);
@@ -171,7 +171,7 @@ const knowsAll =
   ({ gossiper }: Member): boolean =>
     gossiper.presence.hereCount === crowd.members.length - 1;
 
-/** Of many, the one that so many are not above. */
+/** The value that the fraction `part` of the values does not exceed. */
 export function quantile(values: readonly number[], part: number): number {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.min(sorted.length - 1, Math.ceil(part * sorted.length) - 1)] ?? Number.NaN;
