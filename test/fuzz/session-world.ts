@@ -199,7 +199,7 @@ export function checkBacklog(connection: Connection): void {
       sentBytes <= limits.windowBytes + limits.runBytesMax + 64 * limits.runEntriesMax &&
       receivedBytes <= 3 * limits.windowBytes &&
       wants <= limits.wantsMax &&
-      logs <= 3 * limits.logsMax;
+      logs <= limits.logsEverMax + limits.logsMax + limits.rowsMax;
     if (isBounded) continue;
     throw new Broken(
       `backlog: ${sentBytes} bytes sent, ${receivedBytes} received, ${wants} questions, ${logs} logs`,

@@ -154,6 +154,7 @@ const mutatingMethods: ReadonlySet<PropertyKey> = new Set([
   "dropBodies",
   "restoreBodies",
   "putRegisters",
+  "dropRegisters",
   "putCertificate",
   "putRotation",
 ] satisfies (keyof MemoryRelayStore)[]);

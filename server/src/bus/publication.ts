@@ -37,6 +37,8 @@ export type Publication =
   | { readonly kind: "began"; readonly heads: readonly LogHead[] }
   /** The space's keys have changed: the store has the newest certificate. */
   | { readonly kind: "rekeyed" }
+  /** The store has a new list of retired replicas. */
+  | { readonly kind: "retired" }
   /** A relay has loaded the space. Others compare these digests to see if they missed anything. */
   | { readonly kind: "opened"; readonly logs: Uint8Array; readonly registers: Uint8Array };
 
@@ -51,6 +53,7 @@ const kinds = {
   branchRun: 7,
   opened: 8,
   rekeyed: 9,
+  retired: 10,
 } as const;
 const everybody = new Uint8Array(idBytes.replica);
 
@@ -77,6 +80,7 @@ export function encodePublication(publication: Publication): Uint8Array<ArrayBuf
     case "split":
       return writer.raw(bytesOfId(publication.signer)).finish();
     case "rekeyed":
+    case "retired":
       return writer.finish();
     case "opened":
       return writer.raw(publication.logs).raw(publication.registers).finish();
@@ -146,12 +150,14 @@ export function decodePublication(space: SpaceTag, bytes: Uint8Array): Publicati
         return { kind: "split", signer: replicaId(reader.raw(idBytes.replica)) };
       case kinds.rekeyed:
         return { kind: "rekeyed" };
+      case kinds.retired:
+        return { kind: "retired" };
       case kinds.opened: {
         const [logs, registers] = [reader.raw(digestBytes), reader.raw(digestBytes)];
         return { kind: "opened", logs: logs.slice(), registers: registers.slice() };
       }
       case kinds.began: {
-        const heads = reader.list(limits.logsMax, (row) => {
+        const heads = reader.list(limits.logsEverMax, (row) => {
           const replica = replicaId(row.raw(idBytes.replica));
           const publicKey = row.raw(publicKeyBytes).slice();
           const [from, to] = [row.varint(), row.varint()];

@@ -27,7 +27,7 @@ import {
   type FoundInvite,
   type Invite,
   inviteMemoryMs,
-  invitesPerSpaceMax,
+  hasRoomForInvite,
   cappedCost,
   mayGrow,
   mayKeepBlob,
@@ -55,6 +55,7 @@ import {
   isAddressed,
   matchesInbox,
 } from "@skein/shared/log/addressed.ts";
+import { type RetiredGroup, RetiredReplicas } from "@skein/shared/log/retirement.ts";
 
 interface Space {
   certificate: StoredCertificate | undefined;
@@ -258,6 +259,21 @@ export class MemoryRelayStore implements RelayStore {
     });
   }
 
+  dropRegisters(space: SpaceTag, groups: readonly RetiredGroup[]): Promise<void> {
+    return this.#inOrder(async () => {
+      const counters = this.#space(space);
+      const retired = new RetiredReplicas(groups);
+      for (const [key, register] of counters.registers) {
+        if (!retired.covers(register)) continue;
+        const cost = registerCost(register.bytes.length);
+        counters.registers.delete(key);
+        counters.bytes -= cost;
+        counters.registerBytes -= cappedCost(register.name, cost);
+        this.#logs.deleteRegister(space, register);
+      }
+    });
+  }
+
   async certificate(space: SpaceTag): Promise<StoredCertificate | undefined> {
     this.#assertOpen();
     return this.#spaces.get(space)?.certificate;
@@ -452,7 +468,7 @@ export class MemoryRelayStore implements RelayStore {
     const held = this.#invites.get(key);
     if (held !== undefined && held.space !== space) return "taken";
     if (held?.revoked === true) return "revoked";
-    if (held === undefined && this.#countInvites(space) >= invitesPerSpaceMax) return "full";
+    if (held === undefined && !this.#hasRoomForInvite(space)) return "full";
     this.#invites.set(key, {
       codeHash: invite.codeHash.slice(),
       expiresMs: invite.expiresMs,
@@ -538,10 +554,12 @@ export class MemoryRelayStore implements RelayStore {
     return held;
   }
 
-  #countInvites(space: SpaceTag): number {
-    let count = 0;
-    for (const { space: owner } of this.#invites.values()) if (owner === space) count++;
-    return count;
+  #hasRoomForInvite(space: SpaceTag): boolean {
+    const all = [...this.#invites.values()].filter((each) => each.space === space);
+    const unspent = all.filter(
+      ({ revoked, uses, used }) => !revoked && (uses === 0 || used < uses),
+    );
+    return hasRoomForInvite(unspent.length, all.length);
   }
 
   #space(tag: SpaceTag): Space {

@@ -62,6 +62,7 @@ export function pacedStore(
       return store.putRotation(space, rotation);
     },
     rotations: (space, previous) => store.rotations(space, previous),
+    ...(store.dropRegisters && { dropRegisters: store.dropRegisters.bind(store) }),
     ...(store.putMarkers && { putMarkers: store.putMarkers.bind(store) }),
     ...(store.sponsorSpace && { sponsorSpace: store.sponsorSpace.bind(store) }),
     ...(store.clearSponsor && { clearSponsor: store.clearSponsor.bind(store) }),

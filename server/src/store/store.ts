@@ -9,6 +9,7 @@ import type { LogStore, StoredRegister } from "@skein/shared/log/store.ts";
 import type { PutBlob } from "../blobs/blob-bytes.ts";
 import type { ReclaimScope } from "../blobs/leased-blobs.ts";
 import { type InboxFilter, isAddressed } from "@skein/shared/log/addressed.ts";
+import type { RetiredGroup } from "@skein/shared/log/retirement.ts";
 
 /** @public */
 export type { PutBlob } from "../blobs/blob-bytes.ts";
@@ -152,6 +153,13 @@ export interface RelayStore extends LogStore {
    * `registers`. Without it, devices broadcast their receipts.
    */
   addressedRegisters?(space: SpaceTag, filter: InboxFilter): Promise<readonly StoredRegister[]>;
+
+  /**
+   * Deletes the registers in each group's scope, and frees their quota. With a store that lacks this
+   * method, the logs and registers of former members keep counting.
+   */
+  dropRegisters?(space: SpaceTag, groups: readonly RetiredGroup[]): Promise<void>;
+
   certificate(space: SpaceTag): Promise<StoredCertificate | undefined>;
 
   /**
@@ -323,7 +331,13 @@ export const cappedCost = (name: string, cost: number): number =>
 
 /** About a dozen rotations of the largest space, or eight hundred of one with fifty devices. */
 export const rotationBytesPerSpaceMax = 8 * 1_048_576;
-/** Live and revoked invites per space. Far more than normal use needs. */
+/** Invites per space that are neither revoked nor used up. Far more than normal use needs. */
 export const invitesPerSpaceMax = 256;
+/** Including the others, which are remembered until `inviteMemoryMs` after they expire. */
+export const rememberedInvitesMax = 2_048;
+
+export const hasRoomForInvite = (unspent: number, remembered: number): boolean =>
+  unspent < invitesPerSpaceMax && remembered < rememberedInvitesMax;
+
 /** How long an expired invite is still reported as expired instead of unknown. */
 export const inviteMemoryMs = 30 * 86_400_000;

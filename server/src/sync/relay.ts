@@ -37,6 +37,7 @@ import { type Earlier, readEarlier } from "./rotations.ts";
 import type { RelayStore } from "../store/store.ts";
 import { type Rate, TokenBucket } from "../limits/token-bucket.ts";
 import { OrderSweep } from "./truncation.ts";
+import { canRetire, mayHaveRetired, readRetiredList } from "./retired-list.ts";
 
 export interface RelayOptions {
   readonly env: Env;
@@ -143,6 +144,7 @@ export class Relay implements ConnectionHost {
       // Heartbeats speed up failover, which needs another relay.
       declines: this.#options.bus.isAlone === true ? capabilities.beats : 0,
       hasInboxes: this.#options.store.addressedRegisters !== undefined,
+      canRetire: canRetire(this.#options.store),
     });
     const { helloSignatures: rate, env } = this.#options;
     const helloSignatures = rate && new TokenBucket(rate, env.clock.now());
@@ -360,6 +362,9 @@ export class Relay implements ConnectionHost {
         store.registers(tag),
         store.certificate(tag),
       ]);
+      const retiredList = mayHaveRetired(store, certificate)
+        ? await readRetiredList(store, tag)
+        : undefined;
       const room = new Room({
         tag,
         number: this.#nextRoom(),
@@ -372,6 +377,7 @@ export class Relay implements ConnectionHost {
         heads,
         registers,
         certificate,
+        retiredList,
         meanwhile,
         missed,
         turns: this.#pollSlots,

@@ -44,6 +44,9 @@ import { begin, takeOrder, unheldOf } from "./truncation.ts";
 import type { TaskSemaphore } from "../limits/task-semaphore.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
 import { Inboxes } from "./inboxes.ts";
+import { retirementVersion } from "@skein/shared/log/retirement.ts";
+import { mayHaveRetired } from "./retired-list.ts";
+import { Retirements } from "./retirements.ts";
 
 /** The most connected replicas that a new session is given as gossip partners. */
 const presentMax = 20;
@@ -64,6 +67,8 @@ export interface RoomOptions {
    * The newest access certificate. A joining session may have been checked against an older one.
    */
   readonly certificate: StoredCertificate | undefined;
+  /** See retired-list.ts. */
+  readonly retiredList?: StoredRegister | undefined;
   /** Bus messages received while the room was loading. */
   readonly meanwhile: readonly Uint8Array[];
   /** True if some of those messages were lost. */
@@ -103,6 +108,9 @@ export class Room implements ExchangeHost {
   readonly #options: RoomOptions;
   readonly #exchange: Exchange;
   readonly #inboxes: Inboxes;
+  readonly #retirements: Retirements;
+  /** Sessions that are running a command to retire replicas. Each may run one. */
+  readonly #retiring = new Set<Session>();
   readonly #poller: StorePoller;
   readonly #subscription: Subscription;
   /** Sessions that are running a command to erase bodies. It is costly, so each may run one. */
@@ -142,6 +150,10 @@ export class Room implements ExchangeHost {
     });
     this.#inboxes = new Inboxes(options, () => this.#notifyIfEmpty());
     if (store.addressedRegisters !== undefined) this.#exchange.inbox = this.#inboxes;
+    this.#retirements = new Retirements(options, this.#exchange, () =>
+      this.#publish({ kind: "retired" }),
+    );
+    this.#exchange.retirement = this.#retirements;
     this.#poller = new StorePoller({
       tag,
       store,
@@ -170,7 +182,11 @@ export class Room implements ExchangeHost {
 
   /** True if there are no sessions and no pending writes. */
   get isEmpty(): boolean {
-    return this.#exchange.sessions.size === 0 && this.#exchange.idle && this.#inboxes.isIdle;
+    return (
+      this.#exchange.sessions.size + this.#retiring.size === 0 &&
+      this.#exchange.idle &&
+      this.#inboxes.isIdle
+    );
   }
 
   enter({ connection, hello, mode, replicas, certificate }: Entrant): void {
@@ -196,6 +212,7 @@ export class Room implements ExchangeHost {
       this.#lastCertificateId = { n, hash };
     }
     this.#certificates.set(session, this.#lastCertificateId);
+    this.#retirements.reinstate(session.proven);
     this.#exchange.join(session);
     connection.accept(hello, session, certificate.n, present);
   }
@@ -308,6 +325,19 @@ export class Room implements ExchangeHost {
         else answer(codeOfFault(outcome.fault), outcome.words);
       };
       return effects.start(dropped, done, failed);
+    }
+    if (frame.order[0] === retirementVersion) {
+      if (this.#retiring.has(session)) {
+        return answer(codes.unavailable, "the previous command is still running");
+      }
+      this.#retiring.add(session);
+      const taken = this.#retirements.take(frame.order.slice()).finally(() => {
+        this.#retiring.delete(session);
+        this.#notifyIfEmpty();
+      });
+      const done = (refusal: Refusal | undefined): void =>
+        refusal ? answer(codeOfFault(refusal.fault), refusal.words) : answer(0, "");
+      return effects.start(taken, done, failed);
     }
     if (frame.order[0] === rotationVersion) {
       const taken = takeRotation({ store, suite }, tag, frame.order.slice());
@@ -455,6 +485,8 @@ export class Room implements ExchangeHost {
       }
       case "rekeyed":
         return this.#refreshCertificate();
+      case "retired":
+        return this.#refreshRetired();
       case "split":
         return this.#exchange.splitElsewhere(publication.signer);
       case "whisper":
@@ -474,6 +506,19 @@ export class Room implements ExchangeHost {
     this.#storeFailed = false;
     this.#poller.look();
     this.#refreshCertificate();
+    if (mayHaveRetired(this.#options.store, this.#newest)) this.#refreshRetired();
+  }
+
+  #refreshRetired(): void {
+    const { effects, explain } = this.#options;
+    effects.start(
+      this.#retirements.refresh(),
+      (hasChanged) => {
+        // This room may have refused the registers of a replica that was reinstated elsewhere.
+        if (hasChanged) this.#poller.look();
+      },
+      (error) => void explain(error),
+    );
   }
 
   #refreshCertificate(): void {

@@ -6,7 +6,7 @@
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { branchesForkedFrom, signerOf } from "@skein/shared/log/branch.ts";
+import { branchesForkedFrom, ifBranch, signerOf } from "@skein/shared/log/branch.ts";
 import { isRefusal, type Refusal, refused } from "@skein/shared/log/refusal.ts";
 import type { LogBase, LogHead } from "@skein/shared/log/store.ts";
 import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
@@ -23,7 +23,7 @@ export interface OrderContext {
 /**
  * Stores an order if an owner signed it and it may replace the stored one. Returns its new log
  * bases, so that logs not stored here can adopt them immediately. Returns none if another order
- * stays in place, even one with the same number.
+ * stays in place, even one with the same number, unless this one continues it.
  */
 export async function takeOrder(
   { store, suite }: OrderContext,
@@ -44,7 +44,14 @@ export async function takeOrder(
     await store.orderDone(space, kept.number);
     kept = await put();
   }
-  return equalBytes(kept.bytes, bytes) ? order.bases : [];
+  return equalBytes(kept.bytes, bytes) || continues(bytes, kept.bytes) ? order.bases : [];
+}
+
+/** Whether an order lists further logs of the same snapshot, for which the first had no room. */
+function continues(order: Uint8Array, firstOrder: Uint8Array): boolean {
+  const [next, first] = [parseTruncation(order), parseTruncation(firstOrder)];
+  if (isMalformed(next) || isMalformed(first) || first.rows.length < limits.logsMax) return false;
+  return next.number === first.number && equalBytes(next.snapshot, first.snapshot);
 }
 
 /** Whether this is the final order, which deletes the space for everyone and names no snapshot. */
@@ -101,7 +108,7 @@ export async function begin(
   if (bases.length === 0) return [];
   const heads = await store.heads(space);
   const held = new Set(heads.map(({ replica }) => replica));
-  let newMax = limits.logsMax - held.size;
+  let newMax = limits.logsEverMax - held.size;
   const fitting: LogBase[] = [];
   for (const base of bases) {
     if (await holdsAny(store, space, branchesForkedFrom(heads, base), base)) continue;
@@ -154,6 +161,14 @@ export class OrderSweep {
     // Orders are validated before they are stored. One in an unsupported format has no effect.
     const rows = isMalformed(parsed) ? [] : parsed.rows;
     const bases = rows.map((row) => baseOfRow(suite, row));
+    // No device remains to list the logs for which the final order had no room.
+    if (rows.length >= limits.logsMax && isFinal(order.bytes)) {
+      const listed = new Set(bases.map(({ replica }) => replica));
+      for (const { replica, publicKey, to: seq, hash, branch } of await store.heads(space)) {
+        if (!listed.has(replica))
+          bases.push({ replica, publicKey, seq, hash, ...ifBranch(branch) });
+      }
+    }
     began(space, await begin(store, space, bases));
     await store.orderDone(space, order.number);
   }

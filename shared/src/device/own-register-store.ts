@@ -10,7 +10,7 @@
  * Invariants:
  * 1. A version number is used once per register.
  * 2. A published vector contains every earlier one, including those read back. If the user does not
- *    share read receipts, read marks are empty.
+ *    share read receipts, read marks are empty. Rows of former members may go (published-rows.ts).
  * 3. A notice that supersedes one that was read back keeps offering its snapshot, unless this
  *    device withdrew it or has a newer one. A notice that has already lost to a local version is
  *    never read back. A newer notice without an offer counts as a withdrawal. Withdrawals are
@@ -21,7 +21,7 @@ import { dominates, mergeVectors, type VersionVector } from "../clock/version-ve
 import type { EntrySealer } from "../crypto/seal.ts";
 import { openRegister, sealRegister } from "../crypto/sealed-register.ts";
 import type { Env } from "../env.ts";
-import type { DocumentId } from "../id/id.ts";
+import type { DocumentId, ReplicaId } from "../id/id.ts";
 import type { Plain } from "../log/plain.ts";
 import type { StoredRegister } from "../log/store.ts";
 import { type RegisterTopic, topicName, topicOfPart } from "./register-topics.ts";
@@ -52,6 +52,7 @@ import {
   offeredIn,
   type Value,
 } from "./topic-values.ts";
+import { publishedRows } from "./published-rows.ts";
 
 /** The minimum interval between two versions of a register. */
 const everyMs = 1_000;
@@ -86,6 +87,7 @@ export class OwnRegisterStore {
   readonly #env: Env;
   readonly #sealer: EntrySealer;
   readonly #pace: RegisterPace;
+  readonly #formerLogs: () => ReadonlyMap<ReplicaId, number>;
   readonly #states = new Map<string, RegisterState>();
   /** The plaintext values of the registers that this instance encrypted. */
   readonly #sealed = new WeakMap<
@@ -103,7 +105,13 @@ export class OwnRegisterStore {
   /** The entry count of the newest snapshot that this device is known to have offered. */
   #largestOffer = 0;
 
-  constructor(env: Env, sealer: EntrySealer, pace = registerPace) {
+  constructor(
+    env: Env,
+    sealer: EntrySealer,
+    pace = registerPace,
+    formerLogs = (): ReadonlyMap<ReplicaId, number> => nothingRead,
+  ) {
+    this.#formerLogs = formerLogs;
     this.#env = env;
     this.#sealer = sealer;
     this.#pace = pace;
@@ -133,7 +141,9 @@ export class OwnRegisterStore {
     }
     // Publish the union if it exceeds the version that was read back.
     const merged = mergeVectors(state.value, vector);
-    state.dirty ||= this.#isPrivate(topic) ? vector.size > 0 : !dominates(vector, merged);
+    state.dirty ||= this.#isPrivate(topic)
+      ? vector.size > 0
+      : !dominates(vector, this.#published(topic, merged));
     state.value = merged;
   }
 
@@ -338,7 +348,8 @@ export class OwnRegisterStore {
   *vectors(): Iterable<OwnVector> {
     for (const { topic, value, given } of this.#states.values()) {
       if (!isVector(value) || this.#isPrivate(topic) || this.#isHeld(topic)) continue;
-      yield { document: topic.kind === "read" ? topic.document : undefined, vector: value, given };
+      const vector = this.#published(topic, value);
+      yield { document: topic.kind === "read" ? topic.document : undefined, vector, given };
     }
   }
 
@@ -460,11 +471,21 @@ export class OwnRegisterStore {
 
   get #logCount(): number {
     const clock = this.#states.get("clock")?.value;
-    return clock !== undefined && isVector(clock) ? clock.size : 0;
+    if (clock === undefined || !isVector(clock)) return 0;
+    let count = clock.size;
+    for (const log of this.#formerLogs().keys()) if (clock.has(log)) count--;
+    return count;
+  }
+
+  #published({ kind }: RegisterTopic, vector: VersionVector): VersionVector {
+    return publishedRows(vector, kind === "clock", this.#formerLogs());
   }
 
   async #seal(state: RegisterState, now: number): Promise<StoredRegister> {
-    const value = this.#isPrivate(state.topic) ? nothingRead : state.value;
+    const whole = this.#isPrivate(state.topic) ? nothingRead : state.value;
+    const value = isVector(whole) ? this.#published(state.topic, whole) : whole;
+    // A readmitted member's inbox must get the rows that this version omits.
+    state.given = this.#published(state.topic, state.given);
     state.dirty = false;
     state.sealedAtMs = now;
     state.number++;
@@ -483,7 +504,9 @@ export class OwnRegisterStore {
       throw new Error(`the ${topic.kind} register does not hold a vector`);
     const merged = mergeVectors(state.value, vector);
     if (merged === state.value) return;
+    const isNews = !dominates(state.value, this.#published(topic, merged));
     state.value = merged;
+    if (!isNews) return;
     // Write nothing, because even the timing would reveal when the user reads.
     if (this.#isPrivate(topic)) return;
     state.dirty = true;

@@ -15,7 +15,7 @@ import {
 
 const format = 1;
 /** The most replicas in a vector that fits in a register. */
-const replicasMax = 3_000;
+export const vectorRowsMax = 3_000;
 
 export function encodeVectorRegister(vector: VersionVector): Uint8Array<ArrayBuffer> {
   const writer = new Writer().u8(format);
@@ -27,7 +27,7 @@ export function encodeVectorRegister(vector: VersionVector): Uint8Array<ArrayBuf
 export const decodeVectorRegister = (bytes: Uint8Array): VersionVector | Malformed =>
   decode(bytes, (reader) => {
     readFormat(reader);
-    const vector = readVector(reader, replicasMax);
+    const vector = readVector(reader, vectorRowsMax);
     readPadding(reader);
     return vector;
   });

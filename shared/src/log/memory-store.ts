@@ -145,6 +145,10 @@ export class MemoryLogStore implements LogStore {
     return [...(this.#open(space)?.registers.values() ?? [])].filter(isWanted);
   }
 
+  deleteRegister(space: SpaceTag, { replica, name }: StoredRegister): void {
+    this.#open(space)?.registers.delete(registerKey(replica, name));
+  }
+
   async putRegisters(
     space: SpaceTag,
     registers: readonly StoredRegister[],

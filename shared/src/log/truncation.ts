@@ -22,7 +22,7 @@ import { readSuiteId, type SuiteId, type VerifyingSuite } from "./suite.ts";
 
 /** An order without branches must use version 1, so the encoding is unique. */
 const versions = { plain: 1, branched: 2 } as const;
-/** The maximum number of logs in a space. */
+/** A space with more logs takes several orders. */
 const rowsMax = 3_000;
 export const truncationBytesMax = 245_760;
 

@@ -30,8 +30,10 @@ export const limits = {
   windowBytes: 1_048_576,
   /** Spaces on one connection. Each private conversation is a space too. */
   spacesMax: 512,
-  /** Logs in one space. A receipt with a row for each fits in `registerBytesMax`. */
+  /** Logs in use in one space. A receipt with a row for each fits in `registerBytesMax`. */
   logsMax: 3_000,
+  /** Including those of former members and revoked devices. Their ids fit in one command. */
+  logsEverMax: 12_000,
   /** Conflicting continuations of one replica's log. They come from rare copies of a profile. */
   branchesMax: 16,
   /** Rows in one `heads`, `versions` or `stored` frame: 3,000 of at most 64 bytes fit a frame. */

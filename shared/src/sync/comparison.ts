@@ -15,6 +15,7 @@ import type { Cursors } from "./cursors.ts";
 import { pages, Pages } from "./pages.ts";
 import type { Sending } from "./sending.ts";
 import type { Session, SessionOwner } from "./session.ts";
+import type { RegisterView } from "./retirement-rules.ts";
 
 type Of<Type extends Frame["type"]> = Extract<Frame, { type: Type }>;
 
@@ -53,6 +54,8 @@ export class Comparison {
   /** Whether our list of heads is due but being withheld. */
   #owesHeads = false;
   #sentDigest: Uint8Array | undefined;
+  /** Our first digest of the registers, until the peer's arrives. */
+  #openingDigest: Uint8Array | undefined;
   #hearsRegisters = false;
   #sentVersions = false;
   /** Whether the peer's complete list of registers was handled in this round. */
@@ -84,7 +87,8 @@ export class Comparison {
     const { session, owner } = this.#options;
     const { holdings } = owner;
     this.#beginRound(Number.NEGATIVE_INFINITY);
-    const [logs, registers] = [holdings.logDigest(), holdings.registerDigest()];
+    const [logs, registers] = [holdings.logDigest(), this.#view.registerDigest()];
+    if (!this.#hearsRegisters) this.#openingDigest = registers;
     session.connection.send({ type: "digest", space: session.mySpace, logs, registers });
     this.#sentDigest = logs.slice();
     // An equal digest gets no reply, but a list does.
@@ -145,9 +149,14 @@ export class Comparison {
       // Our logs grew since our digest. The peer sees no difference, so it never lists first.
       this.#sendHeads(false);
     } else this.#sendHeads();
-    if (equalBytes(frame.registers, holdings.registerDigest())) {
+    const view = this.#view;
+    const registers = view.registerDigest(frame.registers);
+    // Both sides open with a digest, so the peer sees the same difference and lists unasked.
+    const peerWillList = this.#openingDigest && equalBytes(this.#openingDigest, registers);
+    this.#openingDigest = undefined;
+    if (equalBytes(frame.registers, registers)) {
       owner.onListed(session, { kind: "equal", what: "versions" });
-    } else this.#sendVersions();
+    } else if (!(view.listsSecond && peerWillList)) this.#sendVersions();
   }
 
   #markAllInSync(): void {
@@ -292,12 +301,18 @@ export class Comparison {
 
   // Registers
 
+  get #view(): RegisterView {
+    const { session, owner } = this.#options;
+    return owner.retirement?.viewFor(session) ?? owner.holdings;
+  }
+
   #sendVersions(): void {
     if (this.#sentVersions) return;
     this.#sentVersions = true;
-    const { session, owner } = this.#options;
-    const rows: VersionRow[] = [];
-    for (const register of owner.holdings.registers) {
+    const { session } = this.#options;
+    const { registers, declined = [] } = this.#view;
+    const rows = [...declined];
+    for (const register of registers) {
       const { replica, name, number } = register;
       rows.push({ replica, name, number, hash8: register.bodyHash.subarray(0, 8) });
     }
@@ -308,13 +323,16 @@ export class Comparison {
 
   onVersions(rows: readonly VersionRow[]): void {
     const { session, owner } = this.#options;
-    this.#sendVersions();
     if (this.#receivedVersions) return;
+    const view = this.#view;
     const theirs = new Map(rows.map((row) => [byRegister(row), row]));
     const inPage = this.#versionsPages.next(rows, byRegister);
     this.#receivedVersions = this.#versionsPages.complete;
+    view.onListed?.(rows, this.#receivedVersions);
+    // A view's list depends on all pages of the peer's.
+    if (this.#receivedVersions || view.onListed === undefined) this.#sendVersions();
     owner.onListed(session, { kind: "versions", rows, isComplete: this.#receivedVersions });
-    for (const register of owner.holdings.registers) {
+    for (const register of view.registers) {
       const key = byRegister(register);
       if (!inPage(key)) continue;
       const row = theirs.get(key);

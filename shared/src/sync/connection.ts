@@ -127,6 +127,8 @@ export interface ConnectionOptions {
   readonly durable: boolean;
   /** This side is a relay that stores the receipts addressed to each member. */
   readonly hasInboxes?: boolean;
+  /** This side is a relay that can retire replicas. Devices always can. */
+  readonly canRetire?: boolean;
   /** A bit set of the peer's capabilities to ignore. */
   readonly declines?: number;
 }
@@ -189,6 +191,7 @@ export class Connection {
         capabilities.checksHeads |
         capabilities.rotations |
         (options.hasInboxes === true ? capabilities.inboxes : 0) |
+        (options.canRetire === true || options.party === "device" ? capabilities.retirement : 0) |
         (options.wire.hearsBeats === true ? capabilities.beats : 0),
     });
   }

@@ -55,6 +55,7 @@ import { RegisterIntake } from "./register-intake.ts";
 import { extendForkProof } from "./fork-proof.ts";
 import { HeadReloader } from "./head-reloader.ts";
 import { EntryRequests } from "./entry-requests.ts";
+import type { RetirementRules } from "./retirement-rules.ts";
 
 /** The store, scoped to one space. */
 export interface SpaceStore {
@@ -133,6 +134,7 @@ export class Exchange implements SessionOwner, IntakeHost {
   /** Whether an own log may be about to be replaced. Meanwhile it is not served or split. */
   isWithheld: ((replica: ReplicaId) => boolean) | undefined;
   inbox: InboxEnd | undefined;
+  retirement: RetirementRules | undefined;
   readonly #splitting = new SparseSet<ReplicaId>();
   #holdsBack = false;
   /** For each log, the last entry requested again because only a peer still has its body. */
@@ -370,7 +372,7 @@ export class Exchange implements SessionOwner, IntakeHost {
   onRun(session: Session, publicKey: Uint8Array, run: Run): void {
     if (!this.holdings.head(run.replica)) {
       const isCounted = this.#publicKeys.has(run.replica);
-      if (!isCounted && this.holdings.logs.size + this.#publicKeys.size >= limits.logsMax) {
+      if (!isCounted && !this.#hasRoomFor(run)) {
         return session.leave(codes.tooLarge, 0, `${limits.logsMax} ${tooManyLogs}`);
       }
       this.#publicKeys.set(run.replica, publicKey);
@@ -378,6 +380,14 @@ export class Exchange implements SessionOwner, IntakeHost {
     const listings = session.listingsOf(run.replica);
     const offer = () => this.#intake.offer(session, publicKey, run, listings);
     if (!this.mendsWith(session, publicKey, run, offer)) offer();
+  }
+
+  #hasRoomFor(run: Run): boolean {
+    const count = this.holdings.logs.size + this.#publicKeys.size;
+    if (count >= limits.logsEverMax) return false;
+    // A device learns who has left only from the logs, so relays enforce the lower limit.
+    if (count < limits.logsMax || this.#options.forwards === "held") return true;
+    return this.retirement?.hasRoomFor?.(run, this.#publicKeys.rows.keys()) === true;
   }
 
   mendsWith(session: Session, publicKey: Uint8Array, run: Run, over?: () => void): boolean {

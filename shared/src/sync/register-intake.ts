@@ -29,6 +29,7 @@ export class RegisterIntake {
 
   /** Called when a register was committed locally, not through a session. */
   ownRegister(register: StoredRegister): void {
+    if (this.#exchange.retirement?.refuses?.(register)) return;
     if (!newerRegister(register, this.#exchange.holdings.register(register.replica, register.name)))
       return;
     this.#exchange.holdings.setRegister(register);
@@ -82,6 +83,7 @@ export class RegisterIntake {
     register: Pick<StoredRegister, "replica" | "name" | "number" | "bodyHash">,
     source: Session,
   ): boolean {
+    if (this.#exchange.retirement?.refuses?.(register)) return false;
     const held = this.#exchange.holdings.register(register.replica, register.name);
     if (held === undefined || newerRegister(register, held)) return true;
     if (!newerRegister(held, register)) source.registerRepeated(held);

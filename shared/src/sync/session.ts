@@ -42,6 +42,7 @@ import { RegisterSendQueue } from "./register-send-queue.ts";
 import { type Parcel, Sending } from "./sending.ts";
 import type { InboxEnd } from "./inbox-handler.ts";
 import { SessionBlobs } from "./session-blobs.ts";
+import type { RetirementRules } from "./retirement-rules.ts";
 
 type Of<Type extends Frame["type"]> = Extract<Frame, { type: Type }>;
 export type EntriesFrame = Of<"entry"> | Of<"entries">;
@@ -56,6 +57,7 @@ export interface SessionOwner {
   readonly holdings: Holdings;
   readonly effects: Effects;
   readonly inbox?: InboxEnd | undefined;
+  readonly retirement?: RetirementRules | undefined;
   isReplicaKey(replica: ReplicaId, publicKey: Uint8Array): boolean;
   publicKeyOf(replica: ReplicaId): Uint8Array | undefined;
   /** Whether this side writes the log. */
@@ -915,4 +917,4 @@ const forkRetriesMax = 3;
 /** After these, the periodic comparison finds a party that can repair corrupted entries. */
 const refreshRounds = 2;
 /** Allows for the logs of a full space, logs that it never had, and one page of rows. */
-const cursorsMax = 3 * limits.logsMax;
+const cursorsMax = limits.logsEverMax + limits.logsMax + limits.rowsMax;

@@ -20,6 +20,7 @@ const ownFeatures = [
   "readmission",
   "conversation-inbox",
   "key-checkpoints",
+  "retirement",
 ] as const;
 
 type Feature = (typeof ownFeatures)[number];

@@ -19,6 +19,8 @@ export interface LeaderFeature extends LeaderService, Partial<ReplicaEvents> {
   onChunkRequested?(chunk: BlobId): void;
   /** Another device has requested or sent the digests of its documents. */
   onShown?(from: ReplicaId, content: ShownContent): void;
+  /** The number of stored logs that do not count towards `limits.logsMax`. */
+  uncountedLogs?(): number;
   /** The feature's part of the status that every tab displays. */
   status?(): Partial<SpaceStatus>;
 }

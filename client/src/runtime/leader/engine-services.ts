@@ -41,6 +41,7 @@ import { addWorkSource } from "../core/pending-work.ts";
 import { leaderWork } from "../spaces/sync-work.ts";
 import { ReceiptRouting } from "../receipts/receipt-routing.ts";
 import type { EngineHost, EngineSpace } from "./engine-space.ts";
+import { loadRetirement } from "../members/load-retirement.ts";
 
 const noLogs: ReadonlyMap<ReplicaId, EpochId> = new Map();
 
@@ -158,6 +159,15 @@ export class EngineServices<
     });
     this.firstDevices.look();
     this.#registerAll(host, leaderEpoch);
+    this.plugIn(
+      loadRetirement(
+        { core, replica: this.replica, request: (request) => host.request(request) },
+        (...features) => {
+          this.plugIn(...features);
+          host.onChanged();
+        },
+      ),
+    );
   }
 
   /** Features tick after the logs and snapshots, in this order. They close before those. */

@@ -9,6 +9,7 @@ import {
   truncationStatement,
 } from "@skein/shared/log/truncation.ts";
 import type { EngineCore } from "../core/engine-core.ts";
+import { limits } from "@skein/shared/protocol/limits.ts";
 
 /**
  * Revokes the invites and truncates all logs. The relay deletes the data when its retention period
@@ -26,7 +27,8 @@ export async function deleteSpaceAtRelay(
     if (!revoked) await request({ type: "uninvite", codeHash });
   }
   const heads = (await store.heads(tag)).filter(({ to }) => to > 0);
-  const rows = heads.map(({ publicKey, to: seq, hash, branch }) => ({
+  // A full list also deletes the logs that it omits.
+  const rows = heads.slice(0, limits.logsMax).map(({ publicKey, to: seq, hash, branch }) => ({
     publicKey,
     seq,
     hash,

@@ -19,13 +19,7 @@ import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { SnapshotStore } from "@skein/shared/device/snapshot/stored-snapshots.ts";
 import type { RelayRequest, Answer } from "@skein/shared/device/link.ts";
 import type { RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
-import {
-  encodeTruncation,
-  truncationLabel,
-  type TruncationRow,
-  type TruncationStatement,
-  truncationStatement,
-} from "@skein/shared/log/truncation.ts";
+import type { TruncationRow, TruncationStatement } from "@skein/shared/log/truncation.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { lacksOldKeys } from "../core/key-record.ts";
@@ -271,13 +265,15 @@ export class EngineSnapshots {
     // A closed session no longer knows what its relay holds.
     if (limited === undefined || relays.some(({ isClosed }) => isClosed)) return false;
     if (limited.rows.length === 0) return true;
-    const { secret } = await suite.signingPairFromSeed(seeds.admin);
+    const loaded = await import("./pruning-orders.ts").catch(() => undefined);
+    if (loaded === undefined) return false;
     const statement = { suite: suite.id, space: core.tag, snapshot, ...limited };
-    const signature = await suite.sign(secret, truncationLabel, truncationStatement(statement));
-    const order = encodeTruncation({ ...statement, signature });
-    // The rows suit only the relay that they were limited for.
-    if (relays.some(({ isClosed }) => isClosed)) return false;
-    return (await request({ type: "truncate", order })).kind === "done";
+    for (const order of await loaded.signPruning(suite, seeds.admin, statement, relays)) {
+      // The rows suit only the relay that they were limited for.
+      if (relays.some(({ isClosed }) => isClosed)) return false;
+      if ((await request({ type: "truncate", order })).kind !== "done") return false;
+    }
+    return true;
   }
 }
 

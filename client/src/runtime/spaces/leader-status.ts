@@ -94,10 +94,12 @@ export function statusOf(space: StatusSources, network: Network, peers: PeerFact
  * A device beyond the limit is refused before it has all the logs, so its own count would be too
  * low.
  */
-function logsUsedIn({ core, replica }: StatusSources, network: Network): number {
+function logsUsedIn({ core, replica, features }: StatusSources, network: Network): number {
   if (network.kind === "waiting" && network.reason.endsWith(tooManyLogs))
     refusedReplicas.add(replica);
   else if (network.kind === "connected" && core.sent.get().storedTo >= core.head.get())
     refusedReplicas.delete(replica);
-  return refusedReplicas.has(replica) ? limits.logsMax : replica.exchange.holdings.logs.size;
+  if (refusedReplicas.has(replica)) return limits.logsMax;
+  const { size } = replica.exchange.holdings.logs;
+  return features.reduce((used, each) => used - (each.uncountedLogs?.() ?? 0), size);
 }

@@ -4,7 +4,7 @@
  */
 import { type RegisterTopic, topicName } from "@skein/shared/device/register-topics.ts";
 import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
-import type { RegisterName } from "@skein/shared/id/id.ts";
+import type { RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { Replica, ReplicaBase } from "@skein/shared/replica.ts";
 import { advertiseFeatures } from "../core/features.ts";
@@ -12,17 +12,28 @@ import { deviceTopics } from "../core/space-registers.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
 import { hostsGuests } from "../core/space-kind.ts";
+import { formerLogs } from "../core/former-logs.ts";
+import type { Membership } from "@skein/shared/space/membership.ts";
 
 export class OwnRegisters {
   readonly desk: OwnRegisterStore;
   readonly #core: EngineCore;
   /** The topics of the registers that were written or read back, by their opaque names. */
   readonly #topics = new Map<RegisterName, RegisterTopic>();
+  #former: { readonly of: Membership; readonly logs: ReadonlyMap<ReplicaId, number> } | undefined;
 
   constructor(core: EngineCore) {
     const { device, sealer } = core;
     this.#core = core;
-    this.desk = new OwnRegisterStore(device.env, sealer, device.platform.registers);
+    this.desk = new OwnRegisterStore(device.env, sealer, device.platform.registers, () =>
+      this.#formerLogs(),
+    );
+  }
+
+  #formerLogs(): ReadonlyMap<ReplicaId, number> {
+    const of = this.#core.membership.get();
+    if (this.#former?.of !== of) this.#former = { of, logs: formerLogs(this.#core) };
+    return this.#former.logs;
   }
 
   async load(stored: ReplicaBase["registers"]): Promise<void> {

@@ -9,7 +9,7 @@ import {
   type FoundInvite,
   type Invite,
   inviteMemoryMs,
-  invitesPerSpaceMax,
+  hasRoomForInvite,
   type PutInvite,
 } from "../store.ts";
 
@@ -19,8 +19,9 @@ const forget = statement(`
 const lock = statement<readonly [space: Uint8Array, revoked: boolean]>(`
   SELECT space, revoked FROM invites WHERE code_hash = $1::uuid FOR UPDATE`);
 
-const count = statement<readonly [count: number]>(`
-  SELECT count(*) FROM invites WHERE space = $1::uuid`);
+const count = statement<readonly [unspent: number, remembered: number]>(`
+  SELECT count(*) FILTER (WHERE NOT revoked AND (uses = 0 OR used < uses)), count(*)
+  FROM invites WHERE space = $1::uuid`);
 
 const insert = statement(`
   INSERT INTO invites (code_hash, space, expires_ms, uses, used, revoked, preview, keys)
@@ -56,8 +57,8 @@ export async function putInvite(
   session.send(forget, space, nowMs - inviteMemoryMs);
   const [held] = await session.query(lock, codeHash);
   if (held === undefined) {
-    const [[invites] = [0]] = await session.query(count, space);
-    if (invites >= invitesPerSpaceMax) return "full";
+    const [[unspent, remembered] = [0, 0]] = await session.query(count, space);
+    if (!hasRoomForInvite(unspent, remembered)) return "full";
     session.send(insert, codeHash, space, expiresMs, uses, preview, keys);
     return "kept";
   }

@@ -20,6 +20,7 @@ import { bigints, byteas, uuids } from "./values.ts";
 import { cappedCost, registerCost } from "../store.ts";
 import { chainsOf, wavesOf } from "../waves.ts";
 import { type InboxFilter, inboxLimits } from "@skein/shared/log/addressed.ts";
+import type { RetiredGroup } from "@skein/shared/log/retirement.ts";
 
 type RegisterColumns = readonly [
   replica: Uint8Array,
@@ -65,6 +66,30 @@ export async function registers(
     bodyHash,
     bytes,
   }));
+}
+
+const ofReplicas = `DELETE FROM registers WHERE space = $1::uuid AND replica = ANY ($2::uuid[])`;
+const dropByScope = {
+  named: statement(`${ofReplicas} AND name = ANY ($3::uuid[])`),
+  "other broadcast": statement(
+    `${ofReplicas} AND name <> ALL ($3::uuid[]) AND NOT ${isAddressedSql}`,
+  ),
+  "all other": statement(`${ofReplicas} AND name <> ALL ($3::uuid[])`),
+};
+
+export async function dropRegisters(
+  database: Database,
+  space: SpaceTag,
+  groups: readonly RetiredGroup[],
+): Promise<void> {
+  for (const { scope, replicas, names } of groups) {
+    await database.query(
+      dropByScope[scope],
+      bytesOfId(space),
+      uuids(replicas.map(bytesOfId)),
+      uuids(names.map(bytesOfId)),
+    );
+  }
 }
 
 const lockRegisters = statement<

@@ -40,7 +40,7 @@ import { peekInvite, putInvite, revokeInvite, useInvite } from "./invites.ts";
 import { hashes, heads, read } from "./logs.ts";
 import { dueOrders, orderDone, putOrder, readOrder } from "./orders.ts";
 import { putMarkers, putRotation, rotationsAfter } from "./rotations.ts";
-import { registers } from "./registers.ts";
+import { dropRegisters, registers } from "./registers.ts";
 import { postgresRegistry } from "./registry.ts";
 import type { Registry } from "../registry.ts";
 import { checkStore } from "../startup-checks.ts";
@@ -72,6 +72,7 @@ import {
 import { Heartbeat } from "./heartbeat.ts";
 import { clearSponsor, sponsorSpace } from "./sponsors.ts";
 import type { InboxFilter } from "@skein/shared/log/addressed.ts";
+import type { RetiredGroup } from "@skein/shared/log/retirement.ts";
 
 export interface PostgresOptions extends DatabaseOptions {
   readonly random?: Random;
@@ -237,6 +238,10 @@ export class PostgresStore implements RelayStore {
 
   registers(space: SpaceTag): Promise<readonly StoredRegister[]> {
     return this.#admit(0, () => registers(this.#database, space));
+  }
+
+  dropRegisters(space: SpaceTag, groups: readonly RetiredGroup[]): Promise<void> {
+    return this.#inOrder(space, 0, () => dropRegisters(this.#database, space, groups));
   }
 
   addressedRegisters(space: SpaceTag, filter: InboxFilter): Promise<readonly StoredRegister[]> {

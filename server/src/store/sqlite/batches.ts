@@ -43,6 +43,7 @@ const isRead: Record<Call["verb"], boolean> = {
   begin: false,
   split: false,
   putRegisters: false,
+  dropRegisters: false,
   putCertificate: false,
   keepBlobs: false,
   nameBlob: false,
@@ -173,6 +174,8 @@ export class Batches {
         return tables.putOrder(...call.args);
       case "putRotation":
         return tables.putRotation(...call.args);
+      case "dropRegisters":
+        return tables.dropRegisters(...call.args);
       case "putMarkers":
         return tables.putMarkers(...call.args);
       case "rotations":

@@ -5,7 +5,7 @@ import {
   type FoundInvite,
   type Invite,
   inviteMemoryMs,
-  invitesPerSpaceMax,
+  hasRoomForInvite,
   type PutInvite,
 } from "../store.ts";
 
@@ -18,8 +18,16 @@ export function putInvite(rows: Rows, space: Uint8Array, invite: Invite, nowMs: 
   if (held !== undefined && integer(held, "space") !== id) return "taken";
   if (held !== undefined && integer(held, "revoked") === 1) return "revoked";
   if (held === undefined) {
-    const counted = rows.get(`SELECT count(*) AS count FROM invites WHERE space = ?`, id);
-    if (counted === undefined || integer(counted, "count") >= invitesPerSpaceMax) return "full";
+    const counted = rows.get(
+      `SELECT count(*) FILTER (WHERE revoked = 0 AND (uses = 0 OR used < uses)) AS unspent,
+         count(*) AS count FROM invites WHERE space = ?`,
+      id,
+    );
+    if (
+      counted === undefined ||
+      !hasRoomForInvite(integer(counted, "unspent"), integer(counted, "count"))
+    )
+      return "full";
   }
   rows.run(
     `INSERT INTO invites (code_hash, space, expires_ms, uses, preview, keys)

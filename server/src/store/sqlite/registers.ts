@@ -5,6 +5,8 @@ import { count, makeSpace, usageOf, overQuota, type OverQuota } from "./spaces.t
 import { cappedCost, mayGrow, registerCost, type SpaceBounds } from "../store.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { addressedPrefix, type InboxFilter, inboxLimits } from "@skein/shared/log/addressed.ts";
+import { registerName } from "@skein/shared/id/id.ts";
+import { isInScope, type RetiredGroup } from "@skein/shared/log/retirement.ts";
 
 export interface RegisterRow {
   readonly replica: Uint8Array;
@@ -129,4 +131,25 @@ function putRegister(
     before.id,
   );
   return true;
+}
+
+const sizesOfReplica = `SELECT id, name, length(bytes) AS size FROM registers
+  WHERE space = ? AND replica = ?`;
+
+export function dropRegisters(rows: Rows, tag: Uint8Array, groups: readonly RetiredGroup[]): void {
+  const space = makeSpace(rows, tag);
+  const growth = { bytes: 0, registerBytes: 0 };
+  for (const group of groups) {
+    for (const replica of group.replicas) {
+      for (const row of rows.all(sizesOfReplica, space, fromHex(replica))) {
+        const name = registerName(blob(row, "name"));
+        if (!isInScope(group, name)) continue;
+        const cost = registerCost(integer(row, "size"));
+        rows.run(`DELETE FROM registers WHERE id = ?`, integer(row, "id"));
+        growth.bytes -= cost;
+        growth.registerBytes -= cappedCost(name, cost);
+      }
+    }
+  }
+  count(rows, space, growth);
 }

@@ -60,6 +60,7 @@ import {
   type Sponsoring,
 } from "../store.ts";
 import type { InboxFilter } from "@skein/shared/log/addressed.ts";
+import type { RetiredGroup } from "@skein/shared/log/retirement.ts";
 
 export interface SqliteOptions extends ThreadOptions {
   readonly env?: Env;
@@ -178,6 +179,10 @@ export class SqliteStore implements RelayStore {
 
   registers(space: SpaceTag): Promise<readonly StoredRegister[]> {
     return this.#registers(space);
+  }
+
+  async dropRegisters(space: SpaceTag, groups: readonly RetiredGroup[]): Promise<void> {
+    return this.#thread.call("dropRegisters", [bytesOfId(space), groups]);
   }
 
   addressedRegisters(space: SpaceTag, filter: InboxFilter): Promise<readonly StoredRegister[]> {

@@ -53,7 +53,7 @@ import {
   type PushChange,
   readSubscription,
 } from "./push-tables.ts";
-import { type RegisterRow, readRegisters, putRegisters } from "./registers.ts";
+import { type RegisterRow, dropRegisters, readRegisters, putRegisters } from "./registers.ts";
 import { blockedSpaces, initState, readState, recordActivity } from "./registry.ts";
 import { putMarkers, rotationsAfter } from "./rotations.ts";
 import { integer, Rows } from "./rows.ts";
@@ -74,6 +74,7 @@ import type {
 } from "../store.ts";
 import type { StoredRoom, StoredSnapshot, YjsBatch } from "../yjs-store.ts";
 import type { InboxFilter } from "@skein/shared/log/addressed.ts";
+import type { RetiredGroup } from "@skein/shared/log/retirement.ts";
 
 /** @public */
 export type { BaseRow, BegunRow, SplitOffRow, SplitRow } from "./cuts.ts";
@@ -223,6 +224,10 @@ export class Tables {
 
   rotations(space: Uint8Array, previous: Uint8Array): Uint8Array[] {
     return rotationsAfter(this.#rows, space, previous);
+  }
+
+  dropRegisters(space: Uint8Array, groups: readonly RetiredGroup[]): void {
+    dropRegisters(this.#rows, space, groups);
   }
 
   putMarkers(space: Uint8Array, keys: readonly Uint8Array[]): void {

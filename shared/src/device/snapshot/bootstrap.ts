@@ -198,7 +198,8 @@ export class SnapshotBootstrap {
     } else {
       if (lists.noticesComplete) lists.notices = new Map();
       for (const { replica, name, number } of listed.rows) {
-        const isNotice = name === this.#options.noticeName && lists.notices.size < limits.logsMax;
+        const isNotice =
+          name === this.#options.noticeName && lists.notices.size < limits.logsEverMax;
         if (isNotice) lists.notices.set(replica, number);
       }
       lists.noticesComplete = listed.isComplete;

@@ -161,7 +161,7 @@ export const decodeSessions = (
   decode(bytes, (reader) => {
     const sessions = new Map<ReplicaId, Map<number, Uint8Array>>();
     let last = "";
-    const logs = reader.listLength(limits.logsMax);
+    const logs = reader.listLength(limits.logsEverMax);
     for (let log = 0; log < logs; log++) {
       const replica = replicaId(reader.raw(idBytes.replica));
       if (replica <= last) throw new Malformed("logs not in ascending order");
@@ -239,7 +239,7 @@ class StampReader {
 
   constructor(reader: Reader) {
     this.#reader = reader;
-    this.#authors = reader.list(limits.logsMax, (from) => replicaId(from.raw(idBytes.replica)));
+    this.#authors = reader.list(limits.logsEverMax, (from) => replicaId(from.raw(idBytes.replica)));
     this.#authors.forEach((author, at) => {
       if (at > 0 && author <= (this.#authors[at - 1] ?? "")) {
         throw new Malformed("authors not in ascending order");

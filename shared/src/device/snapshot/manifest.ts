@@ -272,7 +272,7 @@ export const decodeManifest = (
     const logs = readLogs(suite, reader, format);
     assertAscending(logs, ({ replica: a }, { replica: b }) => compareText(a, b), "logs");
     const logTable = new LogTable(logs);
-    const frontier = reader.list(limits.logsMax, (from) => logTable.entry(from));
+    const frontier = reader.list(limits.logsEverMax, (from) => logTable.entry(from));
     assertAscending(frontier, (a, b) => compareText(a.replica, b.replica), "frontier");
     const lamport = reader.varint();
     if (lamport > lamportLimitAfter(entriesIn({ logs }))) {
@@ -285,7 +285,7 @@ export const decodeManifest = (
   });
 
 function readLogs(suite: VerifyingSuite, reader: Reader, format: number): ManifestLog[] {
-  const read = reader.list(limits.logsMax, (from) => readLog(suite, from, format));
+  const read = reader.list(limits.logsEverMax, (from) => readLog(suite, from, format));
   const logs = read.map(({ log }) => log);
   if (format === formats.plain) return logs;
   if (logs.every(({ branch }) => branch === undefined))
@@ -394,7 +394,7 @@ function readPart(reader: Reader, logTable: LogTable, lamport: number): Part {
     case kindNumbers.channel:
       return readChannel(reader, document, logTable, lamport);
     case kindNumbers.engine: {
-      const rows = reader.list(limits.logsMax, (from) => logTable.update(from));
+      const rows = reader.list(limits.logsEverMax, (from) => logTable.update(from));
       assertAscending(rows, (a, b) => compareText(a.replica, b.replica), "authors");
       const vector = new Map(rows.map(({ replica, seq }) => [replica, seq]));
       return { kind: "engine", document, vector, ...readStored(reader) };
@@ -415,7 +415,7 @@ function readChannel(
   lamport: number,
 ): ChannelPart {
   const newest = logTable.key(reader, lamport);
-  const rows = reader.list(limits.logsMax, (from) => readAuthor(from, logTable));
+  const rows = reader.list(limits.logsEverMax, (from) => readAuthor(from, logTable));
   assertAscending(rows, ([a], [b]) => compareText(a, b), "authors");
   const segments = reader.list(segmentsMax, (from) => {
     const first = logTable.key(from, lamport);
