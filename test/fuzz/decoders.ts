@@ -112,6 +112,7 @@ import { toySuite } from "@skein/shared/simulated/toy-suite.ts";
 import { bytesOf, type Field, loadVectors } from "../support/vectors.ts";
 import { Broken, type Outcome, type TargetEntry } from "./target.ts";
 import { decodeAddedFile, encodeAddedFile } from "@skein/shared/space/space-file.ts";
+import { encodeRetirement, parseRetirement } from "@skein/shared/log/retirement.ts";
 
 interface Decoder<Value> {
   readonly name: string;
@@ -738,6 +739,13 @@ export const decoders: readonly TargetEntry[] = [
     seeds: () => [Uint8Array.of(6, 1, ...new Uint8Array(32), 1, 5, 2, 7, 7, ...new Uint8Array(64))],
     decode: parseBodyRestore,
     encode: encodeBodyRestore,
+  }),
+  target({
+    name: "retirement",
+    about: "a command to retire replicas",
+    seeds: () => [Uint8Array.of(5, 1, ...new Uint8Array(16), 1, 2, 0, 1, ...new Uint8Array(80))],
+    decode: parseRetirement,
+    encode: encodeRetirement,
   }),
   target({
     name: "departure",

@@ -666,7 +666,7 @@ export class Books {
         // A comparison can overlap a window in flight, and cause all of it to be resent.
         receivedBytes <= 2 * sentBytesMax &&
         wants <= limits.wantsMax &&
-        logs <= 3 * limits.logsMax;
+        logs <= limits.logsEverMax + limits.logsMax + limits.rowsMax;
       if (sentBytes >= limits.windowBytes) this.#ground.fire("window full");
       if (isBounded) continue;
       this.#ground.violated(

@@ -29,8 +29,8 @@ test("rejects a bus message with too many logs or truncated rows", () => {
   const tooMany = new Writer()
     .u8(1)
     .u8(5)
-    .varint(3_001)
-    .raw(new Uint8Array(3_001 * 82))
+    .varint(12_001)
+    .raw(new Uint8Array(12_001 * 82))
     .finish();
   expect(isMalformed(decodePublication(space, tooMany))).toBe(true);
 });

@@ -65,7 +65,7 @@ interface Space {
   blobBytes: number;
   readonly to: Map<ReplicaId, number>;
   /** By replica and name. */
-  readonly registers: Map<string, Pick<StoredRegister, "number" | "bodyHash" | "bytes">>;
+  readonly registers: Map<string, StoredRegister>;
   readonly blobs: Map<BlobId, KeptBlob>;
   rotations: readonly StoredRotation[];
   readonly markers: Set<string>;

@@ -92,6 +92,38 @@ export function relayStoreContract(
       expect(await store.usage(spaceA)).toMatchObject({ bytes: 5 * cost, registerBytes });
     });
 
+    test.for([
+      ["named", [2, 3, 4]],
+      ["other broadcast", [1, 3, 4]],
+      ["all other", [1, 4]],
+    ] as const)(
+      "deletes a retired replica's %s registers, and frees their quota",
+      async ([scope, numbers], { skip }) => {
+        const store = await freshStore();
+        if (store.dropRegisters === undefined) skip();
+        const name = registerName(fromHex(addressedPrefix.padEnd(32, "1")));
+        const all = [
+          register(ana, clock, 1),
+          register(ana, registerName(filled(16, 9)), 2),
+          register(ana, name, 3),
+          register(ben, clock, 4),
+        ];
+        const kept = all.filter(({ number }) => numbers.some((each) => each === number));
+        await store.putRegisters(spaceA, all);
+        await store.putRegisters(spaceB, kept);
+        await store.dropRegisters?.(spaceA, [{ scope, names: [clock], replicas: [ana] }]);
+        const addressed = (await store.addressedRegisters?.(spaceA, { name, senders: [] })) ?? [];
+        const left = [...(await store.registers(spaceA)), ...addressed];
+        expect(left.map(({ number }) => number).toSorted((a, b) => a - b)).toEqual(numbers);
+        expect(await store.usage(spaceA)).toEqual(await store.usage(spaceB));
+        await store.dropRegisters?.(spaceA, [
+          { scope: "all other", names: [], replicas: [ana, ben] },
+        ]);
+        expect(await store.registers(spaceA)).toEqual([]);
+        expect(await store.registers(spaceB)).toHaveLength(2);
+      },
+    );
+
     describe("certificates", () => {
       test("are undefined until one is stored", async () => {
         const store = await freshStore();
@@ -787,6 +819,18 @@ export function relayStoreContract(
     });
 
     describe("invites", () => {
+      test("make room for others once they are used up or revoked", async () => {
+        const store = await freshStore();
+        const put = (index: number) => store.putInvite(spaceA, invite(index, { uses: 1 }), now);
+        await Promise.all(Array.from({ length: invitesPerSpaceMax }, (_, index) => put(index)));
+        await store.useInvite(invite(0).codeHash, now);
+        await store.revokeInvite(spaceA, invite(1).codeHash);
+        expect(await put(invitesPerSpaceMax)).toBe("kept");
+        expect(await put(invitesPerSpaceMax + 1)).toBe("kept");
+        expect(await put(invitesPerSpaceMax + 2)).toBe("full");
+        expect(await put(1)).toBe("revoked");
+      });
+
       test("count a use when the keys are fetched, but not the preview", async () => {
         const store = await freshStore();
         const once = invite(1, { uses: 1 });

@@ -108,10 +108,11 @@ export async function begin(
   if (bases.length === 0) return [];
   const heads = await store.heads(space);
   const held = new Set(heads.map(({ replica }) => replica));
+  const branches = heads.filter(({ branch }) => branch !== undefined);
   let newMax = limits.logsEverMax - held.size;
   const fitting: LogBase[] = [];
   for (const base of bases) {
-    if (await holdsAny(store, space, branchesForkedFrom(heads, base), base)) continue;
+    if (await holdsAny(store, space, branchesForkedFrom(branches, base), base)) continue;
     if (held.has(base.replica) || newMax-- > 0) fitting.push(base);
   }
   const begun = await store.begin(space, fitting);

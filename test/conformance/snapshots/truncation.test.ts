@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, describe, expect, it, vi } from "vitest";
+import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import {
@@ -413,16 +413,19 @@ describe.each([
   it("creates no empty logs beyond the space's log limit", async () => {
     const { store, world, relay, author, base, send, froms } = await begin();
     const { tag } = world.space;
+    const { logsEverMax } = limits;
+    Object.assign(limits, { logsEverMax: 30 });
+    onTestFinished(() => void Object.assign(limits, { logsEverMax }));
     // Two fewer logs than the space allows besides the author's.
-    await store.begin(tag, unheld(world, limits.logsMax - 3));
-    const more = unheld(world, 5, limits.logsMax);
+    await store.begin(tag, unheld(world, limits.logsEverMax - 3));
+    const more = unheld(world, 5, limits.logsEverMax);
     expect(await send(await world.order(1, [...more, base]))).toEqual({ kind: "done" });
-    expect(await froms()).toHaveLength(limits.logsMax);
+    expect(await froms()).toHaveLength(limits.logsEverMax);
     world.nowMs += retentionMs;
     expect(await relay.carryOutOrders(1)).toBe(1);
     // The stored log starts where the command says, and no further logs are created.
     const heads = await store.heads(tag);
-    expect(heads).toHaveLength(limits.logsMax);
+    expect(heads).toHaveLength(limits.logsEverMax);
     expect(heads.find(({ replica }) => replica === base.replica)?.from).toBe(4);
     await author.post("five");
     await expect.poll(() => author.tab.sentTo).toBe(5);

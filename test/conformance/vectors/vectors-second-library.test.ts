@@ -20,11 +20,19 @@ import { remoteOrigin } from "@skein/shared/crdt/engine/yjs-document.ts";
 import type { Writing } from "@skein/shared/device/kv.ts";
 import { joined, newSegment, packRun } from "@skein/shared/device/log-segments.ts";
 import { putSpare } from "@skein/shared/device/spares.ts";
-import { documentId, epochId, memberId, replicaId, spaceTag } from "@skein/shared/id/id.ts";
+import {
+  documentId,
+  epochId,
+  memberId,
+  registerName,
+  replicaId,
+  spaceTag,
+} from "@skein/shared/id/id.ts";
 import type { Entry } from "@skein/shared/log/entry.ts";
 import { saltOfFounder } from "@skein/shared/space/founder.ts";
 import { AES256GCM, ed25519PublicKey, H, KDF, S, x25519PublicKey } from "../../support/open-ssl.ts";
 import { bytesOf, type Field, fieldOf, hexOf, loadVectors } from "../../support/vectors.ts";
+import { retirementLabel, retirementStatement } from "@skein/shared/log/retirement.ts";
 
 interface Vector {
   readonly name: string;
@@ -358,4 +366,19 @@ it("every cryptographic label in the protocol and the code has an OpenSSL test",
   const has = (label: string) =>
     [composed, ...vectors].some((source) => source.includes(`"${label}"`));
   expect([...labels].filter((label) => !has(label)).toSorted()).toEqual([]);
+});
+
+it("signs the same bytes for a command that retires replicas", async () => {
+  const [seed, tag] = [Buffer.alloc(32, 1), Buffer.alloc(16, 2)];
+  const [name, log] = [Buffer.alloc(16, 3), Buffer.alloc(16, 4)];
+  const fields = Buffer.concat([raw("0501"), tag, raw("010201"), name, raw("01"), log]);
+  const statement = retirementStatement({
+    suite: suite.id,
+    space: spaceTag(tag),
+    groups: [{ scope: "all other", names: [registerName(name)], replicas: [replicaId(log)] }],
+  });
+  const signature = S(seed, "skein/retirement/1", fields);
+  expect(await suite.verify(ed25519PublicKey(seed), retirementLabel, statement, signature)).toBe(
+    true,
+  );
 });

@@ -38,11 +38,11 @@ export function DeviceLimitWarning({ used }: { readonly used: number }): ReactNo
                 { limit: limits.logsMax },
               )
             : t(
-                "This space has had {used, number} of at most {limit, plural, one {# device} other {# devices}}.",
+                "This space uses {used, number} of at most {limit, plural, one {# device} other {# devices}}.",
                 { used, limit: limits.logsMax },
               )}
         </b>{" "}
-        {t("Former devices count too. Devices beyond the limit cannot sync.")}
+        {t("Devices beyond the limit cannot sync.")}
         {!isOwner && ` ${t("Ask an owner to continue in a new space.")}`}
       </span>
       {isOwner && (
