@@ -213,7 +213,7 @@ export const decodeWhisperContent = (bytes: Uint8Array): WhisperContent | Malfor
       }
       case numberOfKind.lack: {
         const attempt = reader.varint();
-        const logs = reader.list(limits.logsMax, (from) => ({
+        const logs = reader.list(limits.rowsMax, (from) => ({
           replica: replicaId(from.raw(idBytes.replica)),
           epoch: epochId(from.raw(idBytes.epoch)),
         }));

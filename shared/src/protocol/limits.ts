@@ -36,7 +36,7 @@ export const limits = {
   logsEverMax: 12_000,
   /** Conflicting continuations of one replica's log. They come from rare copies of a profile. */
   branchesMax: 16,
-  /** Rows in one `heads`, `versions` or `stored` frame: 3,000 of at most 64 bytes fit a frame. */
+  /** Rows in one list, such as a `heads` frame: 3,000 of at most 64 bytes fit a frame. */
   rowsMax: 3_000,
   /** Logs, and registers, in one `news` frame: both fit a frame. */
   newsMax: 1_000,

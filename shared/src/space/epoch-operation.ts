@@ -37,7 +37,7 @@ export const encodeEpoch = (
 export const decodeEpoch = (payload: Uint8Array): EpochOperation | Malformed =>
   decode(payload, (reader) => ({
     certificate: reader.raw(accessCertificateBytes).slice(),
-    grants: reader.list(limits.logsMax, readGrant),
+    grants: reader.list(limits.rowsMax, readGrant),
   }));
 
 export const writeGrant = (to: Writer, { recipient, ephemeral, sealed }: Grant): Writer =>

@@ -323,8 +323,8 @@ const readersOfKind = new Map<number, (reader: Reader) => MembershipOperation>([
     membershipKinds.close,
     (reader) => ({
       kind: "close",
-      invites: reader.list(limits.logsMax, (from) => inviteId(from.raw(publicKeyBytes))),
-      members: reader.list(limits.logsMax, (from) => memberId(from.raw(idBytes.member))),
+      invites: reader.list(limits.rowsMax, (from) => inviteId(from.raw(publicKeyBytes))),
+      members: reader.list(limits.rowsMax, (from) => memberId(from.raw(idBytes.member))),
     }),
   ],
   [
@@ -380,7 +380,7 @@ const checkersOfKind = new Map<number, (reader: Reader) => void>([
     membershipKinds.epoch,
     (reader) => {
       reader.raw(accessCertificateBytes);
-      reader.list(limits.logsMax, (from) => {
+      reader.list(limits.rowsMax, (from) => {
         from.raw(idBytes.device);
         from.raw(publicKeyBytes);
         from.bytes(plainBytesMax);
@@ -398,7 +398,7 @@ function readSpaceKind(reader: Reader): SpaceKind {
 }
 
 const readLogs = (reader: Reader): SeenLog[] =>
-  reader.list(limits.logsMax, (from) => ({
+  reader.list(limits.rowsMax, (from) => ({
     replica: replicaId(from.raw(idBytes.replica)),
     seq: from.varint(),
   }));

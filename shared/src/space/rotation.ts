@@ -298,9 +298,9 @@ const readHanded = (reader: Parameters<typeof readGrant>[0]): Handed => {
   if (read !== format)
     throw new Malformed(`Key rotation format ${read} is unsupported.`, "version");
   return {
-    grants: reader.list(limits.logsMax, readGrant),
-    gone: reader.list(limits.logsMax, (from) => memberId(from.raw(idBytes.member))),
-    older: reader.list(limits.logsMax, readGrant),
+    grants: reader.list(limits.rowsMax, readGrant),
+    gone: reader.list(limits.rowsMax, (from) => memberId(from.raw(idBytes.member))),
+    older: reader.list(limits.rowsMax, readGrant),
   };
 };
 
