@@ -13,7 +13,7 @@ import {
 const idOf = (byte: number): DocumentId =>
   byte.toString(16).padStart(2, "0").repeat(8) as DocumentId;
 
-describe("untrusted catalog data", () => {
+describe("untrusted data in the catalog (a space's list of notes and channels)", () => {
   it("is read with its invalid values ignored", () => {
     expect(
       noteOf(idOf(1), {

@@ -78,7 +78,7 @@ function readAnew(catalog: Catalog, log: readonly AuthoredChange[]): CatalogView
   return new Catalog({ general, snapshot }).view;
 }
 
-describe("the initial catalog", () => {
+describe("a new catalog (a space's list of notes and channels)", () => {
   it("is reproducible byte for byte", () => {
     const handle = getBackend(init({ actor: "00".repeat(16) }));
     const key = (index: number): string => index.toString(16).padStart(2, "0");
@@ -208,7 +208,7 @@ describe("notes", () => {
     expect(noteIn(catalog, 1)).toMatchObject({ icon: undefined, archived: false, trashed: false });
   });
 
-  it("can be published, taken over by another device, and unpublished", () => {
+  it("can be published, switched to another publishing device, and unpublished", () => {
     const catalog = writing(ana);
     created(catalog, 1);
     const [room, by] = ["5e".repeat(16), "1a".repeat(16) as ReplicaId];
@@ -282,7 +282,7 @@ describe("notes", () => {
 });
 
 describe("the history of the note tree", () => {
-  it("describes each action, and undoes it unless it was overwritten since", () => {
+  it("lists each change to a note, and can undo a change unless a later edit overwrote it", () => {
     const [here, there] = [writing(ana), writing(ben)];
     const log = [created(here, 1), created(here, 2), created(here, 3, { parent: idOf(1) })];
     const gesture = (edit: CatalogEdit<WritingActor> | undefined) => log.push(logged(edit));
@@ -349,7 +349,7 @@ describe("channels", () => {
   });
 });
 
-describe("concurrent catalog edits", () => {
+describe("concurrent edits to the list of notes and channels", () => {
   /** Two catalogs that share note 1, and then make one concurrent edit each. */
   function both(
     one: (catalog: Catalog) => CatalogEdit<WritingActor> | undefined,
@@ -365,7 +365,7 @@ describe("concurrent catalog edits", () => {
     return [here, there];
   }
 
-  it("of one title resolve to that of the greater actor id", () => {
+  it("that rename one note keep the title from the greater author id, even if its timestamp is earlier", () => {
     const [here] = both(
       (catalog) => catalog.renameNote(idOf(1), "Ana's", nowMs),
       (catalog) => catalog.renameNote(idOf(1), "Ben's", nowMs - 1_000_000),
@@ -425,7 +425,7 @@ describe("concurrent catalog edits", () => {
     ]).toContainEqual(both(stays(7, member), stays(0, other))?.stays);
   });
 
-  it("that both publish a note leave one Yjs room, synced by the device that chose it", () => {
+  it("that both publish a note keep one device's publishing settings, not a mix of both", () => {
     const [room, by] = [
       ["5e", "6f"],
       ["1a", "2b"],
@@ -438,7 +438,7 @@ describe("concurrent catalog edits", () => {
     expect(noteIn(here, 1)?.published).toEqual({ room: room[1], token: undefined, by: by[1] });
   });
 
-  it("that take over and unpublish a note leave it unpublished", () => {
+  it("leave a note unpublished if one device unpublishes it while another takes over publishing", () => {
     const [here, there] = [writing(ana), writing(ben)];
     const published = { room: "5e".repeat(16), token: undefined, by: "1a".repeat(16) as ReplicaId };
     there.apply([created(here, 1), logged(here.publishNote(idOf(1), published, nowMs))]);
@@ -463,7 +463,7 @@ describe("concurrent catalog edits", () => {
     expect(titlesUnder(there)).toEqual(["1", "2"]);
   });
 
-  it("that archive and unarchive keep the newly set flag", () => {
+  it("leave a note archived if one device unarchives it while another unarchives and archives it again", () => {
     const [here, there] = [writing(ana), writing(ben)];
     there.apply([created(here, 1), logged(here.archiveNote(idOf(1), true, nowMs))]);
     const off = logged(here.archiveNote(idOf(1), false, nowMs));
@@ -478,7 +478,7 @@ describe("concurrent catalog edits", () => {
   });
 });
 
-describe("changes from the log", () => {
+describe("received changes to the list of notes and channels", () => {
   it("report which notes and channels changed", () => {
     const [here, there] = [writing(ana), writing(ben)];
     const changes = [
@@ -541,7 +541,7 @@ describe("changes from the log", () => {
   });
 });
 
-describe("a catalog snapshot", () => {
+describe("a snapshot of the list of notes and channels", () => {
   it("waits until every local edit has been read back from the log", () => {
     const catalog = writing(ana);
     const change = created(catalog, 1);
@@ -642,7 +642,7 @@ opBasedLaws<AuthoredChange, Command, Replica>("A catalog", {
   runs: 30,
 });
 
-it("finds the longest message lifetime in a snapshot, even one that lost a conflict", () => {
+it("the longest disappearing-message lifetime is found in a snapshot, even if a concurrent setting overrode it", () => {
   const [one, other] = [writing(ana), writing(ben)];
   expect(one.longestLifetimeDays()).toBe(0);
   const set = (catalog: Catalog, days: number): AuthoredChange =>

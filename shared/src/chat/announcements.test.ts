@@ -28,7 +28,7 @@ it("encodes announcement channel settings as specified", () => {
   ]);
 });
 
-it("restricts posts within each range of log positions, with the most logs and in either order", () => {
+it("only posts written while a channel was announcement-only are restricted, with 3,000 logs and settings in either order", () => {
   const operations = stamped([
     ...encodeAnnouncement(channel, "restrict", allAt(1)),
     ...encodeAnnouncement(channel, "cut", allAt(2)),
@@ -47,7 +47,7 @@ it("restricts posts within each range of log positions, with the most logs and i
   }
 });
 
-it("takes each field from its latest change or else the first baseline, in either order", () => {
+it("an announcement channel's name, topic and pin come from their latest change, or else their first recorded value", () => {
   const news = "00000000000000c1" as DocumentId;
   const repeated = encodeChannelFields(news, { name: "old" }, 3);
   expect(toHex(repeated.payload).slice(-24)).toBe("040301046e616d65036f6c64");

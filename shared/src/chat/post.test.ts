@@ -68,7 +68,7 @@ describe("a post", () => {
     );
   });
 
-  it("leaves operations of other kinds to later versions", () => {
+  it("of an unknown operation kind is set aside for a future app version", () => {
     const raw = { kind: 0x3f, payload: Uint8Array.of(1) };
     expect(understandChannel(raw)).toEqual({ kind: "parked", raw });
   });

@@ -78,7 +78,7 @@ function expectInvariants({ segments }: Shelf): void {
   expect(broken).toEqual([]);
 }
 
-describe("message segments", () => {
+describe("the stored pages (segments) of a channel's messages", () => {
   // The length is derived from the stamp, so that an operation always has the same text.
   const message = stamp.map((at) => messageAt(at, at.id.index % 7 === 0 ? 16_384 : 0));
   const history = fc.array(

@@ -258,7 +258,7 @@ export function deltaLaws<State, Value, Command>(
   );
 
   describe(`${name} as a delta CRDT`, () => {
-    it("is the join of the deltas it has seen, in any order, grouping and number", () => {
+    it("reaches the same state when its deltas are merged in any order and grouping, with duplicates", () => {
       fc.assert(
         fc.property(histories, fc.nat(), (steps, seed) => {
           const { replicas, deltas } = live(steps);
@@ -415,22 +415,25 @@ export function opBasedLaws<
     });
 
     const travelsAsState = subject.mergeInto === undefined ? [] : [subject];
-    it.each(travelsAsState)("says the same by merged states as by applied operations", () => {
-      fc.assert(
-        fc.property(histories, fc.nat(), (steps, seed) => {
-          const { replicas, entries } = live(subject, steps);
-          const byOperations = newReader(subject);
-          const dice = diceOf(seed);
-          const none = byOperations.has;
-          for (const entry of extensionOf(entries, dice, none)) byOperations.deliver(entry);
+    it.each(travelsAsState)(
+      "reaches the same state by merging replicas' states as by applying their operations",
+      () => {
+        fc.assert(
+          fc.property(histories, fc.nat(), (steps, seed) => {
+            const { replicas, entries } = live(subject, steps);
+            const byOperations = newReader(subject);
+            const dice = diceOf(seed);
+            const none = byOperations.has;
+            for (const entry of extensionOf(entries, dice, none)) byOperations.deliver(entry);
 
-          const byStates = newReader(subject).crdt;
-          for (const { crdt } of shuffled(replicas, dice)) subject.mergeInto?.(byStates, crdt);
-          expect(byStates.canonical()).toEqual(byOperations.crdt.canonical());
-        }),
-        { numRuns },
-      );
-    });
+            const byStates = newReader(subject).crdt;
+            for (const { crdt } of shuffled(replicas, dice)) subject.mergeInto?.(byStates, crdt);
+            expect(byStates.canonical()).toEqual(byOperations.crdt.canonical());
+          }),
+          { numRuns },
+        );
+      },
+    );
   });
 }
 

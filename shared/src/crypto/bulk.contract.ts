@@ -149,7 +149,7 @@ export function bulkContract(name: string, open: () => Promise<Suite>): void {
       expect(plains.slice(0, 40).every((plain) => typeof plain === "object")).toBe(true);
     });
 
-    test("decrypts nothing without the content key or the session nonce", async () => {
+    test("decrypts no entry whose content key or key-derivation nonce is missing", async () => {
       const { run } = long;
       const stranger = new Keyring(suite, space, new Uint8Array(32).fill(4));
       expect(new Set(await opened({ ...long, keyring: stranger }))).toEqual(
@@ -164,7 +164,7 @@ export function bulkContract(name: string, open: () => Promise<Suite>): void {
       expect(voids.every((seq) => seq % 2 === 1)).toBe(true);
     });
 
-    test("keeps concurrent batches separate, and a head hash retains no other hashes in memory", async () => {
+    test("verifies concurrent batches independently, and returns each batch's last hash in its own buffer", async () => {
       const runs = await Promise.all([40, 50, 60].map((length) => sealedRun(suite, length)));
       const results = await Promise.all(runs.map(({ run, publicKey }) => check(run, publicKey)));
       for (const [index, { hashes, isSigned }] of results.entries()) {

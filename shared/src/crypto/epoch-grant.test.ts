@@ -33,15 +33,15 @@ async function sealed(grant: EpochGrant): Promise<SealedToKey> {
   return result;
 }
 
-describe("a key grant", () => {
-  it("decrypts for its recipient, with the keys for their role", async () => {
+describe("a space's keys, encrypted for one recipient,", () => {
+  it("decrypt for that recipient, with the keys for their role", async () => {
     for (const grant of grants) {
       const { ephemeral, sealed: bytes } = await sealed(grant);
       expect(await openGrant(suite, space, ana, { ephemeral, sealed: bytes })).toEqual(grant);
     }
   });
 
-  it("is encrypted with a fresh key pair each time", async () => {
+  it("are encrypted with a fresh key pair each time", async () => {
     const [grant] = grants;
     if (grant === undefined) throw new Error("no grant");
     const [one, two] = [await sealed(grant), await sealed(grant)];
@@ -58,7 +58,7 @@ describe("a key grant", () => {
     }
   });
 
-  it("fails to decrypt if any byte is corrupted", async () => {
+  it("fail to decrypt if any byte is corrupted", async () => {
     const [grant] = grants;
     if (grant === undefined) throw new Error("no grant");
     const { ephemeral, sealed: bytes } = await sealed(grant);
@@ -74,7 +74,7 @@ describe("a key grant", () => {
     }
   });
 
-  it("fails to decrypt if it is malformed", async () => {
+  it("fail to decrypt if they are malformed", async () => {
     const plains = [
       new Uint8Array(0),
       new Uint8Array(65).fill(0),

@@ -61,7 +61,7 @@ describe("a keyring", () => {
     expect(keyring.logKey(unknown, replica, nonce)).toBeDefined();
   });
 
-  it("derives a different key for each key generation, replica, nonce, register and purpose", async () => {
+  it("derives a different key for each space key, replica, nonce, name of a published value and purpose", async () => {
     const keyring = new Keyring(suite, space, firstKey);
     const [first, second] = [keyring.current, keyring.add(secondKey)];
     const prints = await Promise.all([
@@ -93,7 +93,7 @@ describe("a keyring", () => {
     expect(derivations).toBe(1);
   });
 
-  it("keeps register names stable across key rotations", async () => {
+  it("derives the same names for a device's published values after a key rotation", async () => {
     const keyring = new Keyring(suite, space, firstKey);
     const clock = await keyring.registerName("clock");
     keyring.use(keyring.add(secondKey));

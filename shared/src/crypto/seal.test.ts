@@ -177,12 +177,12 @@ describe("a batch of encrypted entries", () => {
     }
   });
 
-  it("decrypts completely when it mixes writer sessions", async () => {
+  it("decrypts completely when its entries use keys derived from different nonces", async () => {
     const opened = await openRun(keyring, runFrom(0), () => undefined);
     expect(opened).toEqual([plain, plain, plain, plain, plain]);
   });
 
-  it("requests the nonces of sessions that started before it", async () => {
+  it("decrypts by asking the caller for a nonce that is stored in an entry before the batch", async () => {
     const asked: number[] = [];
     const opened = await openRun(keyring, runFrom(1), (seq) => {
       asked.push(seq);
@@ -192,7 +192,7 @@ describe("a batch of encrypted entries", () => {
     expect(asked).toEqual([1, 1]);
   });
 
-  it("invalidates an entry whose session reference does not point to a session start", async () => {
+  it("treats an entry as invalid if the earlier entry that it names for its nonce has none", async () => {
     const run = runFrom(0);
     const entries = run.entries.map((entry, index): Entry =>
       index < 3 ? entry : { ...entry, writer: { kind: "continues", distance: index - 1 } },

@@ -28,7 +28,7 @@ beforeAll(async () => {
 const seal = (content = plain, by = sealer): Promise<StoredRegister> =>
   sealRegister(by, { name, number: 3, nonce: fromHex("01".repeat(12)), plain: content });
 
-describe("an encrypted register", () => {
+describe("an encrypted register (a device's latest signed value)", () => {
   it("can be verified by anyone, and decrypts to its original content", async () => {
     const register = await seal();
     const verified = await verifyRegister(suite, space, sealer.publicKey, register.bytes);

@@ -136,7 +136,7 @@ describe("corrupted log entries", () => {
     expect([...a.endings, ...b.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("are repaired when a received batch overlaps them after another tab stored more", async () => {
+  it("are repaired when the relay resends them, even if another tab has stored later entries", async () => {
     const env = newEnv();
     const [ana, ben] = [await Author.make(), await Author.make()];
     const [relay, device] = [new TestParty("relay", env), new Device(env)];
@@ -167,7 +167,7 @@ describe("corrupted log entries", () => {
     expect(a.session?.equal).toBe(true);
   });
 
-  it("throughout a log are each requested once as soon as the last one is read", async () => {
+  it("in every stored page of a log are all repaired once one is read, with one request per page", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const relay = new TestParty("relay", env);
@@ -187,7 +187,7 @@ describe("corrupted log entries", () => {
     expect(wants.length).toBe(segments.length);
   });
 
-  it("do not hide the length of the device's own log from the sync session", async () => {
+  it("in a device's own log do not stop it from learning how much of that log the relay has stored", async () => {
     const { ana, relay, a } = await ahead();
     for (const first of [1, 101]) await a.spoil(ana.replica, first);
     a.connect(relay);
@@ -196,7 +196,7 @@ describe("corrupted log entries", () => {
     expect(a.exchange.holes.get(ana.replica)).toMatchObject([{ first: 151, last: 180 }]);
   });
 
-  it("are compared with the relay's latest log positions once they are readable again", async () => {
+  it("do not, once repaired, reset the device's record of how much the relay has stored", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, second] = [new TestParty("relay", env), new TestParty("relay", env)];
@@ -225,7 +225,7 @@ describe("corrupted log entries", () => {
   });
 
   it.each(["this", "the other"])(
-    "do not hide a fork when %s copy of a device continues as a branch",
+    "do not stop a fork between two copies of a device from syncing, when %s copy's entries move to a new log",
     async (who) => {
       const env = newEnv();
       const pair = await suite.newSigningPair();
@@ -514,7 +514,7 @@ describe("corrupted log entries", () => {
     expect([...b.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("of a log that is stored but not loaded yet cause no endless search", async () => {
+  it("requested from a log that the relay has stored but not loaded cause one read, not an endless search", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, b] = [new TestParty("relay", env), new Device(env)];

@@ -60,13 +60,13 @@ describe("reapplying entries", () => {
     });
   });
 
-  it("refers to an entry by its branch id after a forked log was split", () => {
+  it("makes new writes depend on an entry's new log id after a fork moved the entry there", () => {
     const frontier = [{ replica: log, seq: 45 }];
     const { frontier: named } = stateForRedelivery({ ...nothing, frontier }, nothing, split);
     expect(named).toEqual([{ replica: branch, seq: 45 }]);
   });
 
-  it("keeps the highest entry if a log was applied under both its ids", () => {
+  it("makes new writes depend only on the latest entry of a forked log that was applied under two ids", () => {
     const both = [
       { replica: branch, seq: 50 },
       { replica: log, seq: 45 },
@@ -115,7 +115,7 @@ describe("an entry with an impossibly high Lamport time", () => {
     expect(delivery.appliedTo(log)).toBe(1);
   });
 
-  it("waits only for the entries that its author had, including a removed member's", () => {
+  it("is delivered if a removed member's entries, which it depends on, make that time possible", () => {
     const passes = ({ replica, seq }: Pick<OpenedEntry, "replica" | "seq">) =>
       replica === log && seq > 1 ? "built on" : "through";
     const delivery = new Delivery(nothing, passes);
@@ -167,7 +167,7 @@ describe("an entry with an impossibly high Lamport time", () => {
   });
 });
 
-it("an unauthorised entry releases its dependencies only once an authorised entry depends on it", () => {
+it("an unauthorised entry and the blocked entry it depends on are applied only once an authorised entry depends on them", () => {
   const passages = new Map([
     [log, "built on"],
     [branch, "alone"],
@@ -183,7 +183,7 @@ it("an unauthorised entry releases its dependencies only once an authorised entr
   expect(taken()).toEqual([log, branch, other]);
 });
 
-it("an undeliverable first entry does not block entries that depend on its valid fork", () => {
+it("when a log has two conflicting first entries, the one with an impossible time does not block entries that depend on the log", () => {
   const delivery = begun();
   delivery.add(entry(log, 1, lamportMax));
   delivery.add({ ...entry(branch, 1, 1), branch: { ...split.branch, seq: 1 } });
@@ -199,7 +199,7 @@ it("a snapshot excludes an entry that depends on a log with no delivered entries
   expect(delivery.take(100).map((each) => each.entry.replica)).toEqual([log]);
 });
 
-it("an unauthorised author cannot release held-back entries by forking their log", () => {
+it("an unauthorised author cannot get their blocked entries applied by forking their log", () => {
   const delivery = new Delivery(nothing, ({ replica, seq }) => {
     if (replica === other) return "through";
     return seq <= 2 ? "alone" : "built on";
@@ -211,7 +211,7 @@ it("an unauthorised author cannot release held-back entries by forking their log
   expect([log, branch, other].map((each) => delivery.appliedTo(each))).toEqual([2, 1, 1]);
 });
 
-it("a dependency is delivered from whichever branch of a forked log now holds it", () => {
+it("an entry is applied after its dependency even if a fork has moved that dependency to another log", () => {
   const delivery = new Delivery(nothing, ({ replica }) =>
     replica === other ? "through" : "built on",
   );
@@ -221,7 +221,7 @@ it("a dependency is delivered from whichever branch of a forked log now holds it
   expect(delivery.take(100).map((each) => each.entry.replica)).toEqual([log, branch, other]);
 });
 
-describe("the preview of entries before delivery", () => {
+describe("the on-screen preview of entries that are not applied yet", () => {
   it("includes a log's next entries once all their dependencies are displayed", () => {
     const delivery = begun();
     delivery.add(entry(other, 1, 1));

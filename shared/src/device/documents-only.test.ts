@@ -46,7 +46,7 @@ async function appSnapshot(...inChannel: Operation[]) {
   return { installation, manifest, ports: app.ports, target: history.vector };
 }
 
-it("stores document updates, and defers messages until the app opens the database", async () => {
+it("a client without chat support stores note updates, and sets messages aside until the full app opens the database", async () => {
   const kv = new MemoryDisk(deviceStores).open();
   const store = new ProjectingStore(kv, suite);
   const epoch = await store.takeLeadership();
@@ -64,7 +64,7 @@ it("stores document updates, and defers messages until the app opens the databas
   expect(await reads.parked(space)).toEqual([]);
 });
 
-it("builds the same snapshot of documents and unknown kinds as the app", async () => {
+it("a client without chat support builds the same snapshot of notes and unknown operations as the full app", async () => {
   const { manifest, ports, target } = await appSnapshot({ kind: 0x77, payload: Uint8Array.of(1) });
   const step = await advance(ports, undefined, target, 100);
   expect(step.kind === "advanced" && canonicalDigest(suite, step.manifest)).toEqual(
@@ -72,15 +72,18 @@ it("builds the same snapshot of documents and unknown kinds as the app", async (
   );
 });
 
-it.each([0x30, 0x31, 0x38, 0x3a])("builds no snapshot with chat operation %i", async (kind) => {
-  const { ports, target } = await appSnapshot({ ...post("hello"), kind });
-  expect(await advance(ports, undefined, target, 100)).toEqual({
-    kind: "damaged",
-    document: documents.channel,
-  });
-});
+it.each([0x30, 0x31, 0x38, 0x3a])(
+  "a client without chat support refuses to build a snapshot of a log with chat operation %i",
+  async (kind) => {
+    const { ports, target } = await appSnapshot({ ...post("hello"), kind });
+    expect(await advance(ports, undefined, target, 100)).toEqual({
+      kind: "damaged",
+      document: documents.channel,
+    });
+  },
+);
 
-it("installs the documents of a snapshot that also has messages", async () => {
+it("a client without chat support installs a snapshot's documents and skips its messages", async () => {
   const { installation } = await appSnapshot(post("hello"));
   const kv = new MemoryDisk(deviceStores).open();
   const store = new ProjectingStore(kv, suite);
@@ -91,7 +94,7 @@ it("installs the documents of a snapshot that also has messages", async () => {
   expect(await new ReadModels(kv).channels(space)).toEqual(new Map());
 });
 
-it("leaves the released `install` and `begin` with the app's projection", async () => {
+it("the public `install` function still stores a snapshot's chat messages, and `begin` still clears them", async () => {
   const { installation } = await appSnapshot(post("hello"));
   const kv = new MemoryDisk(deviceStores).open();
   const prepared = released.prepare(suite, installation) as released.Prepared;

@@ -121,7 +121,7 @@ it.each([
   },
 );
 
-it("a download retry that waits for a slot sets no timer, and drops its stale failure reason", async () => {
+it("a download retry queued behind other downloads sets no timer, and forgets its earlier failure on reconnecting", async () => {
   const sealed = [40, 10, 20, 30].map((size) =>
     sealObject(suite, random.bytes(32), random.bytes(size)),
   );

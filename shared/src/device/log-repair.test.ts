@@ -200,7 +200,7 @@ describe("a corrupted log", () => {
     }
   });
 
-  test("reports a fork when the hash to prune at contradicts the next segment", async () => {
+  test("reports a fork when asked to prune at a hash that contradicts the intact entries after it", async () => {
     const { store, log } = await damagedLog([100, 100], [50]);
     const other = { ...log.base(100), hash: new Uint8Array(32).fill(9) };
     expect(await store.begin(space, [other])).toEqual([{ kind: "fork", head: log.head }]);

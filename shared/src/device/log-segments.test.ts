@@ -31,7 +31,7 @@ const replaceSegment = async (kv: Kv, first: number, segment: Segment | undefine
     else tx.put(stores.segments, [space, ana, first], segment);
   });
 
-describe("the segments of a log", () => {
+describe("the stored pages (segments) of a log", () => {
   test("hold 100 entries each, whether appended singly or in one call", async () => {
     for (const perCall of [1, 7, 250]) {
       const { kv, store, log } = freshLog();
@@ -153,7 +153,7 @@ describe("the segments of a log", () => {
     ]);
   });
 
-  test("leave session nonces behind when pruned, since later entries may need them", async () => {
+  test("keep their encryption nonces available after pruning, since later entries may need them", async () => {
     const { store, log } = freshLog();
     const run = log.run(5);
     await store.append(space, [run]);

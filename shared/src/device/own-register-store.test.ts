@@ -31,7 +31,7 @@ async function sealed(desk: OwnRegisterStore): Promise<StoredRegister> {
   return register;
 }
 
-describe("a device restored from a backup that receives its own later snapshot notice (invariant 3)", () => {
+describe("a restored device that receives a snapshot announcement it made after the backup (invariant 3)", () => {
   let sealer: EntrySealer;
   /** The state in the backup, and the notice that the device published afterwards. */
   let copied: StoredRegister;
@@ -54,7 +54,7 @@ describe("a device restored from a backup that receives its own later snapshot n
   });
 
   it.each(["before", "after"])(
-    "keeps that notice's snapshot offer, %s it has published another notice",
+    "keeps advertising that snapshot if the announcement arrives %s the device publishes a new one",
     async (when) => {
       desk.setNotice({ ...desk.notice, wants: true, verdicts: [verdictOn(2)] });
       if (when === "after") await sealed(desk);
@@ -71,13 +71,13 @@ describe("a device restored from a backup that receives its own later snapshot n
     },
   );
 
-  it("keeps a newer snapshot offer that it has made since", async () => {
+  it("keeps advertising a newer snapshot that it made after the restore", async () => {
     desk.setNotice({ ...desk.notice, published: snapshotOf(50) });
     await desk.readBack(topic, forgotten);
     expect(desk.notice.published).toEqual(snapshotOf(50));
   });
 
-  it("keeps its newer offer even if the lost notice has a higher version number", async () => {
+  it("keeps advertising its newer snapshot even if the received announcement has a higher version number", async () => {
     desk.setNotice({ ...desk.notice, published: snapshotOf(50) });
     await sealed(desk);
     const elsewhere = new OwnRegisterStore(env, sealer);
@@ -93,17 +93,20 @@ describe("a device restored from a backup that receives its own later snapshot n
     ["not published yet", false, 1],
     ["published with the same number", true, 1],
     ["published with a lower number", true, 2],
-  ])("does not offer a withdrawn snapshot again (withdrawal %s)", async (_, isSealed, versions) => {
-    const elsewhere = new OwnRegisterStore(env, sealer);
-    await elsewhere.readBack(topic, copied);
-    let newest = copied;
-    for (let version = 1; version <= versions; version++) {
-      elsewhere.setNotice({ ...elsewhere.notice, verdicts: [verdictOn(version)] });
-      newest = await sealed(elsewhere);
-    }
-    desk.setNotice({ ...desk.notice, published: undefined });
-    if (isSealed) await sealed(desk);
-    for (const register of [copied, newest]) await desk.readBack(topic, register);
-    expect(desk.notice).toEqual({ ...noNotice, verdicts: [verdictOn(versions)] });
-  });
+  ])(
+    "does not advertise a snapshot that it has withdrawn (withdrawal %s)",
+    async (_, isSealed, versions) => {
+      const elsewhere = new OwnRegisterStore(env, sealer);
+      await elsewhere.readBack(topic, copied);
+      let newest = copied;
+      for (let version = 1; version <= versions; version++) {
+        elsewhere.setNotice({ ...elsewhere.notice, verdicts: [verdictOn(version)] });
+        newest = await sealed(elsewhere);
+      }
+      desk.setNotice({ ...desk.notice, published: undefined });
+      if (isSealed) await sealed(desk);
+      for (const register of [copied, newest]) await desk.readBack(topic, register);
+      expect(desk.notice).toEqual({ ...noNotice, verdicts: [verdictOn(versions)] });
+    },
+  );
 });

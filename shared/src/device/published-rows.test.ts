@@ -12,7 +12,7 @@ const logAt = (at: number): ReplicaId => at.toString(16).padStart(32, "0") as Re
 const rowsIn = (from: number, to: number): Map<ReplicaId, number> =>
   new Map(Array.from({ length: to - from }, (_, at) => [logAt(from + at), from + at + 1]));
 
-it("drops the earliest departures from a read mark only when it no longer fits", () => {
+it("a read receipt drops the logs of the members who left first, but only when it would list over 3,000 logs", () => {
   const former = rowsIn(0, 3_200);
   expect(publishedRows(rowsIn(0, 3_000), false, former).size).toBe(3_000);
   const bytes = encodeVectorRegister(publishedRows(rowsIn(0, 4_000), false, former));
@@ -20,7 +20,7 @@ it("drops the earliest departures from a read mark only when it no longer fits",
   expect(decoded instanceof Map && [...decoded]).toEqual([...rowsIn(1_000, 4_000)]);
 });
 
-it("omits former logs from the clock, also after a restart, until they are readmitted", async () => {
+it("a delivery receipt omits former members' logs, even after a restart, until those members are readmitted", async () => {
   const random = { bytes: (length: number) => new Uint8Array(length), fraction: () => 0 };
   const suite = nobleSuite(random);
   const space = spaceTag(new Uint8Array(16));

@@ -203,7 +203,7 @@ describe("full delivery receipts (version vectors)", () => {
     expect(desk.takeHeldBack(true)).toHaveLength(1);
   });
 
-  it("never delay names or snapshot notices", async () => {
+  it("never delay the publishing of names or snapshot announcements", async () => {
     desk.clockMoved(vector([self, 5], [anas, 7], [bens, 3]));
     desk.setProfile("Ana");
     expect(await commit(desk)).toHaveLength(1);

@@ -78,7 +78,7 @@ it("leaves a row that cannot be decrypted unchanged, and re-encrypts the others"
   expect([first?.value, seal.isNewest(second?.value)]).toEqual([spoilt, true]);
 });
 
-it("stops reading spare entry copies at a corrupted one, but an unknown key is not corruption", async () => {
+it("reading backup copies of entries stops at a corrupted copy, but throws for one encrypted with an unknown key", async () => {
   const raw = new MemoryDisk(deviceStores).open();
   const store = new KvDeviceStore(sealedKv(raw, new RowSeal(keys, random), none), testSuite);
   const log = new TestLog(ana);

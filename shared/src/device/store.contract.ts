@@ -205,7 +205,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         expect(segments).toEqual((await dump(others.kv))[stores.segments]);
       });
 
-      test("can share a commit, and record the writer sessions that they start", async () => {
+      test("can be committed together, and each encryption nonce that they introduce can be looked up", async () => {
         const { store } = await freshStore();
         const log = new TestLog(ana);
         const sealed = { kind: "sealed" as const, sealed: filled(40, 1) };
@@ -226,7 +226,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
       });
     });
 
-    describe("spare copies of entries", () => {
+    describe("backup copies of entries", () => {
       const typed = async (store: KvDeviceStore, count: number) => {
         const log = new TestLog(ana);
         for (let seq = 1; seq <= count; seq++) {
@@ -328,7 +328,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         expect(await readAll(kv)).toEqual(await appliedAtOnce(await fresh(), entries));
       });
 
-      test("advances only the state if all entries are no-ops", async () => {
+      test("marks an entry without operations as applied, and changes no readable data", async () => {
         const { kv, store } = await freshStore();
         const epoch = await store.takeLeadership();
         const hollow = new TestSpace().write(ana, undefined, []);
@@ -387,7 +387,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         expect(await store.registers(space)).toEqual([]);
       });
 
-      test("publishes the device's registers with increasing versions", async () => {
+      test("publishes the device's signed values with increasing version numbers", async () => {
         const { store } = await freshStore();
         const epoch = await store.takeLeadership();
         expect(await store.publish(space, epoch, ownRegister(2))).toBe("applied");

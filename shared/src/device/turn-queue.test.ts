@@ -3,7 +3,7 @@ import { isMalformed } from "../bytes/malformed.ts";
 import { Prng } from "../simulated/prng.ts";
 import { decodeTurn, encodeTurn, TurnQueue } from "./turn-queue.ts";
 
-it("gives each process one turn, never two at once, under any delays and clock skew", () => {
+it("processes that share a log each get a turn to write, never two at once, despite random delays and clock skew", () => {
   for (let seed = 1; seed <= 100; seed++) {
     const random = new Prng(seed);
     const copies = ["a", "b", "c", "d"].map((id) => {
@@ -34,14 +34,14 @@ it("gives each process one turn, never two at once, under any delays and clock s
   }
 });
 
-it("skips a process that died during its turn", () => {
+it("the queue of processes waiting to write skips a process that died during its turn", () => {
   const queue = new TurnQueue("a");
   queue.hear("b", { phase: "writing", ticket: 9 }, 0);
   queue.join(1);
   expect([queue.claim(8_000), queue.claim(8_001)]).toEqual([false, true]);
 });
 
-it("lets waiting processes send nothing until the queue stalls", () => {
+it("a process waiting to write repeats its request only after the queue has been silent for four seconds", () => {
   const queue = new TurnQueue("a");
   queue.join(5);
   for (const id of "bc") queue.hear(id, { phase: "waiting", ticket: 1 }, 0);

@@ -121,7 +121,7 @@ describe("a log writer", () => {
     expect(troubles).toEqual([]);
   });
 
-  it("records the time in the next entry if the entry meant to carry it failed", async () => {
+  it("adds the timestamp to the next entry if writing the entry meant to include it failed", async () => {
     let now = 1_000;
     const writer = await newWriter(() => {}, { now: () => now });
     const operation = { kind: 0x30, payload: new Uint8Array(3) };

@@ -99,7 +99,7 @@ describe("a gossip message", () => {
   });
 });
 
-describe("presence fingerprints", () => {
+describe("the hashes that summarise a device's online status", () => {
   it("differ if the replica, incarnation or version differs", () => {
     const seen = new Set<number>();
     for (let of = 0; of < 20; of++) {

@@ -62,8 +62,8 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
   const expectBranch = (store: LogStore, log: TestLog, from: number, into: ReplicaId = branchId) =>
     expectHeld(store, log.under(into), from);
 
-  describe("a log that has forked", () => {
-    test("is split at the last signature before the fork, and continues with the other side", async () => {
+  describe("a forked log, where one of two conflicting histories moves to a separate log (the branch),", () => {
+    test("is split at the last signature before the fork, after which both histories accept new entries", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       await store.append(spaceA, [mine.run(2), mine.run(3)]);
@@ -108,25 +108,28 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     test.each([
       ["starts right after them", 6],
       ["overlaps them", 3],
-    ])("extends its remaining entries with a fork proof that %s", async (_, first) => {
-      const { store, reopen } = await fresh();
-      const mine = new TestLog(ana);
-      await store.append(spaceA, [mine.run(2), mine.run(3)]);
-      const theirs = mine.fork();
-      await store.append(spaceA, [mine.run(2), mine.run(4)]);
-      theirs.run(3);
-      const rest = { ...mine.head, to: 5, hash: mine.hashAt(5) };
-      const branch = branchHead(mine, 6, 6);
-      const proof = theirs.slice(first, 8);
-      const off = await store.split(spaceA, { ...splitAt(mine, 6), proof });
-      expectSplit(off, { kind: "split", rest, branch, proven: theirs.head });
-      const again = reopen === undefined ? store : await reopen("crash");
-      expectHeads(await again.heads(spaceA), [theirs.head, branch]);
-      await expectHeld(again, theirs, 1);
-      await expectBranch(again, mine, 6);
-    });
+    ])(
+      "keeps the shared entries, and appends a batch of the other history that %s",
+      async (_, first) => {
+        const { store, reopen } = await fresh();
+        const mine = new TestLog(ana);
+        await store.append(spaceA, [mine.run(2), mine.run(3)]);
+        const theirs = mine.fork();
+        await store.append(spaceA, [mine.run(2), mine.run(4)]);
+        theirs.run(3);
+        const rest = { ...mine.head, to: 5, hash: mine.hashAt(5) };
+        const branch = branchHead(mine, 6, 6);
+        const proof = theirs.slice(first, 8);
+        const off = await store.split(spaceA, { ...splitAt(mine, 6), proof });
+        expectSplit(off, { kind: "split", rest, branch, proven: theirs.head });
+        const again = reopen === undefined ? store : await reopen("crash");
+        expectHeads(await again.heads(spaceA), [theirs.head, branch]);
+        await expectHeld(again, theirs, 1);
+        await expectBranch(again, mine, 6);
+      },
+    );
 
-    test("starts with the fork proof if no other entries remain", async () => {
+    test("contains only the other history if the two conflict from the first entry", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       await store.append(spaceA, [mine.run(4)]);
@@ -140,7 +143,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       await expectBranch(store, mine, 1);
     });
 
-    test("discards a fork proof that leaves a gap or does not chain to the remaining entries", async () => {
+    test("discards a batch of the other history that leaves a gap or does not chain to the remaining entries", async () => {
       for (const at of [4, 5]) {
         const store = await freshStore();
         const mine = new TestLog(ana);
@@ -215,31 +218,34 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     test.each([
       ["some", 3],
       ["none", 0],
-    ])("deletes entries below the branch's pruned start, with %s left", async (_, kept) => {
-      const { store, reopen } = await fresh();
-      const mine = new TestLog(ana);
-      if (kept > 0) await store.append(spaceA, [mine.run(kept)]);
-      const theirs = mine.fork();
-      await store.append(spaceA, [mine.run(2), mine.run(1)]);
-      const whole = mine.fork();
-      whole.run(6);
-      const branch = branchOf(mine, kept + 1);
-      const base = { ...whole.base(kept + 7), replica: branchId, branch };
-      await store.begin(spaceA, [base]);
-      theirs.run(4);
-      const off = await store.split(spaceA, {
-        ...splitAt(mine, kept + 1),
-        proof: theirs.slice(kept + 1, kept + 4),
-      });
-      const begun = branchHead(whole.until(kept + 7), kept + 1, kept + 8);
-      const rest = kept === 0 ? undefined : { ...mine.head, to: kept, hash: mine.hashAt(kept) };
-      expectSplit(off, { kind: "split", rest, branch: begun, proven: theirs.head });
-      const again = reopen === undefined ? store : await reopen("crash");
-      expectHeads(await again.heads(spaceA), [theirs.head, begun]);
-      await expectHeld(again, theirs, 1);
-      await again.append(spaceA, [asBranch(whole.slice(kept + 8, kept + 9), branch)]);
-      await expectBranch(again, whole, kept + 8);
-    });
+    ])(
+      "deletes the moved entries if the branch is already pruned past them, with %s left in the original log",
+      async (_, kept) => {
+        const { store, reopen } = await fresh();
+        const mine = new TestLog(ana);
+        if (kept > 0) await store.append(spaceA, [mine.run(kept)]);
+        const theirs = mine.fork();
+        await store.append(spaceA, [mine.run(2), mine.run(1)]);
+        const whole = mine.fork();
+        whole.run(6);
+        const branch = branchOf(mine, kept + 1);
+        const base = { ...whole.base(kept + 7), replica: branchId, branch };
+        await store.begin(spaceA, [base]);
+        theirs.run(4);
+        const off = await store.split(spaceA, {
+          ...splitAt(mine, kept + 1),
+          proof: theirs.slice(kept + 1, kept + 4),
+        });
+        const begun = branchHead(whole.until(kept + 7), kept + 1, kept + 8);
+        const rest = kept === 0 ? undefined : { ...mine.head, to: kept, hash: mine.hashAt(kept) };
+        expectSplit(off, { kind: "split", rest, branch: begun, proven: theirs.head });
+        const again = reopen === undefined ? store : await reopen("crash");
+        expectHeads(await again.heads(spaceA), [theirs.head, begun]);
+        await expectHeld(again, theirs, 1);
+        await again.append(spaceA, [asBranch(whole.slice(kept + 8, kept + 9), branch)]);
+        await expectBranch(again, whole, kept + 8);
+      },
+    );
 
     test("does not modify a stored branch that has different entries", async () => {
       const store = await freshStore();
@@ -319,7 +325,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     });
   });
 
-  describe("a log branch that is not stored yet", () => {
+  describe("a new branch (a separate log for one of a forked log's conflicting histories)", () => {
     test("is created by a batch that starts anywhere before the fork", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);

@@ -95,7 +95,7 @@ describe("a log signature", () => {
   const otherEpoch = epochId(new Uint8Array(8).fill(0xef));
   const changed: [string, (whole: Run) => Run][] = [
     ["a body", (whole) => ({ ...whole, entries: entries.with(0, sealed("One")) })],
-    ["a session offset", (whole) => ({ ...whole, entries: entries.with(2, sealed("three", 1)) })],
+    ["a nonce reference", (whole) => ({ ...whole, entries: entries.with(2, sealed("three", 1)) })],
     [
       "a key id",
       (whole) => ({ ...whole, entries: entries.map((e) => ({ ...e, epoch: otherEpoch })) }),

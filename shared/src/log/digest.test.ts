@@ -39,7 +39,7 @@ describe.each([
 });
 
 describe("a digest", () => {
-  it("is independent of order, and changes if one hash changes", () => {
+  it("is independent of order, and changes when a hash is added", () => {
     fc.assert(
       fc.property(hashes, fc.uint8Array({ minLength: 32, maxLength: 32 }), (held, other) => {
         expect(digestOf(held.toReversed())).toBe(digestOf(held));

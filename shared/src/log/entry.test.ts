@@ -40,7 +40,7 @@ const beforeWriter =
   "c0c1c2c3c4c5c6c7"; // epochId
 
 describe("the header of an entry", () => {
-  it("contains the offset to the entry that started its writer session", () => {
+  it("contains the distance back to the entry that holds its encryption nonce", () => {
     const aad = headerAad(fields);
     expect(toHex(aad)).toBe(
       beforeWriter +
@@ -52,7 +52,7 @@ describe("the header of an entry", () => {
     expect(headerBytes).toBe(headerAadBytes + 32);
   });
 
-  it("contains the nonce if the entry starts a writer session", () => {
+  it("contains the encryption nonce if the entry is the first to use it", () => {
     const opening = headerAad({ ...fields, suite: 0, writer: { kind: "opens", nonce } });
     expect(toHex(opening)).toBe(
       "0100" + beforeWriter.slice(4) + "00000000" + toHex(nonce) + "00010000",
@@ -73,7 +73,7 @@ describe("the header of an entry", () => {
   });
 });
 
-describe("a signed log head", () => {
+describe("the signed statement of a log's latest entry", () => {
   it("consists of the space, replica, sequence number and hash", () => {
     const message = headMessage(space, replica, 7, fromHex("f0".repeat(32)));
     expect(toHex(message)).toBe(space + replica + "0000000000000007" + "f0".repeat(32));

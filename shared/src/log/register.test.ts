@@ -57,7 +57,7 @@ beforeAll(async () => {
   };
 });
 
-describe("a signed register", () => {
+describe("a register (a device's latest signed value)", () => {
   it("is encoded as specified in docs/protocol.md section 5", async () => {
     const parts = await publish();
     // Assembled by hand.
@@ -118,7 +118,7 @@ describe("a signed register", () => {
   });
 });
 
-describe("verifyRegister", () => {
+describe("verifying a register (a device's latest signed value)", () => {
   it("returns the record to store for a valid register", async () => {
     const parts = await publish();
     const bytes = encodeRegister(parts);
@@ -168,7 +168,7 @@ describe("verifyRegister", () => {
   });
 });
 
-describe("comparing register versions", () => {
+describe("comparing two versions of a device's signed value", () => {
   const register = (number: number, hash: string) => ({ number, bodyHash: fromHex(hash) });
 
   it("prefers the higher number, then the higher hash", () => {

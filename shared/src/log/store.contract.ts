@@ -78,7 +78,7 @@ export function logStoreContract(
         expect(await store.hashes(spaceA, ana, 1, 10)).toEqual([]);
       });
 
-      test("accepts empty lists of batches and registers", async () => {
+      test("accepts empty lists of entry batches and of signed values", async () => {
         const store = await freshStore();
         expect(await store.append(spaceA, [])).toEqual([]);
         expect(await store.putRegisters(spaceA, [])).toEqual([]);
@@ -87,7 +87,7 @@ export function logStoreContract(
     });
 
     describe("append", () => {
-      test("stores the first batch of a log and reports its head", async () => {
+      test("stores the first batch of a log and reports the log's latest position", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         const run = log.run(3);
@@ -594,7 +594,7 @@ export function logStoreContract(
 
     branchContract({ fresh, freshStore, disposeAll, orders });
 
-    describe("registers", () => {
+    describe("registers (a device's latest signed values)", () => {
       test("keep the highest version number", async () => {
         const store = await freshStore();
         const second = register(ana, names[0], 2);
@@ -693,7 +693,7 @@ export function logStoreContract(
         expect(outcomes.every(({ kind }) => kind === "held")).toBe(true);
       });
 
-      test("let one branch of a fork win", async () => {
+      test("store one of ten conflicting batches for the same log, and report the others as forks", async () => {
         const store = await freshStore();
         const branches = Array.from({ length: 10 }, () => new TestLog(ana));
         const appends = branches.map((branch) => store.append(spaceA, [branch.run(2)]));

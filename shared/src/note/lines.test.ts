@@ -82,7 +82,7 @@ describe("a line in a note", () => {
     expect(ana.blocks[0]).toEqual(["codeBlock", "the very old bees"]);
   });
 
-  it("has a bounded chain of references to its text after many block type changes", () => {
+  it("reaches its text through fewer than 30 references after 100 switches between heading and paragraph", () => {
     for (let time = 0; time < 100; time++) ana.turn(0, time % 2 === 0 ? "heading" : "paragraph");
     let depth = 0;
     for (let block: unknown = ana.content.get(0); block instanceof Y.XmlElement; depth++) {
@@ -103,7 +103,7 @@ describe("a line in a note", () => {
     ]);
   });
 
-  it("appears in its converted block for a device that only reads", () => {
+  it("that was turned into a heading looks the same on a device that only reads", () => {
     ana.turn(0, "heading");
     const [doc, reader] = [new Y.Doc(), new Writer()];
     Y.applyUpdate(doc, Y.encodeStateAsUpdate(ana.doc));
@@ -275,30 +275,33 @@ it.each([
   [1, 1],
   [2, 1],
   [0, 2],
-])("late text in a deleted cell keeps a cell of its own (from %i, %i deleted)", (at, count) => {
-  const row = putTable().get(0) as Y.XmlElement;
-  const his = ben.block(0).get(0) as Y.XmlElement;
-  const [block] = (his.get(at) as Y.XmlElement).toArray() as Y.XmlElement[];
-  row.delete(at, count);
-  const late = new Y.XmlText("late");
-  block?.insert(0, [late]);
-  meet(ana, ben);
-  const texts = () =>
-    (row.toArray() as Y.XmlElement[]).map((cell) => cell.toArray().map((each) => each.toJSON()));
-  const empty = "<paragraph></paragraph>";
-  const others = Array.from({ length: 3 - count }, () => [empty]);
-  const withCell = (cell: string[]) => [...others.slice(0, at), cell, ...others.slice(at)];
-  expect(texts()).toEqual(withCell(["<paragraph>late</paragraph>"]));
-  expect(block?.parent).toBe(his.get(at));
+])(
+  "text typed into a concurrently deleted table cell appears in its own cell (from column %i, %i deleted)",
+  (at, count) => {
+    const row = putTable().get(0) as Y.XmlElement;
+    const his = ben.block(0).get(0) as Y.XmlElement;
+    const [block] = (his.get(at) as Y.XmlElement).toArray() as Y.XmlElement[];
+    row.delete(at, count);
+    const late = new Y.XmlText("late");
+    block?.insert(0, [late]);
+    meet(ana, ben);
+    const texts = () =>
+      (row.toArray() as Y.XmlElement[]).map((cell) => cell.toArray().map((each) => each.toJSON()));
+    const empty = "<paragraph></paragraph>";
+    const others = Array.from({ length: 3 - count }, () => [empty]);
+    const withCell = (cell: string[]) => [...others.slice(0, at), cell, ...others.slice(at)];
+    expect(texts()).toEqual(withCell(["<paragraph>late</paragraph>"]));
+    expect(block?.parent).toBe(his.get(at));
 
-  late.insert(4, "r");
-  (his.get(at) as Y.XmlElement).insertAfter(block ?? null, [new Y.XmlElement("paragraph")]);
-  meet(ana, ben);
-  expect(texts()).toEqual(withCell(["<paragraph>later</paragraph>", empty]));
-  row.delete(at, 1);
-  meet(ana, ben);
-  expect(texts()).toEqual(others);
-});
+    late.insert(4, "r");
+    (his.get(at) as Y.XmlElement).insertAfter(block ?? null, [new Y.XmlElement("paragraph")]);
+    meet(ana, ben);
+    expect(texts()).toEqual(withCell(["<paragraph>later</paragraph>", empty]));
+    row.delete(at, 1);
+    meet(ana, ben);
+    expect(texts()).toEqual(others);
+  },
+);
 
 it.each([[null], [7], ["9:9"], [[]], [[{}, {}, {}]], [["9:9+x", "", "0:0"]]])(
   "text stays visible when identity attributes are malformed: %j",
@@ -315,7 +318,7 @@ it.each([[null], [7], ["9:9"], [[]], [[{}, {}, {}]], [["9:9+x", "", "0:0"]]])(
   },
 );
 
-it("a program can write in the cell that pads a short row", () => {
+it("content written through the API into a cell that pads a short table row reaches another device", () => {
   const table = putTable();
   const row = new Y.XmlElement("tableRow");
   table.push([row]);

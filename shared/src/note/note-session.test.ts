@@ -301,7 +301,7 @@ describe("an update from the log", () => {
     expect(tab.session.snapshot()).toBeUndefined();
   });
 
-  it("changes the client id if an earlier session of this replica continued elsewhere", () => {
+  it("makes the editor switch Yjs client ids, without an error, if another tab kept writing with the id it resumed", () => {
     const first = begun();
     const tail = authored(first.log);
     const resumed: Peer = { client: ana, counter: 0, clock: 2 };

@@ -100,7 +100,7 @@ describe("a newly connected device", () => {
     });
   });
 
-  it("keeps querying the devices that the relay listed until one knows it", () => {
+  it("keeps probing a device that the relay listed while no answer arrives", () => {
     const eve = device(9);
     eve.meet([replica(1)], 0);
     let probes = 0;

@@ -129,7 +129,7 @@ describe("other devices", () => {
     expect(seen(presence, bens, 2)).toMatchObject({ presence: "offline", heardAtMs: 1 });
   });
 
-  it("are ordered by id in a ring", () => {
+  it("are cycled through in id order, wrapping around and skipping unresponsive ones", () => {
     const presence = presenceOf(bens);
     expect(presence.after(bens)).toBeUndefined();
     presence.hear([rumour(anas), rumour(cleos), rumour(replica("d"))], cleos, 0);
@@ -194,7 +194,7 @@ describe("a second-hand presence report", () => {
     );
   });
 
-  it("marks a device offline only at its current version, and can be refuted (invariant 5)", () => {
+  it("that a device is offline applies only if it cites the latest status, and a newer status overrides it (invariant 5)", () => {
     const presence = presenceOf(anas);
     presence.hear([rumour(bens, { version: 4 })], bens, 0);
     // Unsigned version numbers change nothing.
@@ -315,7 +315,7 @@ describe("inflated presence version numbers (invariant 4)", () => {
     expect(presence.isNews(foreign)).toBe(false);
   });
 
-  it("are refuted even at the maximum value", () => {
+  it("are still answered by the affected device at the maximum value, without overflowing", () => {
     const presence = presenceOf(anas);
     const last = rumour(anas, { incarnation: rumourCountMax, version: 44 });
     presence.hear([last], bens, 0);
@@ -328,7 +328,7 @@ describe("inflated presence version numbers (invariant 4)", () => {
     expect(speak(presence, refuteEveryMs + gapMs)?.version).toBe(rumourCountMax);
   });
 
-  it("are not adopted from an echo of the device's own update", () => {
+  it("are not triggered by an echo of the device's own update, which gets no reply", () => {
     const presence = presenceOf(anas);
     const said = speak(presence, 0);
     if (said === undefined) throw new Error("nothing said");

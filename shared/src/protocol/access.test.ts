@@ -330,7 +330,7 @@ describe("a handshake is accepted", () => {
     }
   });
 
-  it("with the replicas it proves, by id and key", async () => {
+  it("and reports the id and public key of each replica that proved its identity", async () => {
     const other = await pairOf(91);
     const verdict = await judge(await helloOf({ replicas: [replica, other] }));
     expect(verdict).toMatchObject({
@@ -341,7 +341,7 @@ describe("a handshake is accepted", () => {
     });
   });
 
-  it("with all certificates at a relay that knows none, the newest or an older one", async () => {
+  it("with the full certificate chain, whichever of those certificates the relay already knows, if any", async () => {
     const hello = await helloOf({ chain: [first, second, third] });
     for (const before of [undefined, first, second, third]) {
       const verdict = await judge(hello, before);
@@ -447,7 +447,7 @@ describe("a handshake is rejected", () => {
     expect(told(await judge(await helloOf({ chain: [ahead] }), first))).toBe(rootless);
   });
 
-  it("with a successor that the admin key did not sign", async () => {
+  it("with a new certificate that the previous admin key did not sign", async () => {
     const usurped = await generation(first, 70, {}, second.keys.admin);
     const forged = "4401 a certificate is not signed rightly";
     expect(told(await judge(await helloOf({ chain: [first, usurped] }), first))).toBe(forged);

@@ -55,7 +55,7 @@ describe("a batch of one ordinary entry", () => {
   });
 
   it.each([
-    ["starts a writer session", { ...plainEntry, writer: opens }],
+    ["introduces a new encryption nonce", { ...plainEntry, writer: opens }],
     ["is erased", { ...plainEntry, body: { kind: "hollow", hash, length: 40 } }],
     ["uses another key than the log's default", { ...plainEntry, epoch: otherEpoch }],
   ] satisfies [string, Entry][])("is encoded as an `entries` frame if it %s", (_, entry) => {
@@ -306,7 +306,7 @@ describe("a frame is refused", () => {
     ["entries: unknown flags", "140102" + "01" + "080100" + sig, "form: item with flags 8"],
     ["entries: distance 0", "140102" + "01" + "000000" + sig, "form: distance 0 from seq 2"],
     [
-      "entries: a first entry that starts no session",
+      "entries: a first entry without a nonce",
       "140101" + "01" + "000100" + sig,
       "form: distance 1 from seq 1",
     ],
@@ -445,11 +445,11 @@ describe("encoding an invalid frame throws:", () => {
       { type: "entry", log: 1, seq: 2, distance: 1, sealed: hash, signature: hash },
     ],
     [
-      "a session offset of 0",
+      "a distance of 0 to the entry with the nonce",
       { type: "entry", log: 1, seq: 2, distance: 0, sealed: hash, signature },
     ],
     [
-      "a session offset before the start of the log",
+      "a reference to a nonce before the start of the log",
       { type: "entry", log: 1, seq: 2, distance: 2, sealed: hash, signature },
     ],
     [

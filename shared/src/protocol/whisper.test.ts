@@ -187,7 +187,7 @@ describe("the replay protection window", () => {
     expect(ask(window, Number.MAX_SAFE_INTEGER - 63)).toBe(true);
   });
 
-  it("tracks each writer session and replica separately", () => {
+  it("accepts the same message number again from another replica or with another nonce", () => {
     const window = new WhisperWindow();
     const other = replicaId(fromHex("02".repeat(16)));
     expect(ask(window, 5)).toBe(true);
@@ -196,7 +196,7 @@ describe("the replay protection window", () => {
     expect(ask(window, 5)).toBe(false);
   });
 
-  it("is not emptied by another replica's many writer sessions", () => {
+  it("still detects a replay after another replica sends messages with 20,000 different nonces", () => {
     const window = new WhisperWindow();
     const noisy = replicaId(fromHex("02".repeat(16)));
     ask(window, 5);

@@ -11,7 +11,7 @@ it("each operation kind stays in the snapshot section that manifest format 1 ass
   expect(of("whole")).toEqual([0x01, 0x10, 0x11, 0x12, 0x13, 0x14, 0x15, 0x16, 0x17, 0x50]);
 });
 
-it("stores amendments and attachments with their messages, and defers unknown kinds", () => {
+it("stores message edits and attachments with their messages, and sets unknown operations aside", () => {
   const kinds = Array.from({ length: 11 }, (_, at) => 0x31 + at);
   expect(kinds.map((kind) => modelOf(kind))).toEqual([
     ...kinds.slice(0, 7).map(() => "amendment"),
@@ -22,7 +22,7 @@ it("stores amendments and attachments with their messages, and defers unknown ki
   ]);
 });
 
-it("stores named note versions unchanged, and lists them as deferred in snapshots", () => {
+it("named note versions are stored unchanged, and go into a snapshot's section for unapplied operations", () => {
   for (const kind of [0x41, 0x42]) {
     expect(modelOf(kind)).toBe("whole");
     expect(manifestModelOf(kind)).toBe("parked");

@@ -104,7 +104,7 @@ async function wholeAtOnce(entries: readonly ReadyEntry[]): Promise<Record<strin
   return readWhole(kv);
 }
 
-describe("read models", () => {
+describe("the stored views of notes and messages (read models)", () => {
   test("are the same however the entries were batched", async () => {
     await fc.assert(
       fc.asyncProperty(story, dice, async (entries, stream) => {

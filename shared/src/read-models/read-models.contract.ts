@@ -212,7 +212,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(await device.models.channel(space, documents.channel)).toMatchObject({ count: 750 });
       });
 
-      test("counts messages by sequence number, even if an author's Lamport time decreases", async () => {
+      test("records each author's message count and log positions in log order, even if their Lamport time decreases", async () => {
         const device = await leader();
         const told = new TestSpace();
         const [first, second] = [post("first"), post("second")].map((said) =>
@@ -369,7 +369,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
       });
     });
 
-    describe("a note or the catalog", () => {
+    describe("a note, or the list of notes and channels,", () => {
       test("stores each update with the data needed to derive its peer id", async () => {
         const device = await leader();
         const told = new TestSpace();
@@ -396,7 +396,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         });
       });
 
-      test("distinguishes the writer sessions of one author", async () => {
+      test("stores each update with its own nonce when one author uses several", async () => {
         const device = await leader();
         const told = new TestSpace();
         const nonces = [filled(16, 0x71), filled(16, 0x72)];
@@ -508,7 +508,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         ).rejects.toThrow(/snapshot 5 is beyond the last update 4/);
       });
 
-      test("ignores updates that are malformed or have no writer session", async () => {
+      test("ignores updates that are malformed or refer to an entry without a nonce", async () => {
         const device = await leader();
         const told = new TestSpace();
         told.write(ana, documents.note, [noteUpdate("fine", 0)]);

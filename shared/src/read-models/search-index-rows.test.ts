@@ -30,7 +30,7 @@ function newDisk() {
 const time = fc.nat(40);
 const span = fc.tuple(time, fc.nat(8)).map(([from, more]) => ({ from, to: from + more }));
 
-test("keeps a search index range until a message in it changes or it is replaced (invariants 1, 2)", async () => {
+test("the search index for a range of messages is kept until one changes or an overlapping range is saved (invariants 1, 2)", async () => {
   const steps = fc.array(fc.oneof(span, span, fc.array(time, { maxLength: 5 })), {
     size: "medium",
   });
@@ -54,7 +54,7 @@ test("keeps a search index range until a message in it changes or it is replaced
   );
 });
 
-test("discards a search index range if its channel changed or another indexer began (invariant 3)", async () => {
+test("a search index is not saved if its channel changed during indexing or another indexer started (invariant 3)", async () => {
   const { kept, change, spans } = newDisk();
   const stretch = { from: 0, to: 9, words: "plums" };
   expect(await kept.keep(channel, "never taken", stretch)).toBe(false);

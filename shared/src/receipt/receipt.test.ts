@@ -367,7 +367,7 @@ describe("the history of receipt times", () => {
     );
   });
 
-  it("keeps the newest checkpoints exact", () => {
+  it("keeps the exact times of the newest receipts", () => {
     let trail: Trail = [];
     for (let seq = 1; seq <= 100; seq++) trail = extendTrail(trail, seq, seq * 10);
     for (let seq = 95; seq <= 100; seq++) expect(knownByMs(trail, seq)).toBe(seq * 10);
@@ -449,7 +449,7 @@ describe("with reordered, lost, repeated and retracted receipts", () => {
     expect(highest).toBe(rank("read"));
   });
 
-  it("the status claims only what devices reported, if new members get only later messages", () => {
+  it("a message is 'delivered' exactly when everyone who was a member at the time has reported receiving it", () => {
     fc.assert(
       fc.property(fc.array(event, { maxLength: 40 }), (events) => {
         const ledger = ledgerOf();

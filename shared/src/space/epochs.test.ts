@@ -62,12 +62,12 @@ describe("before any key rotation", () => {
 describe("after a key rotation", () => {
   const all = { [anas]: "owner", [bens]: "editor", [cleos]: "reader" } as const;
 
-  it("every member holds the keys that they were granted", () => {
+  it("members hold the keys sent to them, and anyone sent keys above their role is reported", () => {
     expect(holding(changed(all))).toEqual(nobody);
     expect(holding(changed({ ...all, [cleos]: "editor" })).above).toEqual([cleo]);
   });
 
-  it("a member without a grant lacks the keys, unless they joined later", () => {
+  it("a member who was not sent the new keys is reported as lacking them, unless they joined later", () => {
     const { [cleos]: _, ...others } = all;
     expect(holding(changed(others)).lacking).toMatchObject([{ device: device(cleos) }]);
     const epoch = changed(all);
@@ -78,7 +78,7 @@ describe("after a key rotation", () => {
     expect(holding(epoch).gone).toEqual([member("d")]);
   });
 
-  it("the member who created the keys holds them, even without a grant", () => {
+  it("a removed owner who created the keys is reported as holding them, even though none were sent to them", () => {
     story.appoint(anas, ben, "owner");
     const { [bens]: _, ...others } = all;
     const epoch = { ...changed(others), authors: new Set([bens]) };
@@ -86,7 +86,7 @@ describe("after a key rotation", () => {
     expect(holding(epoch)).toMatchObject({ gone: [ben], isOwners: true });
   });
 
-  it("a member who left earlier holds no keys, and lacks them when readmitted", () => {
+  it("a previously removed member is reported as holding the keys only if sent them, and as lacking them once readmitted", () => {
     story.remove(anas, ben);
     const { [bens]: _, ...others } = all;
     const epoch = changed(others);

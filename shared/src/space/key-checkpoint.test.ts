@@ -72,40 +72,40 @@ async function retiredIn(...operations: RawOperation[]): Promise<number[]> {
 const epochs = chain.map(epoch);
 const signed = await checkpoint(numbered(6));
 
-it("retires all but the newest three certificates, and drops their repetitions", async () => {
+it("a signed key checkpoint discards the per-device key copies of all but the newest three rotations, and drops duplicates", async () => {
   expect(await retiredIn(...epochs)).toEqual([]);
   expect(await retiredIn(...epochs, ...epochs, signed)).toEqual([1, 2, 3]);
 });
 
-it("keeps the grants of a concurrent rotation", async () => {
+it("compacting key history keeps the per-device key copies of a concurrent rotation", async () => {
   const rivals = (await chainAfter(numbered(1), 1)).map(epoch);
   expect(await retiredIn(...epochs, ...rivals, signed)).toEqual([1, 2, 3]);
 });
 
-it("ignores a checkpoint that is signed with an earlier admin key", async () => {
+it("key history is not compacted by a checkpoint signed with a superseded admin key", async () => {
   const forged = await checkpoint({ ...numbered(6), admin: numbered(5).admin });
   expect(await retiredIn(...epochs, forged)).toEqual([]);
 });
 
-it("does not retire a real key because of forged successor certificates", async () => {
+it("key history is not compacted by a checkpoint that rests on forged newer certificates", async () => {
   const invented = await chainAfter({ ...numbered(6), admin: random.bytes(32) }, 3);
   const forged = await checkpoint(invented.at(-1) ?? founding);
   expect(await retiredIn(...epochs, ...invented.map(epoch), forged)).toEqual([]);
 });
 
-it("is not stopped by a copy of a certificate with a wrong signature", async () => {
+it("key history is still compacted when the log has a copy of a certificate with a wrong signature", async () => {
   const copy = epoch({ certificate: numbered(5).certificate.slice().fill(1, 150) });
   expect(await retiredIn(copy, ...epochs, signed)).toEqual([1, 2, 3]);
 });
 
-it("skips over a certificate missing from the log only if the checkpoint has it", async () => {
+it("key history before a certificate missing from the log is compacted only if the checkpoint supplies that certificate", async () => {
   const logged = epochs.toSpliced(1, 1);
   const bridged = await checkpoint(numbered(6), [numbered(2).certificate]);
   expect(await retiredIn(...logged, signed)).toEqual([3]);
   expect(await retiredIn(...logged, bridged)).toEqual([1, 3]);
 });
 
-it("gives the same operations in any order of arrival and any steps", async () => {
+it("compacting key history gives the same result for any arrival order and batch size", async () => {
   const all = logOf([...epochs, await checkpoint(numbered(4)), ...epochs, signed]);
   const whole = await retireGrants(suite, all);
   const orders = fc.shuffledSubarray(all, { minLength: all.length });
@@ -124,7 +124,7 @@ it("gives the same operations in any order of arrival and any steps", async () =
   );
 });
 
-it("keeps a key checkpoint whose linking certificates a later one lacks", async () => {
+it("a key rotation that arrives late is still compacted when only an earlier checkpoint has the certificate that links to it", async () => {
   const later = await chainAfter(numbered(6), 3);
   const early = logOf([
     ...epochs.slice(2),
@@ -135,7 +135,7 @@ it("keeps a key checkpoint whose linking certificates a later one lacks", async 
   expect(await retiredIn(...(await retireGrants(suite, early)), epoch(numbered(1)))).toContain(1);
 });
 
-it("keeps the stored bytes of a checkpoint and of the operations that it retires", async () => {
+it("compacted key history and its checkpoint match the saved sample byte for byte", async () => {
   const retired = await retireGrants(suite, logOf([...epochs, signed]));
   const lines = retired.map(({ payload }) => `${toHex(payload)}\n`).join("");
   await expect(lines).toMatchFileSnapshot("./key-checkpoint.test.txt");

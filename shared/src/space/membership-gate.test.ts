@@ -165,7 +165,7 @@ describe("the membership check", () => {
     expect(gate.admitted(ben.replica)).toBe(true);
   });
 
-  it("evaluates the members once for logs that are examined together", async () => {
+  it("computes the member list only once for entries that are checked concurrently", async () => {
     const gate = new MembershipGate(context);
     const entries = [await founding(), entry(ana, 2, [invite()]), await joining()];
     const results = entries.map((each) => gate.examine([each]).then(() => gate.membership));
@@ -396,7 +396,7 @@ describe("the membership check", () => {
       expect(gate.membership.memberByReplica.get(ben.replica)).toBe(ben.member);
     });
 
-    it("delivery is not blocked by their original entries, now in an unreferenced branch", async () => {
+    it("their original entries and everyone else's are still applied, although the fork moved theirs to another log", async () => {
       const { others, truly, gateWith } = await story();
       const begins = { signer: ben.replica, seq: 2, hash: new Uint8Array(32) };
       const his = [
@@ -411,7 +411,7 @@ describe("the membership check", () => {
       expect(delivery.take(100)).toHaveLength(others.length + his.length);
     });
 
-    it("their entries in a new log release no held-back entries", async () => {
+    it("a new device of theirs gets only its first entry accepted, and cannot unblock other entries with it", async () => {
       const { truly, gateWith } = await story();
       const tablet = await person(ben.identity);
       const gate = await gateWith(...truly, entry(tablet, 1, [introduce(tablet)]));
@@ -422,7 +422,7 @@ describe("the membership check", () => {
     });
   });
 
-  describe("a read-only member's join register", () => {
+  describe("the signed join statement that a read-only member publishes outside the logs", () => {
     const said = async (lamport: number, ...more: RawOperation[]): Promise<Plain> => ({
       ...{ deps: [], lamport, document: record },
       operations: [introduce(ben), join(await sign(invitePair, "skein/join", ben)), ...more],
@@ -460,7 +460,7 @@ describe("the membership check", () => {
       }
     });
 
-    it("is superseded by their log once they may write", async () => {
+    it("does not authorise their log after a promotion to editor until that log proves their identity", async () => {
       const gate = await gateAfter(await founding(), entry(ana, 2, [invite()]));
       await gate.meet(ben.replica, 1, await said(3));
       await gate.examine([entry(ana, 3, [role("editor")])]);

@@ -16,7 +16,7 @@ function twoOwners() {
 const owners = ({ membership }: Story) =>
   [...membership.members.values()].filter(({ role }) => role === "owner").map(({ id }) => id);
 
-it("admits nobody through a backdated chain of grants to the remover", () => {
+it("someone joining through a removed owner's backdated invite stays out, even after promoting the remover", () => {
   const story = twoOwners();
   story.invite(bens, invite("backdated"), "owner");
   story.join(dans, dan, invite("backdated"));
@@ -28,7 +28,7 @@ it("admits nobody through a backdated chain of grants to the remover", () => {
   expect(story.membership.members.get(dan).hasLeft).toBe(true);
 });
 
-it("keeps a remover whose other grant is invalid", () => {
+it("an owner can still remove the founder after receiving an invalid promotion from someone they had removed", () => {
   const story = twoOwners();
   story.invite(anas, invite("Cleo"), "owner");
   story.join(cleos, cleo, invite("Cleo"));

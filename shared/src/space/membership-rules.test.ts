@@ -97,7 +97,7 @@ describe("removing a member", () => {
     expect(story.membership.reach.get(replica("b2"))).toBe(1);
   });
 
-  it("cannot be undone by a removed owner and a demoted owner together", () => {
+  it("still holds if the remover is later demoted and the removed owner backdates a promotion of the remover", () => {
     // Cleo removed Ben, and was demoted later. Ben backdates her promotion to before she joined.
     const story = space();
     story.remove(cleos, ben);
@@ -133,7 +133,7 @@ describe("removing a member", () => {
     }
   });
 
-  it("in a cycle of removals leaves an owner, whose operations stay valid", () => {
+  it("in a cycle of three owners removing each other applies the most senior's removal first, and leaves one of them", () => {
     const story = space();
     story.apart(() => {
       story.remove(bens, cleo);
@@ -182,7 +182,7 @@ describe("removing a member", () => {
   });
 });
 
-describe("a closed invite", () => {
+describe("an invite that an owner has closed to further joins", () => {
   /**
    * Ben, an owner, invited Eve and is removed. A new person then uses his link with a backdated
    * join.
@@ -289,7 +289,7 @@ describe("a member who has left", () => {
     expect(members.get(ben)?.hasLeft).toBe(true);
   });
 
-  it("keeps their earlier operations if their departure lists no log positions", () => {
+  it("keeps the people they invited earlier in the space, even if their departure lists none of their entries", () => {
     const story = space("owner", "editor");
     story.introduce(replica("b2"), ben);
     story.invite(replica("b2"), invite("before"), "editor");
@@ -302,7 +302,7 @@ describe("a member who has left", () => {
   });
 });
 
-describe("a membership register", () => {
+describe("a signed membership statement published outside the logs", () => {
   /** Repeats the operations of a log's first entry. */
   const again = (story: Story, log: ReplicaId, lamport: number) =>
     story.facts
@@ -335,7 +335,7 @@ describe("a membership register", () => {
     expect(events.filter(({ member: who }) => who === ben)).toHaveLength(1);
   });
 
-  it("with a future time is superseded by the next key rotation, which prevents endless rotations", () => {
+  it("with a future Lamport time raises the time that the next membership change must follow", () => {
     const story = space("editor");
     story.introduce(replica("b2"), ben);
     const facts = story.facts.filter(({ id }) => id.replica !== replica("b2"));

@@ -57,7 +57,7 @@ describe("the membership record", () => {
     ["left", bens],
     ["was removed", anas],
   ])(
-    "counts a member who %s and rejoined as a recipient only while they were a member",
+    "treats a member who %s and rejoined as a recipient only of messages written while they were a member",
     (_, by) => {
       const story = founded();
       story.invite(anas, invite("1"), "editor");
@@ -74,7 +74,7 @@ describe("the membership record", () => {
   );
 
   it.each([100, 2 ** 40])(
-    "does not let a register with time %d retract or reassign its author's log",
+    "keeps its members unchanged when the founder republishes their identity outside the log with Lamport time %d",
     (lamport) => {
       const story = founded();
       story.invite(anas, invite("1"), "editor");
@@ -166,7 +166,7 @@ describe("the membership record", () => {
     expect(after.strangers.size).toBe(2);
   });
 
-  it("has a device report once which entries it applied from an author who is not a member", () => {
+  it("lists a non-member's applied entries as needing an acknowledgement until a member has logged one", () => {
     const story = founded();
     story.join(bens, ben, invite("1"));
     const applied = new Map([[bens, 2]]);
@@ -267,7 +267,7 @@ describe("the membership record", () => {
     expect(revoked.map(({ invite: id }) => id)).toEqual([invite("3")]);
   });
 
-  it("resolves two members revoking each other's invites", () => {
+  it("admits neither of two people who revoke each other's invites and join after seeing the revocations", () => {
     const story = founded();
     story.invite(anas, invite("1"), "owner");
     story.invite(anas, invite("2"), "owner");
@@ -291,7 +291,7 @@ describe("the membership record", () => {
     expect(story.membership.spaceName).toBe("Orchard");
   });
 
-  it("starts with the earlier of two founders, and makes both owners", () => {
+  it("names the earlier of two people who both create the space as its founder, and makes the later an owner too", () => {
     const story = founded();
     story.found(bens, ben, "Another");
     const { founding, members, spaceName } = story.membership;
@@ -328,7 +328,7 @@ describe("the membership record", () => {
     expect(record.value.spaceName).toBe("Ben's");
   });
 
-  it("reports the Lamport time to write after, so that unauthorised operations never become valid", () => {
+  it("ignores an editor's attempt to demote an owner, but records its Lamport time so that new changes come after it", () => {
     const story = founded();
     story.invite(anas, invite("1"), "editor");
     story.join(bens, ben, invite("1"));
@@ -359,7 +359,7 @@ describe("a member", () => {
     expect(called({ [anas]: { number: 9, name: "  " } })).toBe("member a at first");
   });
 
-  it("is a recipient of messages written after they could have joined", () => {
+  it("is a recipient of messages written after they joined, but not of those between their invite and their join", () => {
     const club = founded();
     const before = club.name(anas, "before");
     club.invite(anas, invite("1"), "editor");
@@ -371,7 +371,7 @@ describe("a member", () => {
     expect(membersAt(club.membership, after)).toEqual([ana, ben]);
   });
 
-  it("counts as joined from the invite's time if the join claims an earlier time", () => {
+  it("is treated as joining at the invite's time if the join claims an earlier time", () => {
     const club = founded();
     const early = club.join(bens, ben, invite("1"));
     const before = club.name(anas, "before");

@@ -70,7 +70,7 @@ describe("rotated keys", () => {
     }
   });
 
-  it("are granted only to the listed devices, according to their roles", async () => {
+  it("are given only to the listed devices, according to their roles", async () => {
     const keys = await change();
     const grants = await sealGrants(suite, space.tag, keys, recipients);
     expect(grants.map(roleOfGrant)).toEqual(["owner", "reader"]);
@@ -106,7 +106,7 @@ describe("rotated keys", () => {
     }
   });
 
-  it("are accepted for certificate 0 only with its own content key", async () => {
+  it("sent with the space's first certificate are accepted only if they include the original content key", async () => {
     const { certificate, seeds, contentKey } = space;
     const given = async (key: Uint8Array) => {
       const grants = await sealGrants(suite, space.tag, { seeds, contentKey: key }, recipients);

@@ -28,6 +28,6 @@ it("encodes a deletion as the file's id", () => {
   expect(decodeDeletedFile(payload.subarray(1))).toBeInstanceOf(Malformed);
 });
 
-it("keeps file operations deferred in snapshots, as older versions do", () => {
+it("snapshots keep file operations unapplied, as earlier app versions do", () => {
   expect([0x60, 0x61].map(manifestPlacementOf)).toEqual(["parked", "parked"]);
 });

@@ -83,7 +83,7 @@ const writes = (...keys: readonly { readonly contentKey: Uint8Array }[]) => {
 };
 const remove = (by: Name, whom: MemberId) => story.remove(log(by), whom);
 
-it("writes with the initial key until a rotation, and then with the newest", async () => {
+it("new entries are encrypted with the initial key until a key rotation, and then with the newest key", async () => {
   expect(writes()).toEqual(space.contentKey);
   remove("a", people.d);
   const one = await change(first(), "abc");
@@ -93,14 +93,14 @@ it("writes with the initial key until a rotation, and then with the newest", asy
   expect(writes(one, two)).toEqual(two.contentKey);
 });
 
-it("avoids a key that a former member holds if another is available", async () => {
+it("of two concurrent keys, new entries use the one that a removed member was not given", async () => {
   const one = await change(first(), "abcd");
   remove("a", people.d);
   const other = await change(first(), "abc");
   expect(writes(one, other)).toEqual(other.contentKey);
 });
 
-it("combines all keys if each is held by some former member", async () => {
+it("if each of two concurrent keys is known to a different removed member, new entries use a combination of both", async () => {
   remove("a", people.d);
   const one = await change(first(), "abc");
   remove("b", people.c);
@@ -117,7 +117,7 @@ it("combines all keys if each is held by some former member", async () => {
   expect(writes(one, other, last)).toEqual(last.contentKey);
 });
 
-it("combines all keys if one's creator may be sharing it with a member who was removed since", async () => {
+it("new entries use neither of two concurrent keys alone once a member leaves who could have obtained both", async () => {
   const other = await change(first(), "ab");
   remove("a", people.d);
   const one = await change(first(), "abc");
@@ -128,7 +128,7 @@ it("combines all keys if one's creator may be sharing it with a member who was r
   expect([one, other].map(({ contentKey }) => contentKey)).not.toContainEqual(joined);
 });
 
-it("avoids a key that a removed member knows, even if their remover is no longer an owner", async () => {
+it("new entries avoid a key that a removed member knows, even if their remover is no longer an owner", async () => {
   const known = await change(first(), "abcd");
   const removal = remove("b", people.d);
   const own = await change(first(), "abc");
@@ -145,7 +145,7 @@ it("avoids a key that a removed member knows, even if their remover is no longer
   expect(writes(known, own, later)).toEqual(later.contentKey);
 });
 
-it("excludes a removed member even without the key that came with the removal", async () => {
+it("after a removal without a key rotation, new entries mix in an existing key that the removed member was not given", async () => {
   const known = await change(first(), "abcd");
   const other = await change(first(), "abc");
   saidBy("b", other, story.name(log("b"), "Orchard"));
@@ -157,7 +157,7 @@ it("excludes a removed member even without the key that came with the removal", 
   expect([writes(known, other)]).toEqual(joinedKeys(suite, epochs.all, all));
 });
 
-it("substitutes a key made after the removal for a newer one made before it", async () => {
+it("new entries combine a key made after a member's removal with a higher-numbered key made before it", async () => {
   const one = await change(first(), "abc");
   const newest = await change(one, "abc");
   remove("c", people.d);
@@ -169,7 +169,7 @@ it("substitutes a key made after the removal for a newer one made before it", as
   expect([writes(one, newest, other)]).toEqual(joinedKeys(suite, epochs.all, all));
 });
 
-it("derives the write key from one that excludes a removed member, even if they know newer keys", async () => {
+it("a removed member cannot derive the key for new entries, even from eight keys of concurrent rotations", async () => {
   const known: NewKeys[] = [];
   for (let at = 0; at < 4; at++) {
     const one = await change(first(), "abcd");
@@ -183,7 +183,7 @@ it("derives the write key from one that excludes a removed member, even if they 
   expect(joinedKeys(suite, epochs.all, theirs, 12)).not.toContainEqual(writes(...known, own));
 });
 
-it("keeps writing with the newest key after its creator stops being an owner", async () => {
+it("new entries keep using the newest key after its creator stops being an owner", async () => {
   epochs.take(story.name(log("a"), "Garden"), encodeEpoch(space.certificate, []));
   const one = await change(first(), "abc");
   saidBy("b", one, story.name(log("b"), "Orchard"));
@@ -197,7 +197,7 @@ it("keeps writing with the newest key after its creator stops being an owner", a
   expect(writes(one, two)).toEqual(two.contentKey);
 });
 
-it("does not combine a key with its ancestors when others created the keys in between", async () => {
+it("new entries use the newest of successive keys alone, even if a since-demoted owner made the key before it", async () => {
   epochs.take(story.name(log("a"), "Garden"), encodeEpoch(space.certificate, []));
   const one = await change(first(), "abcd");
   saidBy("b", one, story.name(log("b"), "Orchard"));
@@ -207,7 +207,7 @@ it("does not combine a key with its ancestors when others created the keys in be
   expect(writes(one, two)).toEqual(two.contentKey);
 });
 
-it("requires a rotation after a removal that the key's creator may have missed, if time can advance", async () => {
+it("a key made before a member's removal needs rotating, unless its Lamport time is already the maximum", async () => {
   await change(first(), "abc");
   remove("a", people.d);
   const [newest] = epochs.all;
@@ -243,7 +243,7 @@ it("derives a combined key for every set of concurrent keys, but not for success
   expect(epochs.all.map(epochOf)).toHaveLength(4);
 });
 
-it("ignores keys planted by a former member or forged by a non-owner", async () => {
+it("keys announced by a removed owner or an editor are not used for new entries, and trigger no rotation", async () => {
   remove("a", people.d);
   const real = await change(first(), "abc");
   const [newest] = epochs.all;
@@ -268,7 +268,7 @@ it("ignores keys planted by a former member or forged by a non-owner", async () 
   }
 });
 
-it("selects the write key quickly after many rotations", async () => {
+it("new entries use the newest key alone after 3,000 successive rotations", async () => {
   const count = 3_000;
   const hashOf = (n: number) => n.toString(16).padStart(64, "0");
   const keys = Array.from({ length: count }, (_, n) => suite.hash("key", Uint8Array.of(n, n >> 8)));
@@ -318,7 +318,7 @@ const writesRevoked = (...keys: readonly NewKeys[]) =>
   );
 
 it.each([0, 1] as const)(
-  "selects concurrent key %i if it excludes a revoked device",
+  "of two concurrent keys, new entries use the one withheld from a revoked device (key %i)",
   async (at) => {
     const rivals = [await change(first(), "abc"), await change(first(), "abc")] as const;
     denied("a", rivals[at]);
@@ -326,7 +326,7 @@ it.each([0, 1] as const)(
   },
 );
 
-it("uses a revoked device's key only until another key excludes it, however long its chain", async () => {
+it("new entries use a key made by a revoked device only until any key is withheld from that device, even a lower-numbered one", async () => {
   const one = await change(first(), "abc");
   const two = await change(one, "abc");
   const three = await change(two, "abc");
@@ -337,7 +337,7 @@ it("uses a revoked device's key only until another key excludes it, however long
   expect(writesRevoked(one, two, three, safe)).toEqual(safe.contentKey);
 });
 
-it("ignores exclusions by the revoked device or a non-owner, and revocations by another member", async () => {
+it("only an owner's unrevoked device can declare a key withheld from a revoked device, and nobody can revoke another's device", async () => {
   const keys = await change(first(), "abc");
   const membership = { ...withRevoked(), owners: [people.a, people.d] };
   const exposed = (["a", "b", "d"] as const).map((by) => isExposed(membership, denied(by, keys)));
@@ -346,7 +346,7 @@ it("ignores exclusions by the revoked device or a non-owner, and revocations by 
   expect(isExposed(withRevoked(bens), undefined)).toBe(false);
 });
 
-it("keeps a key beside a descendant that an unaware owner granted to a removed member", async () => {
+it("if an owner unknowingly gives the newest key to a removed member, new entries combine it with the previous key", async () => {
   const removal = remove("a", people.d);
   const one = await change(first(), "abc");
   saidBy("a", one, removal);
@@ -361,7 +361,7 @@ it("keeps a key beside a descendant that an unaware owner granted to a removed m
   expect(later).toEqual(three.contentKey);
 });
 
-it("excludes the last of six removed members while the newest key is not in the log yet", async () => {
+it("the last of six removed members cannot derive the key for new entries while the newest rotation is not in the log yet", async () => {
   const others = ["1", "2", "3", "4", "5", "6"];
   for (const name of others) story.join(log(name as Name), member(name), invite("e"));
   const rotations: NewKeys[] = [];
@@ -379,7 +379,7 @@ it("excludes the last of six removed members while the newest key is not in the 
   expectSecret(theirs, secret.contentKey, all);
 });
 
-it("keeps a key that excludes a revoked device alongside a successor that does not", async () => {
+it("new entries combine a key withheld from a revoked device with a later key that was not withheld", async () => {
   const one = await change(first(), "abc");
   denied("a", one);
   const two = await change(one, "abc");
@@ -410,7 +410,7 @@ function expectSecret(
 }
 
 it.each([1, 2])(
-  "does not trust a removed member's key under %i new certificates",
+  "a removed member cannot derive the key for new entries when a key they know is reused in %i later rotations",
   async (count) => {
     const one = await removeD(first());
     const { contentKey } = await change(first(), "abcd");
@@ -421,7 +421,7 @@ it.each([1, 2])(
   },
 );
 
-it("does not trust a reused key from before a removal, which any member could request", async () => {
+it("if a rotation reuses a key from before a removal, that key cannot decrypt new entries and another rotation is required", async () => {
   const old = await change(first(), "abc");
   const one = await removeD(old);
   await change(one, "abc", old.contentKey);
@@ -429,7 +429,7 @@ it("does not trust a reused key from before a removal, which any member could re
   expect(isSplit(story.membership, epochs.all, epochs.all.at(-1) as Epoch)).toBe(true);
 });
 
-it("does not trust a reused key that only a relay had delivered", async () => {
+it("a reused key from before a removal cannot decrypt new entries, even if its first use was never logged", async () => {
   const before = { certificate: space.certificate, admin: space.seeds.admin };
   const old = await newKeys(suite, random, before, false);
   const one = await removeD(old);
@@ -438,7 +438,7 @@ it("does not trust a reused key that only a relay had delivered", async () => {
   expectSecret([old.contentKey], one.contentKey, all);
 });
 
-it("does not trust a combination of old keys that is announced as a new key", async () => {
+it("a removed member cannot derive the key for new entries when a rotation reuses a combination of keys they know", async () => {
   const rivals = [await change(first(), "abcd"), await change(first(), "abcd")] as const;
   const theirs = rivals.map(({ contentKey }) => contentKey);
   const [joined = new Uint8Array()] = joinedKeys(suite, epochs.all, [space.contentKey, ...theirs]);
@@ -447,7 +447,7 @@ it("does not trust a combination of old keys that is announced as a new key", as
   expectSecret([...theirs, joined], one.contentKey);
 });
 
-it("does not trust that a key reused from before a revocation excludes the device", async () => {
+it("a key reused from before a device was revoked is treated as known to that device, even if marked as withheld", async () => {
   const old = await change(first(), "abc");
   const one = await change(old, "abc");
   const { denials } = denied("a", one) as Epoch;
@@ -456,7 +456,7 @@ it("does not trust that a key reused from before a revocation excludes the devic
   expect(isExposed(withRevoked(), reused)).toBe(true);
 });
 
-it("does not trust a key combined with itself that is announced as a new key", async () => {
+it("a removed member cannot derive the key for new entries when a rotation reuses a key they know, combined with itself", async () => {
   const old = await change(first(), "abcd");
   await change(first(), "abcd", old.contentKey);
   const keys = [space.contentKey, old.contentKey];
@@ -466,7 +466,7 @@ it("does not trust a key combined with itself that is announced as a new key", a
   expectSecret([old.contentKey, joined], one.contentKey);
 });
 
-it("counts a retired key as held by former members, also when it is announced again", async () => {
+it("a reused key is treated as known to former members once its original recipient list has been discarded", async () => {
   const first = await change({ certificates: [space.certificate], seeds: space.seeds }, "");
   story.remove(log("d"), people.d);
   await change(first, "abc", first.contentKey);

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { limits } from "../protocol/limits.ts";
 import { Author, newEnv, ownAppend, settle, TestParty } from "./parties.contract.ts";
 
-it("asks for the logs that did not fit into its open requests", async () => {
+it("a relay that reaches its limit of open requests fetches a device's remaining log later", async () => {
   const env = newEnv();
   const [device, relay] = [new TestParty("device", env), new TestParty("relay", env)];
   for (let count = 0; count <= limits.wantsMax; count++) {

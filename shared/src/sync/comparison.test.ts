@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { Author, newEnv, ownAppend, settle, TestParty } from "./parties.contract.ts";
 
-it("sends an entry written between two equal digests, although the device delays its list", async () => {
+it("an entry written while connecting to an up-to-date relay is uploaded, even if the device is postponing downloads", async () => {
   const env = newEnv();
   const author = await Author.make();
   const relay = new TestParty("relay", env);

@@ -161,7 +161,7 @@ const halfAMinute = async (
   await settle();
 };
 
-describe("syncing a forked log", () => {
+describe("syncing a log that has forked into conflicting histories", () => {
   it.each([
     [3, 3],
     [3, 4],
@@ -193,7 +193,7 @@ describe("syncing a forked log", () => {
     },
   );
 
-  it("leaves both branches on two copies of a device and their relay", async () => {
+  it("leaves both histories on the two copies of the device that wrote them, and on their relay", async () => {
     for (let round = 0; round < 4; round++) {
       const env = newEnv();
       const { one, two, runs, replica } = await copies([2, 3]);
@@ -224,7 +224,7 @@ describe("syncing a forked log", () => {
     }
   });
 
-  it("makes a peer with one branch split its log and forward both branches", async () => {
+  it("lets a device carry both histories between two relays that each had only one", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([4]);
     const [left, right] = [new TestParty("relay", env), new TestParty("relay", env)];
@@ -246,7 +246,7 @@ describe("syncing a forked log", () => {
     expect(held(late)).toEqual(held(device));
   });
 
-  it("continues for new entries in both the branch and the original log", async () => {
+  it("transfers the later entries of both histories, and entries written after the split", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([2]);
     const relay = new TestParty("relay", env);
@@ -275,7 +275,7 @@ describe("syncing a forked log", () => {
     expect(device.exchange.holdings.to(branch)).toBe(stays === ours ? 85 : 75);
   });
 
-  it("gives three copies of a device two extra branches, in any connection order", async () => {
+  it("keeps the histories of three copies of a device as three logs on every peer", async () => {
     for (let round = 0; round < 6; round++) {
       const env = newEnv();
       const { one, two, runs, replica } = await copies([3]);
@@ -346,7 +346,7 @@ describe("syncing a forked log", () => {
     expect(held(liar)).toEqual(held(relay));
   });
 
-  it("rejects a claimed branch that does not diverge from the log", async () => {
+  it("rejects a supposedly conflicting history that is identical to the stored log", async () => {
     const env = newEnv();
     const { one, runs, replica } = await copies([3]);
     const run = await one.write(2);
@@ -367,7 +367,7 @@ describe("syncing a forked log", () => {
     expect(relay.endings).toEqual([]);
   });
 
-  it("sends no branch to a peer that cannot split logs, and syncs the rest", async () => {
+  it("keeps an outdated app connected and syncing other logs, without splitting its copy", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([2]);
     const relay = new TestParty("relay", env);
@@ -382,7 +382,7 @@ describe("syncing a forked log", () => {
     expect(old.splits).toEqual([]);
   });
 
-  it("announces a branch only to peers that support branches", async () => {
+  it("sends only one of the histories to an outdated app that does not support forks", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([2]);
     const relay = new TestParty("relay", env);
@@ -420,7 +420,7 @@ describe("syncing a forked log", () => {
     expect(old.exchange.holdings.to(branch)).toBe(0);
   });
 
-  it("merges a branch that arrives under two ids concurrently", async () => {
+  it("stores both histories correctly when two relays concurrently send one of them under different log ids", async () => {
     for (const lag of [0, 1, 2]) {
       const env = newEnv();
       const { one, two, runs, replica } = await copies([5]);
@@ -442,7 +442,7 @@ describe("syncing a forked log", () => {
     }
   });
 
-  it("uses the shared store's state if a relay missed another relay's split notification", async () => {
+  it("continues on a relay that was not told that another relay split the log in their shared database", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([5]);
     const [stays, goes] = await smaller(one, two, 4);
@@ -473,7 +473,7 @@ describe("syncing a forked log", () => {
     expect([...device.endings.slice(1), ...deaf.endings]).toEqual([]);
   });
 
-  it("works when the other peer's log is pruned", async () => {
+  it("leaves both histories on the device and the relay, even if the relay has pruned the start of the log", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([50, 50, 50, 50]);
     const [stays, goes] = await smaller(one, two, 150);
@@ -493,7 +493,7 @@ describe("syncing a forked log", () => {
     expect(held(device)).toHaveLength(2);
   });
 
-  it("can send the fork proof however large the shared entries are", async () => {
+  it("delivers both histories to a new device, even if the entries around the fork are very large", async () => {
     const env = newEnv();
     const { one, two } = await copies([]);
     const common = await one.write(5, 35_000);
@@ -514,7 +514,7 @@ describe("syncing a forked log", () => {
     expect(held(left)).toEqual(held(right));
   });
 
-  it("continues after a redundant split notification for an unchanged log", async () => {
+  it("still accepts new entries after a relay is told of a split that did not change the log", async () => {
     const env = newEnv();
     const author = await Author.make();
     const [relay, device] = [
@@ -572,7 +572,7 @@ describe("syncing a forked log", () => {
     expect(outcomes).toEqual(["common"]);
   });
 
-  it("accepts a branch that diverged within the locally pruned range", async () => {
+  it("accepts a second history that diverged at an entry that the device has pruned", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([3]);
     const [stays, goes] = await smaller(one, two, 900);
@@ -591,7 +591,7 @@ describe("syncing a forked log", () => {
   });
 
   it.each(["entries of the log itself", "shown by another log"])(
-    "rejects an unproven branch within the pruned range: %s",
+    "rejects a second history without valid proof that it diverged among the pruned entries: %s",
     async (what) => {
       const env = newEnv();
       const { one, two, runs, replica } = await copies([3]);
@@ -612,7 +612,7 @@ describe("syncing a forked log", () => {
     },
   );
 
-  it("leaves a branch at least one entry of its own when it forks again", async () => {
+  it("ends with three logs on every peer when one history, stored as a single batch, forks again", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([3, 2]);
     const [stays, goes] = await smaller(one, two, 2);
@@ -641,7 +641,7 @@ describe("syncing a forked log", () => {
     expect([device, left, right].flatMap(({ endings }) => endings)).toEqual([]);
   });
 
-  it("ends no other peer's session when entries are falsely signed for a branch's id", async () => {
+  it("ignores entries falsely labelled as one of the histories, and still syncs a new device", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([3]);
     const evil = new Author(one.pair);
@@ -669,7 +669,7 @@ describe("syncing a forked log", () => {
     expect(newcomer.endings).toEqual([]);
   });
 
-  it("limits the number of branches per signing key", async () => {
+  it("stores only a limited number of histories from one device, without disconnecting the sender", async () => {
     const env = newEnv();
     const { one, runs, replica } = await copies([2]);
     const relay = new TestParty("relay", env);

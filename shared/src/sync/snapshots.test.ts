@@ -105,7 +105,7 @@ describe("a pruned log", () => {
 });
 
 describe("a device that postpones downloading logs", () => {
-  it("receives log lists and registers, but no entries until it sends its log positions", async () => {
+  it("receives log lists and devices' signed values, but no entries until it sends its log positions", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, newcomer] = [new TestParty("relay", env), new TestParty("device", env)];
@@ -122,7 +122,7 @@ describe("a device that postpones downloading logs", () => {
     expect(newcomer.exchange.holdings.to(ana.replica)).toBe(30);
   });
 
-  it("receives register updates immediately", async () => {
+  it("receives updates to other devices' signed values immediately", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, newcomer] = [new TestParty("relay", env), new TestParty("device", env)];

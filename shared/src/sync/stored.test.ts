@@ -43,8 +43,8 @@ async function apart() {
   return { env, ana, device, relay: new TestParty("relay", env) };
 }
 
-describe("the log position reported as stored remotely", () => {
-  it("excludes entries of a different branch, however often the relay lists it", async () => {
+describe("a device's record of how much of its log the relay has stored", () => {
+  it("excludes entries that conflict with the relay's copy, however often the two compare logs", async () => {
     const { env, own, device, relay } = await forked();
     await ownAppend(device, await own.write(1));
     device.connect(relay);
@@ -58,7 +58,7 @@ describe("the log position reported as stored remotely", () => {
     expect(device.told.filter((seq) => seq > 2)).toEqual([]);
   });
 
-  it("excludes an entry written after the relay listed a longer log", async () => {
+  it("excludes an entry written after the relay listed a longer, conflicting copy of the log", async () => {
     const { own, device, relay } = await forked();
     await ownAppend(device, await own.write(1));
     // Only the other party's list arrives.
@@ -70,7 +70,7 @@ describe("the log position reported as stored remotely", () => {
     expect(device.told.filter((seq) => seq > 2)).toEqual([]);
   });
 
-  it("includes the shared entries once their hash is checked", async () => {
+  it("includes the entries that the relay already had, but not those whose upload was lost", async () => {
     const { ana, device, relay } = await apart();
     const [first, second] = [await ana.write(3), await ana.write(2)];
     for (const run of [first, second]) await ownAppend(device, run);
@@ -83,7 +83,7 @@ describe("the log position reported as stored remotely", () => {
     expect(device.told.at(-1)).toBe(3);
   });
 
-  it("decreases when the other side reports missing entries", async () => {
+  it("decreases when the relay requests entries that it had acknowledged", async () => {
     const { ana, device, relay } = await apart();
     await ownAppend(device, await ana.write(4));
     device.connect(relay);
@@ -97,7 +97,7 @@ describe("the log position reported as stored remotely", () => {
     expect(device.session?.storedTo(replica)).toBe(2);
   });
 
-  it("stays finite after an unverifiable fork report", async () => {
+  it("is unchanged when the relay reports a fork far beyond the end of the log", async () => {
     const { env, ana, device, relay } = await apart();
     await ownAppend(device, await ana.write(2));
     device.connect(relay);

@@ -179,7 +179,7 @@ describe("two devices and a relay", () => {
     expect([...a.endings, ...b.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("keep syncing other logs despite a fork, however long the rejected branch is", async () => {
+  it("keep syncing other logs when the relay has a much longer, conflicting copy of one log", async () => {
     const env = newEnv();
     const pair = await suite.newSigningPair();
     const [long, short] = [new Author(pair), new Author(pair)];
@@ -199,7 +199,7 @@ describe("two devices and a relay", () => {
     expect([...b.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("acknowledge no entries of a branch that they have not stored", async () => {
+  it("acknowledge only the entry that the relay stored when two copies of a device write conflicting entries", async () => {
     const env = newEnv();
     const pair = await suite.newSigningPair();
     const [one, two] = [new Author(pair), new Author(pair)];
@@ -415,7 +415,7 @@ describe("two devices and a relay", () => {
   });
 });
 
-describe("registers", () => {
+describe("registers (a device's latest signed values)", () => {
   const [registerType, pongType] = [0x18, 0x07];
 
   it("are held until a slow client has read earlier ones, and then sent in their newest version", async () => {

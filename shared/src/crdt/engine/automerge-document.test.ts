@@ -233,7 +233,7 @@ describe("changes from the log", () => {
     expectSound(document);
   });
 
-  it("mark the document damaged if they use its actor id while it has unsaved changes", () => {
+  it("mark the document damaged if they reuse the local author's id while local edits are unsaved", () => {
     const [here, twin] = [writing(ana), writing(ana)];
     set(here, "k", "unlogged");
     expect(kinds(here, [set(twin, "k", "theirs")])).toEqual(["damaged"]);
@@ -241,7 +241,7 @@ describe("changes from the log", () => {
     expect(() => here.snapshot()).toThrow(/damaged/);
   });
 
-  it("that use the document's actor id make it switch ids if it has no unsaved changes", () => {
+  it("that reuse the local author's id are applied if no edits are unsaved, and the local author gets a new id", () => {
     const [here, twin] = [writing(ana), writing(ana)];
     expect(kinds(here, [set(twin, "k", "theirs")])).toEqual(["applied"]);
     expect(here.actor?.actor).not.toBe(ana);
@@ -251,8 +251,8 @@ describe("changes from the log", () => {
   });
 });
 
-describe("Automerge actor ids", () => {
-  it("are reused only if their last change matches the recorded one", () => {
+describe("Automerge author (actor) ids", () => {
+  it("are reused after reopening a document only if their saved change count matches the document", () => {
     const first = writing(ana);
     const log = [set(first, "k", "1"), set(first, "k", "2")];
     const offer = (seq: number): string | undefined => {

@@ -14,7 +14,7 @@ const replica = replicaId(new Uint8Array(16).fill(1));
 const document = documentId(new Uint8Array(8).fill(2));
 const nonce = new Uint8Array(16).fill(3);
 
-describe("peer ids", () => {
+describe("the ids that identify a document's editors to Yjs and Automerge", () => {
   it("hash exactly the bytes that the protocol specifies", () => {
     const input = `${"01".repeat(16)}${"02".repeat(8)}${"03".repeat(16)}00000004`;
     const label = new TextEncoder().encode("skein/peer/1\0");
@@ -53,13 +53,13 @@ describe("peer ids", () => {
     expect(automergeActor(fromHex("ab".repeat(32)))).toBe("ab".repeat(16));
   });
 
-  it("are encoded in payloads as a session offset and a counter", () => {
+  it("are encoded as two varints: a distance back in the log and a counter", () => {
     const bytes = writePeer(new Writer(), { distance: 300, counter: 2 }).finish();
     expect(toHex(bytes)).toBe("ac0202");
     expect(decode(bytes, readPeer)).toEqual({ distance: 300, counter: 2 });
   });
 
-  it("reject a session offset or counter above 32 bits", () => {
+  it("reject a distance or counter above 32 bits", () => {
     for (const [distance, counter] of [
       [2 ** 32, 0],
       [0, 2 ** 32],

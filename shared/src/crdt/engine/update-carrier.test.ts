@@ -20,7 +20,7 @@ function exchange(...writers: ReturnType<typeof writer>[]) {
   }
 }
 
-it("writes the documented chunks", () => {
+it("updates embedded in a Yjs document are written as chunks of up to 48,000 bytes with a four-byte header", () => {
   const { doc, carrier } = writer(1);
   carrier.add(1, Uint8Array.of(7, 8));
   carrier.add(2, new Uint8Array(48_001).fill(9));
@@ -32,7 +32,7 @@ it("writes the documented chunks", () => {
   ]);
 });
 
-it("reads the documented chunks, and ignores incomplete updates and other items", () => {
+it("updates embedded in a Yjs document are reassembled from chunks, ignoring incomplete updates and unrelated items", () => {
   const { doc } = writer(1);
   const list = (...chunks: number[][]) => Y.Array.from(chunks.map((each) => Uint8Array.from(each)));
   doc
@@ -45,7 +45,7 @@ it("reads the documented chunks, and ignores incomplete updates and other items"
   expect(contentOf({ doc })).toEqual([[4], [5, 6]]);
 });
 
-it("keeps alternating writers in order, and compacts them to a constant size", () => {
+it("100 embedded updates from two alternating authors stay in order, and take under 100 bytes once replaced by one", () => {
   const [a, b] = [writer(1), writer(2)];
   const written = Array.from({ length: 100 }, (_, at) => [at]);
   for (const [at, bytes] of written.entries()) {
@@ -64,7 +64,7 @@ it("keeps alternating writers in order, and compacts them to a constant size", (
 const fixture =
   "AQTX0ca_BwAHAQd1cGRhdGVzAAEA19HGvwcAAYPX0ca_BwEYAQEAAQEB5cv-3gQABAEAB0hhbGx3YXkAg9fRxr8HAq8BAgMAAYVvSoM812UEAKABARDIIUgKunjC-myUsVP2F7yiAQOKA9Qz3bQxVP07qzhpYHcy0ogVMbGPgP6vDiCUm4MsBgECAwITAiMGQAJWAgwBBAIGEQQTCBUJIQIjAjQCQgVWBFcFgAECfwB_AX8Hf7f04NkGfwB_BwABBgAAAX8BBQIAAwQAAAECAH8DAwF_BXJvb21zAAYHAAcBAQZ-AgQFAQIABRZhdHRpYwcAAAHX0ca_BwEBAQ";
 
-it("opens the fixture of the first version", () => {
+it("Yjs and Automerge documents embedded in the first storage format can still be read", () => {
   const [{ doc, carrier }, text] = [writer(1), new Y.Doc()];
   Y.applyUpdate(doc, fromBase64Url(fixture));
   const contents = carrier.read().map(({ format, bytes }) => {
@@ -75,7 +75,7 @@ it("opens the fixture of the first version", () => {
   expect(contents).toEqual(["Hallway", { rooms: ["attic"] }]);
 });
 
-it("starts a generation after a deletion, and discards concurrent updates", () => {
+it("deleting an embedded document discards concurrent updates, and recreating it starts an empty update list", () => {
   const [a, b] = [writer(1), writer(2)];
   a.carrier.setName("plan");
   a.carrier.add(1, Uint8Array.of(1));
@@ -97,7 +97,7 @@ it("starts a generation after a deletion, and discards concurrent updates", () =
 const generationsFixture =
   "AQcHACEBC2dlbmVyYXRpb25zBjAvbmFtZQEBAQd1cGRhdGVzAQABKAELZ2VuZXJhdGlvbnMJMC9kZWxldGVkAXgoAQtnZW5lcmF0aW9ucwYxL25hbWUBdwRwbGFuBwEJdXBkYXRlcy8xAAMABwUFAQEAAQMBBwEAAw";
 
-it("opens the fixture with generations", () => {
+it("a saved sample of an embedded document that was deleted and recreated opens with its new content", () => {
   const { doc, carrier } = writer(1);
   Y.applyUpdate(doc, fromBase64Url(generationsFixture));
   expect([carrier.generation, carrier.name, contentOf({ doc })]).toEqual([1, "plan", [[3]]]);

@@ -102,7 +102,7 @@ describe("formatting marks", () => {
     [2, 1, 0],
   ];
 
-  it("end up the same in every order of three entries", () => {
+  it("end up the same in whatever order three edits arrive", () => {
     const make = (client: number): Y.Doc => {
       const doc = newDocument();
       doc.clientID = client;
@@ -141,7 +141,7 @@ describe("a local Yjs edit", () => {
     expect(stateOf(there)).toBe(stateOf(here));
   });
 
-  it("merges consecutive keystrokes into one struct", () => {
+  it("merges three consecutive keystrokes into one 13-byte update", () => {
     const here = writing(ana);
     textOf(here).insert(0, "x");
     one(here);
@@ -171,7 +171,7 @@ describe("a local Yjs edit", () => {
     expect(ds.clients.size).toBe(0);
   });
 
-  it("triggers a notification once the document has settled", () => {
+  it("triggers one notification after its transaction ends, whereas a remote edit triggers none", () => {
     const seen: boolean[] = [];
     const here = writing(ana, { edited: () => seen.push(here.doc._transaction === null) });
     here.doc.transact(() => {
@@ -334,7 +334,7 @@ describe("Yjs client ids", () => {
     expect(document.peer?.client).toBe(ben);
   });
 
-  it("are reused only if their clock matches the recorded one", () => {
+  it("are reused after reopening a document only if their saved edit counter matches the document", () => {
     const first = writing(ana);
     textOf(first).insert(0, "four");
     const log = taken(first);
@@ -407,7 +407,7 @@ describe("Yjs client ids", () => {
 });
 
 describe("out-of-order or invalid updates", () => {
-  it("that repeat clocks are skipped, so that a reused client id causes no divergence", () => {
+  it("are skipped if they reuse the client id and edit counter of an applied update", () => {
     const first = forged(ana, (doc) => doc.getText("t").insert(0, "one"));
     const again = forged(ana, (doc) => doc.getText("t").insert(0, "other"));
     const document = writing(ben);
@@ -475,7 +475,7 @@ describe("out-of-order or invalid updates", () => {
     expect(textOf(document).toJSON()).toBe("be");
   });
 
-  it("can be queued by the ten thousand in linear time", () => {
+  it("can be queued 50,000 at a time without stalling", () => {
     const late = (clock: number): AuthoredUpdate => {
       const bytes = new Writer().varint(1).varint(1).varint(ben).varint(clock);
       bytes.u8(0x84).varint(ana).varint(clock).text("a").varint(0);
@@ -489,7 +489,7 @@ describe("out-of-order or invalid updates", () => {
     expect(document.waiting).toBe(50_000);
   });
 
-  it("cannot overtake a queued update by repeating its clocks", () => {
+  it("cannot displace a waiting update by reusing its client id and edit counter", () => {
     const honest = writing(ana);
     textOf(honest).insert(0, "base");
     const base = one(honest);
@@ -506,7 +506,7 @@ describe("out-of-order or invalid updates", () => {
     expect(stateOf(early)).toBe(stateOf(late));
   });
 
-  it("only mark the document damaged when Yjs throws", () => {
+  it("mark the document damaged instead of throwing when they overflow the stack inside Yjs", () => {
     const document = writing(ben);
     const deep = new YjsDocument();
     deep.write(() => ({ client: ana, clock: 0 }));
@@ -562,7 +562,7 @@ describe("out-of-order or invalid updates", () => {
   );
 });
 
-describe("several values in one struct under one map key", () => {
+describe("several values that one Yjs item writes to the same map key", () => {
   const client = ana;
   /** A map in the root, and under one key of it the values "a", "b", "c" in one struct. */
   const run = new Writer().varint(1).varint(2).varint(client).varint(0);

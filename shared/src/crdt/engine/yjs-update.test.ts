@@ -45,7 +45,7 @@ const reasonOf = (bytes: Uint8Array, own = ana): string => {
   return update instanceof Malformed ? update.message : "accepted";
 };
 
-describe("a Yjs update with interned client ids", () => {
+describe("a Yjs update compressed with a table of client ids", () => {
   it("decodes to the original bytes", () => {
     const doc = docOf(ana);
     doc.getText("t").insert(0, "base");
@@ -113,7 +113,7 @@ describe("a Yjs update with interned client ids", () => {
     });
   });
 
-  it("contains only its author's structs", () => {
+  it("is rejected if it contains text inserted by anyone but its author", () => {
     const doc = docOf(ana);
     const update = updateOf(doc, () => doc.getText("t").insert(0, "a"));
     expect(internUpdate(update, ben)).toBeInstanceOf(Malformed);

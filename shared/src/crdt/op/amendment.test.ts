@@ -26,7 +26,7 @@ const after = (...amendments: Delivered<Amendment>[]) =>
   new AmendedMessage(hello, amendments, authors);
 const textsOf = (amended: AmendedMessage) => amended.versions.map(({ text }) => text);
 
-describe("a message that was amended", () => {
+describe("a chat message with later edits, deletions or reactions", () => {
   it("shows the newest edit, and keeps the earlier ones (rule 1)", () => {
     const [early, late] = [by(phone, 5, edit("early")), by(laptop, 6, edit("late"))];
     expect(textsOf(after(late, early))).toEqual(["hello", "early", "late"]);
@@ -91,7 +91,7 @@ describe("a message that was amended", () => {
     expect(amended.reactions).toHaveLength(1);
   });
 
-  it("is still matched after its log has forked", () => {
+  it("still receives its edits after a fork moves it to a log with another id", () => {
     const moved = { ...hello, id: { ...hello.id, replica: log("a1f") } };
     expect(textsOf(new AmendedMessage(moved, [by(phone, 5, edit("new"))], authors))).toEqual([
       "hello",

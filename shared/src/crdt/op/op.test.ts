@@ -547,7 +547,7 @@ describe("a list CRDT", () => {
     expect(list.waiting).toBe(3);
   });
 
-  it("puts all children of the root on one side, whatever side an operation specifies", () => {
+  it("stores an element inserted to the left of its tree's root on the right instead", () => {
     const list = new List<string>();
     const id = { replica: replica("aa"), seq: 1, index: 0 };
     const op = { kind: "insert", parent: undefined, side: "left", value: "x" } as const;

@@ -79,7 +79,7 @@ function told(): TestSpace {
 }
 
 describe("a local snapshot (checkpoint)", () => {
-  it("stores message amendments as deferred operations, as older versions do", async () => {
+  it("stores a message's deletion separately without applying it, as earlier app versions do", async () => {
     const story = new TestSpace();
     const { seq, lamport } = story.write(ana, documents.channel, [post("hello")]);
     const message = { id: { replica: ana, seq, index: 0 }, lamport };
@@ -244,7 +244,7 @@ describe("a local snapshot (checkpoint)", () => {
     expect(await device.reach(history.vector)).toBe(after);
   });
 
-  it("ends a step after the entry limit, at a causally consistent position", async () => {
+  it("built one entry at a time never includes an entry without its dependencies", async () => {
     const { entries } = told();
     const history = await SealedHistory.of(entries);
     const device = new Checkpointer(history);
@@ -294,7 +294,7 @@ const withOperation = (
   operations: entry.operations.map((each) => (each.kind === kind ? operation : each)),
 });
 
-describe("building a checkpoint stops", () => {
+describe("building a local snapshot stops", () => {
   const stuck = async (device: Checkpointer, history: Pick<SealedHistory, "vector">) => {
     let outcome = await device.step(history.vector);
     while (outcome.kind === "advanced" && outcome.manifest !== undefined) {
@@ -372,7 +372,7 @@ describe("building a checkpoint stops", () => {
   });
 });
 
-describe("building a checkpoint fails", () => {
+describe("building a local snapshot fails", () => {
   it("if blobs of the previous snapshot are missing, and lists them", async () => {
     const story = told();
     const history = await SealedHistory.of(story.entries);

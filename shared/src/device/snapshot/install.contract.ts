@@ -130,7 +130,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await shelf.checkpoint()).toEqual(encodeManifest(manifest));
     });
 
-    test("sets the state, logs, sessions and counters immediately", async () => {
+    test("makes log positions, nonces, message counts and membership available before all parts have downloaded", async () => {
       const { store, models, epoch } = await prepared();
       const outcome = await store.install(space, epoch, nothingApplied, installation());
       expect(outcome).toBe("applied");
@@ -311,7 +311,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await models.channel(space, documents.channel)).toMatchObject({ count: 12 });
     });
 
-    test("requires the current leader tab and the expected state", async () => {
+    test("changes nothing if another tab has become the leader or the stored state has changed meanwhile", async () => {
       const { kv, store, epoch, models } = await prepared();
       const next = await store.takeLeadership();
       const before = await dump(kv);
@@ -441,7 +441,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await dump(kv)).toEqual(before);
     });
 
-    test("changes nothing if its copy of a log has become a branch of a fork", async () => {
+    test("changes nothing if a fork has moved one of the snapshot's logs to another id on this device", async () => {
       const { kv, store, epoch } = await prepared();
       await store.append(space, history.runs);
       const [hash] = await store.hashes(space, ben, 1, 1);
@@ -453,7 +453,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await dump(kv)).toEqual(before);
     });
 
-    test("keeps its own entries from before the stored start of their branch", async () => {
+    test("refuses to split a forked log if that would discard entries that this device wrote", async () => {
       const { store, epoch } = await prepared();
       await store.append(space, history.runs);
       const own = (await store.heads(space)).find(({ replica }) => replica === ben);

@@ -124,7 +124,7 @@ describe("a snapshot manifest", () => {
     }
   });
 
-  it("lists the branches of forked logs, and rejects invalid branches", async () => {
+  it("lists the diverging histories of forked logs, and rejects invalid ones", async () => {
     const manifest = await made();
     const [log, other] = manifest.logs;
     if (log === undefined || other === undefined) throw new Error("there are two logs");

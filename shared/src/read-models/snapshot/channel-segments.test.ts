@@ -68,7 +68,7 @@ const talk = (from: number, to: number, text = "words"): Message[] =>
     text,
   }));
 
-describe("a channel's segments", () => {
+describe("the pages (segments) of a channel's messages in a snapshot", () => {
   it("are the same for any arrival order of the messages", async () => {
     await fc.assert(
       fc.asyncProperty(

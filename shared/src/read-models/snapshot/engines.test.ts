@@ -169,7 +169,7 @@ function edited(roll: (below: number) => number, count: number) {
   return { entries: told.entries, authors: [...authors.values()] };
 }
 
-describe("a checkpoint of real documents", () => {
+describe("a snapshot of real Yjs and Automerge documents", () => {
   it("is the same on all devices, and matches what the authors see", async () => {
     await fc.assert(
       fc.asyncProperty(fc.integer(), fc.integer({ min: 5, max: 60 }), async (seed, count) => {
@@ -198,7 +198,7 @@ describe("a checkpoint of real documents", () => {
     );
   }, 60_000);
 
-  it("keeps updates with missing dependencies, and distinguishes them", async () => {
+  it("includes updates with missing dependencies in its hash, and applies them once the dependencies arrive", async () => {
     const roll = fairRoller(7);
     const { entries, authors } = edited(roll, 12);
     for (const author of authors) author.close();
