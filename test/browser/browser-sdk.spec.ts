@@ -132,7 +132,7 @@ test("two tabs that open a single-use invite concurrently join as one member", a
   });
 });
 
-test("a browser SDK member does not delay chat or key rotation in a Node program's space", async ({
+test("a member using the browser SDK does not hold up others' read receipts, and keeps syncing after another member's removal", async ({
   context,
 }) => {
   const space = await (await openProgram("Bot")).createSpace("Studio");

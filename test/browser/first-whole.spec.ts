@@ -2,7 +2,7 @@ import { expect } from "@playwright/test";
 import { openTab } from "./harness/device.ts";
 import { test } from "./harness/test.ts";
 
-test("two members exchange messages, and all of them are marked as read", async ({
+test("two members chat, see a read receipt and matching safety numbers, and then one removes the other", async ({
   browser,
   relay,
 }) => {

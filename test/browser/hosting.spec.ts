@@ -220,7 +220,7 @@ test("no data is lost when a private relay is wiped, restored, migrated and move
   });
 });
 
-test("a space restored at another address sends nothing until its move is confirmed", async ({
+test("a space restored at another address sends no message until the user confirms that the space has moved there", async ({
   browser,
   relay,
 }) => {

@@ -5,7 +5,7 @@ import { decodeFrame } from "@skein/shared/protocol/codec.ts";
 import { arrive } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
-test("an idle conversation loads on demand from its link, its menu or a keyboard shortcut", async ({
+test("a private channel that is not loaded at startup can still be opened, pinned, or have its rename dialog opened", async ({
   browser,
   relay,
 }) => {

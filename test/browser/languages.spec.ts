@@ -160,7 +160,7 @@ testInFullBrowser(
   },
 );
 
-test("changing the language keeps a draft, and has no effect offline", async ({
+test("changing the language keeps a message draft, and fails with an explanation while offline", async ({
   browser,
   relay,
 }) => {

@@ -25,7 +25,7 @@ const indentOf = async (element: Locator, around: Locator) =>
   })) - (await boxOf(around)).left;
 const colourOf = (badge: Locator) => badge.evaluate((own) => getComputedStyle(own).backgroundColor);
 
-test("controls are aligned, and panels neither cover their content nor stay open after leaving it", async ({
+test("on desktop and phone, controls line up, toolbars do not overlap, and panels close when the user navigates away", async ({
   browser,
   relay,
 }) => {

@@ -286,7 +286,9 @@ test("0.4.0 and current programs edit the same Yjs and Automerge documents", asy
   });
 });
 
-test("a 0.2.0 device writes in both parts of a merged conversation", async ({ browser }) => {
+test("when two members each start the same direct chat, a 0.2.0 app writes in both copies and the current app shows one chat", async ({
+  browser,
+}) => {
   await using relay = await startRelayOf(checkouts["0.2.0"]);
   const ana = await openDeviceOf(checkouts.current, browser, relay, "Ana");
   const ben = await openDeviceOf(checkouts["0.2.0"], browser, relay, "Ben");
@@ -370,7 +372,7 @@ test("a 0.2.0 device can be linked, handles a device revocation and signs out", 
   });
 });
 
-test("a device revocation stays pending until a 0.2.0 device is excluded, and that device rejoins after updating", async ({
+test("revoking a phone stays pending until another member's 0.2.0 app is shut out, and that app catches up after updating", async ({
   browser,
 }) => {
   await using relay = await startRelayOf(checkouts["0.2.0"]);
@@ -417,7 +419,7 @@ test("a device revocation stays pending until a 0.2.0 device is excluded, and th
   await expect(phone.message("After")).toHaveCount(0);
 });
 
-test("a 0.2.0 member's offline edit reaches a moved note, and a 0.2.0 guest can edit the note", async ({
+test("an offline edit from a 0.2.0 app can be added to a note made private meanwhile, and a guest on 0.2.0 can edit the note", async ({
   browser,
 }) => {
   await using relay = await startRelayOf(checkouts["0.2.0"]);
@@ -458,7 +460,7 @@ async function exchange(first: DeviceTab, second: DeviceTab, text: string): Prom
   await expect(first.message(`${text}!`)).toBeVisible();
 }
 
-test("a 0.2.0 device keeps syncing and confirms snapshots after moderation", async ({
+test("a 0.2.0 device keeps syncing and confirms a snapshot after an owner deletes its message and restricts the channel", async ({
   browser,
 }) => {
   await using relay = await startRelayOf(checkouts.current);

@@ -18,7 +18,10 @@ async function setOffline(tab: DeviceTab, isOffline: boolean): Promise<void> {
   await untilIdle(tab);
 }
 
-test("owner moderation and member blocking work online and offline", async ({ browser, relay }) => {
+test("an owner deletes others' messages and restricts a channel, and a member blocks someone, including while offline", async ({
+  browser,
+  relay,
+}) => {
   const pair = await pairUp(browser, relay);
   const [ana, ben] = [pair.ana.tab, pair.ben.tab];
   for (const tab of [ana, ben]) await tab.openChannel();

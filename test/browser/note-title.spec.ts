@@ -2,7 +2,10 @@ import { expect } from "@playwright/test";
 import { arrive } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
-test("a typed title counts as unsaved until it is committed", async ({ browser, relay }) => {
+test("a note's newly typed title shows “Saving”, and closing the tab asks for confirmation, until the title is stored", async ({
+  browser,
+  relay,
+}) => {
   const { tab } = await arrive(browser, relay, "Ana");
   const { page } = tab;
   await page.getByLabel("Name of the space").fill("Garden");

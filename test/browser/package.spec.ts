@@ -183,7 +183,7 @@ test("every released import path resolves, and files added later are not importa
   }
 });
 
-test("each Node version compacts, backs up and restores a Yjs room that the next version can read", async () => {
+test("a relay's Yjs document survives compaction, backup and restore from one Node version to another", async () => {
   let expected = "";
   for (const [step, node] of ([20, 24, 20, 22] as const).entries()) {
     const [data, backup] = [`rooms-${step}`, `backup-${step}`];
@@ -261,7 +261,7 @@ test("a program uses the SDK and its types, in a folder that any supported Node 
   expect(await run(24, "node", toolPath("tsc"), ...options, "bot.js").output()).toBe("");
 });
 
-test("on each Node, a combined timeout survives garbage collection", async () => {
+test("on each Node version, a timeout inside AbortSignal.any still fires after garbage collection", async () => {
   const program = `
     import "skein/server/src/push/queue.ts";
     const signal = AbortSignal.any([AbortSignal.timeout(500)]);
@@ -286,7 +286,7 @@ test("on each Node, the relay's own entry point says that it ignores .env", asyn
   }
 });
 
-test("released paths keep the types that they had in 0.3.0", async () => {
+test("code that uses 0.3.0 types from the package's source paths still compiles", async () => {
   const program = `
     import type { TabRoleOptions } from "skein/client/src/runtime/compose/tab-role.ts";
     import type { Device, Platform } from "skein/client/src/runtime/core/device.ts";

@@ -14,7 +14,7 @@ const candidates = (page: Page) =>
     return [...held, ...pending].filter(({ name }) => name === "skein/leader").length;
   });
 
-test("a frozen tab gives up leadership, and detects a silently dropped connection when it resumes", async ({
+test("another tab takes over syncing from a frozen tab, and a silently dropped connection is replaced when that tab resumes", async ({
   browser,
   relay,
 }) => {

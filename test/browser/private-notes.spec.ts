@@ -273,7 +273,7 @@ test("only the devices of a note's readers store its title, text and keys", asyn
   expect(await readFile(await (await saving).path(), "utf8")).toContain("says Gus twice");
 });
 
-test("a note made private refers to its shared original, and stays private through export and import", async ({
+test("making a note private warns that its original is still visible, and the note stays private through export and import", async ({
   browser,
   relay,
 }, info) => {

@@ -64,8 +64,10 @@ let relay: RelayProcess;
 test.beforeEach(async () => void (relay = await RelayProcess.start()));
 test.afterEach(() => relay.remove());
 
-for (const way of ["from the first device", "with only the words"]) {
-  test(`a copied phone reads nothing new once it is revoked ${way}`, async ({ browser }) => {
+for (const way of ["from the first device", "with only the recovery words"]) {
+  test(`keys copied from a phone decrypt nothing written after the phone is revoked ${way}`, async ({
+    browser,
+  }) => {
     const { origin } = relay;
     const open = async (profile?: string): Promise<DeviceTab> => {
       const context = await browser.newContext();
@@ -101,7 +103,7 @@ for (const way of ["from the first device", "with only the words"]) {
     await ben.page.goto("about:blank");
 
     let ana = laptop;
-    if (way === "with only the words") {
+    if (way === "with only the recovery words") {
       const words = await readWords(laptop);
       await laptop.page.close();
       ana = await open();
@@ -162,7 +164,7 @@ for (const way of ["from the first device", "with only the words"]) {
   });
 }
 
-test("a phone that is revoked with the passphrase is erased and recovers from the words", async ({
+test("a phone revoked using the recovery passphrase can be erased, and then regains access with the recovery words", async ({
   browser,
 }) => {
   const open = async (): Promise<DeviceTab> => {

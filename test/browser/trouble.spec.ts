@@ -347,7 +347,7 @@ test("an update downloads the user's language, and no other, before it is offere
   }
 });
 
-test("a service worker without addRoutes rejects another version's HTML, and installs with its own", async ({
+test("a service worker refuses to install with another app version's HTML and installs with its own, without the addRoutes API", async ({
   browser,
 }) => {
   const built = process.env["SKEIN_APP"] ?? join(import.meta.dirname, "../../client/dist");

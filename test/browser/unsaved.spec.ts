@@ -84,7 +84,7 @@ test("locking hides everything while a message is still being stored", async ({
   await expect(tab.message("The key is under the pot")).toHaveCount(1);
 });
 
-test("discarding unsaved changes locks without waiting for the disk", async ({
+test("choosing “Discard unsaved changes” locks the app without waiting for a slow disk", async ({
   browser,
   relay,
 }) => {

@@ -138,7 +138,7 @@ for (const release of releases) {
   };
 
   // Unless a test loads a store, the relay is empty and can supply nothing.
-  test.describe(`data of ${release}`, () => {
+  test.describe(`the current version, given data from release ${release},`, () => {
     test("opens a browser's data", async ({ browser }) => {
       await serve();
       await expectWhole(await open(browser, "device"), await fixture("device-export"));
@@ -196,7 +196,7 @@ for (const release of releases) {
       await expectWhole(await open(browser, "postgres-member"), await fixture("postgres-export"));
     });
 
-    test("opens a peer's data folder, and the comparison detects a lost record", async () => {
+    test("opens a headless peer's data folder and exports the expected content, a check that fails if a message is deleted", async () => {
       writeFiles(join(folder, "peer"), await fixture("peer"));
       await serve();
       const peer = skein(["peer"]);
@@ -352,7 +352,7 @@ for (const release of releases) {
     // 0.3.0 had none of these features.
     if (release === "960c3210") return;
 
-    test("preserves a profile photo, and a note's original Markdown syntax in a new folder", async ({
+    test("shows a stored profile photo, and syncs a note to a new folder with its Markdown as originally typed", async ({
       browser,
     }) => {
       writeFiles(join(folder, "data"), await fixture("audiences-sqlite"));

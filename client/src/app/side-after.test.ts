@@ -10,9 +10,12 @@ it.each([
   [{ kind: "mentions", note: "n" }, ["note"]],
   [{ kind: "files", channel: "c" }, ["note", "channel"]],
   [{ kind: "members" }, ["note", "channel", "space"]],
-])("side panel %j stays open on navigation to %j, unless it is shown as a sheet", (side, kinds) => {
-  const kept = (isSheet: boolean) =>
-    places.filter((to) => sideAfter(side as Side, to, isSheet)).map(({ kind }) => kind);
-  expect(kept(false)).toEqual(kinds);
-  expect(kept(true)).toEqual([]);
-});
+])(
+  "side panel %j stays open only on navigation to %j, and always closes when shown as a phone's overlay",
+  (side, kinds) => {
+    const kept = (isSheet: boolean) =>
+      places.filter((to) => sideAfter(side as Side, to, isSheet)).map(({ kind }) => kind);
+    expect(kept(false)).toEqual(kinds);
+    expect(kept(true)).toEqual([]);
+  },
+);

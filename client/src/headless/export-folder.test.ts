@@ -28,7 +28,7 @@ it("an export leaves unrelated files in the target folder untouched", async () =
   );
 });
 
-it("a failed export is not imported along with the previous one", async () => {
+it("after an export fails partway, its folder still contains only the previous export to import", async () => {
   await writeExport(target, "Garden", write);
   const failing = writeExport(target, "Garden", async (to) => {
     await write(to);

@@ -40,14 +40,14 @@ it("distinguishes identical source strings by their context", () => {
   expect([translate("Open"), translate("Open", { context: "task" })]).toEqual(["Öffnen", "Offen"]);
 });
 
-it("adds bidirectional isolates around values in mixed-direction pages, but never for programs", () => {
+it("names in interface text get Unicode direction isolates if the name or page is right-to-left, but not outside a page", () => {
   expect(inPage("en")("{name} left", { name: "Ana" })).toBe("Ana left");
   expect(inPage("en")("{name} left", { name: "ليلى" })).toBe("\u2068ليلى\u2069 left");
   expect(inPage("ar")("{name} left", { name: "Ana" })).toBe("\u2068Ana\u2069 left");
   expect(t("{name} left", { name: "ليلى" })).toBe("ليلى left");
 });
 
-it("leaves a user's text as it is", () => {
+it("a name containing placeholder syntax is inserted into interface text unchanged", () => {
   const name = String.raw`{count} # '{ $& \u0041`;
   expect(t("{count, plural, other {# by {name}}}", { count: 2, name })).toBe(`2 by ${name}`);
 });

@@ -7,7 +7,7 @@ import { storableCrypto } from "./value-bytes.ts";
 suiteContract("the suite of Node devices", () => webSuite(storableCrypto()));
 suite1Contract("the suite of Node devices", () => webSuite(storableCrypto()));
 
-test("a single message avoids the thread pool, and a batch or a file uses it", async () => {
+test("cryptography for a single message runs on the main thread, while a large batch or file uses the thread pool", async () => {
   const suite = await webSuite(storableCrypto());
   const [label, nonce, text] = ["skein/test/1", new Uint8Array(12), Uint8Array.of(1, 2, 3)];
   const key = await suite.deriveKey(new Uint8Array(32), label, text);

@@ -36,7 +36,7 @@ test("commits flush the drive's cache on macOS", async () => {
   await disk.close();
 });
 
-describe("encoded keys", () => {
+describe("encoded database keys", () => {
   const part = fc.oneof(
     fc.double({ noNaN: true }),
     fc.integer(),
@@ -56,7 +56,7 @@ describe("encoded keys", () => {
     );
   });
 
-  test("have the same bytes as in the first version", () => {
+  test("have the same bytes as in the first storage format", () => {
     const pinned: [Key, string][] = [
       [1, "01bff0000000000000"],
       [-1, "01400fffffffffffff"],
@@ -67,7 +67,7 @@ describe("encoded keys", () => {
   });
 });
 
-describe("encoded values", () => {
+describe("encoded database values", () => {
   test("can be read in the first version's format", () => {
     const value = { list: [1, "ä"], map: new Map([["key", Uint8Array.of(1, 2)]]), no: undefined };
     const pinned =

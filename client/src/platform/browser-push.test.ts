@@ -17,10 +17,13 @@ it.each([
   ["AbortError", "refused"],
   ["NotAllowedError", "refused"],
   ["NetworkError", "unreachable"],
-])("reports the browser's %s as %s", async (name, failure) => {
-  vi.stubGlobal("fetch", async () => Response.json({ key: "AAAA", services: [] }));
-  expect(await subscribeFailingWith(name)).toBe(failure);
-});
+])(
+  "the browser's %s on subscribing to push notifications is reported as “%s”",
+  async (name, failure) => {
+    vi.stubGlobal("fetch", async () => Response.json({ key: "AAAA", services: [] }));
+    expect(await subscribeFailingWith(name)).toBe(failure);
+  },
+);
 
 it("does not blame the browser when the request to the relay is aborted", async () => {
   vi.stubGlobal("fetch", () => Promise.reject(new DOMException("Timed out", "AbortError")));

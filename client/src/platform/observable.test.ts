@@ -118,7 +118,7 @@ it("values are compared structurally", () => {
   expect(sameValue(Number.NaN, Number.NaN)).toBe(true);
 });
 
-it("repeated requests are coalesced into one deferred run", async () => {
+it("several requests to run a task soon make it run once, asynchronously", async () => {
   const task = vi.fn<() => void>();
   const soon = new Soon(task);
   soon.ask();

@@ -36,7 +36,7 @@ it("sets its timers through the injected timer interface", () => {
   expect([delays, vi.getTimerCount()]).toEqual([[1, 2, 3], 0]);
 });
 
-it("a restarted timer runs once, and is pending until then", async () => {
+it("a restarted timer fires once, and is listed as pending work until then", async () => {
   const timer = scheduler.timer("draft");
   timer.start(10, record);
   await pass(5);
@@ -66,7 +66,7 @@ it("polls until the condition holds or the limit is reached", async () => {
   expect([await met, await unmet, runs]).toEqual([true, false, [0, 10, 20, 30]]);
 });
 
-it("coalesces requests, never overlaps runs, and is pending throughout", async () => {
+it("repeated requests for a task are combined, it never runs twice at once, and it is listed as pending until done", async () => {
   const work = async () => (record(), void (await scheduler.sleep(100)));
   const task = scheduler.coalesce(10, work, "index");
   for (const _ of [0, 5, 10, 15]) {
@@ -77,7 +77,7 @@ it("coalesces requests, never overlaps runs, and is pending throughout", async (
   expect([runs, Date.now()]).toEqual([[10, 120], 220]);
 });
 
-it("retries with backoff, which is not pending work and restarts after a success", async () => {
+it("a failing task is retried at growing intervals that reset after a success, and is not listed as pending in between", async () => {
   const task = scheduler.retrying(async () => {
     record();
     if (runs.length === 2) throw new Error("failed");
@@ -96,7 +96,7 @@ it("retries with backoff, which is not pending work and restarts after a success
   expect(backoffMs({ first: 1_000, max: 5_000 }, 2_000)).toBe(5_000);
 });
 
-describe.each(["before", "after"])("closing the scheduler %s the call", (order) => {
+describe.each(["before", "after"])("closing the scheduler %s work is scheduled", (order) => {
   const closing = <T>(call: () => T): T => {
     if (order === "before") scheduler.close();
     const result = call();
@@ -104,7 +104,7 @@ describe.each(["before", "after"])("closing the scheduler %s the call", (order) 
     return result;
   };
 
-  it("drops background work", async () => {
+  it("leaves no timer and runs none of the work", async () => {
     closing(() => {
       scheduler.after(10, record);
       scheduler.every(10, record);
@@ -117,7 +117,7 @@ describe.each(["before", "after"])("closing the scheduler %s the call", (order) 
     expect([vi.getTimerCount(), scheduler.pending, runs]).toEqual([0, [], []]);
   });
 
-  it("ends every wait at once", async () => {
+  it("ends every sleep, timeout and poll immediately", async () => {
     const [signal, ...waits] = closing(() => [
       scheduler.timeoutSignal(10),
       scheduler.sleep(10),

@@ -45,7 +45,7 @@ afterEach(async () => {
   vi.unstubAllGlobals();
 });
 
-it("leaves only the newest notification of a quick exchange", async () => {
+it("of several notifications for one channel in quick succession, only the newest remains", async () => {
   await show("one");
   await vi.advanceTimersByTimeAsync(10_000);
   await show("two");
@@ -55,7 +55,7 @@ it("leaves only the newest notification of a quick exchange", async () => {
   expect(titles()).toEqual(["three"]);
 });
 
-it("closes a notification that was read or dismissed too early", async () => {
+it("a notification read or dismissed before Safari allows closing it is closed later", async () => {
   await show("read");
   await closeNotifications(registration, "general");
   await show("repeat", { tag: "other", isDismissed: true });
@@ -64,13 +64,13 @@ it("closes a notification that was read or dismissed too early", async () => {
   expect(titles()).toEqual([]);
 });
 
-it("leaves no placeholder notification, since Safari only requires that one was shown", async () => {
+it("the placeholder notification that Safari requires for a push with nothing to show is closed again", async () => {
   await showNothing(registration, "/", false);
   await vi.runAllTimersAsync();
   expect(titles()).toEqual([]);
 });
 
-it("the next notification closes those that a stopped service worker left behind", async () => {
+it("showing a notification closes obsolete notifications that a stopped service worker left behind", async () => {
   await show("one");
   await show("two");
   await show("repeat", { tag: "other", isDismissed: true });

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { Soon } from "./observable.ts";
 
-it("a serial task runs once more for all requests made while it ran", async () => {
+it("a task that is requested several times while it is running runs just once more", async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const task = vi.fn<() => Promise<void>>(() => new Promise((done) => setTimeout(done, 100)));

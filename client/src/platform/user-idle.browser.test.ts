@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { watchIdle } from "./user-idle.ts";
 
-it("waits until two seconds after the last input", async () => {
+it("the user is considered idle two seconds after their last input", async () => {
   vi.useFakeTimers({ toFake: ["setTimeout", "performance"] });
   const watch = watchIdle();
   onTestFinished(() => {

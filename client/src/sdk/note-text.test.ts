@@ -49,7 +49,9 @@ it.each([
   "---\nzip: 01234 # as typed\ntags: [a]\n---\n\nText\n",
   "---\na: b\n---\n",
   "***\n\n# Slide\n\n---\n",
-])("round-trips the note text %j", (text) => expect(device(1).update(text)).toBe(text));
+])("a note set to the Markdown %j reads back unchanged", (text) =>
+  expect(device(1).update(text)).toBe(text),
+);
 
 it.each([
   [table("a,b,c", "1,2,3"), table("a,b", "1,2")],
@@ -59,27 +61,33 @@ it.each([
   [table("a,b", "1,2", "4,5"), table("a,c,b", "1,3,2")],
   [table("a,b,c", "1,2,3", "x,y,z"), table("a,b", "1,2", "4,5")],
   [table("a,b,c", "1,9,3"), table("a,b", "1,8")],
-])("a repeated update to %j changes nothing in %j", (mine, theirs) => {
-  const { update } = device(1);
-  update(theirs);
-  const first = update(mine, table("a,b", "1,2"));
-  expect(update(mine, table("a,b", "1,2"))).toBe(first);
-});
+])(
+  "submitting the table edit %j twice has the same result as once, when someone else changed the table to %j",
+  (mine, theirs) => {
+    const { update } = device(1);
+    update(theirs);
+    const first = update(mine, table("a,b", "1,2"));
+    expect(update(mine, table("a,b", "1,2"))).toBe(first);
+  },
+);
 
 it.each([
   ["100", "200", "105"],
   ["100", "2100", "1005"],
   ["1,000.50", "2,000.50", "1,000.75"],
   ["2026-01-05", "2026-02-05", "2026-01-09"],
-])("keeps both concurrent replacements of %s intact", (...values) => {
-  for (const line of ["Pay N now", "Total: $N.", "N boards", "N", "- N", table("a,b", "x,N")]) {
-    const [base = "", mine = "", theirs = ""] = values.map((value) => line.replace("N", value));
-    for (const merged of [offline(base, mine, theirs), withBase(base, mine, theirs)])
-      expect(merged.match(/\d[\d,.-]*\d/g)?.toSorted()).toEqual(values.slice(1).toSorted());
-  }
-});
+])(
+  "when two devices replace the number %s concurrently, both new numbers are kept without mixing their digits",
+  (...values) => {
+    for (const line of ["Pay N now", "Total: $N.", "N boards", "N", "- N", table("a,b", "x,N")]) {
+      const [base = "", mine = "", theirs = ""] = values.map((value) => line.replace("N", value));
+      for (const merged of [offline(base, mine, theirs), withBase(base, mine, theirs)])
+        expect(merged.match(/\d[\d,.-]*\d/g)?.toSorted()).toEqual(values.slice(1).toSorted());
+    }
+  },
+);
 
-it("merges a new number with words added around it", () => {
+it("one device's change of a number merges with the words that another device adds around it", () => {
   expect(offline("Pay 100 now", "Pay 200 now", "Pay about 100 euros now")).toBe(
     // Both edits insert the line's first space.
     "Pay about  200 euros now\n",
@@ -92,25 +100,29 @@ it("merges a new number with words added around it", () => {
 it.each([
   ["oak", "ash", "elm"],
   ["in progress", "done", "blocked"],
-])("keeps both concurrent replacements of %s separate", (...values) => {
-  const lines = ["Buy N now", "Buy N.", 'Buy "N"', "N boards", "N, please", "N", "N!", "# N"];
-  for (const line of [...lines, "- [ ] N", "**N**", "---\nby: N\n---", table("a,b", "x,N")]) {
-    const [base = "", mine = "", theirs = ""] = values.map((value) => line.replace("N", value));
-    expect(offline(base, mine, base)).toBe(print(parse(mine)));
-    for (const merge of [offline, withBase])
-      expect(merge(base, mine, theirs).match(/\w+(?:[@.]\w+)*/g), `${merge.name} ${line}`).toEqual(
-        expect.arrayContaining(values.slice(1)),
-      );
-  }
-});
+])(
+  "when two devices replace “%s” concurrently, both replacements are kept as separate words",
+  (...values) => {
+    const lines = ["Buy N now", "Buy N.", 'Buy "N"', "N boards", "N, please", "N", "N!", "# N"];
+    for (const line of [...lines, "- [ ] N", "**N**", "---\nby: N\n---", table("a,b", "x,N")]) {
+      const [base = "", mine = "", theirs = ""] = values.map((value) => line.replace("N", value));
+      expect(offline(base, mine, base)).toBe(print(parse(mine)));
+      for (const merge of [offline, withBase])
+        expect(
+          merge(base, mine, theirs).match(/\w+(?:[@.]\w+)*/g),
+          `${merge.name} ${line}`,
+        ).toEqual(expect.arrayContaining(values.slice(1)));
+    }
+  },
+);
 
-it("keeps both offline replacements of an address whole", () => {
+it("when two offline devices change the same email address, both new addresses are kept whole", () => {
   expect(offline("To ana@a.example", "To ben@a.example", "To ana@b.example")).toBe(
     "To ben@a.example ana@b.example\n",
   );
 });
 
-it("joins no words when two devices each replace, add or delete one", () => {
+it("words never run together when two offline devices each replace, add or delete a word", () => {
   const words = ["one", "two", "three"];
   const edits = (word: string) =>
     [0, 1, 2, 3].flatMap((at) => [
@@ -131,10 +143,13 @@ it("joins no words when two devices each replace, add or delete one", () => {
   }
 });
 
-it.each(["N", table("a,b", "x,N")])("keeps text added beside a replaced number in %j", (line) => {
-  const text = (value: string) => line.replace("N", value);
-  expect(offline(text("100"), text("200"), text("100 euros"))).toMatch(/200 +euros/);
-});
+it.each(["N", table("a,b", "x,N")])(
+  "keeps text that one device adds beside a number while another replaces the number (N in %j)",
+  (line) => {
+    const text = (value: string) => line.replace("N", value);
+    expect(offline(text("100"), text("200"), text("100 euros"))).toMatch(/200 +euros/);
+  },
+);
 
 const moves = [
   ["a paragraph", "buy oak\n\nb\n\nc\n", "b\n\nc\n\nbuy oak\n"],
@@ -146,21 +161,27 @@ const moves = [
 ];
 const typed = (text: string) => text.replace("oak", "oak today");
 
-it.each(moves)("an edit follows %s that the other side moved", (_, base, moved) => {
-  expect(withBase(base, moved, typed(base))).toBe(typed(moved));
-  expect(withBase(base, typed(base), moved)).toBe(typed(moved));
-});
+it.each(moves)(
+  "an edit to %s appears at the new position when another device has moved it",
+  (_, base, moved) => {
+    expect(withBase(base, moved, typed(base))).toBe(typed(moved));
+    expect(withBase(base, typed(base), moved)).toBe(typed(moved));
+  },
+);
 
 it.each([
   ...moves,
   ["a rewritten paragraph", "buy oak\n\nb\n\nc\n", "b\n\nc\n\nsell all the oak\n"],
   ["a column", table("a,b,c", "buy oak,x,y"), table("b,c,a", "x,y,buy oak")],
-])("text typed in %s survives its concurrent move, once", (_, base, moved) => {
-  for (const merge of [offline, withBase])
-    expect(merge(base, moved, typed(base)).match(/today/g)).toHaveLength(1);
-});
+])(
+  "text typed in %s appears exactly once when another device moves it concurrently",
+  (_, base, moved) => {
+    for (const merge of [offline, withBase])
+      expect(merge(base, moved, typed(base)).match(/today/g)).toHaveLength(1);
+  },
+);
 
-it("keeps the space and the empty paragraph that someone has just typed", () => {
+it("a program's Markdown edit keeps the trailing space and empty paragraph that someone has just typed in the note", () => {
   const content = [
     new Element("paragraph", {}, [new Text([{ text: "buy oak ", marks: {} }])]),
     new Element("paragraph", {}, []),
@@ -168,7 +189,7 @@ it("keeps the space and the empty paragraph that someone has just typed", () => 
   expect(plainText(edited(content, "sell oak", "buy oak"))).toBe("sell oak \n");
 });
 
-it("keeps the column widths of a moved table", () => {
+it("moving a table by editing the note's Markdown keeps its column widths", () => {
   const base = `${table("a", "b")}\nc\n\nd\n`;
   const content = mapElements(parse(base), ({ name, attributes }) =>
     name === "tableCell" ? { ...attributes, colwidth: [90] } : attributes,
@@ -183,11 +204,11 @@ it.each([
   "\\[a b\\](c) \\[^1\\] \\<b> \\<1@a.example> \\[\\[x y\\]\\]",
   "\\[The  Site\\] [other site]\n\n[the site]: https://a.example",
   "- Start\n- [ ] Water\n- End",
-])("escapes only what would be syntax in %j", (line) => {
+])("reading and writing the Markdown %j neither adds nor removes backslash escapes", (line) => {
   expect(print(parse(line))).toBe(`${line}\n`);
 });
 
-it("puts the items that both sides added into one list", () => {
+it("list items that two devices add concurrently end up in one list", () => {
   expect(withBase("- Start", "- Start\n- [ ] bed 11", "- Start\n- [ ] bed 1")).toBe(
     "- Start\n- [ ] bed 11\n- [ ] bed 1\n",
   );
@@ -196,7 +217,7 @@ it("puts the items that both sides added into one list", () => {
   );
 });
 
-it("leaves a block unchanged if it does not round-trip through Markdown", () => {
+it("editing one line of a note's Markdown leaves intact other blocks that Markdown cannot represent exactly", () => {
   const source = (text: string) =>
     new Element("codeBlock", { language: "skein:source" }, [new Text([{ text, marks: {} }])]);
   const content = [

@@ -8,13 +8,13 @@ const linkTo = (page: unknown, origin = relay): string =>
   linkToPage(formatInviteLink(origin, token), checkPage(page, "page"));
 const link = linkTo("https://my.app/editor?plan=7");
 
-it("keeps the page's path and query, and puts the relay and the secret in the fragment", () => {
+it("an invite link to a custom page keeps its path and query, and puts the relay and the secret in the fragment", () => {
   expect(link).toBe(
     "https://my.app/editor?plan=7#/join/https%3A%2F%2Frelay.example%3A8443/AQEBAQEBAQE.AgICAgICAgICAgICAgICAg",
   );
 });
 
-it("replaces the invite that opened the page", () => {
+it("an invite link built from a page URL that already contains an invite replaces that invite", () => {
   expect(linkTo(new URL(linkTo(link, "https://earlier.example")))).toBe(link);
 });
 
@@ -33,7 +33,7 @@ it.each([
   decodeURIComponent(link),
   new URL(link).hash,
   linkTo("https://my.app/ada's plan?next=https://other.example/"),
-])("finds the relay in %s", (text) => {
+])("extracts the relay address and the invite from the pasted text %s", (text) => {
   expect(parseInviteLink(text)).toEqual({ kind: "invite link", origin: relay, ...token });
 });
 
@@ -49,6 +49,6 @@ it("never mistakes the page's origin for the relay when the link is truncated or
 });
 
 it.each(["", "/editor", "localhost:5173", "file:///a.html", "https://me:pw@my.app", 7])(
-  "rejects the page URL %j",
+  "refuses to build an invite link for the page URL %j",
   (page) => expect(() => linkTo(page)).toThrow("`page` must be a full address"),
 );

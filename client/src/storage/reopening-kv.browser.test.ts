@@ -37,7 +37,7 @@ async function setUp() {
 }
 
 it.each([true, false])(
-  "commits interrupted and later writes in order (close event: %s)",
+  "after the database connection is lost, interrupted and later writes commit in order (browser fires a close event: %s)",
   async (hasEvent) => {
     const { append, connection, abort, events } = await setUp();
     const interrupted = [append("b"), append("c")];
@@ -49,7 +49,7 @@ it.each([true, false])(
   },
 );
 
-it("tries again when the database does not open", async () => {
+it("a write succeeds after the database connection is lost, even if the first attempt to reopen it fails", async () => {
   const { append, connection, open } = await setUp();
   open.mockImplementationOnce(() => {
     throw new DOMException("no server", "UnknownError");
@@ -58,7 +58,7 @@ it("tries again when the database does not open", async () => {
   expect(await append("b")).toBe("ab");
 });
 
-it("reports a failure on a working connection to the caller", async () => {
+it("a write aborted on a healthy database connection fails without a retry, and the next write succeeds", async () => {
   const { append, abort, events } = await setUp();
   const failing = append("b");
   abort();
@@ -77,7 +77,7 @@ it.each([
   expect(events).toEqual(["lost", end]);
 });
 
-it("stays closed once its owner has closed it", async () => {
+it("a database that the app closed on purpose rejects writes and is not reopened", async () => {
   const { kv, append, open } = await setUp();
   kv.close();
   await expect(append("b")).rejects.toMatchObject({ kind: "closed" });

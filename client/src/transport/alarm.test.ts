@@ -87,7 +87,7 @@ it("runs overdue work on an explicit check, even if the browser throttles timers
   alarm.close();
 });
 
-it("reads the deadlines once after a tick that asks for a recheck", async () => {
+it("a subscriber that asks for a deadline check while being woken has its next deadline read only once", async () => {
   const alarm = new Alarm({ now: () => Date.now() });
   let atMs = Date.now() + 100;
   const wakeAtMs = vi.fn(() => atMs);

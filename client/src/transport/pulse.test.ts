@@ -41,7 +41,7 @@ function newPulse(fraction = () => 0.5) {
 }
 
 describe("the relay heartbeat monitor", () => {
-  it("detects missing heartbeats immediately while someone is writing", () => {
+  it("raises an alarm within two heartbeat intervals of silence while someone is writing", () => {
     const { pulse, pass, beats } = newPulse();
     pulse.heard(entry());
     beats(3);
@@ -91,7 +91,7 @@ describe("the relay heartbeat monitor", () => {
     expect(pass(60_000)).toBe(0);
   });
 
-  it("tries other relays in batches of three until heartbeats resume", () => {
+  it("prompts attempts to reach another relay in bursts of three, until heartbeats resume", () => {
     const { pulse, pass } = newPulse();
     pulse.said(entry());
     expect(pass(2_000)).toBe(3);
@@ -128,7 +128,7 @@ describe("the relay heartbeat monitor", () => {
     expect(pass(openingMs + 2 * limits.beatAfterMs)).toBe(1);
   });
 
-  it("detects missing heartbeats after large uploads have been delivered", () => {
+  it("keeps watching through hundreds of small writes that the relay confirms, instead of pausing as for a large upload", () => {
     const { pulse, pass } = newPulse();
     for (let each = 0; each < 500; each++) {
       const onRead = pulse.said(entry());

@@ -208,7 +208,7 @@ describe("the relay transport", () => {
     transport.close();
   });
 
-  it("authenticates spaces that the user chose before unsolicited ones", async () => {
+  it("authenticates spaces that the user chose to join before spaces that someone else added them to", async () => {
     const asked: SpaceTag[] = [];
     const relays: Relays = new Map([
       [
@@ -279,7 +279,7 @@ describe("the relay transport", () => {
     transport.close();
   });
 
-  it("closes the socket for a refused space, and retries that space when another one connects", async () => {
+  it("closes the socket when the relay refuses its only space, and later retries that space on another space's socket", async () => {
     const relays: Relays = new Map<string, Script>([["one.test", () => codes.unknownSpace]]);
     const { transport, sockets, open } = transportTo(relays);
     const [first, second] = [tagOf("aa"), tagOf("bb")];
@@ -329,7 +329,7 @@ describe("the relay transport", () => {
       return { ...world, relay };
     }
 
-    it("has had a timeout scheduled since the first heartbeat", async () => {
+    it("already has a timer set to detect the silence", async () => {
       const { transport, alarm } = await amongWriters(() => Promise.resolve());
       await vi.waitFor(() => expect(alarm.atMs).toBe(transport.wakeAtMs()));
       transport.close();
@@ -453,7 +453,7 @@ describe("a connection check", () => {
     transport.close();
   });
 
-  it("ends the wait before a retry", async () => {
+  it("reconnects immediately instead of waiting for the next retry", async () => {
     const { transport, sockets } = await connected();
     sockets[0]!.end(1006);
     expect(transport.stateOf(tag).kind).toBe("waiting");

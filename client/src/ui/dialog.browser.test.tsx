@@ -72,7 +72,7 @@ it("a phone's Back button closes an open dialog first", async () => {
   expect(onClose).toHaveBeenCalledOnce();
 });
 
-it("a switch scrolls with its hidden input on a phone, so that a tap does not move the dialog off screen", async () => {
+it("a switch's hidden input stays beside the switch when a dialog scrolls on a phone", async () => {
   expect(innerWidth).toBeLessThan(640);
   await opened(
     <div style={{ paddingTop: "200vh" }}>

@@ -37,7 +37,7 @@ const bars = (...names: string[]) =>
     </Fleeting>
   ));
 
-it("the focus returns in reverse order as temporary bars close", async () => {
+it("closing a focused banner returns the focus to the previous banner, and closing that returns it to the text field", async () => {
   const draw = await drawn(bars("one", "two"));
   await userEvent.keyboard("{Tab>4/}");
   draw(bars("one"));
@@ -46,14 +46,14 @@ it("the focus returns in reverse order as temporary bars close", async () => {
   expect(page.getByRole("textbox").element()).toHaveFocus();
 });
 
-it("the focus is not restored if the user has moved it meanwhile", async () => {
+it("closing a banner leaves the focus alone if the user has already moved it elsewhere", async () => {
   const draw = await drawn(bars("one", "two"));
   await userEvent.keyboard("{Tab>3/}");
   draw(bars("two"));
   expect(page.getByRole("button", { name: "About two" }).element()).toHaveFocus();
 });
 
-it("the focus returns from a notice, even when another notice replaces its button", async () => {
+it("the focus returns to the text field when a focused toast is dismissed or replaced by another", async () => {
   await drawn(<Notices />);
   flushSync(() => showNotice("Message deleted.", { label: "Undo", run() {} }));
   await userEvent.keyboard("{Tab}");

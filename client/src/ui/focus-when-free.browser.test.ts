@@ -19,7 +19,7 @@ function coveredFor(frames: number): HTMLElement {
 }
 
 it.each([0, 30])(
-  "focuses a field once, on the first frame after it was covered for %i frames",
+  "a field that is covered for %i frames gets the focus once it is uncovered, and does not take it back later",
   (frames) => {
     const field = coveredFor(frames);
     expect(document.activeElement).toBe(field);

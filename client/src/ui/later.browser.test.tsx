@@ -24,7 +24,7 @@ async function withinThisTask(): Promise<void> {
   for (let turn = 0; turn < 20; turn++) await Promise.resolve();
 }
 
-it("a lazy component renders in the same task in which it loads", async () => {
+it("a lazily loaded component replaces its placeholder as soon as it loads, in the same event loop task", async () => {
   const loaded = Promise.withResolvers<ComponentType>();
   const Part = later(() => loaded.promise);
   const place = draw(<Part />);
@@ -34,7 +34,7 @@ it("a lazy component renders in the same task in which it loads", async () => {
   expect(place.textContent).toBe("here");
 });
 
-it("a view renders awaited data in the same task in which it arrives", async () => {
+it("a view replaces its placeholder as soon as its data arrives, in the same event loop task", async () => {
   const words = Promise.withResolvers<string>();
   const useWords = laterOf(() => words.promise);
   const View = () => useWords(words);

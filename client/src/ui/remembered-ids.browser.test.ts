@@ -4,7 +4,7 @@ import { RememberedIds } from "./remembered-ids.ts";
 const key = "remembered ids";
 afterEach(() => localStorage.removeItem(key));
 
-it("a new page sees the stored ids that each of two tabs changed", () => {
+it("two tabs that change the same stored set of ids do not overwrite each other's changes", () => {
   new RememberedIds(key).set("a", true);
   const [one, other] = [new RememberedIds(key), new RememberedIds(key)];
   one.set("a", false);

@@ -2,7 +2,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
 import { rich } from "./rich.tsx";
 
-it("fills tags, elements and plurals, and keeps a user's tags as text", () => {
+it("interface text renders its markup and plurals, but shows markup in a user's name as plain text", () => {
   const node = rich("<b>{name} has {count, plural, other {<i>#</i> notes}}</b> < {mark}", {
     name: "</b><mark/>",
     count: 1_200,

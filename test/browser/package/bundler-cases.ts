@@ -38,7 +38,9 @@ export function bundlerCases(install: (example: string) => Promise<string>): voi
     await expectToSync(site, browser, ["vite", "esbuild", "webpack"]);
   });
 
-  test("the oldest Automerge syncs under esbuild and webpack", async ({ browser }) => {
+  test("a project with the oldest supported Automerge version syncs when bundled with esbuild or webpack", async ({
+    browser,
+  }) => {
     test.slow();
     await using site = await ExampleSite.start(project);
     const automerge = "@automerge/automerge";

@@ -218,7 +218,7 @@ export function bindingCases(install: InstallExample): void {
     });
   }
 
-  test("a TypeScript program passes its own documents and awareness", async () => {
+  test("a TypeScript program that passes its own Yjs and Automerge objects to the SDK compiles, and misuse does not", async () => {
     const program = `
       import { Repo } from "@automerge/automerge-repo";
       import * as node from "skein";

@@ -33,7 +33,7 @@ await Promise.all([ana.close(), ben.close()]);
 `;
 
 export function noteCases(installed: Installed): void {
-  test("on Node 20, notes keep front matter, repeated updates and whole numbers, and sync with a folder", async () => {
+  test("on Node 20, SDK note edits keep front matter, can be repeated safely, never mix two numbers' digits, and sync to a folder", async () => {
     test.slow();
     const at = (path: string) => join(installed.folder, path);
     const serve = (port: string) =>

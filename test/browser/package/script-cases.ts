@@ -76,7 +76,7 @@ export function scriptCases(installed: Installed): void {
     expect((await space.readNote("Todo")).match(/task \d+/g)).toEqual(numbered("task", 25));
   });
 
-  test("`skein tail` resumes after a snapshot, and an earlier credential still works", async ({
+  test("`skein tail` prints the messages it missed even after logs were pruned, and a credential from before still works", async ({
     load,
     open,
     owner,
@@ -125,7 +125,7 @@ export function scriptCases(installed: Installed): void {
     expect(await logs()).toHaveLength(3);
   });
 
-  test("delivery receipts wait for a stopped bot, but not for a one-off sender", async ({
+  test("a message is not marked delivered while a bot is stopped, but does not wait for a member that only ran `skein send`", async ({
     space,
     open,
     link,
@@ -178,7 +178,7 @@ export function scriptCases(installed: Installed): void {
     await expect(open("Ana")).rejects.toMatchObject({ code: "folder-in-use" });
   });
 
-  test("a peer's data folder can send with its already used invite, and restores a private relay's data", async (world) => {
+  test("`skein send` works in a `skein peer` folder with its used-up invite, and the peer refills a wiped private relay", async (world) => {
     const { space, owner, command, texts, logs } = world;
     const link = await space.invite({ uses: 1 });
     const peer = command("peer", ["peer", "--link", link, "--relay-only"]);

@@ -221,7 +221,7 @@ it("deleting a message ends its edit and restores the earlier draft", async () =
   await expect.poll(onDisk, eventually).toBe("half a sen");
 });
 
-it("a disappearing message keeps its label when the setting changes, and read-only members see the setting", async () => {
+it("a message stays marked as disappearing after disappearing messages are turned off, and read-only members see the setting", async () => {
   await say("Quinces");
   await space.setStays(general, 7);
   await expect.element(page.getByText(/Disappears after 7 days/), eventually).toBeVisible();
@@ -341,7 +341,7 @@ it("text typed while a message waits for its attachment starts a new message", a
 });
 
 it.each(["r", "e"])(
-  "an edit discarded by pressing %s on another message can be restored",
+  "an unfinished edit can be resumed after the shortcut key %s on another message interrupts it",
   async (key) => {
     await say("Plums");
     await say("Pears");
@@ -511,7 +511,7 @@ it("pasting a copied image attaches it, and pasting a copied table inserts its t
   await expect.element(page.getByText("bees.bin"), eventually).toBeVisible();
 });
 
-it("files pasted or dropped during an edit are kept for the next message, with a notice", async () => {
+it("files pasted or dropped while editing a message are kept for the next message, and the user is told so", async () => {
   await say("Plums");
   await pressAt("Plums", "e");
   const [clipboardData, dataTransfer] = [new DataTransfer(), new DataTransfer()];

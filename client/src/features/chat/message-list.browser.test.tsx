@@ -317,7 +317,7 @@ describe("the message list", () => {
   it.each([
     ["older messages load above", -900],
     ["newer messages load below", 900],
-  ])("keeps its scroll position while %s, and unloads distant ones", async (_, step) => {
+  ])("keeps its scroll position while %s, and unloads distant messages", async (_, step) => {
     const channel = new FakeChannel(2_000);
     if (step > 0) channel.show(1_000, 1_100);
     show(channel);
@@ -341,7 +341,7 @@ describe("the message list", () => {
     expect(left.length).toBeLessThanOrEqual(150);
   });
 
-  it("keeps the same rows when a page loads or unloads just after others were measured", async () => {
+  it("keeps a visible message's element when older messages load or unload just after a scroll", async () => {
     const channel = new FakeChannel(2_000);
     channel.loadOlder = () => Promise.resolve();
     channel.show(1_800, 2_000);
@@ -380,7 +380,7 @@ describe("the message list", () => {
     expect(Math.abs(watched.getBoundingClientRect().top - topPx)).toBeLessThan(2);
   });
 
-  it("follows new messages after a jump to a message that was already visible at the bottom", async () => {
+  it("still scrolls to new messages after a jump to a message that was already visible at the bottom", async () => {
     const channel = new FakeChannel(100);
     show(channel);
     await still();
@@ -393,7 +393,7 @@ describe("the message list", () => {
     expect(below()).toBeLessThanOrEqual(2);
   });
 
-  it("hides the new messages button while all of them are visible", async () => {
+  it("hides the “new messages” button when every message fits on the screen", async () => {
     const channel = new FakeChannel(2, 1);
     const frame = show(channel);
     frame.style.height = "900px";
@@ -405,7 +405,7 @@ describe("the message list", () => {
     await expect.poll(() => frame.querySelector(".log-jump button")).toBeNull();
   });
 
-  it("follows new messages behind a dialog once the user has scrolled past the first unread one", async () => {
+  it("scrolls to new messages while the user is not looking, once they have scrolled past the unread ones", async () => {
     attention.set(true);
     const channel = new FakeChannel(200, 160);
     show(channel);
@@ -429,7 +429,7 @@ describe("the message list", () => {
     await expect.poll(() => channel.messages.get().length).toBeGreaterThan(30);
   });
 
-  it("follows new messages at the bottom, and shows an indicator when scrolled up", async () => {
+  it("scrolls to new messages when at the bottom, and shows an indicator when scrolled up", async () => {
     const channel = new FakeChannel(100);
     const frame = show(channel);
     await still();
@@ -469,7 +469,7 @@ describe("the message list", () => {
     await expect.poll(below).toBeLessThanOrEqual(2);
   });
 
-  it("stays at the bottom when earlier messages push the last one out of the loaded range", async () => {
+  it("stays at the newest message when thousands of older messages arrive late", async () => {
     attention.set(true);
     const channel = new FakeChannel(20);
     show(channel);
@@ -481,7 +481,7 @@ describe("the message list", () => {
     await expect.poll(below).toBeLessThanOrEqual(2);
   });
 
-  it("stays at the bottom when the loaded range overflows again while the newest messages load", async () => {
+  it("stays at the newest message when late older messages overflow the list a second time while it reloads", async () => {
     attention.set(true);
     const channel = new FakeChannel(20);
     show(channel);

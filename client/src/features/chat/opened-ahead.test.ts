@@ -19,7 +19,7 @@ function newChannel() {
   return { close, channel: { id, close } as unknown as OpenChannel };
 }
 
-it("the channel preloaded from the URL is handed only to the first caller that asks for it", async () => {
+it("a channel preloaded at startup is returned only to the first caller that asks for that channel", async () => {
   const { channel, close } = newChannel();
   await openAhead(appThatOpens(Promise.resolve(channel)), path);
   expect(takeAhead("00" as DocumentId)).toBeUndefined();
@@ -28,7 +28,7 @@ it("the channel preloaded from the URL is handed only to the first caller that a
   expect(close).not.toHaveBeenCalled();
 });
 
-it("stops waiting for a slow channel preload, and closes the channel when it opens", async () => {
+it("startup stops waiting for a slow channel preload after a second, and closes the channel if it opens later", async () => {
   const opening = Promise.withResolvers<OpenChannel>();
   const ahead = openAhead(appThatOpens(opening.promise), path);
   await vi.advanceTimersByTimeAsync(1_000);

@@ -25,7 +25,7 @@ describe("the read timer", () => {
     expect(timer.take(1_900)).toEqual(["a"]);
   });
 
-  it("requires a full second of uninterrupted attention", () => {
+  it("marks a message as read only after the user has been looking for a full second without interruption", () => {
     const timer = new ReadTimer(true);
     timer.appear("a", 0);
     timer.look(false, 900);

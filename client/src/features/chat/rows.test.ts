@@ -46,7 +46,7 @@ describe("the rows of a channel", () => {
     expect(rowsOf([], undefined)).toEqual([]);
   });
 
-  it("group disappearing messages separately, without splitting a group at an unsaved message", () => {
+  it("group disappearing messages apart from permanent ones, and a message still being saved does not split a group", () => {
     const going = (key: string) => ({ ...message(key, "ana", noon), expiresMs: noon + minute });
     const saving = { ...message("d", "ana", noon), pending: true };
     const messages = [message("a", "ana", noon), going("b"), going("c"), saving, going("e")];
@@ -81,7 +81,7 @@ describe("the rows of a channel", () => {
     expect(drawn(rowsOf(messages, "elsewhere"))).toBe("|Ab");
   });
 
-  it("show a retention notice at the time of the change, if that is in the loaded range", () => {
+  it("show a change of the disappearing-messages setting at its time, if that falls within the loaded messages", () => {
     const messages = ["a", "b", "c"].map((key, at) => message(key, "ana", noon + at * minute));
     const rows = (atMs: number, more = {}) =>
       drawn(rowsOf(messages, "c", { atMs, hasOlder: false, hasNewer: false, ...more }));
@@ -92,7 +92,7 @@ describe("the rows of a channel", () => {
     expect(rows(noon + 5 * minute, { hasNewer: true })).toBe("|Ab*C");
   });
 
-  it("do not put the retention notice above earlier messages when one clock is ahead", () => {
+  it("place “disappearing messages turned on” after earlier messages, even if one is dated years ahead", () => {
     const times = [noon, new Date(2036, 10, 18).getTime(), noon + minute, noon + 3 * minute];
     const messages = ["a", "b", "c", "d"].map((key, at) => message(key, "ana", times[at] ?? 0));
     const set = { atMs: noon + 2 * minute, hasOlder: false, hasNewer: false };
@@ -101,7 +101,7 @@ describe("the rows of a channel", () => {
     expect(drawn(rowsOf(messages, undefined, { ...set, isForEver: true }))).toBe("|A|~B|Cd");
   });
 
-  it("keep causal order though a clock runs ten years ahead", () => {
+  it("keep their order when one message is dated ten years ahead", () => {
     const messages = [
       message("a", "ana", noon),
       message("b", "ben", new Date(2036, 10, 18).getTime()),
@@ -116,7 +116,7 @@ describe("the rows of a channel", () => {
     expect(drawn(rowsOf([message("a", "ana", noon), other, unknown], undefined))).toBe("|ABC");
   });
 
-  it("keep their keys when older messages are loaded", () => {
+  it("keep their React keys when older messages are loaded", () => {
     const messages = [message("a", "ana", noon), message("b", "ben", noon)];
     const older = message("o", "ana", noon - minute);
     const before = rowsOf(messages, undefined).map((row) => row.key);

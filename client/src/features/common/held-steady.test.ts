@@ -38,7 +38,7 @@ class Time implements Timer {
   }
 }
 
-it("updates the debounced value when the delay ends, and notifies once", () => {
+it("a debounced value changes when its delay ends, and notifies its subscriber once", () => {
   const time = new Time();
   const source = new Cell("sun");
   const held = heldSteady(source, rules, time);
@@ -53,7 +53,7 @@ it("updates the debounced value when the delay ends, and notifies once", () => {
   expect([held.get(), told]).toEqual(["fire", 2]);
 });
 
-it("keeps no timer or previous state while there are no subscribers", () => {
+it("a debounced value cancels its timer and gives the latest value once its last subscriber leaves", () => {
   const time = new Time();
   const source = new Cell("sun");
   const held = heldSteady(source, rules, time);

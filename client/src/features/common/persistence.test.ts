@@ -27,7 +27,7 @@ it("requests persistent storage after installation, and again after notification
 });
 
 it.each([{ isInstalled: true }, { permission: "granted" }])(
-  "requests persistent storage only at the first start with %o",
+  "requests persistent storage at the first start but not the second, when the browser's state is %o",
   (state) => {
     const stored = new Map<string, string>();
     expect(start(stored, state).askToPersist).toHaveBeenCalledOnce();

@@ -28,7 +28,7 @@ describe("a debounced status", () => {
     expect(play([0, rain()]).shown).toEqual(rain());
   });
 
-  it("keeps the previous kind of state for two seconds, and returns when to check again", () => {
+  it("shows a change of status only after two seconds, and reports when that will be", () => {
     const state = play([0, sun()], [60_000, rain()], [61_999, rain()]);
     expect(state.shown).toEqual(sun());
     expect(settlesAtMs(state, rules)).toBe(62_000);
@@ -46,7 +46,7 @@ describe("a debounced status", () => {
     expect(state.shown).toEqual(sun());
   });
 
-  it("updates numbers immediately when the kind of state is unchanged", () => {
+  it("updates its numbers immediately when nothing else about the status changes", () => {
     expect(play([0, sun(1)], [10, sun(2)]).shown).toEqual(sun(2));
   });
 

@@ -66,7 +66,7 @@ describe("a message's delivery status", () => {
     expect(tickOf({ ...receipt("read", 5, 3), sharing: 3 }).glyph).toBe("read");
   });
 
-  it("stays delivered when another recipient is discovered, and shows the count", () => {
+  it("shows “Delivered to 1 of 2” when a delivered message turns out to have a second recipient", () => {
     expect(tickOf(receipt("delivered", 1, 0, 2))).toMatchObject({
       glyph: "double tick",
       sentence: "Delivered to 1 of 2",

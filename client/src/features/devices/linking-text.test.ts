@@ -12,7 +12,7 @@ it("a one-time code has a distinct format and contains the device linking secret
 });
 
 it.each([code, wordsOf(secret), formatLinkingLink("https://relay.example", secret)])(
-  "%s is accepted only for linking a device",
+  "the one-time code %s is accepted for linking a device, but not for recovery",
   (text) => {
     expect(mixUpText(text, "linking")).toBeUndefined();
     expect(mixUpText(text, "recovery")).toMatch(/^This is a one-time code/);

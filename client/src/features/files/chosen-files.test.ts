@@ -63,7 +63,7 @@ it("does not send a message if an attachment could not be stored", async () => {
   expect(said).toEqual([]);
 });
 
-it("blocks sending and asks for an attachment again if the device has deleted it", async () => {
+it("a message is not sent if its attachment is no longer on the device, and the error names the file", async () => {
   const { said, chosen } = chosenFiles();
   chosen.add([fileOf("letter", 8), fileOf("lost letter", 8)], million);
   expect(await chosen.say()).toBeUndefined();

@@ -4,7 +4,7 @@ import type { SpaceFiles } from "../../runtime/api/files.ts";
 import { ChosenFiles } from "./chosen-files.ts";
 import { Recording } from "./record-voice.ts";
 
-it("a recording that cannot be attached is downloaded, unlike a file from the disk", () => {
+it("a voice recording too large to attach is saved to Downloads, but an oversized ordinary file is not", () => {
   const click = vi.spyOn(HTMLAnchorElement.prototype, "click").mockImplementation(() => {});
   const chosen = new ChosenFiles({} as SpaceFiles, "general" as DocumentId);
   chosen.add([new Recording(["sound"], "voice.weba"), new File(["text"], "a.txt")], 1);

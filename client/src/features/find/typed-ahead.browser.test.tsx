@@ -6,7 +6,7 @@ import { TypedAhead } from "./typed-ahead.tsx";
 
 const nothing = () => {};
 
-it("does not compete with an open dialog for the focus, which would freeze the tab", async () => {
+it("the field that catches typing while Find loads does not fight an open dialog for the focus", async () => {
   const place = document.body.appendChild(document.createElement("div"));
   const root = createRoot(place);
   const draw = (isFinding: boolean) =>

@@ -5,7 +5,7 @@ import { chosenVault } from "../../model/import/vault-file.ts";
 import { ChatChoice } from "./chat-choice.tsx";
 import { findChats } from "./import-chats.ts";
 
-it("the chat import states which year it assumes, and offers the alternative", async () => {
+it("importing a chat with ambiguous dates such as 17/5/24 assumes the year comes last, and offers year first", async () => {
   const vault = chosenVault([new File(["17/5/24 14:05 - A: Hi"], "a.txt")]);
   const found = await findChats(vault, new AbortController().signal);
   const root = createRoot(document.body.appendChild(document.createElement("div")));

@@ -45,7 +45,7 @@ it.each<Partial<InviteRow>>([
   { revoked: true },
   { expiresMs: now + 3_600_000 },
   { predatesRemoval: true },
-])("reuses the newest invite link, except with %o", (changes) => {
+])("reuses the newest suitable invite link, skipping a newer invite that has %o", (changes) => {
   const rows = [{}, { id: "newest suitable" }, changes].map((each) =>
     invite({ ...lasting, ...each }),
   );

@@ -19,9 +19,12 @@ it.each<[NoteLevel["level"], number, MemberId[], string | undefined]>([
   ["delivered", 2, [], "Synced"],
   ["read", 2, [ana, ben], "Seen by Ana and Ben"],
   ["read", 2, [gone], "Seen by a former member"],
-])("a change that is %s (%i, %j) is labelled %s", (level, otherDevices, seenBy, words) => {
-  expect(noteStatusLabel({ level, otherDevices, seenBy }, nameOf)?.words).toBe(words);
-});
+])(
+  "a note's edit with status “%s” (on %i other devices, seen by %j) is labelled %s",
+  (level, otherDevices, seenBy, words) => {
+    expect(noteStatusLabel({ level, otherDevices, seenBy }, nameOf)?.words).toBe(words);
+  },
+);
 
 it("shows “Saving” immediately, and for as long as the user keeps typing", () => {
   const shown = (...moments: readonly (readonly [atMs: number, level: NoteLevel["level"]])[]) => {

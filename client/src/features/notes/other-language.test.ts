@@ -39,13 +39,13 @@ const space = {
   audiences: { get: (): unknown => [{ kind: "space", name: "Garden", space }] },
 } as unknown as Space;
 
-it("adds tasks to the note that an English member created", async () => {
+it("an app in another language suggests the “To do” note created in English as the place for a new task", async () => {
   const { taskTargets } = await import("../tasks/message-task.ts");
   const [first] = await taskTargets({} as App, space);
   expect(first).toMatchObject({ note: list, label: "«To do»" });
 });
 
-it("translates the labels of notes with the same title, but resolves links by the English ones", async () => {
+it("location labels that tell same-titled notes apart, such as “(top level)”, are translated, but links use the English ones", async () => {
   const { noteLabel } = await import("../../model/note/note-labels.ts");
   const { byTitle } = await import("./source/named-links.ts");
   expect(noteLabel(tree, outer)).toBe("Budget («top level»)");
@@ -54,7 +54,7 @@ it("translates the labels of notes with the same title, but resolves links by th
   expect(byTitle(space, "Budget (Untitled)")).toBe(inner);
 });
 
-it("stores an assignment's date in English and translates it for display", async () => {
+it("the due date in a task assignment message is stored in English and translated for display", async () => {
   const { taskSummary } = await import("../../model/tasks/task-summary.ts");
   const { shownSummary } = await import("../../model/text/date-text.ts");
   const stored = taskSummary("Dig 📅 2027-03-05", new Roster([]));

@@ -27,7 +27,7 @@ it("names the member who last heard from a device", () => {
   expect(devicePresenceText({ presence: "online", lastSeen: seen("Ana") }, now)).toBe("Online");
 });
 
-it("lists each route to a member once", () => {
+it("lists each way that a member's devices are connected (directly or through the relay) once", () => {
   const [direct, relay, away] = [
     { path: "direct" },
     { path: "relay" },

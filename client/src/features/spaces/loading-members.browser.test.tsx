@@ -65,7 +65,7 @@ async function unload(space: LiveSpace): Promise<() => void> {
   };
 }
 
-it("leaving a space waits for the stored member list, but not for a first sync", async () => {
+it("the Leave button of a space is disabled until local data has loaded, but does not wait for a first sync", async () => {
   const { space, render } = await alone();
   const load = await unload(space);
   render(<LeaveSpaceDialog onClose={ignore} />);
@@ -91,7 +91,7 @@ it("leaving a private channel waits for its member list to load", async () => {
   await expect.element(leave).toBeEnabled();
 });
 
-it("resetting the identity gives advice only once the members are known", async () => {
+it("the identity reset dialog says that the user is the only member only after the member list has loaded", async () => {
   const { space, render } = await alone();
   const load = await unload(space);
   render(<NewKeysDialog onClose={ignore} />);

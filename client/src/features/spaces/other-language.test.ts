@@ -16,7 +16,7 @@ afterAll(() => {
   vi.resetModules();
 });
 
-it("adds nothing to an English member's tasks with a German Welcome note", async () => {
+it("the sample checklist in a German Welcome note is not listed among open tasks", async () => {
   const { writeWelcome } = await import("./welcome-note.ts");
   const doc = new Y.Doc();
   writeWelcome(doc, "content");

@@ -12,7 +12,7 @@ import "../../ui/base.css";
 import { AppNavigationContext } from "../common/app-context.ts";
 import { ProblemList } from "./problems-bar.tsx";
 
-it("offers to delete the outdated copy only after exporting it", async () => {
+it("when a device's copy of a space can no longer sync, the button to delete the copy appears only after an export", async () => {
   const kv = new MemoryDisk(deviceStores).open();
   const app = await openApp({
     platform: {

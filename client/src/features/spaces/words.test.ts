@@ -47,8 +47,8 @@ describe("a problem message", () => {
   });
 });
 
-describe("the warning about a forked log", () => {
-  it("requires no action once the fork is resolved, and otherwise advises copying changes over", () => {
+describe("the warning that a device's log has split into two conflicting versions", () => {
+  it("is mild once both versions are synced, and otherwise advises copying changes over", () => {
     const words = (author: string | undefined, healed: boolean) =>
       troubleWords({ kind: "fork", atMs: 0, space, replica, author, healed }, "Garden");
     expect(words(undefined, true)).toMatchObject({ weight: "calm" });
@@ -106,7 +106,7 @@ describe("the error for a rejected invite link", () => {
 });
 
 describe("the storage warning", () => {
-  it("reports storage that may be evicted, giving priority to private browsing", () => {
+  it("says that the browser may erase the data, or that the window is private, and is absent for persistent storage", () => {
     expect(storageCaution({ isPrivate: true, persistent: false })).toMatch(/^Private window/);
     expect(storageCaution({ isPrivate: false, persistent: false })).toMatch(/may erase/);
     expect(storageCaution({ isPrivate: false, persistent: true })).toBeUndefined();

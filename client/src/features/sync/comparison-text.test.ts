@@ -16,14 +16,14 @@ const compared = (...verdicts: readonly ComparedDevice["verdict"][]): Comparison
   })),
 });
 
-describe("comparisonSummary", () => {
+describe("the summary of comparing content with other devices", () => {
   it.each([
     [[], "No other device is online to compare with."],
     [["same"], "The other device shows the same as this one, in 3 documents."],
     [["same", "same"], "All 2 other devices show the same as this one, in 3 documents."],
     [["same", "silent"], "1 of 2 devices could be compared, and shows the same."],
     [["same", "asked"], "Comparing …"],
-  ] as const)("summarises the device results %j", (verdicts, words) => {
+  ] as const)("has the right wording when the devices' results are %j", (verdicts, words) => {
     expect(comparisonSummary(compared(...verdicts))).toBe(words);
   });
 

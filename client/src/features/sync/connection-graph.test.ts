@@ -54,7 +54,7 @@ describe("the connection graph's edges", () => {
     ]);
   });
 
-  it("use only local data for this device's connections", () => {
+  it("omit a connection to this device that only the other device reports", () => {
     expect(linesOf(people("Ana", "Ben"), [says(0), says(1, undefined, { 0: 5 })])).toEqual([]);
   });
 
@@ -87,7 +87,7 @@ describe("the connection graph's nodes", () => {
     }
   });
 
-  it("have their final positions before any device has reported", () => {
+  it("are in the same positions before and after the devices report their connections", () => {
     const members = people("Ana", "Ben", "Ana", "Eva");
     const { devices } = connectionGraph(members, expectedConnections(members));
     const known = connectionGraph(members, [says(0), says(1), says(2), says(3)]);
@@ -109,7 +109,7 @@ describe("the connection graph's text descriptions", () => {
     ]);
   });
 
-  it("distinguish a device without connections from one that has not reported", () => {
+  it("distinguish a device without connections from one that has not reported its connections", () => {
     const silent = { replica: "r1" as ReplicaId, connections: undefined };
     expect(wordsOf(people("Ana", "Ben"), [says(0), silent])).toEqual([
       "not connected to any device shown",

@@ -27,7 +27,7 @@ it("groups unsent items by conversation and note, oldest first", () => {
   ]);
 });
 
-it("an outbox item's caption does not repeat its type", () => {
+it("an unsent item's caption names its type for a message edit, but not for a message or a change to the note list", () => {
   expect(asideOf(item("amendment", "general", "👍"), 0)).toMatch(/^Message edit, /);
   expect(asideOf(item("message", "general", "one"), 0)).not.toMatch(/essage/);
   expect(asideOf(item("structure", "catalog"), 0)).not.toMatch(/hange/);
@@ -54,7 +54,7 @@ it("lists pending files by name where the name is known", () => {
   ]);
 });
 
-it("collapses a note's changes into one row at the position of the first", () => {
+it("unsent changes to one note share a single row, placed where the first change was", () => {
   const line = (key: string, kind: OutboxItem["kind"], document: string) =>
     ({ key, kind, document }) as OutboxItem;
   const items = [

@@ -58,7 +58,7 @@ describe("the sync indicator", () => {
     ["Needs attention: update needed", { network: refused(codes.noCommonVersion) }],
     ["Needs attention: the relay is full", { network: refused(codes.quota) }],
     ["Needs attention: the relay refused this device", { network: refused(codes.malformed) }],
-  ])("shows “%s”", (expected, sync) => {
+  ])("shows “%s” in the matching sync state", (expected, sync) => {
     expect(words(sync)).toBe(expected);
   });
 
@@ -153,11 +153,14 @@ it.each<[string, Partial<SyncState>, Partial<SyncState>, string]>([
     "Syncing, 1 left",
   ],
   ["a write happens with nobody else online", {}, { waiting: 1 }, "Connected, nobody else online"],
-])("the sync indicator never contradicts the member list when %s", (_, before, after, expected) => {
-  const [was, is] = [before, after].map((sync) => pillState({ ...still, ...sync }, [], true));
-  const shown = steady(steady(undefined, was!, now, pillRules), is!, now + 1, pillRules);
-  expect(pillText(shown.shown, now)).toBe(expected);
-});
+])(
+  "the sync indicator is immediately right about whether anyone else is online when %s",
+  (_, before, after, expected) => {
+    const [was, is] = [before, after].map((sync) => pillState({ ...still, ...sync }, [], true));
+    const shown = steady(steady(undefined, was!, now, pillRules), is!, now + 1, pillRules);
+    expect(pillText(shown.shown, now)).toBe(expected);
+  },
+);
 
 it("keeps showing Syncing when the backlog is empty only briefly, even after the count changed", () => {
   const syncing = (left: number): PillState => ({ kind: "syncing", left, devices: 1 });

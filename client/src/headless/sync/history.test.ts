@@ -82,17 +82,20 @@ it.for([
   ["undoes the user's own edit", 2, "a", ">a\nb", "a c\nb", "a\nb"],
   ["undoes the edit that confirmed a deletion", 3, "a", ">a\nb", "a c\nb", "a c", "a"],
   ["edits a merged save", 3, "a", `>a\n${line}`, "a b", `>a b\n${line}`, `a c\n${line}`],
-] as const)("finds the merge base of a saved file that %s", ([, at, ...texts]) => {
-  const base = baseOfSave(texts.at(-1) ?? "", historyOf(texts.slice(0, -1)));
-  expect(base?.text).toBe(texts[at]?.replace(/^>/u, ""));
-});
+] as const)(
+  "works out which version of a note a saved file was edited from, when the file %s",
+  ([, at, ...texts]) => {
+    const base = baseOfSave(texts.at(-1) ?? "", historyOf(texts.slice(0, -1)));
+    expect(base?.text).toBe(texts[at]?.replace(/^>/u, ""));
+  },
+);
 
-it("ignores earlier saves when choosing the merge base of a file that git wrote", () => {
+it("a file that git reverts is matched to the old version with that text, ignoring the user's saves since then", () => {
   for (const saved of ["a\n- [ ] b", "a\n- [x] b"])
     expect(baseOfSave("a", historyOf(["a", ">a\n- [ ] b", saved]), true)?.text).toBe("a");
 });
 
-it("uses the newest version that an auto-reloading editor had time to load as the merge base", () => {
+it("a file saved by an auto-reloading editor is taken as an edit of the newest version that the editor had time to load", () => {
   const history = historyOf(["a", ">a\nb", ">a\nb\nc"]);
   const earlier = history.earlier?.map((each, at) => ({ ...each, atMs: 200 - at * 100 }));
   const baseAt = (loadedMs: number, isByGit = false) =>
@@ -101,7 +104,7 @@ it("uses the newest version that an auto-reloading editor had time to load as th
   expect(baseAt(250, true)).toBe("a");
 });
 
-it("never picks a merge base newer than the true one, however many versions were dropped", () => {
+it("a saved file is never taken as an edit of a newer version than it came from, even after old versions are dropped", () => {
   const texts = Array.from({ length: 24 }, (_, count) =>
     ["Top", ...Array.from({ length: count }, (__, at) => bed(at))].join("\n"),
   );
@@ -112,7 +115,7 @@ it("never picks a merge base newer than the true one, however many versions were
   }
 });
 
-it("keeps the first version, the last save, the newest versions and long-lived versions", () => {
+it("a synced file's history is trimmed to 16 versions, including the first, the last saved, recent and long-lived ones", () => {
   let earlier: Earlier[] = [];
   for (let at = 0; at < 100; at++) {
     const atMs = at < 40 ? at : at + 60_000;

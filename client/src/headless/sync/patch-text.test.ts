@@ -85,13 +85,13 @@ it.each([
   ["Bye", "Bye\n\nPS"],
   ["::: custom", "New block\n\n::: custom"],
   ["Hint", "Advice"],
-])("changes %j to %j and no other byte", (from, to) => {
+])("a note edit from %j to %j changes no other byte of the synced Markdown file", (from, to) => {
   const wanted = typed.replace(from, to);
   const after = reprint(wanted);
   expect(patchText(typed, reprint(typed), after, (text) => reprint(text) === after)).toBe(wanted);
 });
 
-it("keeps every typed line when a paragraph is added between any two blocks", () => {
+it("adding a paragraph between any two blocks leaves the Markdown file's other lines as they were typed", () => {
   const before = reprint(typed);
   for (const { index } of before.matchAll(/\n\n(?!let)/g)) {
     const after = reprint(`${before.slice(0, index)}\n\nAdded${before.slice(index)}`);
@@ -106,7 +106,7 @@ it.each([
   (text: string) => Buffer.from(`\uFEFF${text}`),
   (text: string) => Buffer.from(`\uFEFF${text}`, "utf16le"),
   (text: string) => Buffer.from(`\uFEFF${text}`, "utf16le").swap16(),
-])("keeps encoding %# and each line's ending", (encode) => {
+])("rewriting a file keeps its text encoding and each line's ending (encoding %#)", (encode) => {
   const bytes = encode("é\r\nb\nc\r\n");
   expect(encodeLike(bytes, `new\n${decodeFile(bytes)}`)).toEqual(encode("new\r\né\r\nb\nc\r\n"));
 });

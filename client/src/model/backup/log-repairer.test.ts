@@ -7,7 +7,7 @@ import { isIntactOrRepaired } from "./log-repairer.ts";
 
 afterEach(() => vi.useRealTimers());
 
-it("repairs a gap in a log that follows an unrepairable gap", async () => {
+it("repairs a damaged log entry even when earlier damaged entries cannot be repaired", async () => {
   vi.useFakeTimers();
   const space = spaceTag(new Uint8Array(16).fill(1));
   const log = new TestLog(replicaId(new Uint8Array(16).fill(2)));

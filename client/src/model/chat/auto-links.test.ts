@@ -13,7 +13,7 @@ it.each([
   ["06.39.98.12.34", "tel:0639981234"],
   ["(212) 555-0123, or 212-555-0124", "tel:2125550123,tel:2125550124"],
   ["See #trip plans, #trip and #KÜCHE.", "to:Trip plans,to:trip,to:küche"],
-])("links %s", (text, hrefs) => {
+])("turns the email addresses, phone numbers or channel names in %s into links", (text, hrefs) => {
   const segments = autoLinks(text, channels);
   expect(segments.flatMap(({ href }) => href ?? []).join()).toBe(hrefs);
   expect(segments.map((segment) => segment.text).join("")).toBe(text);
@@ -27,6 +27,6 @@ it.each([
   "192.168.100.200, ISBN 0306406152, 0-306-40615-2, 02134-1234, 1798761600",
   "react@19.1.0, git@example.org:ana/notes, @ana@example.org, müller@example.org",
   "#trips, #trip-2, page#trip, #unknown",
-])("leaves %s as text", (text) => {
+])("finds no email address, phone number or channel name to link in %s", (text) => {
   expect(autoLinks(text, channels)).toEqual([{ text, href: undefined }]);
 });

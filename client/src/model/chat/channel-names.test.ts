@@ -10,7 +10,7 @@ it("numbers duplicate channel names after the first, ignoring case", () => {
   ]);
 });
 
-it("skips a number that would collide with another channel's name", () => {
+it("numbering duplicate channel names skips “(2)” when another channel already has that name", () => {
   expect(numberedNames(["plans", "plans", "Plans (2)", "plans (2)"])).toEqual([
     "plans",
     "plans (3)",

@@ -36,7 +36,7 @@ afterAll(() => {
   vi.resetModules();
 });
 
-it("stores headers in English and translates them for display", async () => {
+it("message headers such as “Forwarded from Ana” are stored in English and translated for display", async () => {
   const { translateMarkers } = await import("./markers.ts");
   const { forwardedText } = await import("./forwarded.ts");
   const { guestHeader, importedHeader } = await import("./imported.ts");
@@ -56,7 +56,7 @@ it("stores headers in English and translates them for display", async () => {
   expect(translateMarkers("I came (via guest link)")).toBe("I came (via guest link)");
 });
 
-it("recognises a voice message by its English name", async () => {
+it("a file named “Voice message.m4a” is labelled as a voice message in the user's language", async () => {
   const { fileLabel } = await import("../files/transfer-text.ts");
   expect(fileLabel("Voice message.m4a")).toBe("Голосове повідомлення");
 });
@@ -70,7 +70,7 @@ it.each<[string, string, Partial<Notified> & { namesMe?: boolean }]>([
   ["11 messages in #jam", "11 дописів у #jam", { count: 11 }],
   ["31 messages in #jam", "31 допис у #jam", { count: 31 }],
 ])(
-  "pushes %j and shows it in the receiver's language",
+  "the push notification title %j is sent in English and shown in the recipient's language",
   async (sent, shown, { namesMe = false, ...rest }) => {
     const { notificationText, pushText } = await import("./notification-text.ts");
     const { pushTexts } = await import("./push-texts.ts");

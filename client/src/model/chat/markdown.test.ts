@@ -52,7 +52,7 @@ describe("Markdown in messages", () => {
     ["<b onclick=x>hi</b>", "<b onclick=x>hi</b>"],
     ["hi @ana maria, @Zoë and @Anabel", "hi <@Ana Maria>, <@Zoë> and @Anabel"],
     ["@channel: ana@channel", "<@channel>: ana@channel"],
-  ])("parses %j", (text, expected) => {
+  ])("parses %j into the expected formatting, links and mentions", (text, expected) => {
     expect(line(text)).toEqual([expected]);
   });
 
@@ -100,9 +100,12 @@ describe("Markdown in messages", () => {
     ["```foo()```", "<code foo()>"],
     ["[x](https://a.org/A_(b))", "<https://a.org/A_(b) x>"],
     ["你好@Anaさん, @Ana/@Zoë, _@Ana_", "你好<@Ana>さん, <@Ana>/<@Zoë>, <emphasis <@Ana>>"],
-  ])("finds the end of each element in %j", (text, expected) => {
-    expect(line(text)).toEqual([expected]);
-  });
+  ])(
+    "ends each bold, italic, code, link or mention at the right character in %j",
+    (text, expected) => {
+      expect(line(text)).toEqual([expected]);
+    },
+  );
 
   it.each(["```js\nfoo()```\nhi @Ana", "``` js\nfoo()\n```\nhi @Ana"])(
     "finds the intended end of the code block in %j",
@@ -147,9 +150,12 @@ describe("Markdown in messages", () => {
   it.each([
     "```npm i\nnpm test```\n@Ana and then\n```\nnpm start```",
     "Use ``` @Ana:\n```\nfoo```",
-  ])("consumes a closing fence at the end of the last code line in %j", (text) => {
-    expect(mentionsIn(text, names)).toEqual(["Ana"]);
-  });
+  ])(
+    "does not mistake a mention for code when a code block closes at the end of a line, in %j",
+    (text) => {
+      expect(mentionsIn(text, names)).toEqual(["Ana"]);
+    },
+  );
 
   it("does not close a code block at a fence that is only mentioned in a line", () => {
     expect(mentionsIn("look: ```\n@Zoë\n```\n@Ana, open it with ```", names)).toEqual(["Ana"]);

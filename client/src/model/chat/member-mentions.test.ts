@@ -27,14 +27,14 @@ it("a mention keeps the typed name if the member's name is unknown", () => {
   expect(show(stored, people("Somebody")).text).toBe("Hello @Ana");
 });
 
-it("a mention follows a rename, except in code and links, and does not pass to the name's next holder", () => {
+it("a mention shows a renamed member's new name, except in code and links, and does not notify whoever takes the old name", () => {
   const stored = bind("**@ben**, `@Ben` [@Ben](https://example.org) @Ben", people("Ben"));
   const later = people("`B*", "Ben");
   expect(show(stored, later).text).toBe("**@`B***, `@Ben` [@Ben](https://example.org) @`B*");
   expect(alerts(stored, later)).toEqual([true, false]);
 });
 
-it("numbers members with the same name, skipping a result that is another member's name", () => {
+it("members with the same name are suggested with distinct numbers, and a numbered mention notifies only that member", () => {
   const all = people("Ben", "Ben", "Ben (2)");
   expect(new Roster(all).offered).toEqual(["Ben (1)", "Ben (3)", "Ben (2)"]);
   const stored = bind("@Ben (3), go", all);
@@ -43,14 +43,14 @@ it("numbers members with the same name, skipping a result that is another member
   expect(alerts(bind("@Ben, go", all), all)).toEqual([true, true, false]);
 });
 
-it("keeps a former member's mention through an edit", () => {
+it("editing a message keeps its mention of a former member, even if a current member has the same name", () => {
   const stored = bind("Thanks @Ben", people("Ben"));
   const later = people("Ben", "Ben").map((each, at) => ({ ...each, hasLeft: at === 0 }));
   expect(bind(editableText(show(stored, later), new Roster(later)), later)).toBe(stored);
   expect(alerts(bind("@Ben", later), later)).toEqual([false, true]);
 });
 
-it("shows exactly what was typed while nobody is renamed", () => {
+it("a message with mentions is shown exactly as typed as long as nobody is renamed", () => {
   const all = people("Ana", "Ana Maria", "a@b", "李");
   const parts = fc.constantFrom(
     "@",
@@ -72,7 +72,7 @@ it("shows exactly what was typed while nobody is renamed", () => {
   );
 });
 
-it("a message reads the same to an older parser that does not know the mention trailer", () => {
+it("the invisible member ids appended for mentions do not change how an outdated app reads the message", () => {
   for (const typed of [
     "Hi @Ben",
     "@Ben **now**",
@@ -88,7 +88,7 @@ it("a message reads the same to an older parser that does not know the mention t
   }
 });
 
-it("matches by name for an outdated member, in a full message and after an older version's edit", () => {
+it("mentions use names instead of ids for a member with an outdated app, at the size limit, and after an outdated app's edit", () => {
   const all = people("Ben", "Ana");
   expect(bindMentions("@Ben ping", new Roster(all), () => true)).toBe("@Ben ping");
   const full = "@Ben ".padEnd(16_384, "x");
@@ -97,7 +97,7 @@ it("matches by name for an outdated member, in a full message and after an older
   expect(alerts(bind("@Ben go", all).replace("Ben", "Ana"), all)).toEqual([false, true]);
 });
 
-it("rejects a message as too long instead of making its mention ambiguous", () => {
+it("a message is rejected as too long if there is no room to record which of two same-named members it mentions", () => {
   const all = people("Ana", "Ben", "Ben");
   const ofLength = (length: number) => bind("@Ana @Ben (2) ".padEnd(length, "x"), all);
   expect(alerts(ofLength(16_100), all)).toEqual([true, false, true]);
@@ -105,14 +105,14 @@ it("rejects a message as too long instead of making its mention ambiguous", () =
   expect(draftPost(ofLength(16_384), 0)).toMatchObject({ reason: "too long" });
 });
 
-it("stays short enough to import when a member takes a longer name", () => {
+it("a long message stays within the size limit when a member that it mentions takes a much longer name", () => {
   const later = people("李".repeat(80), "Ben");
   const stored = bind("@Ben ".repeat(20).padEnd(12_900, "x"), people("Ben"));
   expect(draftPost(show(stored, later).text, 0).kind).toBe("ready");
   expect(editableText(show(stored, later), new Roster(later))).not.toContain("@Ben");
 });
 
-it("drops a mention trailer that an older version has quoted, copied or appended to", () => {
+it("the invisible member ids of mentions are stripped from text that an outdated app has copied or appended to", () => {
   const all = people("Ben", "Ana");
   const stored = bind("@Ben go", all);
   expect(show(`${stored} today`, all).text).toBe("@Ben go today");
@@ -127,7 +127,7 @@ it("mentions in a forwarded message notify nobody", () => {
   expect(alerts(bind(forwardedText("@Ben @channel", "*Ana*"), all), all)).toEqual([false]);
 });
 
-it("writes the mention trailer as specified, and ignores ranges that are not mentions", () => {
+it("mentioned members' ids are appended as invisible characters in the specified format, and invalid text ranges are ignored", () => {
   const member = "80000001";
   const valid = { from: 0, to: 2, member };
   expect(withTrailer("@B", [valid]).replaceAll("\uFEFF", "0").replaceAll("\u200A", "1")).toBe(

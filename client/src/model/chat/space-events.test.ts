@@ -7,9 +7,12 @@ const messages = [3, 7].map((lamport) => ({ key: `after ${lamport}`, lamport }))
 it.each([
   [false, ["first: 1", "after 3: 3,4", "after 7: 9"]],
   [true, ["first: 1", "after 3: 3,4"]],
-])("places events within the loaded messages (hasNewer: %s)", (hasNewer, expected) => {
-  const placed = [...placeEvents(events, messages, hasNewer)];
-  expect(
-    placed.map(([key = "first", all]) => `${key}: ${all.map(({ lamport }) => lamport).join()}`),
-  ).toEqual(expected);
-});
+])(
+  "a space's events are placed between messages, and after the last only if no newer messages exist (newer exist: %s)",
+  (hasNewer, expected) => {
+    const placed = [...placeEvents(events, messages, hasNewer)];
+    expect(
+      placed.map(([key = "first", all]) => `${key}: ${all.map(({ lamport }) => lamport).join()}`),
+    ).toEqual(expected);
+  },
+);

@@ -7,6 +7,9 @@ it.each([
   ["see https://example.org", ["see", "https://example.org"]],
   ["🌱".repeat(6), ["🌱".repeat(4), "🌱".repeat(2)]],
   ["```\nfirst line\nsecond\n```", ["```\nfirst line\n```", "```\nsecond\n```"]],
-])("splits the text %j into parts", (text, parts) => {
-  expect(splitText(text, 20)).toEqual(parts);
-});
+])(
+  "splits %j into messages of at most 20 bytes without breaking a word, emoji or code fence",
+  (text, parts) => {
+    expect(splitText(text, 20)).toEqual(parts);
+  },
+);

@@ -22,11 +22,14 @@ it.each([
     "# top\nzip:  01 # as typed\nb: 2",
   ],
   ["", "a: 1", "b: 2", "a: 1\nb: 2"],
-])("merges the changes from %j to %j and %j by key", (base, mine, theirs, merged) => {
-  expect(print(parse(base), parse(mine), parse(theirs))).toBe(note(merged));
-  expect(print(parse(base), parse(mine), parse(merged))).toBe(note(merged));
-});
+])(
+  "note properties %j, changed to %j on one side and %j on the other, merge property by property",
+  (base, mine, theirs, merged) => {
+    expect(print(parse(base), parse(mine), parse(theirs))).toBe(note(merged));
+    expect(print(parse(base), parse(mine), parse(merged))).toBe(note(merged));
+  },
+);
 
-it("outputs a key only once when two offline devices both added it", () => {
+it("a note property that two offline devices both added appears once, with both values", () => {
   expect(print([], [], parse("tags: [a]\nb: 1\ntags: [c]"))).toBe(note("tags: [a, c]\nb: 1"));
 });

@@ -28,7 +28,7 @@ describe("a three-way merge of one line", () => {
     expect(line("one two three", "two three", "one two")).toBe("two");
   });
 
-  it("combines insertions into one word, and keeps both replacements of a word", () => {
+  it("keeps the letters that both sides insert in the same word, and both new words when both replace it", () => {
     expect(line("he", "hel", "hey")).toBe("hely");
     expect(line("a cat", "a cart", "a scat")).toBe("a scart");
     expect(line("brown", "green", "red")).toBe("green red");

@@ -49,13 +49,16 @@ it.each([
   ["t: [x]", "t: [x, y]", "t: [x, z]", "t: [x, y, z]"],
   ["  a: 1", "  a: 2", "  a: 3", "  a: 3\n#   a: 2"],
   ["{a: 1}", "{a: 2}", "{a: 3}", "{a: 3}\n# {a: 2}"],
-])("merges offline changes from %j to %j and %j by key", (base, one, other, wanted) => {
-  const doc = merged(base, [one], [other]);
-  expect(yamlIn(doc)).toBe(wanted);
-  const edited = wanted.replace(/\d|x/u, "9");
-  saveText(doc, note(edited));
-  expect(yamlIn(doc)).toBe(edited);
-});
+])(
+  "note properties %j, changed offline to %j and to %j on two devices, merge property by property",
+  (base, one, other, wanted) => {
+    const doc = merged(base, [one], [other]);
+    expect(yamlIn(doc)).toBe(wanted);
+    const edited = wanted.replace(/\d|x/u, "9");
+    saveText(doc, note(edited));
+    expect(yamlIn(doc)).toBe(edited);
+  },
+);
 
 it.each([
   [
@@ -67,7 +70,7 @@ it.each([
   ["\n", "Call Ana\n", "Buy milk\n", "Call Ana\n\nBuy milk\n"],
   ["\n", "---\na: 1\n---\nA.\n", "---\nb: 1\n---\nB.\n", "---\na: 1\nb: 1\n---\n\nA.\n\nB.\n"],
 ])(
-  "merges the first front matter or text that two devices add to %j",
+  "keeps both additions when two devices each add the first properties or first text to the note %j",
   (base, one, other, wanted) => {
     const doc = mergedTexts(base, [one], [other]);
     expect(textIn(doc)).toBe(wanted);

@@ -22,22 +22,22 @@ it("matches regardless of case and accents", () => {
   expect(found("CAFE")).toEqual(["Café"]);
 });
 
-it("matches reordered words, a leading # or @, and letters typed without their strokes", () => {
+it("finds an item despite reordered words, a leading # or @, or “lodz” typed for “Łódź”", () => {
   expect(found("plan garden")).toEqual(["Garden plan"]);
   for (const typed of ["#lodz", "@Łódź"])
     expect(findIn([{ label: "Łódź" }], typed)).toHaveLength(1);
   expect(findIn([{ label: "one" }, { label: "#1" }], "#")).toEqual([{ label: "#1" }]);
 });
 
-it("matches a subsequence of an item's letters", () => {
+it("finds an item from some of its letters in order, such as “gdpl” for “Garden plan”", () => {
   expect(found("gdpl")).toEqual(["Garden plan"]);
 });
 
-it("matches an item's alternative keywords", () => {
+it("finds an item by a keyword that is not in its label, such as “dark” for “Open settings”", () => {
   expect(found("dark")).toEqual(["Open settings"]);
 });
 
-it("lists subsequence matches separately, and does not apply them to keywords", () => {
+it("matches on scattered letters are listed apart from close matches, and use only labels, not keywords", () => {
   expect(found("teak")).toEqual([]);
   const { close, loose } = foundApart(entries, "pan");
   expect([close.length, loose.length]).toEqual([0, 3]);

@@ -91,7 +91,7 @@ it("requires every query word, and matches the last as a prefix", () => {
   expect(found(index, "plums sunday")).toEqual([]);
 });
 
-it("does not match a message, even an empty one, by the text of its neighbours", () => {
+it("a search never returns a message because of words in the messages next to it", () => {
   const some = new TextIndex();
   const texts = ["plums", "", "pears\nplums", "…", "", "pears", ""];
   put(
@@ -103,7 +103,7 @@ it("does not match a message, even an empty one, by the text of its neighbours",
   expect(found(some, "", { in: [document] })).toEqual([6, 5, 4, 3, 2, 1, 0]);
 });
 
-it("finds only the notes that contain a given title", () => {
+it("finds the notes whose text contains a given note title as a whole phrase", () => {
   expect(index.notesNaming("dry plums")).toEqual([note]);
   expect(index.notesNaming("Plum")).toEqual([]);
   expect(index.notesNaming("plums, dry")).toEqual([]);
@@ -153,7 +153,7 @@ it("returns the 50 newest matching messages across channels, whatever the indexi
   expect(found(many, "lu")).toEqual([]);
 });
 
-it("filters messages by files, links and tags, which plain text cannot imitate", () => {
+it("filters messages by attachment, link or tag, and is not fooled by text such as “<file>”", () => {
   const some = new TextIndex();
   put(some, [
     { lamport: 1, text: "see", files: "Größe.pdf" },
@@ -192,7 +192,7 @@ it.each([
   expect(marked(text, typed).some(({ isMatch }) => isMatch)).toBe(true);
 });
 
-it("matches inside words never displace a word that begins with the query", () => {
+it("a search for “art” ranks an old message with that word above many newer ones with “party”", () => {
   const some = new TextIndex();
   put(
     some,

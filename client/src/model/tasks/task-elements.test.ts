@@ -55,7 +55,7 @@ it.each([
   "due:2027-03-05",
   "[due:: 2027-03-05]",
   "\n  DEADLINE: <2027-03-05 Fri>",
-])("reads the date %j, also after an export", (date) => {
+])("recognises %j as a task's due date, also after the note is exported and imported", (date) => {
   const first = note(`- [ ] Sow ${date}`);
   for (const { tasks } of [first, note(first.markdown())])
     expect(tasks()).toEqual([["Sow", "2027-03-05"]]);
@@ -68,7 +68,7 @@ it.each([
   ["File the minutes of 2027-03-05", undefined],
   ["Test residue 2027-03-05", undefined],
   ["Explain `📅 2027-03-05`", undefined],
-])("shows all of %j, with the date %s", (text, due) => {
+])("the task %j is listed with its full text, and its due date reads as %s", (text, due) => {
   expect(note(`- [ ] ${text}`).tasks()).toEqual([[text.replaceAll("`", ""), due]]);
 });
 
@@ -88,14 +88,17 @@ it.each([
   ["Sow 📅 *2027-03-05* early", "2027-04-01", "Sow 📅 2027-04-01 early"],
   ["Sow [due:: 1/2/27]", "2027-04-01", "Sow [due:: 2027-04-01]"],
   ["Sow 📅 2027-03-05 early 📅 2027-03-06", undefined, "Sow early"],
-])("sets the date of %j to %s in the first note schema", (before, day, after) => {
-  const { doc, setDue, markdown } = note(`- [ ] ${before}`);
-  setDue(day);
-  expect(markdown()).toBe(`- [ ] ${after}`);
-  expect(schemaOf(doc)).toBe(1);
-});
+])(
+  "setting the due date of the task %j to %s edits its text, and needs no newer note format",
+  (before, day, after) => {
+    const { doc, setDue, markdown } = note(`- [ ] ${before}`);
+    setDue(day);
+    expect(markdown()).toBe(`- [ ] ${after}`);
+    expect(schemaOf(doc)).toBe(1);
+  },
+);
 
-it("uses the earlier of two dates that were set concurrently", () => {
+it("when two members change a task's due date concurrently, the earlier date applies", () => {
   const ana = note("- [ ] Sow 📅 2027-03-15");
   const ben = note(ana.doc);
   ana.setDue("2027-03-25");
@@ -121,12 +124,15 @@ it.each([
   ["Rent ⏳ 2027-01-01 📅 2027-01-05 ^rent", "Rent ⏳ 2027-01-01 📅 2027-04-01 ^rent"],
   ["It was due 2026-12-20 📅 2027-01-20", "It was due 2026-12-20 📅 2027-04-01"],
   ["Seed ~~📅 2026-11-01~~", "Seed ~~📅 2026-11-01~~ 📅 2027-04-01"],
-])("changes only the effective due date in %j", (before, after) => {
-  const { setDue, markdown, tasks } = note(`- [ ] ${before}`);
-  setDue("2027-04-01");
-  expect(unescaped(markdown())).toBe(`- [ ] ${after}`);
-  expect(tasks()[0]?.[1]).toBe("2027-04-01");
-});
+])(
+  "changing the due date of the task %j leaves its other dates and text alone",
+  (before, after) => {
+    const { setDue, markdown, tasks } = note(`- [ ] ${before}`);
+    setDue("2027-04-01");
+    expect(unescaped(markdown())).toBe(`- [ ] ${after}`);
+    expect(tasks()[0]?.[1]).toBe("2027-04-01");
+  },
+);
 
 it.each([
   ["Order seed ~~due 2026-11-01~~ 📅 2027-03-01", "Order seed due 2026-11-01", "2027-03-01"],
@@ -134,12 +140,12 @@ it.each([
   ["It was due 2026-12-20, send it 📅 2027-01-20", "It was due 2026-12-20, send it", "2027-01-20"],
   ["Form 📅 2026-12-20 (message) 📅 2027-01-20", "Form 📅 2026-12-20 (message)", "2027-01-20"],
   ["Rent DEADLINE: <2027-01-05 09:30 +1m>", "Rent DEADLINE: <2027-01-05 09:30 +1m>", "2027-01-05"],
-])("lists %j as %j, due on %s", (source, text, due) => {
+])("the task written as %j is listed as %j, due on %s", (source, text, due) => {
   expect(note(`- [ ] ${source}`).tasks()).toEqual([[text, due]]);
 });
 
 it.each(["due 2027-03-15", "[due:: 2027-03-15T14:00]", "DEADLINE: <2027-03-15 Mon 09:30 +1m>"])(
-  "merges concurrent changes of %j",
+  "when two members concurrently change a due date written as %j, the earlier date applies and the syntax is kept",
   (form) => {
     const ana = note(`- [ ] Sow ${form} early`);
     const ben = note(ana.doc);
@@ -176,7 +182,7 @@ it.each([
   ["every month on the last Friday", "2027-01-29", "2027-02-26"],
   ["every 6 months on the 2nd Wednesday", "2027-01-13", "2027-07-14"],
   ["every week when done", "2026-02-06", "2027-01-14"],
-])("repeats a task %s from %s on %s", (rule, due, next) => {
+])("a task that repeats %s and is due on %s is next due on %s", (rule, due, next) => {
   const { tick, markdown } = note(`- [ ] Bins 🔁 ${rule} 📅 ${due}`);
   tick();
   expect(markdown()).toBe(`- [x] Bins 🔁 ${rule} 📅 ${due}\n- [ ] Bins 🔁 ${rule} 📅 ${next}`);

@@ -10,8 +10,11 @@ it.each([
   ["한 하", "하", ["하"]],
   ["a\u00A0b", "a b", ["a\u00A0b"]],
   ["abc", "\u0301", []],
-])("in %j, %j matches whole characters", (text, typed, matches) => {
-  expect(Array.from(findFolded(text, typed), ([from, to]) => text.slice(from, to))).toEqual(
-    matches,
-  );
-});
+])(
+  "searching %j for %j ignores case and accents, and never matches part of a character",
+  (text, typed, matches) => {
+    expect(Array.from(findFolded(text, typed), ([from, to]) => text.slice(from, to))).toEqual(
+      matches,
+    );
+  },
+);

@@ -20,7 +20,7 @@ describe("search tokens", () => {
     expect(termsOf("明日はtea")).toEqual(["明", "日", "は", "tea"]);
   });
 
-  it("start after a Japanese word that ends in a long vowel", () => {
+  it("separate a number from a preceding Japanese word that ends in a long vowel mark", () => {
     expect(termsOf("エラー404")).toEqual(["エ", "ラ", "ー", "404"]);
   });
 
@@ -43,7 +43,7 @@ describe("search tokens", () => {
   });
 });
 
-it("highlights words that start with the query, in their original spelling", () => {
+it("highlights words that start with the query, as they were written", () => {
   expect(marked("Two Cafés, one café au lait", "cafe")).toEqual([
     { text: "Two ", isMatch: false },
     { text: "Cafés", isMatch: true },

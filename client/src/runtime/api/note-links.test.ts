@@ -94,17 +94,20 @@ it.each([
   ["Shed/Budget;Shed/Budget", "Budget (Shed);Budget (Shed, 2)"],
   ["A/Budget;B/Budget;Budget (A)", "Budget (A, 2);Budget (B);Budget (A)"],
   ["Shed/Budget;Bin/Budget", "Budget"],
-])("offers each of %s, and links to the chosen one", (paths, offered) => {
-  const [rows, tree] = catalog(...paths.split(";"));
-  expect(titlesOf(rows, tree).join(";")).toBe(offered);
-  for (const [at, name] of offered.split(";").entries()) {
-    const link = `[${rows[at]?.title}](note:${rows[at]?.id})`;
-    expect(toStoredNoteLinks(`[[${name}]]`, rows, tree)).toBe(link);
-    expect(toTypedNoteLinks(link, rows, tree)).toBe(`[[${name}]]`);
-  }
-});
+])(
+  "the notes %s are suggested under distinct names, each of which links to the right note",
+  (paths, offered) => {
+    const [rows, tree] = catalog(...paths.split(";"));
+    expect(titlesOf(rows, tree).join(";")).toBe(offered);
+    for (const [at, name] of offered.split(";").entries()) {
+      const link = `[${rows[at]?.title}](note:${rows[at]?.id})`;
+      expect(toStoredNoteLinks(`[[${name}]]`, rows, tree)).toBe(link);
+      expect(toTypedNoteLinks(link, rows, tree)).toBe(`[[${name}]]`);
+    }
+  },
+);
 
-it("a drafted link still works after the other note with its title is gone", () => {
+it("a link typed with a folder, as [[Budget (Shed)]], still resolves when only one note has that title", () => {
   expect(toStoredNoteLinks("[[Budget (Shed)]]", ...catalog("Shed/Budget"))).toBe(
     "[Budget](note:0000000000000001)",
   );

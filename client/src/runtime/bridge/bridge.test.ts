@@ -142,10 +142,10 @@ function outcomeOf(history: readonly Step[]) {
   };
 }
 
-describe("a note and its published Yjs room, edited concurrently,", () => {
+describe("a note and its published copy for external Yjs editors, edited concurrently,", () => {
   const runs = { numRuns: 200 };
 
-  it("converge with every word exactly once", () => {
+  it("converge with every typed word exactly once", () => {
     fc.assert(
       fc.property(stepsWithout("turn", "drop", "join"), (history) => {
         const { found, anas, freds } = outcomeOf(history);
@@ -157,7 +157,7 @@ describe("a note and its published Yjs room, edited concurrently,", () => {
   });
 
   // As in any Yjs document, Fred's text is lost if its line is deleted concurrently.
-  it("converge when lines are deleted, with every word of the note exactly once", () => {
+  it("converge when lines are deleted, keeping each word typed in the note exactly once", () => {
     fc.assert(
       fc.property(stepsWithout("turn"), (history) => {
         const { found, anas } = outcomeOf(history);
@@ -168,7 +168,7 @@ describe("a note and its published Yjs room, edited concurrently,", () => {
   });
 
   // As in any Yjs document, a line is duplicated if two users change its type concurrently.
-  it("converge when paragraphs become headings, with every word of the note", () => {
+  it("converge when paragraphs become headings, losing no word typed in the note", () => {
     fc.assert(
       fc.property(stepsWithout(), (history) => {
         const { found, anas } = outcomeOf(history);
@@ -204,8 +204,8 @@ function pair(...content: Piece[]) {
   return { note, room, inNote, inRoom, bridge };
 }
 
-describe("content that the note schema does not support", () => {
-  it("stays in the Yjs room through nearby edits, and never enters the note", () => {
+describe("unsupported content in a note's published copy for external editors", () => {
+  it("stays in the copy through nearby edits, and never enters the note", () => {
     const { inNote, inRoom, bridge } = pair(p("one"), p("two"));
     const table = block("table", { width: 3 }, block("row", {}, p("a cell")));
     const [image, mention] = [block("image", { src: "x" }), block("mention", { id: "ben" })];
@@ -224,7 +224,7 @@ describe("content that the note schema does not support", () => {
     ]);
   });
 
-  it("does not remove text from the note by wrapping it in the Yjs room", () => {
+  it("does not remove text from the note when it is wrapped around that text", () => {
     const list = (...items: Element[]) =>
       block("bulletList", {}, ...items.map((item) => block("listItem", {}, item)));
     const { inNote, inRoom, bridge } = pair(p("one"), p("two"), list(p("milk"), p("bread")));
@@ -242,7 +242,7 @@ describe("content that the note schema does not support", () => {
     expect(inRoom.content[0]).toEqual(block("title", {}, "one more"));
   });
 
-  it("includes a link's class and target attributes", () => {
+  it("such as a link's class and target attributes is left out of the note", () => {
     const { inNote, inRoom, bridge } = pair(p("one"));
     const link = (attributes: Attributes) => p(text("here", { link: attributes }));
     const href = "https://a.example";
@@ -251,7 +251,7 @@ describe("content that the note schema does not support", () => {
     expect(inNote.content).toEqual([link({ href })]);
   });
 
-  it("is kept on both sides if it was already in the note", () => {
+  it("stays in the note after an external edit, if the note already had it", () => {
     const newer = block("whiteboard", { form: 2 });
     const { inNote, inRoom, bridge } = pair(p("one"), newer, block("bulletList", {}));
     inRoom.put([p("one, changed"), ...inRoom.content.slice(1)], "typed");
@@ -260,7 +260,7 @@ describe("content that the note schema does not support", () => {
   });
 });
 
-it("tables use Tiptap's format in the note and the Yjs room, and merge cell by cell", () => {
+it("concurrent edits to a table in a note and in its published copy merge cell by cell", () => {
   const cell = (words: string) => block("tableCell", { colspan: 1, rowspan: 1 }, p(words));
   const table = (...rows: Element[][]) =>
     block("table", {}, ...rows.map((cells) => block("tableRow", {}, ...cells)));
@@ -276,7 +276,7 @@ it("tables use Tiptap's format in the note and the Yjs room, and merge cell by c
   expect(inRoom.content).toEqual(inNote.content);
 });
 
-it("merging two changes never produces content that an editor would discard", () => {
+it("no text is lost when a line becomes code in a note while an external editor makes part of it bold", () => {
   const { room, inNote, inRoom, bridge } = pair(p("let x"), p("end"));
   inNote.put([block("codeBlock", {}, "let x"), p("end")], "typed");
   inRoom.put([joined(p("let ", text("x", { bold: {} }))), p("end")], "typed");
@@ -301,11 +301,11 @@ it("a list item left invalid by a merge is repaired, and keeps its text", () => 
   expect(inRoom.content).toEqual(inNote.content);
 });
 
-describe("a bulk deletion in the Yjs room", () => {
+describe("a large deletion by an external editor in a published note", () => {
   const tasks = block("taskList", {}, block("taskItem", { checked: false }, p("feed the cat")));
 
   it.each(["table", "details", "callout"])(
-    "needs confirmation when an external editor lacks %s",
+    "needs confirmation when it removes a whole %s block",
     (name) => {
       const { inRoom, bridge } = pair(p("today"), block(name, {}, p("in it")), p("end"));
       inRoom.put([p("today"), p("end")], "typed");
@@ -331,18 +331,21 @@ describe("a bulk deletion in the Yjs room", () => {
   it.each([
     ["tasks", getSchema([StarterKit])],
     ["links", getSchema([StarterKit.configure({ link: false }), TaskList, TaskItem])],
-  ])("is detected when an editor without %s deletes content on opening the room", (_, schema) => {
-    const linked = (words: string) =>
-      p(`${words} `, text("here", { link: { href: "https://a.a" } }));
-    const content = [linked("one"), tasks, linked("two"), block("heading", { level: 1 }, "end")];
-    const { room, inNote, inRoom, bridge } = pair(...content.map(joined));
-    yXmlFragmentToProseMirrorRootNode(contentOf(room), schema);
-    expect(keyOf(inRoom.content)).not.toBe(keyOf(inNote.content));
-    expect(bridge.join()).toBe("great loss");
-    bridge.settle("put back");
-    expect(inNote.content).toEqual(content.map(joined));
-    expect(inRoom.content).toEqual(inNote.content);
-  });
+  ])(
+    "is detected when an editor that does not support %s drops them on opening the note",
+    (_, schema) => {
+      const linked = (words: string) =>
+        p(`${words} `, text("here", { link: { href: "https://a.a" } }));
+      const content = [linked("one"), tasks, linked("two"), block("heading", { level: 1 }, "end")];
+      const { room, inNote, inRoom, bridge } = pair(...content.map(joined));
+      yXmlFragmentToProseMirrorRootNode(contentOf(room), schema);
+      expect(keyOf(inRoom.content)).not.toBe(keyOf(inNote.content));
+      expect(bridge.join()).toBe("great loss");
+      bridge.settle("put back");
+      expect(inNote.content).toEqual(content.map(joined));
+      expect(inRoom.content).toEqual(inNote.content);
+    },
+  );
 
   it("is detected when an editor deletes a line because of an unsupported colour", () => {
     const line = p("not ", text("today", { highlight: { color: "yellow" } }), text("!"));
@@ -379,7 +382,7 @@ describe("a bulk deletion in the Yjs room", () => {
   });
 });
 
-it("changes synced between a note and its Yjs room stay out of the undo history", () => {
+it("undo in a published note reverts the user's own edit, but not an external editor's", () => {
   const { note, inNote, inRoom, bridge } = pair(p("one"));
   const undo = new Y.UndoManager(note.getXmlFragment("content"), {
     trackedOrigins: new Set([ySyncPluginKey, "typed"]),
@@ -393,14 +396,14 @@ it("changes synced between a note and its Yjs room stay out of the undo history"
   expect(undo.canUndo()).toBe(false);
 });
 
-it("oversized content in the Yjs room is not copied to the note", () => {
+it("oversized content from an external editor is not copied into a published note", () => {
   const { inNote, inRoom, bridge } = pair(p("one"));
   inRoom.put([p("one"), p("x".repeat(5_000_000))], "typed");
   expect(bridge.join()).toBe("too large");
   expect(inNote.content).toEqual([p("one")]);
 });
 
-it("changes at several positions in a line preserve concurrent edits between them", () => {
+it("edits at both ends of a line in a published note keep an external editor's concurrent edit in the middle", () => {
   const { room, inNote, inRoom, bridge } = pair(p("the cat sat"));
   const [freds, mark] = [new Y.Doc(), Y.encodeStateVector(room)];
   Y.applyUpdate(freds, Y.encodeStateAsUpdate(room));
@@ -411,7 +414,7 @@ it("changes at several positions in a line preserve concurrent edits between the
   expect(inRoom.content).toEqual([p("now the old cat sat down")]);
 });
 
-it("restores text at several positions in a line that was deleted by a user who had not seen it", () => {
+it("words added at both ends of a line survive when an external editor deletes the line without having seen them", () => {
   const { room, inNote, bridge } = pair(p("the cat sat"));
   const [freds, mark] = [new Y.Doc(), Y.encodeStateVector(room)];
   Y.applyUpdate(freds, Y.encodeStateAsUpdate(room));
@@ -425,7 +428,7 @@ it("restores text at several positions in a line that was deleted by a user who 
   expect(plainText(inNote.content)).toMatch(/now .* down/u);
 });
 
-it("restoring concurrently deleted text stays fast for large amounts", () => {
+it("4,000 new list items survive when an external editor deletes the list without having seen them", () => {
   const items = (name: string, count: number) =>
     Array.from({ length: count }, (_, at) =>
       block(
@@ -457,7 +460,7 @@ it("merges concurrent edits to a very long line", () => {
   expect(plainText(inNote.content)).toBe(`from Ana ${long} from Fred`);
 });
 
-it("a one-megabyte paste syncs between a note and its Yjs room", () => {
+it("a one-megabyte paste syncs between a note and its published copy for external editors", () => {
   const { inNote, inRoom, bridge } = pair(p("one"));
   const pasted = Array.from({ length: 1_000 }, (_, at) => p(`${at} ${"words ".repeat(160)}`));
   inNote.put([p("one"), ...pasted], "typed");

@@ -9,7 +9,7 @@ import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { messageSince } from "./channel-dates.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 
-it("finds a timestamp among a thousand messages that share a Lamport time", async () => {
+it("jumping to a time finds the right message among a thousand that share one logical clock value", async () => {
   const [tag, channel] = ["00" as SpaceTag, "01" as DocumentId];
   const beginMs = Date.UTC(2024, 0, 1);
   // Four disconnected authors, each with three entries of 250 messages.
@@ -48,37 +48,40 @@ it.each([
   ["were written a month later, offline", 30],
   ["come from a clock that is ten years ahead", 3_650],
   ["come from a clock that is ten years behind", -3_650],
-])("finds a date next to six consecutive messages that %s", async (_, offDays) => {
-  const [tag, channel, beginMs, dayMs] = [
-    "00" as SpaceTag,
-    "01" as DocumentId,
-    Date.UTC(2024, 0, 1),
-    86_400_000,
-  ];
-  for (const burstAt of [497, 500, 747, 1_370]) {
-    const messages = Array.from({ length: 2_000 }, (_each, at) => {
-      const isOff = at >= burstAt && at < burstAt + 6;
-      const timeMs = beginMs + (Math.floor(at / 20) + (isOff ? offDays : 0)) * dayMs + at;
-      const id = { replica: "0".repeat(32) as ReplicaId, seq: at + 1, index: 0 };
-      return { id, lamport: 7 * at + 1, timeMs, text: String(at), appliedAtMs: beginMs };
-    });
-    const kv = new MemoryDisk(deviceStores).open();
-    await kv.write([stores.channels, stores.messages], "relaxed", (tx) =>
-      insertMessages(tx, tag, channel, messages),
-    );
-    const core = { tag, device: { models: new ReadModels(kv) } } as SpaceCore;
-    const days = Array.from({ length: 33 }, (_each, at) => 3 * at).filter(
-      (day) => Math.abs(20 * day - burstAt) > 20,
-    );
-    const found = await Promise.all(
-      days.map((day) => messageSince(core, channel, beginMs + day * dayMs)),
-    );
-    expect(found.map((each) => each?.text)).toEqual(days.map((day) => String(20 * day)));
-  }
-});
+])(
+  "jumping to a date finds that day's first message, despite six messages elsewhere in the channel that %s",
+  async (_, offDays) => {
+    const [tag, channel, beginMs, dayMs] = [
+      "00" as SpaceTag,
+      "01" as DocumentId,
+      Date.UTC(2024, 0, 1),
+      86_400_000,
+    ];
+    for (const burstAt of [497, 500, 747, 1_370]) {
+      const messages = Array.from({ length: 2_000 }, (_each, at) => {
+        const isOff = at >= burstAt && at < burstAt + 6;
+        const timeMs = beginMs + (Math.floor(at / 20) + (isOff ? offDays : 0)) * dayMs + at;
+        const id = { replica: "0".repeat(32) as ReplicaId, seq: at + 1, index: 0 };
+        return { id, lamport: 7 * at + 1, timeMs, text: String(at), appliedAtMs: beginMs };
+      });
+      const kv = new MemoryDisk(deviceStores).open();
+      await kv.write([stores.channels, stores.messages], "relaxed", (tx) =>
+        insertMessages(tx, tag, channel, messages),
+      );
+      const core = { tag, device: { models: new ReadModels(kv) } } as SpaceCore;
+      const days = Array.from({ length: 33 }, (_each, at) => 3 * at).filter(
+        (day) => Math.abs(20 * day - burstAt) > 20,
+      );
+      const found = await Promise.all(
+        days.map((day) => messageSince(core, channel, beginMs + day * dayMs)),
+      );
+      expect(found.map((each) => each?.text)).toEqual(days.map((day) => String(20 * day)));
+    }
+  },
+);
 
 it.each([4_000, 8_000, 10_000])(
-  "finds a date when a device with a slow clock writes last, at Lamport time %i",
+  "jumping to a date finds the right message when the last message is dated 1970 (its logical clock is %i)",
   async (lamport) => {
     const [tag, channel, beginMs] = ["00" as SpaceTag, "01" as DocumentId, Date.UTC(2024, 0, 1)];
     const messages = Array.from({ length: 2_000 }, (_, at) => {

@@ -30,7 +30,7 @@ function paging(meanwhile: (window: ChannelWindow, reads: ChannelReads) => void)
   return { pages, texts: () => window.rows.map(({ text }) => text) };
 }
 
-it("includes a late message that arrives in a range while that range is loading", async () => {
+it("a message that arrives late, while the messages around it are loading, appears in its place", async () => {
   const { pages, texts } = paging((window) => window.add(message(3)));
   await pages.older();
   expect(texts()).toEqual(["m2", "m3", "m4", "m5"]);
@@ -51,7 +51,7 @@ it.each([
   },
 );
 
-it("a removed message id can be applied again immediately, and loaded again later", async () => {
+it("removing a message while a page loads does not hide a replacement with the same id, or affect later loads", async () => {
   let isFirst = true;
   const { pages, texts } = paging((window, reads) => {
     if (!isFirst) return;

@@ -19,8 +19,8 @@ const page = (first: number, last: number, hasMore: boolean) => ({
 });
 const texts = (window: ChannelWindow) => window.rows.map(({ text }) => text);
 
-describe("a channel's window of loaded messages", () => {
-  it("contains each message once, however it arrived (1)", () => {
+describe("the part of a channel held in memory", () => {
+  it("contains each message once, however it arrived (invariant 1)", () => {
     const window = new ChannelWindow();
     window.add(message(3));
     window.prepend(page(2, 3, true));
@@ -30,7 +30,7 @@ describe("a channel's window of loaded messages", () => {
     expect(texts(window)).toEqual(["m1", "m2", "m3", "m4"]);
   });
 
-  it("ends before a newly discovered gap, dropping messages added after the gap (2)", () => {
+  it("drops the messages that follow a stretch of messages found to be missing (invariant 2)", () => {
     const after = (newest: ReturnType<typeof page>, holeTo?: OrderKey) => {
       const window = new ChannelWindow();
       window.prepend(page(1, 2, false));
@@ -46,7 +46,7 @@ describe("a channel's window of loaded messages", () => {
     expect(after(page(2, 9, true))).toEqual([false, "m1", "m2", "m9"]);
   });
 
-  it("omits messages older than its first until their page is loaded (2)", () => {
+  it("leaves out an arriving old message until that part of the history is loaded (invariant 2)", () => {
     const window = new ChannelWindow();
     window.prepend(page(5, 6, true));
     expect(window.add(message(2))).toBe(false);
@@ -57,7 +57,7 @@ describe("a channel's window of loaded messages", () => {
     expect(texts(window)).toEqual(["m1", "m2", "m3", "m4", "m5", "m6"]);
   });
 
-  it("stops growing with incoming messages, which load on demand instead (2)", () => {
+  it("stops growing at 2,000 messages, and reports that newer ones exist (invariant 2)", () => {
     const window = new ChannelWindow();
     window.prepend(page(1, 1_999, false));
     window.add(message(2_000));
@@ -67,7 +67,7 @@ describe("a channel's window of loaded messages", () => {
     expect(window.hasNewer).toBe(true);
   });
 
-  it("shows the user's own messages immediately, in order, at the end (5)", () => {
+  it("shows the user's unsaved messages immediately, in order, at the end (invariant 5)", () => {
     const window = new ChannelWindow();
     window.prepend(page(1, 1, false));
     window.write("x", "one", 10);
@@ -81,21 +81,24 @@ describe("a channel's window of loaded messages", () => {
   it.each([
     ["reported before it is applied", ["commit", "add"]],
     ["applied before it is reported", ["add", "commit"]],
-  ])("keeps the key of a local message that is %s (1, 3)", (_, order) => {
-    const window = new ChannelWindow();
-    window.prepend(page(1, 1, false));
-    window.write("x", "hi", 10);
-    const committed = message(2, "hi");
-    for (const step of order) {
-      if (step === "add") window.add(committed);
-      else window.commit("x", committed);
-    }
-    expect(window.rows.map(({ key }) => key)).toEqual([keyOfId(message(1).id), "x"]);
-    expect(window.message("x")).toEqual(committed);
-    expect(window.isPending("x")).toBe(false);
-  });
+  ])(
+    "shows the user's new message once, under the same row key, when its save is %s (invariants 1, 3)",
+    (_, order) => {
+      const window = new ChannelWindow();
+      window.prepend(page(1, 1, false));
+      window.write("x", "hi", 10);
+      const committed = message(2, "hi");
+      for (const step of order) {
+        if (step === "add") window.add(committed);
+        else window.commit("x", committed);
+      }
+      expect(window.rows.map(({ key }) => key)).toEqual([keyOfId(message(1).id), "x"]);
+      expect(window.message("x")).toEqual(committed);
+      expect(window.isPending("x")).toBe(false);
+    },
+  );
 
-  it("resets when messages are reapplied under different ids (4)", () => {
+  it("drops all but unsaved messages when the channel is rebuilt from the logs (invariant 4)", () => {
     const window = new ChannelWindow();
     window.prepend(page(1, 3, true));
     window.write("x", "mine", 10);
@@ -110,7 +113,7 @@ describe("a channel's window of loaded messages", () => {
     expect(window.hasOlder).toBe(false);
   });
 
-  it("counts pending local messages when deciding whether a message is among the newest (5)", () => {
+  it("includes the user's unsaved messages when deciding whether a message is among the newest few (invariant 5)", () => {
     const window = new ChannelWindow();
     window.prepend(page(1, 5, false));
     const amongThree = () => [3, 4, 5].filter((time) => window.isAmongNewest(message(time), 3));
@@ -121,7 +124,7 @@ describe("a channel's window of loaded messages", () => {
     expect(amongThree()).toEqual([]);
   });
 
-  it("keeps the newest messages when a long channel is reapplied", () => {
+  it("keeps the newest messages when a long channel is rebuilt from the logs", () => {
     const window = new ChannelWindow();
     window.beginAnew();
     for (let seq = 1; seq <= 2_500; seq++) window.add(message(seq));

@@ -19,6 +19,6 @@ it("a draft's text may begin with any character", () => {
   expect(decodeDraft(encodeDraft({ text: '\0{"form":1}' })).text).toBe('\0{"form":1}');
 });
 
-it("does not treat a draft in a newer format as text", () => {
+it("a draft stored in an unknown, newer format is read as empty", () => {
   expect(decodeDraft('\0{"form":2,"words":[]}')).toEqual({ text: "" });
 });

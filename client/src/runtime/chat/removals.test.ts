@@ -11,7 +11,7 @@ describe("a deleted message", () => {
     return { removals, remove, undo: removals.begin("m", remove) };
   };
 
-  it("is hidden immediately, and deleted when the undo notice closes", async () => {
+  it("is hidden immediately, and really deleted only when the time to undo has passed", async () => {
     const { removals, remove } = begun();
     expect(removals.hidden.get()).toEqual(new Set(["m"]));
     await vi.advanceTimersByTimeAsync(8_000);

@@ -3,7 +3,7 @@ import { type DocumentId, documentId, type ReplicaId } from "@skein/shared/id/id
 import type { ShownContent } from "@skein/shared/gossip/whisper-content.ts";
 import { StateComparison } from "./state-comparison.ts";
 
-it("a tab that becomes leader during a state comparison queries all devices again", () => {
+it("a tab that takes over an unfinished content comparison between devices asks the other device again", () => {
   const asked: ReplicaId[] = [];
   const ben = "ben" as ReplicaId;
   const comparison = new StateComparison({
@@ -20,7 +20,7 @@ it("a tab that becomes leader during a state comparison queries all devices agai
   expect(comparison.facts?.isOver).toBe(false);
 });
 
-it("checks each response against its own version vector, even if another arrives meanwhile", async () => {
+it("a device's stale answer, processed alongside its current one, does not make identical content appear different", async () => {
   const ben = "ben" as ReplicaId;
   const document: DocumentId = documentId(new Uint8Array(8).fill(7));
   const digest = new Uint8Array(16).fill(9);
@@ -45,7 +45,7 @@ it("checks each response against its own version vector, even if another arrives
   expect(comparison.facts?.devices).toEqual([{ replica: ben, verdict: "same", different: [] }]);
 });
 
-describe("a state comparison in a large space", () => {
+describe("comparing content between devices in a large space", () => {
   const replicas = Array.from({ length: 100 }, (_, index) => `replica-${index}` as ReplicaId);
   const digest = new Uint8Array(16);
   const documents = new Map(
@@ -82,7 +82,7 @@ describe("a state comparison in a large space", () => {
     }
   });
 
-  it("serves a device every page once, then rate-limits its further requests", async () => {
+  it("sends a requesting device the hashes of all documents, then rate-limits its repeated requests", async () => {
     const comparison = begin();
     const [ben] = replicas as [ReplicaId];
     let heard = 0;

@@ -32,7 +32,7 @@ async function setUp() {
   return { platform, name, kv, events, append, stored: () => otherTab.get("meta", "log") };
 }
 
-it("a frozen page releases its transactions, and runs them in order when it resumes", async () => {
+it("a page that the browser freezes does not block the database, and completes its writes in order when it resumes", async () => {
   const { append, stored, events } = await setUp();
   const writes = [append("b"), append("c")];
   fire("freeze");
@@ -43,7 +43,7 @@ it("a frozen page releases its transactions, and runs them in order when it resu
   expect([await stored(), events]).toEqual(["abcd", []]);
 });
 
-it("freezing does not move a write behind one that is already committing", async () => {
+it("two database writes keep their order when the browser freezes and resumes the page during them", async () => {
   const { kv, append, stored } = await setUp();
   const writes = [
     append("b"),

@@ -52,7 +52,7 @@ function handing(cores: readonly SpaceCore[], agree: () => Promise<undefined>) {
   return new HandingOver(host);
 }
 
-it("throttles processing when a member keeps publishing new key handovers", async () => {
+it("limits decryption attempts when a member keeps sending new conversation keys, but still tries the newest", async () => {
   const { core, handOver } = space("01");
   const agree = vi.fn<() => Promise<undefined>>(async () => undefined);
   const over = handing([core], agree);
@@ -68,7 +68,7 @@ it("throttles processing when a member keeps publishing new key handovers", asyn
   over.close();
 });
 
-it("scans key handovers again if the membership changes during a scan", async () => {
+it("checks again for conversation keys sent to this device if the member list changes during a check", async () => {
   const [one, two] = [space("01"), space("02")];
   let release = () => {};
   const agree = () =>

@@ -23,7 +23,7 @@ async function over(...promises: readonly (Promise<void> | undefined)[]) {
   return done;
 }
 
-it("a read marker waits until its message is stored, and a new message until all displayed ones are", async () => {
+it("marking a message as read waits until it is stored, and sending waits until all displayed messages are stored", async () => {
   const arrivals = new Arrivals(() => {});
   expect(arrivals.untilSeen()).toBeUndefined();
   arrivals.came(entry(ana, 5));
@@ -47,7 +47,7 @@ it("a read marker waits until its message is stored, and a new message until all
   expect(await over(...waiting)).toEqual([true, true, true]);
 });
 
-it("a new message waits at most a second for displayed ones to be stored, but a read marker keeps waiting", async () => {
+it("sending waits at most a second for displayed messages to be stored, but marking one as read keeps waiting", async () => {
   let late = 0;
   const arrivals = new Arrivals(() => late++);
   arrivals.came(entry(ana, 5));
@@ -67,7 +67,7 @@ it("a new message waits at most a second for displayed ones to be stored, but a 
   expect(arrivals.untilSeen()).toBeUndefined();
 });
 
-it("returns displayed entries for retraction when they turn out to be replaced or invalid", () => {
+it("entries displayed before they were stored are reported for removal if they turn out to be replaced or invalid", () => {
   const arrivals = new Arrivals(() => {});
   const [shown, other] = [entry(ana, 5, 1), entry(ana, 5, 2)];
   arrivals.came(shown);

@@ -29,7 +29,7 @@ const coming = (value: number) => ({
 const values = (all: readonly Uint8Array[]) => all.map(([value]) => value);
 
 describe("rotated keys that the relay has not accepted yet", () => {
-  it("are not used to authenticate to it, however many rotations are pending", () => {
+  it("are not used to authenticate to the relay, even after a second rotation", () => {
     const one = withKeysAhead(founded, coming(1), true);
     const two = withKeysAhead(one, coming(2), false);
     for (const record of [one, two]) {
@@ -39,7 +39,7 @@ describe("rotated keys that the relay has not accepted yet", () => {
     expect(shownKeys({ ...two, ahead: undefined }).seeds).toEqual(seeds(2));
   });
 
-  it("are used up to the last rotation delivered to the relay", () => {
+  it("are used to authenticate once delivered to the relay, while those of a later rotation keep waiting", () => {
     const one = withKeysAhead(founded, coming(1), true);
     expect(withDelivered(one, 2, seeds(1))).toMatchObject({ ahead: undefined });
     // A second rotation happens while the first is in flight.
@@ -50,7 +50,7 @@ describe("rotated keys that the relay has not accepted yet", () => {
     expect(told.undelivered).toBe(1);
   });
 
-  it("are superseded by the relay's keys, but kept for decryption", () => {
+  it("give way to different new keys that the relay has accepted, but are kept for decryption", () => {
     const one = withKeysAhead(founded, coming(1), true);
     const other = withKeysOfRelay(one, 0, coming(5));
     expect(values(other.certificates)).toEqual([10, 15]);
@@ -60,13 +60,13 @@ describe("rotated keys that the relay has not accepted yet", () => {
   });
 });
 
-it("moves the current encryption key to the end of the list, and keeps the first key in place", () => {
+it("adding an already known encryption key moves it to the end of the key list, unless it is the space's original key", () => {
   const many = withContentKeys(founded, [bytes(1), bytes(2)]);
   expect(values(withContentKeys(many, [bytes(1)]).contentKeys)).toEqual([0, 2, 1]);
   expect(values(withContentKeys(many, [bytes(0), bytes(2)]).contentKeys)).toEqual([0, 1, 2]);
 });
 
-it("adding decryption-only keys does not change the encryption key, even if that is the first key", () => {
+it("adding decryption-only keys does not change which key encrypts, even if that is the space's original key", () => {
   const reading = withKeysToRead(withKeysToRead(founded, [bytes(7)]), [bytes(8), bytes(0)]);
   expect(values(keysToHand(reading).contentKeys)).toEqual([0, 7, 8, 0]);
   const changed = withContentKeys(reading, [bytes(1)]);
@@ -75,14 +75,14 @@ it("adding decryption-only keys does not change the encryption key, even if that
   expect(values(withKeysToRead(founded, [bytes(0)]).contentKeys)).toEqual([0]);
 });
 
-it("a new member receives the first and the newest keys", () => {
+it("after very many key rotations, a new member receives only the space's original key and its most recent keys", () => {
   const all = Array.from({ length: 120 }, (_, value) => bytes(value));
   const { certificates, contentKeys } = keysToHand({ certificates: all, contentKeys: all });
   expect(values(certificates)).toEqual([0, ...values(all.slice(-13))]);
   expect(values(contentKeys)).toEqual([0, ...values(all.slice(-89))]);
 });
 
-it("shares only as many relay addresses as fit, whatever another member has supplied", () => {
+it("a device passes on at most eight relay addresses, and skips an overlong address", () => {
   const few = Array.from({ length: 9 }, (_, at) => `https://${at}.test` as RelayOrigin);
   const long = `https://${"a".repeat(250)}` as RelayOrigin;
   expect(addressesToHand([long, ...few])).toEqual(few.slice(0, 8));

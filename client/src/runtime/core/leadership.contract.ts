@@ -59,7 +59,7 @@ async function quiet(): Promise<void> {
 }
 
 export function leadershipContract(): void {
-  describe("tab leadership", () => {
+  describe("the role of leader (the one tab that syncs for the device)", () => {
     afterEach(() => vi.useRealTimers());
 
     it("goes to one tab, and to the next when that one closes", async () => {
@@ -141,7 +141,7 @@ export function leadershipContract(): void {
       closeAll();
     });
 
-    it("is given up when a transaction finds another leader", async () => {
+    it("passes to another tab when the leader learns from the database that it has been replaced", async () => {
       const { tab, log, closeAll } = device();
       const a = tab("a");
       await vi.waitFor(() => expect(a.leadership.isLeading).toBe(true));
@@ -172,7 +172,7 @@ export function leadershipContract(): void {
   });
 
   describe("tabs", () => {
-    it("receive other tabs' messages but not their own, and detect a newer version", async () => {
+    it("receive other tabs' messages but not their own, and detect a tab that runs a newer app version", async () => {
       const { tab, log, closeAll } = device();
       const [a, b] = [tab("a"), tab("b")];
       const heard: string[] = [];

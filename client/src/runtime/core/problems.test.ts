@@ -26,12 +26,12 @@ it("storage failures in several components are one problem, which clears when al
   expect(kinds()).toEqual([]);
 });
 
-it("a record from a newer version prompts for an app update", () => {
+it("stored data from a newer app version is reported as “update needed”", () => {
   const { troubles } = setUp();
   expect(troubles.troubleOf(new NewerRecord("x"))?.kind).toBe("update needed");
 });
 
-it("errors from a closed database hide neither the reason for closing nor the unsaved state", () => {
+it("“database closed” errors do not replace the “update needed” warning, and a failed write is still shown as unsaved", () => {
   const { troubles, kinds } = setUp();
   const closed = new KvFailure("closed", "the database is closed");
   troubles.raise({ kind: "update needed", atMs: 1 });
@@ -42,7 +42,7 @@ it("errors from a closed database hide neither the reason for closing nor the un
   expect(troubles.unsaved.get()).toBe(true);
 });
 
-it("changes count as unsaved from a quota error until a write succeeds", () => {
+it("after a full-disk error, changes are shown as unsaved until every component that failed has written successfully", () => {
   const { troubles, kinds } = setUp();
   troubles.writing("log", new KvFailure("quota", "full"));
   troubles.writing("drafts", new KvFailure("quota", "full"));
@@ -70,7 +70,7 @@ it("a corruption report shows the current damage and the time of first detection
   expect(troubles.all.get()).toMatchObject([{ changes: 4, atMs: 1 }, { kind: "update needed" }]);
 });
 
-it("loss of access is tracked per space", () => {
+it("the “access ended” warning appears once per space, and is cleared for each space separately", () => {
   const { troubles, kinds } = setUp();
   const ended = { kind: "access ended", atMs: 1, code: 4401, detail: "no" } as const;
   troubles.raise({ ...ended, space });

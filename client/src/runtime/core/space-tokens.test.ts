@@ -46,7 +46,7 @@ function desk(kept: DeviceSettings = { offline: false }) {
   return { world, tokens: new SpaceTokens(options as unknown as SpaceTokensOptions) };
 }
 
-it("reports a relay's refusal as soon as it finds no stored token", async () => {
+it("a relay's demand for an access token is shown only after finding that no token is stored", async () => {
   const { world, tokens } = desk();
   expect(tokens.seen(garden, refused)).toEqual({ kind: "connecting", relay: "relay.example" });
   await vi.waitFor(() => expect(world.changes).toBe(1));
@@ -66,7 +66,7 @@ it("stores an entered token for its relay, and reuses it for the next space", as
   expect(world.shown).toHaveLength(2);
 });
 
-it("reports a wrong token and does not store it", async () => {
+it("an entered access token is not stored if the relay rejects it or is unavailable, and the reason is reported", async () => {
   const { world, tokens } = desk();
   for (const [status, code] of [
     [401, codes.unproven],
@@ -80,7 +80,7 @@ it("reports a wrong token and does not store it", async () => {
   expect([world.settings.spaceTokens, world.connects]).toEqual([undefined, 0]);
 });
 
-it("prompts for a token when the stored one fails, and retries that one when the network returns", async () => {
+it("a relay's refusal is shown when the stored access token cannot be sent, and a later retry uses that token", async () => {
   const { world, tokens } = desk({ offline: false, spaceTokens: { [relay]: "tea" } });
   world.status = 0;
   tokens.seen(garden, refused);
@@ -92,7 +92,7 @@ it("prompts for a token when the stored one fails, and retries that one when the
   await vi.waitFor(() => expect(world.connects).toBe(1));
 });
 
-it("passes other connection states through unchanged", () => {
+it("connection states unrelated to access tokens, such as connected or over quota, are reported unchanged", () => {
   const { tokens } = desk();
   const full = { ...refused, code: codes.quota };
   expect(tokens.seen(garden, full)).toBe(full);

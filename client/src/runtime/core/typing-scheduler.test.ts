@@ -8,7 +8,7 @@ it("does not delay work when the user is not typing", () => {
   expect(new TypingScheduler(Date).next()).toBeUndefined();
 });
 
-it("releases work that was delayed by typing in one batch", async () => {
+it("background tasks that were delayed by typing run together after 250 ms", async () => {
   const turns = new TypingScheduler(Date);
   turns.typed();
   const gone: string[] = [];

@@ -26,7 +26,7 @@ export function webSuiteContract(platformName: string): void {
         expect(await suite.verify(publicKey, "skein/test/1", publicKey, signature)).toBe(true);
       });
 
-      test("keeps agreement keys through a structured clone", async () => {
+      test("a key-exchange private key still works after a structured clone", async () => {
         const suite = await open();
         const ana = await suite.newAgreementPair();
         const ben = await suite.newAgreementPair();
@@ -63,7 +63,7 @@ export function webSuiteContract(platformName: string): void {
       expect(await suite.verify(publicKey, "skein/test/1", seed, signature)).toBe(true);
     });
 
-    test("accepts seeds that were stored before the browser supported the curves", async () => {
+    test("can use private keys that were stored before the browser supported Ed25519 and X25519", async () => {
       const old = await webSuite(without(["Ed25519", "X25519"]));
       const signing = await old.newSigningPair();
       const agreement = await old.newAgreementPair();

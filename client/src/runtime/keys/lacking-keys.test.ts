@@ -108,7 +108,7 @@ async function givenOfAside(
   return { keys, before: before.contentKey, aside: aside.contentKey };
 }
 
-it("withholds keys from an ignored entry in which an owner removes the requester", async () => {
+it("a member who asks for missing keys is not given the key created by an owner's unapplied removal of that member", async () => {
   for (const [hadByRelays, isLevel] of [
     [false, true],
     [true, false],
@@ -118,7 +118,7 @@ it("withholds keys from an ignored entry in which an owner removes the requester
   }
 });
 
-it("shares an ignored entry's keys with other members once in sync, so that they can decrypt membership changes", async () => {
+it("a fully synced device shares the key from an unapplied removal, if it removes someone else or was not made by an owner", async () => {
   for (const removal of [
     { by: "owner", of: cleos },
     { by: "editor", of: dans },
@@ -130,7 +130,7 @@ it("shares an ignored entry's keys with other members once in sync, so that they
   }
 });
 
-it("shares keys that a relay has used once in sync, because others encrypted with them", async () => {
+it("a fully synced device shares the key from an unapplied removal, if the relay had accepted that key change", async () => {
   const { keys, before, aside } = await givenOfAside(true, true);
   expect(keys).toEqual(concatBytes(before, aside));
 });
@@ -152,7 +152,7 @@ it("waits at most a minute for missing keys, even if every entry uses a differen
   expect(lacking.isOver).toBe(true);
 });
 
-it("waits for each log's key separately, even if another log has long been undecryptable", async () => {
+it("a device still waits for a newly missing decryption key after giving up on another log's key", async () => {
   let nowMs = 0;
   const record = { get: () => ({ certificates: [], contentKeys: [] }) };
   const core = {
@@ -178,7 +178,7 @@ it("waits for each log's key separately, even if another log has long been undec
   expect(lacking.isOver).toBe(true);
 });
 
-it("requests keys for each log in turn, however many logs nobody can decrypt", async () => {
+it("a device that cannot decrypt 150 logs requests the keys of all of them, at most 64 per request", async () => {
   let nowMs = 0;
   const record = { get: () => ({ certificates: [], contentKeys: [] }) };
   const core = {
@@ -202,7 +202,7 @@ it("requests keys for each log in turn, however many logs nobody can decrypt", a
   expect(asked.size).toBe(150);
 });
 
-it("keeps encrypting with the first key after receiving a key for another device's entry", async () => {
+it("receiving a missing key for another device's entry does not change the key that this device encrypts with", async () => {
   const agreement = await suite.newAgreementPair();
   const own = dice.bytes(32);
   let record = { contentKeys: [space.contentKey] } as unknown as SpaceRecord;
@@ -221,7 +221,7 @@ it("keeps encrypting with the first key after receiving a key for another device
   expect(record.contentKeys.at(-1)).toEqual(space.contentKey);
 });
 
-it("decrypts the keys that an owner grants, however many bogus grants another member writes", async () => {
+it("a device finds the real key sent to it among 5,000 bogus keys from another member", async () => {
   const own = { device, agreement: await suite.newAgreementPair(), firstKey: space.contentKey };
   const recipients = [{ device, agreement: own.agreement.publicKey, role: "editor" } as const];
   const keys = await changed();
@@ -250,7 +250,7 @@ it("decrypts the keys that an owner grants, however many bogus grants another me
   expect(await opened).toEqual([keys.contentKey]);
 });
 
-it("derives a key that a writer combined with its descendant, without asking anyone", async () => {
+it("a device computes a missing key that is a combination of two keys it already has, without asking anyone", async () => {
   const one = await changed();
   const two = await newKeys(
     suite,

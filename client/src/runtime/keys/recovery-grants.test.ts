@@ -8,7 +8,7 @@ it.each([
   { role: "editor", granted: undefined, hasLeft: false, expected: [] },
   { role: "editor", granted: "editor", hasLeft: true, expected: [] },
 ])(
-  "recovery words grant only the keys that the member's role and the log allow: %o",
+  "new keys are made recoverable by recovery words only for a current member whose device got keys for their role: %o",
   ({ role, granted, hasLeft, expected }) => {
     const member = { id: "ana", keys: {}, role, hasLeft, replicas: [{ device: "phone" }] };
     const recipients = recoveryRecipients(

@@ -62,7 +62,7 @@ async function isReleased({
   return releasedKeys(core, new Epochs(suite), eve, [withheld.contentKey]).length > 0;
 }
 
-it("shares a key whose absence blocks a later membership entry", async () => {
+it("a member whose removal did not take effect gets the key it created, if needed to read a later membership change", async () => {
   expect(await isReleased({})).toBe(true);
 });
 
@@ -72,6 +72,9 @@ it.each([
   ["the removal has not been evaluated", { evaluated: false }],
   ["no other rotation has replaced it", { rival: "none" }],
   ["the other rotation has not reached the relay", { rival: "undelivered" }],
-])("withholds the key when %s", async (_, options) => {
-  expect(await isReleased(options)).toBe(false);
-});
+])(
+  "the key created by an unapplied removal is withheld from the member it would remove when %s",
+  async (_, options) => {
+    expect(await isReleased(options)).toBe(false);
+  },
+);

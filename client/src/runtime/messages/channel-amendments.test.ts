@@ -27,7 +27,7 @@ function filesOf(seq: number, count: number): PlacedFile[] {
   });
 }
 
-it("drops attachment records when their messages are no longer shown", () => {
+it("forgets the attachments of messages that are older than the loaded part of the channel", () => {
   const core = { ...unrestricted, signerOf: (log: ReplicaId) => log } as unknown as SpaceCore;
   const amendments = new ChannelAmendments(core, "00000000000000c1" as DocumentId);
   amendments.addFiles([...filesOf(1, 1), ...filesOf(9, 1)]);
@@ -37,7 +37,7 @@ it("drops attachment records when their messages are no longer shown", () => {
   expect(counts).toEqual([0, 1]);
 });
 
-it("attachments are removed with their entry, and a new entry with the same id has its own", () => {
+it("a message that replaces a removed one with the same id does not inherit its attachments", () => {
   const amendments = new ChannelAmendments({} as SpaceCore, "00000000000000c1" as DocumentId);
   amendments.addFiles(filesOf(1, 1));
   amendments.remove(replica, 1);
@@ -51,7 +51,7 @@ it("caps a received message's attachments at the sending limit", () => {
   expect(amendments.filesOf({ id: idOf(1), lamport: 1 })).toHaveLength(10);
 });
 
-it("bounds the cost of pins for nonexistent messages, and finds a pinned message that arrives late", async () => {
+it("5,000 pins of nonexistent messages cause a limited number of reads, and a pinned message that arrives late is found", async () => {
   let reads = 0;
   const core = {
     ...unrestricted,

@@ -160,7 +160,7 @@ function line(words: string): Y.XmlElement {
 const textAt = (content: Y.XmlFragment, at: number): Y.XmlText =>
   (content.get(at) as Y.XmlElement).get(0) as Y.XmlText;
 
-it("continues an editing session across a compaction", async () => {
+it("edits a minute apart stay one version in a note's history, even if the note's storage is compacted between them", async () => {
   const desk = new Desk();
   const ana = await Writer.at(desk, 1);
   await ana.edit((content) => content.push([line("Carrots")]));
@@ -177,7 +177,7 @@ it("continues an editing session across a compaction", async () => {
   expect(kept[0] && plainText(await desk.contentOf(kept[0]))).toBe("Carrots\nBeans");
 });
 
-it("keeps fewer versions as they age, and preserves all their authors", async () => {
+it("old versions in a note's history are merged into one that lists all their authors", async () => {
   const desk = new Desk();
   const [ana, ben] = [await Writer.at(desk, 1), await Writer.at(desk, 2)];
   await ana.edit((content) => content.push([line("0")]));
@@ -275,7 +275,7 @@ it("receives a note's earlier versions and authors from another device", async (
   expect(await mergeSharedHistory(desk.core, handed, by)).toBe(false);
 });
 
-it("rejects shared history that no editor could have produced", async () => {
+it("rejects note history from another device if its content is malformed", async () => {
   const desk = new Desk();
   const ana = await Writer.at(desk, 1);
   await ana.edit((content) => content.push([line("Carrots")]));
@@ -292,7 +292,7 @@ it("rejects shared history that no editor could have produced", async () => {
   expect(await mergeSharedHistory(desk.core, { ...handed, versions }, by)).toBe(false);
 });
 
-it("shared history never replaces later local versions, and the fuller account of a gap wins", async () => {
+it("note history from another device is rejected if it claims to cover future edits, and a fuller history replaces a shorter", async () => {
   const desk = new Desk();
   const [ana, ben] = [await Writer.at(desk, 1), await Writer.at(desk, 2)];
   for (const words of ["Carrots", "Beans", "Kale"]) {
@@ -364,7 +364,7 @@ async function givenNote() {
   };
 }
 
-it("ignores shared authorship claims about text written after the device received the note", async () => {
+it("another device's note history cannot change the author of text written after this device received the note", async () => {
   const { desk, ana, ben, lie, tell, authors } = await givenNote();
   await ana.edit((content) => content.push([line("Leeks")]));
   await desk.compact();
@@ -376,7 +376,7 @@ it("ignores shared authorship claims about text written after the device receive
 });
 
 it.each(["before", "after"])(
-  "prefers history from the user's own device when it arrives %s another member's longer history",
+  "prefers note history from the user's own device when it arrives %s another member's longer history",
   async (when) => {
     const { ana, ben, own, handed, lie, tell, toldBy, authors } = await givenNote();
     const versions = handed.versions.flatMap((each) => [each, each]);
@@ -390,7 +390,7 @@ it.each(["before", "after"])(
 );
 
 it.each(["before", "after"])(
-  "fills in older history from another member when the user's own device responds %s them",
+  "another member supplies the old note versions that the user's other device lacks, when that device answers %s the member",
   async (when) => {
     const { ben, own, handed, tell, toldBy } = await givenNote();
     const versions = handed.versions

@@ -14,7 +14,7 @@ const comparison = (atMs: number, isOver: boolean): Comparison => ({
   notAsked: 0,
 });
 
-it("keeps running until its own state comparison finishes, ignoring the previous one", () => {
+it("polls a new content comparison between devices until it finishes, without mistaking the previous result for it", () => {
   const shown = new Cell<Comparison | undefined>(comparison(1, true));
   const asked: boolean[] = [];
   driveComparison(shown, true, (isNew) => asked.push(isNew));
@@ -30,7 +30,7 @@ it("keeps running until its own state comparison finishes, ignoring the previous
   expect(asked).toHaveLength(3);
 });
 
-it("resumes a state comparison that another tab abandoned", () => {
+it("polls a content comparison between devices that another tab started, until it finishes", () => {
   const shown = new Cell<Comparison | undefined>(comparison(1, false));
   const asked: boolean[] = [];
   driveComparison(shown, false, (isNew) => asked.push(isNew));

@@ -30,7 +30,7 @@ beforeEach(() => {
 const own = { relay: 7, peers: [{ replica: ben, passed: 2 }] };
 const theirs = { relay: undefined, peers: [{ replica: self, passed: 2 }] };
 
-it("neither requests nor reports connections until a tab watches them", () => {
+it("does not ask devices about their connections, or list any, until a tab displays them", () => {
   expect(watch.facts()).toEqual([]);
   expect(said).toEqual([]);
 });
@@ -46,7 +46,7 @@ it("reports local connections immediately, and other devices' when they respond"
   ]);
 });
 
-it("sends one request for all watching tabs", () => {
+it("asks each device about its connections only once when two tabs want them at nearly the same time", () => {
   watch.watch();
   nowMs += 100;
   watch.watch();
@@ -56,7 +56,7 @@ it("sends one request for all watching tabs", () => {
   expect(said).toHaveLength(4);
 });
 
-it("clears all reports when no tab is watching, and a device's report when it stops responding", () => {
+it("forgets a device's connections when it stops answering, and all connections when no tab displays them", () => {
   watch.watch();
   watch.hear(ben, { kind: "connections", connections: theirs });
   nowMs += 9_000;
@@ -67,13 +67,13 @@ it("clears all reports when no tab is watching, and a device's report when it st
   expect(watch.facts()).toEqual([]);
 });
 
-it("ignores unsolicited connection reports", () => {
+it("ignores a list of connections from a device that was not asked", () => {
   watch.watch();
   watch.hear(late, { kind: "connections", connections: theirs });
   expect(watch.facts().map((each) => each.replica)).toEqual([self, ben, eva]);
 });
 
-it("responds to each requesting device at most once a second", () => {
+it("tells each asking device about this device's connections at most once a second", () => {
   for (const from of [ben, ben, eva]) watch.hear(from, { kind: "inquiry" });
   const content = { kind: "connections", connections: own };
   expect(said).toEqual([ben, eva].map((to) => ({ to, content })));
@@ -82,7 +82,7 @@ it("responds to each requesting device at most once a second", () => {
   expect(said).toHaveLength(3);
 });
 
-it("queries at most eleven devices: direct peers first, then the next ones by id", () => {
+it("asks at most eleven devices about their connections: directly connected ones first, then the next by id", () => {
   const all = Array.from({ length: 40 }, (_, at) => replica(at + 100));
   const asked = devicesToAsk(replica(130), all, new Set([replica(105), replica(138)]));
   const rest = [131, 132, 133, 134, 135, 136, 137, 139, 100];

@@ -13,7 +13,7 @@ const branches = [log, { ...log, replica: branch, branch: left }];
 const forked = () => true;
 const healed = () => false;
 
-test("reports a resolved log fork immediately, and an unresolved one after a delay", () => {
+test("conflicting versions of a log are reported at once if resolved, and after two minutes if not", () => {
   const watch = new ForkWatch();
   watch.saw(ana, 1_000);
   expect(watch.facts([log], forked, 1_000)).toEqual([]);
@@ -25,14 +25,14 @@ test("reports a resolved log fork immediately, and an unresolved one after a del
   expect(watch.facts(branches, healed, 501_000)).toEqual([{ replica: ana, healed: true }]);
 });
 
-test("losing the connection does not extend the delay before an unresolved log fork is reported", () => {
+test("losing the connection does not postpone the warning about conflicting versions of a log", () => {
   const watch = new ForkWatch();
   watch.saw(ana, 1_000);
   expect(watch.facts([log], healed, 60_000)).toEqual([]);
   expect(watch.facts([log], forked, 121_000)).toEqual([{ replica: ana, healed: false }]);
 });
 
-test("a new log fork after a resolved one gets the full grace period", () => {
+test("when a log splits into conflicting versions again after a repair, the warning waits the full two minutes again", () => {
   const watch = new ForkWatch();
   watch.saw(ana, 1_000);
   expect(watch.facts(branches, healed, 2_000)).toEqual([{ replica: ana, healed: true }]);
@@ -43,14 +43,14 @@ test("a new log fork after a resolved one gets the full grace period", () => {
   expect(watch.facts(branches, forked, 620_000)).toEqual([{ replica: ana, healed: false }]);
 });
 
-test("does not report a log's second fork as resolved because the first was", () => {
+test("a log's second split into conflicting versions is reported as unresolved, even though the first was resolved", () => {
   const watch = new ForkWatch();
   watch.saw(ana, 1_000);
   expect(watch.facts(branches, forked, 2_000)).toEqual([]);
   expect(watch.facts(branches, forked, 200_000)).toEqual([{ replica: ana, healed: false }]);
 });
 
-test("reports neither an unconfirmed log fork nor an old branch", () => {
+test("gives no warning about conflicting versions of a log if the conflict was never confirmed or was resolved before startup", () => {
   const watch = new ForkWatch();
   watch.saw(ana, 1_000);
   expect(watch.facts([log], healed, 9_000_000)).toEqual([]);

@@ -14,7 +14,7 @@ const holes = new Map([
 ]);
 const applied = new Map([[ana, 8]]);
 
-test("reports persistent log gaps once, and whether their content is still displayed", () => {
+test("entries missing from a log are reported once, after three seconds, with whether their content is still displayed", () => {
   const watch = new HoleWatch();
   watch.saw(ana, true, 1_000);
   watch.saw(ana, true, 2_000);
@@ -32,7 +32,7 @@ test("reports persistent log gaps once, and whether their content is still displ
   expect(watch.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
 });
 
-test("restarts the grace period when a repaired log is corrupted again", () => {
+test("the delay before reporting damage starts again when a repaired log is damaged again", () => {
   const watch = new HoleWatch();
   watch.saw(ana, true, 1_000);
   watch.tick(4_000);

@@ -9,17 +9,20 @@ it.each([
   ["an owner who has left", 0, { hasLeft: true }],
   ["an owner's revoked device", 0, { isRevoked: true }],
   ["an offline owner", 0, { presence: "offline" }],
-])("lets %s delay a key rotation by %i turns", (_name, turns, change) => {
-  const owner = { role: "owner", hasLeft: false, isRevoked: false, presence: "online" };
-  const { role, hasLeft, isRevoked, presence } = { ...owner, ...change };
-  const membership = {
-    members: new Map([["other", { role, hasLeft }]]),
-    revoked: isRevoked ? [{ member: "other", replicas: [{ replica: "a" }] }] : [],
-  };
-  const core = { replica: "b", memberOf: () => "other", membership: { get: () => membership } };
-  const devices = new PresentDevices(
-    core as unknown as EngineCore,
-    { facts: () => [{ replica: "a", presence }] } as unknown as LeaderPresence,
-  );
-  expect(devices.ownersFirst()).toBe(turns);
-});
+])(
+  "with %s as the only other participant, this device lets %i others try to rotate the keys first",
+  (_name, turns, change) => {
+    const owner = { role: "owner", hasLeft: false, isRevoked: false, presence: "online" };
+    const { role, hasLeft, isRevoked, presence } = { ...owner, ...change };
+    const membership = {
+      members: new Map([["other", { role, hasLeft }]]),
+      revoked: isRevoked ? [{ member: "other", replicas: [{ replica: "a" }] }] : [],
+    };
+    const core = { replica: "b", memberOf: () => "other", membership: { get: () => membership } };
+    const devices = new PresentDevices(
+      core as unknown as EngineCore,
+      { facts: () => [{ replica: "a", presence }] } as unknown as LeaderPresence,
+    );
+    expect(devices.ownersFirst()).toBe(turns);
+  },
+);

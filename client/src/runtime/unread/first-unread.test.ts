@@ -12,7 +12,7 @@ const message = (seq: number): Message => ({
   ...{ lamport: seq, timeMs: seq, text: "" },
 });
 
-it("starts a new unread divider once the last message was read, even if that message has moved", () => {
+it("the unread divider moves to a newly arrived message once all earlier messages have been read", () => {
   const read = new Map([[ben, 0]]);
   const core = {
     ...{ me: "ana", memberOf: () => "ben" },

@@ -18,7 +18,7 @@ function open() {
   return { kept, setSetting, onChange, flags };
 }
 
-describe("a message's unread flag", () => {
+describe("the “Mark as unread” flag of a message", () => {
   it("is stored as a setting in the protocol's format, and can be cleared", async () => {
     const { setSetting, onChange, flags } = open();
     expect(flags.of(channel)).toBeUndefined();

@@ -24,7 +24,7 @@ function bound(client: number) {
 
 const contentOf = (doc: Y.Doc) => [doc.getText().toJSON(), doc.getMap("map").toJSON()];
 
-it("converges with edits in any batches, including undone ones and another provider's", () => {
+it("Yjs documents converge after random edits, undos and updates from another provider, however they are batched", () => {
   const steps = fc.array(fc.tuple(fc.boolean(), fc.nat(5), fc.nat(50)), { minLength: 30 });
   fc.assert(
     fc.property(steps, (all) => {
@@ -56,7 +56,7 @@ it("converges with edits in any batches, including undone ones and another provi
   );
 });
 
-it("applies and merges later updates, whichever byte of an earlier one is changed", () => {
+it("a Yjs update with any one byte corrupted does not prevent another author's later update from being applied", () => {
   const [author, later] = [bound(1), bound(1_000)];
   author.text.insert(0, "Hall", { bold: true });
   author.text.delete(1, 1);
@@ -94,7 +94,7 @@ it("saves a keystroke without reading or rewriting the rest of the document", ()
   expect(reads).toBeLessThan(400);
 });
 
-it("does not treat deletions caused by concurrent updates as local edits", () => {
+it("receiving conflicting Yjs updates that overwrite each other produces no local change to send", () => {
   const [a, b, reader] = [bound(1), bound(2), bound(3)];
   a.doc.getMap("map").set("list", new Y.Array());
   const shared = a.take();

@@ -39,7 +39,7 @@ it("finds each author's text ranges across formatting marks and non-text nodes",
   ]);
 });
 
-it("highlights no authors while the editor's text differs from the attributed text", () => {
+it("colours no text by author while the authorship data and the editor's text differ in length", () => {
   expect(passagesOf(doc, [[21, ana]])).toBeUndefined();
   expect(passagesOf(doc, [[23, ana]])).toBeUndefined();
 });

@@ -12,7 +12,7 @@ it.each([
   [":猫", "emoji"],
   ["ana@b", undefined],
   ["注意：猫", undefined],
-])("typing %s offers: %s", (text, of) => {
+])("typing %s opens this kind of suggestion list: %s", (text, of) => {
   const doc = schema.node("doc", null, schema.text(text));
   expect(completingIn(EditorState.create({ doc, selection: Selection.atEnd(doc) }))?.of).toBe(of);
 });

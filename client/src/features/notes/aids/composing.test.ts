@@ -33,7 +33,7 @@ it.each([
   expect([after("update", 3_600_000, data), after("end", 50)]).toEqual([true, false]);
 });
 
-it("on Android, stops deferring remote changes during a pause in a word, until typing resumes", () => {
+it("on Android, applies others' edits when the user pauses in mid-word, and defers them again when typing resumes", () => {
   vi.stubGlobal("navigator", { userAgent: "Android" });
   const { after } = bench();
   expect([after("update", 5_000), after("update", 100)]).toEqual([false, true]);

@@ -162,7 +162,7 @@ async function atRest(all: Three): Promise<string[]> {
   return lines;
 }
 
-it("text undone while another writer moves it stays deleted, and redo restores it", async () => {
+it("undo removes a user's typing even after someone else's line split has moved it, and redo restores it", async () => {
   const all = three("aa bb cc ");
   const [p, q] = all;
   p.type(0, 6, "p1 ");
@@ -176,7 +176,7 @@ it("text undone while another writer moves it stays deleted, and redo restores i
   expect(await atRest(all)).toEqual(["aa ", "bb cc "]);
 });
 
-it("undoing a line split leaves no empty line when text is moved out of it", async () => {
+it("undoing a line split rejoins the line, including text that someone else typed in its second half", async () => {
   const all = three("aa bb cc ");
   const [p, q] = all;
   q.cut(0, 3);
@@ -187,7 +187,7 @@ it("undoing a line split leaves no empty line when text is moved out of it", asy
   expect(await atRest(all)).toEqual(["aa bb p1 cc "]);
 });
 
-it("no text is lost when two writers make the same split, one removes the duplicate and the other undoes", async () => {
+it("no text is lost or doubled when two people split a line at the same place and one of them undoes it", async () => {
   const all = three("aa bb cc ", [2, 1, 3]);
   const [p, q] = all;
   p.cut(0, 3);
@@ -211,7 +211,7 @@ it("undoing and redoing a line split keeps another writer's later split", async 
   expect(await atRest(all)).toEqual(["aa ", "bb ", "cc "]);
 });
 
-it("a malformed split record without a key does not block the other records", async () => {
+it("two identical line splits duplicate no text, even when a third device writes a malformed record of a split", async () => {
   const all = three("aa bb cc ");
   const [p, q, r] = all;
   p.cut(0, 3);
@@ -229,7 +229,7 @@ it("a malformed split record without a key does not block the other records", as
   expect((await atRest(all)).join("")).toBe("aa bb cc ");
 });
 
-it("a forged split record cannot get another writer's text deleted as a duplicate", async () => {
+it("a forged record of a line split cannot get someone else's text deleted as a duplicate", async () => {
   const all = three("aa bb cc ");
   const [p, q] = all;
   p.type(0, 0, "aa bb cc ");
@@ -325,7 +325,7 @@ const seeds = [
 ];
 
 it.each(seeds)(
-  "each typed word appears exactly once until its author undoes it (seed %i)",
+  "after three people's random edits and line splits, each typed word appears once until its author undoes it (seed %i)",
   async (seed) => {
     const above = seed > plainSeeds && seed % 7 < 3 ? 100 : 0;
     const all = three(

@@ -30,7 +30,7 @@ it("counts the words in a note as a reader would", () => {
   expect(countWords("")).toBe(0);
 });
 
-it("finds a word with other accents, but leaves it out of Replace all", () => {
+it("Find matches “schon” for “schön”, but Replace all skips matches whose accents differ", () => {
   const doc = note(paragraph(text("schon Schön scho\u0308n")));
   expect(findIn(doc, "schön", false)).toHaveLength(3);
   expect(replaceableIn(doc, "schön", false)).toMatchObject([

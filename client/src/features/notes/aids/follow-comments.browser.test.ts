@@ -82,23 +82,26 @@ function expectMarked(at: ReturnType<typeof open>, marked: string | undefined) {
 const [leeks, beets] = ["Leeks are ready to lift", "Beets are ready to lift"];
 const beans = "In May we sow five rows of beans outside";
 
-it.each(["before", "after"])("a comment never moves to identical text inserted %s it", (when) => {
-  const at = typed(leeks, "Check on Friday", when === "before" ? beets : "");
-  at.comment("ready to lift");
-  if (when === "after") at.append(beets);
-  at.replace(leeks, "");
-  expectMarked(at, undefined);
-  at.editor.commands.undo();
-  expectMarked(at, "Leeks are [ready to lift]");
-  at.replace(leeks, "");
-  at.splitBefore("are ready");
-  at.replace("are ready to lift", "");
-  at.append("are ready to lift");
-  for (const key of ", and onions are ready to lift") at.append(key);
-  expectMarked(at, undefined);
-});
+it.each(["before", "after"])(
+  "a comment whose text is deleted does not move to identical text written %s the comment was made",
+  (when) => {
+    const at = typed(leeks, "Check on Friday", when === "before" ? beets : "");
+    at.comment("ready to lift");
+    if (when === "after") at.append(beets);
+    at.replace(leeks, "");
+    expectMarked(at, undefined);
+    at.editor.commands.undo();
+    expectMarked(at, "Leeks are [ready to lift]");
+    at.replace(leeks, "");
+    at.splitBefore("are ready");
+    at.replace("are ready to lift", "");
+    at.append("are ready to lift");
+    for (const key of ", and onions are ready to lift") at.append(key);
+    expectMarked(at, undefined);
+  },
+);
 
-it("a comment stays detached when a writer that is unaware of it deletes its text", () => {
+it("a comment does not move to identical text when someone who has not received the comment deletes its text", () => {
   const at = typed(leeks, beets);
   const other = open(at.doc);
   at.comment("ready to lift");
@@ -108,7 +111,7 @@ it("a comment stays detached when a writer that is unaware of it deletes its tex
 });
 
 it.each(["cut and pasted", "dragged"])(
-  "a comment follows text that is %s past identical text",
+  "a comment stays on its own text when that text is %s to below an identical passage",
   (how) => {
     const at = typed(leeks, beets, "");
     at.comment("ready to lift");
@@ -132,7 +135,7 @@ it.each([
   ["rows", "In May we [sow eight \nrows of beans]"],
   ["outside", "In May we [sow eight rows of beans]"],
 ])(
-  "a comment follows edits after a line split before “%s”, including a concurrent one",
+  "a comment stays on its text when the line is split before “%s” and then edited, locally or on another device",
   (word, marked) => {
     const at = typed(beans);
     const other = open(at.doc);
@@ -148,7 +151,7 @@ it.each([
   },
 );
 
-it("a comment follows a line split after its first and last words were deleted", () => {
+it("a comment stays on its remaining text after its first and last words are deleted and the line is split", () => {
   const at = typed(beans);
   at.comment("sow five rows of beans");
   at.replace("sow ", "");
@@ -158,7 +161,7 @@ it("a comment follows a line split after its first and last words were deleted",
   expectMarked(at, "we [five long rows]");
 });
 
-it("a comment on a short text does not attach to an unrelated paste", () => {
+it("a comment on a deleted word does not move to a pasted sentence that contains the same word", () => {
   const at = typed(beans, "");
   at.comment("sow");
   at.replace("sow", "");

@@ -179,15 +179,18 @@ it("a delayed paste does not replace text typed there meanwhile", async () => {
   expect(editor.getText()).toBe("the very new🐝");
 });
 
-it.each(["paste", "drop"] as const)("a %s names the files that it could not copy", async (way) => {
-  const file = (hash: string, name: string) =>
-    `<div data-file="${hash}" data-name="${name}" data-source="diary/01"></div>`;
-  const html = `<p>Text</p>${file("aa", "red.png")}${file("bb", "a>b &amp; c.txt")}`;
-  const { blocks, words } = await pasted(html, way);
-  expect(blocks.map(({ attrs, content }) => String(attrs?.["file"] ?? content?.[0]?.text))).toEqual(
-    ["Text", "aa", "bb"],
-  );
-  expect(words).toBe(
-    "“a>b & c.txt” could not be copied. Keep Skein open until it is downloaded, or paste again later.",
-  );
-});
+it.each(["paste", "drop"] as const)(
+  "after a %s from another note, a warning names the attachments that could not be copied",
+  async (way) => {
+    const file = (hash: string, name: string) =>
+      `<div data-file="${hash}" data-name="${name}" data-source="diary/01"></div>`;
+    const html = `<p>Text</p>${file("aa", "red.png")}${file("bb", "a>b &amp; c.txt")}`;
+    const { blocks, words } = await pasted(html, way);
+    expect(
+      blocks.map(({ attrs, content }) => String(attrs?.["file"] ?? content?.[0]?.text)),
+    ).toEqual(["Text", "aa", "bb"]);
+    expect(words).toBe(
+      "“a>b & c.txt” could not be copied. Keep Skein open until it is downloaded, or paste again later.",
+    );
+  },
+);

@@ -74,7 +74,7 @@ it("completing a recurring task adds its next occurrence, and unchecking or undo
   expect(tasks()).toEqual(ticked);
 });
 
-it("returns the caret to the end of the task before another key can arrive", async () => {
+it("after a due date is entered, the very next keystrokes go to the end of the task", async () => {
   const { editor, doc, root } = withTask("Sow");
   root.render(
     <DueAtCaret editor={editor} content={noteContent(doc)} onClose={() => root.render(null)} />,
@@ -119,9 +119,12 @@ it.each([
   ["{Enter}@Benno dig{Tab} deep", ["Benno: @Benno dig deep"]],
   ["{Enter}Dig @Ben{Backspace}", []],
   ["{Enter}{Enter}Thanks @Benno", []],
-])("reports the task assignments made by typing %j", async (keys, expected) => {
-  expect(await assignedBy(() => userEvent.keyboard(keys))).toEqual(expected);
-});
+])(
+  "typing %j after a task reports as assigned only the members newly mentioned in a task",
+  async (keys, expected) => {
+    expect(await assignedBy(() => userEvent.keyboard(keys))).toEqual(expected);
+  },
+);
 
 it("reports no assignment for a moved task, a pasted document or a remote edit", async () => {
   const reported = await assignedBy(({ editor, doc }) => {
@@ -139,7 +142,7 @@ it("reports no assignment for a moved task, a pasted document or a remote edit",
   expect(reported).toEqual([]);
 });
 
-it("renders a task's dates until the caret reaches them, and keeps their source text", () => {
+it("shows a task's dates in readable form except at the caret, without changing the task's text", () => {
   const text = "Sow 📅 2027-01-01 ⏳ 2026-12-24 🛫 2027-02-30";
   const { editor } = withTask(text);
   showPreviews(editor);

@@ -886,14 +886,17 @@ describe("a large paste", () => {
   it.each([
     ["a rule", "---", "HR"],
     ["a list", "- peas", "UL"],
-  ])("keeps its blocks as siblings when a chunk ends with %s", async (_, block, tag) => {
-    const at = bench();
-    const line = "bees ".repeat(3_000);
-    paste(at, { "text/plain": ["# Beds", line, block, line, block, line].join("\n\n") });
-    await expect.poll(done(at), { timeout: 15_000 }).toBe("done");
-    const tags = [...prose(at).children].map(({ tagName }) => tagName);
-    expect(tags).toEqual(["H1", "P", tag, "P", tag, "P"]);
-  });
+  ])(
+    "does not nest later paragraphs in an earlier block when one of its chunks ends with %s",
+    async (_, block, tag) => {
+      const at = bench();
+      const line = "bees ".repeat(3_000);
+      paste(at, { "text/plain": ["# Beds", line, block, line, block, line].join("\n\n") });
+      await expect.poll(done(at), { timeout: 15_000 }).toBe("done");
+      const tags = [...prose(at).children].map(({ tagName }) => tagName);
+      expect(tags).toEqual(["H1", "P", tag, "P", tag, "P"]);
+    },
+  );
 
   it("keeps its line breaks in a code block", async () => {
     const at = bench((content) => content.push([node("codeBlock", {}, text("()"))]));
@@ -965,7 +968,7 @@ describe("a large paste", () => {
     expect(prose(at).textContent).toBe(`a${"b".repeat(30)}`);
   });
 
-  it("falls back to plain text for markup disguised as an image", async () => {
+  it("falls back to plain text when oversized HTML is disguised as an image's data URL", async () => {
     const at = bench();
     const html = `"data:${"<b>bees</b> and ".repeat(20_000)}"`;
     paste(at, { "text/html": html, "text/plain": "bees" });

@@ -30,7 +30,7 @@ it.each([
     "- ![[Garden/Plots.md]]\n- `[[Plots]]`",
     'doc(bulletList(listItem(paragraph(noteLink)), listItem(paragraph(code("[[Plots]]")))))',
   ],
-])("parses pasted %j as an import does", (text, shape) => {
+])("pasting %j gives the same content as importing it", (text, shape) => {
   const imported = readMarkdown(text, {
     find: () => ({ kind: "note", note: plots.id, title: plots.title }),
   });
@@ -38,7 +38,7 @@ it.each([
   expect(pasted(text)?.toJSON()).toEqual(imported.toJSON());
 });
 
-it("keeps the text around a link as it is", () => {
+it("pasting a [[note link]] leaves the surrounding text unchanged, and creates no link in a code block", () => {
   expect(pasted("  C:\\*.txt a*b*c\n\n[[Plots]] [[Nowhere]]")?.toString()).toBe(
     String.raw`doc(paragraph("  C:\\*.txt a*b*c"), paragraph, paragraph(noteLink, " [[Nowhere]]"))`,
   );
@@ -46,6 +46,6 @@ it("keeps the text around a link as it is", () => {
 });
 
 it.each(["x = [[1, 2]]", "if [[ -f Plots ]]; then", "[[Nowhere]]", "[[#Heading]]"])(
-  "leaves pasted %j unchanged",
+  "pasted %j is not turned into a note link",
   (text) => expect(pasted(text)).toBeUndefined(),
 );

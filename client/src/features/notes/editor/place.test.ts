@@ -10,7 +10,7 @@ const note = (...lines: readonly string[]) =>
     content: lines.map((text) => ({ type: "paragraph", content: [{ type: "text", text }] })),
   });
 
-it("maps a position through remote edits before, after or around it", () => {
+it("a position in a note follows its text through edits before or after it, and stays in range if the text is deleted", () => {
   const before = note("plums", "pears");
   // After "pe".
   const at = 10;

@@ -104,9 +104,9 @@ describe.each([
   "call __new__ or __getitem__ here",
   "f(*args, **kwargs)",
   "a _ b _ c ~~ d ~~",
-])("%s", (text) => {
+])("text that only resembles Markdown: %s", (text) => {
   const plain = `p(${JSON.stringify(text)})`;
-  it("is kept when typed", () => {
+  it("stays plain text when typed", () => {
     const note = open();
     note.type(text);
     expect(note.tree()).toBe(plain);
@@ -115,21 +115,21 @@ describe.each([
     ["text", text, undefined, plain],
     ["HTML", text, `<p>${text}</p>`, plain],
     ["Markdown", `> ${text}`, undefined, `blockquote(${plain})`],
-  ])("is kept when pasted as %s", async (_, pasted, html, tree) => {
+  ])("stays plain text when pasted as %s", async (_, pasted, html, tree) => {
     const note = open();
     await note.paste(pasted, html);
     expect(note.tree()).toBe(tree);
   });
 });
 
-describe("input rules", () => {
+describe("Markdown shortcuts while typing", () => {
   it.each([
     ["run `a * b * c` now", '"run ", code("a * b * c"), " now"'],
     ["`x *y* [a](https://b.example)`", 'code("x *y* [a](https://b.example)")'],
     ["(*a*), _b_. __c__", '"(", italic("a"), "), ", italic("b"), ". ", bold("c")'],
     ["***a*** ~~b~~", 'bold(italic("a")), " ", strike("b")'],
     ["**a *b* c**s", 'bold("a "), bold(italic("b")), bold(" c"), "s"'],
-  ])("format %s", (text, tree) => {
+  ])("turn %s into formatted text", (text, tree) => {
     const note = open();
     note.type(text);
     expect(note.tree()).toBe(`p(${tree})`);
@@ -148,7 +148,7 @@ describe("input rules", () => {
     "---",
     "``` ",
     "[a](https://b.example)",
-  ])("restore the typed %j on Backspace", async (text) => {
+  ])("are undone by Backspace, which restores the typed %j", async (text) => {
     const note = open();
     note.type(text);
     expect(note.text()).not.toBe(text);
@@ -156,7 +156,7 @@ describe("input rules", () => {
     expect(note.tree()).toBe(`p("${text}x")`);
   });
 
-  it("keep a file name across a remote edit", async () => {
+  it("do not make part of __b__.py bold, even if someone else's edit arrives in the middle of typing it", async () => {
     const note = open();
     await userEvent.keyboard("a __b__");
     note.prependRemotely("see ");
@@ -164,7 +164,7 @@ describe("input rules", () => {
     expect(note.tree()).toBe('p("see a __b__.py")');
   });
 
-  it("start a new paragraph on Enter after a URL", async () => {
+  it("link a URL on Enter, and still start a new paragraph", async () => {
     const note = open();
     note.type("https://b.example");
     await userEvent.keyboard("{Enter}x");
@@ -172,7 +172,7 @@ describe("input rules", () => {
   });
 });
 
-describe("a plain paste", () => {
+describe("pasting plain text", () => {
   it.each([
     "# area\ndef f(a, b, c):\n    return a * b * c\nif __name__ == 'x':\n    f(1, 2, 3)",
     "jobs:\n  - name: one\n    run: x\nother: 2",
@@ -188,7 +188,7 @@ describe("a plain paste", () => {
     "A. Smith\nB. Jones",
     "one\n\n\n\ttwo",
     "| a |\n| - |\n| b | surplus |",
-  ])("keeps %j", async (text) => {
+  ])("inserts %j with every character unchanged", async (text) => {
     const note = open();
     await note.paste(text);
     expect(note.text()).toBe(text);
@@ -214,25 +214,28 @@ describe("a plain paste", () => {
     expect(note.tree()).toBe(tree);
   });
 
-  it("is literal when it has too many delimiters to pair", async () => {
+  it("skips Markdown formatting when there are thousands of ** markers", async () => {
     const note = open();
     const text = `## a\n\n${"**b** ".repeat(3_000)}`;
     await note.paste(text);
     expect(note.text()).toBe(text);
   });
 
-  it.each(["V", "М"])("is literal with Ctrl+Shift+%s, once", async (key) => {
-    const note = open();
-    const text = "keep **these** and `those` marks, 80 * 30 * 2";
-    note.editor.view.dom.dispatchEvent(
-      new KeyboardEvent("keydown", { key, code: "KeyV", ctrlKey: true, shiftKey: true }),
-    );
-    await note.paste(text, "<b>other</b>");
-    await note.paste("**b**");
-    expect(note.tree()).toBe(`p("${text}", bold("b"))`);
-  });
+  it.each(["V", "М"])(
+    "with Ctrl+Shift+%s skips Markdown formatting, for that paste only",
+    async (key) => {
+      const note = open();
+      const text = "keep **these** and `those` marks, 80 * 30 * 2";
+      note.editor.view.dom.dispatchEvent(
+        new KeyboardEvent("keydown", { key, code: "KeyV", ctrlKey: true, shiftKey: true }),
+      );
+      await note.paste(text, "<b>other</b>");
+      await note.paste("**b**");
+      expect(note.tree()).toBe(`p("${text}", bold("b"))`);
+    },
+  );
 
-  it("offers plain text after reading Markdown, until the next edit", async () => {
+  it("that gets formatted as Markdown can be switched back to unformatted text until the user's next edit", async () => {
     const note = open();
     const offer = () => (note.news.at(-1) as { asPlainText?: () => void } | undefined)?.asPlainText;
     note.type("a old z");
@@ -249,7 +252,7 @@ describe("a plain paste", () => {
   });
 });
 
-describe("a rich paste", () => {
+describe("pasting HTML", () => {
   const word = (level: number, marker: string, text: string) =>
     `<p class=MsoListParagraph style='mso-list:l2 level${level} lfo3'><![if !supportLists]><span style='mso-list:Ignore'>${marker}&nbsp;</span><![endif]>${text}</p>\n`;
   const web = (level: number, start: number, text: string) =>
@@ -274,7 +277,7 @@ describe("a rich paste", () => {
       '<ul><li>a</li><li><input type="checkbox">b<div>c</div></li></ul>',
       'bulletList(listItem(p("a"))), taskList(taskItem(p("b"), p("c")))',
     ],
-  ])("keeps the structure of input %#", async (html, tree) => {
+  ])("keeps lists, superscripts and subscripts (example %#)", async (html, tree) => {
     const note = open();
     await note.paste("x", html);
     expect(note.tree()).toBe(tree);
@@ -283,7 +286,7 @@ describe("a rich paste", () => {
   it.each([
     '<li><input type="checkbox" checked disabled> Oil</li><li><input type="checkbox" disabled> Fix</li>',
     '<li role="checkbox" aria-checked="true">Oil</li><li role="checkbox" aria-checked="false">Fix</li>',
-  ])("keeps the checked items of checklist %#", async (items) => {
+  ])("keeps which items of a checklist are checked (example %#)", async (items) => {
     const note = open();
     await note.paste("x", `<ul>${items}</ul>`);
     expect(note.tree()).toBe('taskList(taskItem(p("Oil")), taskItem(p("Fix")))');
@@ -294,59 +297,65 @@ describe("a rich paste", () => {
   });
 });
 
-describe("dropped images", () => {
+describe("images dragged into a note", () => {
   const image = '<img src="https://b.example/a.png">';
-  it("are kept while the caret is in code elsewhere", async () => {
+  it("are kept when dropped on a paragraph while the caret is in a code block", async () => {
     const note = open();
     note.editor.chain().setContent("<p>a</p><pre>b</pre>").setTextSelection(5).run();
     note.drop(1, "x", `<p>x</p>${image}`);
     await expect.poll(note.text).toContain("kept image");
   });
 
-  it("become files when the browser supplies them", () => {
+  it("are attached as files when the browser supplies the file with the drop", () => {
     const note = open();
     note.drop(1, "https://b.example/a.png", image, new File(["x"], "a.png"));
     expect(note.files).toEqual(["a.png"]);
   });
 
-  it("are reported when the page is too large", async () => {
+  it("are reported as lost when the HTML around them is too large to keep its formatting", async () => {
     const note = open();
     note.drop(1, "x", image + image + "<i></i>".repeat(50_000));
     await expect.poll(() => note.news.at(-1)).toEqual({ kind: "done", plain: true, imagesLost: 2 });
   });
 });
 
-describe.each(["", "an "])("undo and redo, with %j typed remotely", (remote) => {
-  const undo = "{Control>}z{/Control}";
-  it.each([
-    ["oak plank", "{Backspace>3/}", undo, "oak planks"],
-    ["oak plank", "{Control>}{Backspace}{/Control}", undo, "oak planks"],
-    ["oak", " plank", `${undo}{Control>}y{/Control}`, "oak planks"],
-    ["oak plank", "{Enter}x", undo, "oak planks"],
-  ])("restore the caret: %s, %s, %s", async (first, change, keys, text) => {
-    const note = open();
-    note.type(first);
-    note.pause();
-    await userEvent.keyboard(change);
-    note.prependRemotely(remote);
-    await userEvent.keyboard(keys);
-    note.prependRemotely(remote);
-    await userEvent.keyboard("s");
-    expect(note.text()).toBe(remote + remote + text);
-  });
+describe.each(["", "an "])(
+  "undo and redo, while someone else types %j at the start of the line,",
+  (remote) => {
+    const undo = "{Control>}z{/Control}";
+    it.each([
+      ["oak plank", "{Backspace>3/}", undo, "oak planks"],
+      ["oak plank", "{Control>}{Backspace}{/Control}", undo, "oak planks"],
+      ["oak", " plank", `${undo}{Control>}y{/Control}`, "oak planks"],
+      ["oak plank", "{Enter}x", undo, "oak planks"],
+    ])(
+      "put the caret back at the edit (text %s, edit %s, then keys %s)",
+      async (first, change, keys, text) => {
+        const note = open();
+        note.type(first);
+        note.pause();
+        await userEvent.keyboard(change);
+        note.prependRemotely(remote);
+        await userEvent.keyboard(keys);
+        note.prependRemotely(remote);
+        await userEvent.keyboard("s");
+        expect(note.text()).toBe(remote + remote + text);
+      },
+    );
 
-  it("select replaced text again", () => {
-    const note = open();
-    note.type("oak plank");
-    note.pause();
-    note.editor.commands.setTextSelection({ from: 5, to: 10 });
-    note.type("beer");
-    note.prependRemotely(remote);
-    note.editor.commands.undo();
-    const { doc, selection } = note.editor.state;
-    expect(doc.textBetween(selection.from, selection.to)).toBe("plank");
-  });
-});
+    it("select the original text again when typing over a selection is undone", () => {
+      const note = open();
+      note.type("oak plank");
+      note.pause();
+      note.editor.commands.setTextSelection({ from: 5, to: 10 });
+      note.type("beer");
+      note.prependRemotely(remote);
+      note.editor.commands.undo();
+      const { doc, selection } = note.editor.state;
+      expect(doc.textBetween(selection.from, selection.to)).toBe("plank");
+    });
+  },
+);
 
 it("lists, tasks and quotes follow the direction of their text", async () => {
   const note = open();

@@ -52,25 +52,28 @@ it.each([
   ["$SEED is at US$250", []],
   ["$x^2$ and $3n+1$", ["x^2", "3n+1"]],
   ["$5+$6 for $2N$ 3 times.", ["2N"]],
-])("%s has the formulas %j, typed or imported", (text, formulas) => {
-  const { editor, type } = open();
-  markTypedSource(editor);
-  type(text);
-  for (const doc of [editor.state.doc, readMarkdown(text)]) {
-    expect(doc.textContent).toBe(text);
-    expect(partsIn(doc).map(({ kind, body }) => [kind, body])).toEqual(
-      formulas.map((body) => ["math", body]),
-    );
-  }
-});
+])(
+  "the text %s contains exactly the math formulas %j, whether typed or imported",
+  (text, formulas) => {
+    const { editor, type } = open();
+    markTypedSource(editor);
+    type(text);
+    for (const doc of [editor.state.doc, readMarkdown(text)]) {
+      expect(doc.textContent).toBe(text);
+      expect(partsIn(doc).map(({ kind, body }) => [kind, body])).toEqual(
+        formulas.map((body) => ["math", body]),
+      );
+    }
+  },
+);
 
-it("does not draw prices that an older app marked as a formula", () => {
+it("prices such as $25~$35 are not treated as math, even if an outdated app marked them as a formula", () => {
   const { editor } = open();
   editor.commands.setContent("<p>Hose <span data-source>$25~$</span>35</p>");
   expect(partsIn(editor.state.doc).map(({ kind }) => kind)).toEqual(["prices"]);
 });
 
-it("a link in properties stays with its note when another takes its title", async () => {
+it("a link in a note's properties keeps its target when the target is renamed and another note takes its title", async () => {
   const note = (id: string, title: string) =>
     ({ id, title, kind: "page", trashed: false }) as CatalogNote;
   const notes = new Cell([note("aa", "Mill nursery")]);

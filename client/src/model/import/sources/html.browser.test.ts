@@ -35,7 +35,7 @@ it.each([
     "```\nvalve.open()  // see the manual (https://garden.example.com/valve)\n\n```",
   ],
   ["<ol><li>a</li><li><ol><li>b</li></ol></li><li>c</li></ol>", "1. a\n   1. b\n2. c"],
-])("imports HTML: %s", async (html, body) => {
+])("imports the HTML %s as equivalent Markdown, without warnings", async (html, body) => {
   expect(await page(html)).toMatchObject({ body, remarks: [] });
 });
 
@@ -156,7 +156,7 @@ it.each([
     '<content><![CDATA[<en-note><div style="--en-task-group:true; --en-id:jam-1;"></div></en-note>]]></content><task><title>Lift onions</title><taskStatus>open</taskStatus><sortWeight>B</sortWeight><taskGroupNoteLevelID>jam-1</taskGroupNoteLevelID><taskFlag>true</taskFlag><dueDate>20240810T065959Z</dueDate><dueDateUIOption>date_only</dueDateUIOption><timeZone>America/Vancouver</timeZone></task><task><title>Dry garlic</title><taskStatus>open</taskStatus><sortWeight>C</sortWeight><taskGroupNoteLevelID>jam-1</taskGroupNoteLevelID><reminder><reminderDate>20240719T183000Z</reminderDate></reminder></task>',
     "- [ ] Lift onions (due 2024-08-09, flagged)\n- [ ] Dry garlic (reminder 2024-07-19 18:30 UTC)",
   ],
-])("reads Evernote's %s", async (_, xml, body) => {
+])("imports Evernote's %s as equivalent Markdown, without warnings", async (_, xml, body) => {
   const { first, remarks } = await readNotes({
     "a.enex": `<en-export><note>${xml}</note></en-export>`,
   });
