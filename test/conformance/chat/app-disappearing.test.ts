@@ -200,7 +200,7 @@ it("undoing a message's deletion restores its draft edit", async () => {
   expect(ana.channel.draft.get().edit).toEqual(edit);
 });
 
-it("a draft edit is kept while its message is not applied yet", async () => {
+it("a draft edit is kept even if the device does not have the edited message yet", async () => {
   const [ana] = await talking(world, "Ana");
   const { device, tag } = ana.space.core;
   const edit = { message: `99@${"ab".repeat(16)}:7:0`, text: "Plums!" };
@@ -237,7 +237,7 @@ it("attachments expire with their message unless another message uses them", asy
   expect(await left).toEqual([nameOfObject(plan.object)]);
 });
 
-it("the relay erases an expired message on the first command from its author or an owner", async () => {
+it("the relay erases an expired message once its author or an owner connects, but not for another editor", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await setStays(ana, 1, [ben]);
   await ana.channel.post("Ana's");
@@ -481,7 +481,7 @@ it("an edit of a message far back in the history expires with that message", asy
 });
 
 it.each(["was open", "is opened"])(
-  "the unread marker moves to the next message when the first expires in a channel that %s",
+  "when the first unread message expires, the unread marker moves to the next, in a channel that %s",
   async (how) => {
     const [, ben] = await twoTimes(["first"], numbered("plum", 10), false);
     if (how === "is opened") ben.tab.close();

@@ -129,7 +129,7 @@ it("read receipts are withdrawn from the relay when they are turned off", async 
   await untilStoredReaders(ana, 1);
 });
 
-it("receipts are broadcast when the author or reader has only direct connections", async () => {
+it("delivery and read receipts still arrive when the author or the reader has only direct connections", async () => {
   world.peers = new PeerHub();
   const people = await team();
   const [ana, ben, cleo, dan] = people;

@@ -296,7 +296,7 @@ it("does not notify of a message that the user is reading on another device", as
   expect(heard).toEqual(["Ben in #plans: Where she does not look"]);
 });
 
-it("notifies of a mention added by an edit while waiting for another device's read mark", async () => {
+it("notifies of a mention added by an edit while the notification is delayed because another device is in use", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const plans = await ben.space.openChannel(await ben.space.createChannel("plans"));
   const phone = await alsoOn(world, ana);
@@ -315,7 +315,7 @@ it("notifies of a mention added by an edit while waiting for another device's re
   await vi.waitFor(() => expect(heard.at(-1)).toContain("Ben mentioned you"), eventually);
 });
 
-it("a notification of a comment leads to the comment, and a mention in one is counted", async () => {
+it("a comment's notification links to the comment, and the app badge counts only comments that mention the user", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await wantNotifications(ana);
   const note = await ben.space.createNote("Plans");

@@ -364,7 +364,7 @@ async function offlineWhileBeginning() {
   return { ana, unhanded, answer: () => answer.resolve() };
 }
 
-it("nothing is cancellable if the device reconnects before its previous connection is recorded", async () => {
+it("no message can be cancelled if the device reconnects while it is still saving the start of its previous connection", async () => {
   const { ana, unhanded, answer } = await offlineWhileBeginning();
   await ana.tab.app.setOffline(false);
   await vi.waitFor(() => expect(ana.space.sync.get().network.kind).toBe("connected"), eventually);
@@ -476,7 +476,7 @@ it("stops reading the outbox once its space is closed", async () => {
   expect(read).not.toHaveBeenCalled();
 });
 
-it("the next page writes a deletion that a closed page left pending", async () => {
+it("a message's deletion is completed at the next start if its tab closes during the undo period", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post("regretted");
   await shows(ben, ["regretted"]);
@@ -495,7 +495,7 @@ it("the next page writes a deletion that a closed page left pending", async () =
   expect(noted()).toEqual([]);
 });
 
-it("an open tab writes a deletion that a closed tab left pending", async () => {
+it("another open tab completes a message's deletion if its tab closes during the undo period", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await another(ana);
   await ana.channel.post("regretted");

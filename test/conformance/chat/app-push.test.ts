@@ -113,7 +113,7 @@ async function say(text: string) {
   await vi.waitFor(async () => expect(await cursor()).toBeGreaterThan(before), eventually);
 }
 
-it("pushes messages, and no notes, edits or reactions", async () => {
+it("sends push notifications for new messages, but not for notes, edits or reactions", async () => {
   await closePhone();
   await say("**Lunch?**");
   const key = ana.channel.messages.get()[0]?.key ?? "";
@@ -168,7 +168,7 @@ it("pushes the first message of a conversation, and nothing to a removed member"
   expect(recipientsIn(direct.core)).toEqual([]);
 });
 
-it("pushes offline messages once, across reloads and a refusal", async () => {
+it("messages written offline cause one push notification, despite reloads and a refused request", async () => {
   await closePhone();
   await ana.tab.app.setOffline(true);
   await untilAlone(ana);
@@ -186,7 +186,7 @@ it("pushes offline messages once, across reloads and a refusal", async () => {
   expect(pushed.slice(1)).toEqual(["Ana in #general|three", "Ana in #general|four"]);
 });
 
-it("wakes a device that seems to be in use only if it does not confirm the message", async () => {
+it("a device that appears online gets a push notification only for a message whose delivery it does not confirm", async () => {
   await vi.waitFor(
     () =>
       expect(ana.space.members.get().map(({ presence }) => presence)).toEqual(["online", "online"]),
@@ -228,7 +228,7 @@ it("submits a push before the relay has acknowledged the message", async () => {
   disk.resolve();
 });
 
-it("pushes its first message at the next start if it closed before the request", async () => {
+it("if the app closes before requesting a push notification for its first message, it does so at the next start", async () => {
   await closePhone();
   await untilIdle(ana.browser);
   const { core } = ana.space;
@@ -244,7 +244,7 @@ it("pushes its first message at the next start if it closed before the request",
   await vi.waitFor(() => expect(pushed).toEqual(["Ana in #general|Bye"]), eventually);
 });
 
-it("pushes a conversation's first message at the next start, and lets it idle otherwise", async () => {
+it("a conversation's unsent push notification goes out at the next start, and a topic change leaves none pending", async () => {
   // Ben subscribes only after the conversation has opened.
   await ben.tab.app.setSetting(pushKey(deviceOf(ben)), "");
   await anaKnows();
@@ -275,7 +275,7 @@ it("pushes a conversation's first message at the next start, and lets it idle ot
   await vi.waitFor(() => expect(pushed).toEqual(["Ana|Bye"]), eventually);
 });
 
-it("marks a message as sent only once the relay also has its push", async () => {
+it("shows a message as sent only once the relay has also accepted its push notification", async () => {
   await closePhone();
   const accepted = Promise.withResolvers<Response>();
   relay.fetch = () => accepted.promise;
@@ -297,7 +297,7 @@ it("marks a message as sent only once the relay also has its push", async () => 
   await expect.poll(level, eventually).toBe("sent");
 });
 
-it("has the relay hold the push for a device in use, and withdraws it on delivery", async () => {
+it("asks the relay to delay the push notification to an online device, and withdraws it once the message is delivered", async () => {
   await vi.waitFor(
     () =>
       expect(ana.space.members.get().map(({ presence }) => presence)).toEqual(["online", "online"]),
@@ -322,14 +322,14 @@ it("has the relay hold the push for a device in use, and withdraws it on deliver
   expect(requests[1]?.ticket).toBe(requests[0]?.ticket);
 });
 
-it("sends no text of a disappearing message", async () => {
+it("the push notification of a disappearing message omits its text", async () => {
   await closePhone();
   await ana.space.setStays(ana.channel.id, 1);
   await say("secret");
   expect(pushed).toEqual(["Ana in #general|"]);
 });
 
-it("subscribes again after reconnecting", async () => {
+it("a device registers for push notifications again after reconnecting", async () => {
   await ben.tab.app.setOffline(true);
   await untilAlone(ben);
   await ben.tab.app.setOffline(false);
@@ -344,7 +344,7 @@ it("sends no text or names to a device with a passphrase", async () => {
   expect(pushed).toEqual(["|"]);
 });
 
-it("replaces an expired endpoint, and forgets its keys when switched off or erased", async () => {
+it("a device replaces an expired push endpoint, and deletes its push keys when push is turned off or the device is erased", async () => {
   ben.tab.close();
   refusals.push(410);
   ben = await another(ben);
@@ -358,7 +358,7 @@ it("replaces an expired endpoint, and forgets its keys when switched off or eras
   expect(phone).toBeUndefined();
 });
 
-it("lets a closed phone drop the pushes of a member who was blocked on another device", async () => {
+it("a phone whose app is closed shows no push notifications from a member blocked on another device", async () => {
   const laptop = await alsoOn(world, ben);
   laptop.tab.active.set(false);
   await closePhone();

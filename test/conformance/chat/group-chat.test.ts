@@ -128,7 +128,7 @@ it("hides a blocked member's reactions, and counts their vote", async () => {
   await expect.poll(shown, eventually).toEqual(["1️⃣Ben", "😂Ben", "👍Ben,Ana"]);
 });
 
-it("hides a poll's fallback text for older versions, and forwards its results", async () => {
+it("hides the voting instructions that a poll carries for outdated apps, and forwards a poll as its results", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const poll = pollText("Which day, @Ben?", ["Friday", "Saturday"]);
   await ana.channel.post(poll);
@@ -173,7 +173,7 @@ it("hides a poll's fallback text for older versions, and forwards its results", 
   expect((await stored(await ben.space.openChannel(other), "📊")).poll).toEqual(message.poll);
 });
 
-it("a typed ranking is not a poll", async () => {
+it("a typed numbered list that looks like a poll keeps ordinary reactions", async () => {
   const [{ channel }] = await talking(world, "Ana");
   await channel.post("📊 Best sellers\n1️⃣ Kale\n2️⃣ Leeks");
   const { key } = await stored(channel, "📊");
@@ -189,31 +189,35 @@ it.each([
   ["deletes", "Weed @Two soon\n"],
   ["adds", "Cook @Ben\n\nWater @One soon\n\nWeed @Two today\n"],
   ["replaces", "Water @Ben Lee today\n\nWeed `@Ben` @Benno today\n\n```\n@Ben\n```\n"],
-])("mentions keep their members when a program %s lines", async (_, expected) => {
-  const [{ space }] = await talking(world, "Ben Lee");
-  const [one, two] = ["1".repeat(32), "2".repeat(32)];
-  const line = (task: string, member: string) =>
-    new Element("paragraph", {}, [
-      new Text([
-        { text: `${task} `, marks: {} },
-        { text: "@Ben", marks: { link: { href: mentionAddress({ member, name: "Ben" }) } } },
-        { text: " today", marks: {} },
-      ]),
-    ]);
-  const id = await space.createNote("Rota");
-  const note = await space.openNote(id);
-  const live = new LiveContent(note.doc.getXmlFragment(note.fragment));
-  live.put([line("Water", one), line("Weed", two)], undefined);
-  const notes = notesFacade(space, Object.assign(new Lifetime(), { catchUpMs: 0 }));
-  await expect
-    .poll(() => notes.readNote(id), eventually)
-    .toBe("Water @Ben today\n\nWeed @Ben today\n");
-  await notes.updateNote(id, expected.replaceAll(/One|Two/g, "Ben"));
-  const shown = () => withPlainMentions(live.content, (member) => (member === one ? "One" : "Two"));
-  await expect
-    .poll(() => noteMarkdown("", shown(), { note: String, file: String }), eventually)
-    .toBe(expected);
-});
+])(
+  "mentions of two members with the same name still point to the right one when a program %s lines of a note",
+  async (_, expected) => {
+    const [{ space }] = await talking(world, "Ben Lee");
+    const [one, two] = ["1".repeat(32), "2".repeat(32)];
+    const line = (task: string, member: string) =>
+      new Element("paragraph", {}, [
+        new Text([
+          { text: `${task} `, marks: {} },
+          { text: "@Ben", marks: { link: { href: mentionAddress({ member, name: "Ben" }) } } },
+          { text: " today", marks: {} },
+        ]),
+      ]);
+    const id = await space.createNote("Rota");
+    const note = await space.openNote(id);
+    const live = new LiveContent(note.doc.getXmlFragment(note.fragment));
+    live.put([line("Water", one), line("Weed", two)], undefined);
+    const notes = notesFacade(space, Object.assign(new Lifetime(), { catchUpMs: 0 }));
+    await expect
+      .poll(() => notes.readNote(id), eventually)
+      .toBe("Water @Ben today\n\nWeed @Ben today\n");
+    await notes.updateNote(id, expected.replaceAll(/One|Two/g, "Ben"));
+    const shown = () =>
+      withPlainMentions(live.content, (member) => (member === one ? "One" : "Two"));
+    await expect
+      .poll(() => noteMarkdown("", shown(), { note: String, file: String }), eventually)
+      .toBe(expected);
+  },
+);
 
 it("a mention written offline follows a rename, and never reaches the name's new holder", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");

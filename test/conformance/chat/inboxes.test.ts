@@ -47,7 +47,7 @@ const filler = ({ tab }: TestDevice, bytes: number): Promise<StoredRegister> =>
     plain: new Uint8Array(bytes),
   });
 
-it("a relay stores delivered receipts after a delay, or when their sender leaves", async () => {
+it("a relay stores the receipts that it has forwarded after a delay, or when their sender disconnects", async () => {
   expect(await stored()).toEqual([]);
   await world.settle(30_000);
   expect(await stored()).toMatchObject([{ number: 1 }]);
@@ -67,7 +67,7 @@ it("a receipt stays small however many documents were read", async () => {
   expect(receipt?.bytes.length).toBeLessThan(400);
 });
 
-it("an unsent read mark stays on the device while receipts are being turned off", async () => {
+it("an unsent read receipt is withheld while read receipts are being turned off, and is sent if they are turned on", async () => {
   reader.cut();
   markRead(reader, author);
   await world.settle(1_000);
@@ -79,7 +79,7 @@ it("an unsent read mark stays on the device while receipts are being turned off"
   await world.until(() => hasRead(author, reader));
 });
 
-it("a large inbox arrives in pages, and only once", async () => {
+it("a large backlog of receipts arrives in batches, and is not sent again on reconnecting", async () => {
   const senders = await inboxDevices(world, 90);
   await store.putRegisters(
     world.space.tag,
@@ -113,7 +113,7 @@ it.each(["foreign", "forged", "oversized"])(
   },
 );
 
-it("a full space stores the receipts that need no room, and does not keep retrying the rest", async () => {
+it("in a full space, the relay stores receipts that need no extra room, and does not keep retrying the rest", async () => {
   const pass = async (seconds: number) => {
     for (let at = 0; at < seconds; at += 5) await world.settle(5_000);
   };
@@ -147,7 +147,7 @@ it("a receipt crosses the relays of a cluster, and is stored at once", async () 
   expect(await stored()).toMatchObject([{ number: 2 }]);
 });
 
-it("a joining device waits to learn the recipients instead of broadcasting its first delivery receipt", async () => {
+it("a joining device sends its first delivery receipt only to the author, not to every member", async () => {
   const joiner = await world.device();
   const { desk, replicaId } = joiner.tab;
   desk?.awaitRoutes(() => true);

@@ -282,7 +282,7 @@ it("indexes old and new messages while idle, but not during input or a search", 
   indexer.close();
 });
 
-it("idle indexing resumes, skips cached batches, and leaves a search nothing to build", async () => {
+it("interrupted background indexing resumes without repeating work, and a later search reads only one page of messages", async () => {
   const [ana] = await talking(world, "Ana");
   const plums = numbered("plum", 30);
   await say(ana, plums);

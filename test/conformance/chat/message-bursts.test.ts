@@ -26,7 +26,7 @@ async function start() {
   return { core, channel, post, apply: vi.spyOn(core.device.store, "apply") };
 }
 
-it("applies a burst in few commits, and shows each message at once", async () => {
+it("saves a burst of messages in few database transactions, and shows each message immediately", async () => {
   const { core, channel, post, apply } = await start();
   for (let posted = 1; posted <= count; posted++) {
     await post();
@@ -36,7 +36,7 @@ it("applies a burst in few commits, and shows each message at once", async () =>
   expect(apply.mock.calls.length).toBeLessThan(count / 2);
 });
 
-it("does not delay a caller that waits for the read models", async () => {
+it("saves a burst of messages without the batching delay when a caller is waiting for them", async () => {
   const { core, post } = await start();
   for (let posted = 0; posted < count; posted++) await post();
   expect(core.vector.get().get(core.log)).toBeLessThan(core.head.get());

@@ -11,7 +11,7 @@ it.each([
   { before: 90, after: 0 },
   { before: 0, after: 90 },
 ])(
-  "a message expires after $after days while the stale cached setting is $before",
+  "new messages follow a channel's changed expiry of $after days, not the cached $before days (0 means never)",
   async ({ before, after }) => {
     const world = ArchiveWorld.inMemory();
     const [ana, ben] = await talking(world, "Ana", "Ben");

@@ -57,7 +57,7 @@ function expectAllQuoted(channel: OpenChannel): void {
   expect(channel.messages.get().map(({ answers }) => answers?.text)).toEqual(meant);
 }
 
-it("loads a quoted message separately only if it precedes the page, and only once", async () => {
+it("reads a quoted message from the database only if it is older than the loaded messages, and only once", async () => {
   const reads = watchSingleReads();
   const channel = await openGeneral(ana.space);
   expect(reads.mock.calls.length).toBe(perTurn / 2);

@@ -202,7 +202,7 @@ describe("the unread state", () => {
     ["just above the newest gets no divider", 2, false],
     ["far above the newest gets a divider", 30, true],
     ["before all loaded messages gets a divider", 90, true],
-  ])("in a visible channel, a late message that sorts %s", async (_, since, hasLine) => {
+  ])("in a channel on screen, a late-arriving message placed %s", async (_, since, hasLine) => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     await ben.tab.app.setOffline(true);
     await (await openGeneral(ben.space)).post("from the train");
@@ -248,7 +248,7 @@ describe("the unread state", () => {
     expect(again.firstUnread.get()).toBe(keyOf(again, "old 11"));
   });
 
-  it("locates an old message that arrived late by its log entry", async () => {
+  it("looks up unread messages that lie far back in the history by their log entries", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const there = await openGeneral(ben.space);
     for (const text of ["early", "late"]) await there.post(text);

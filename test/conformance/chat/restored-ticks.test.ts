@@ -17,7 +17,7 @@ async function read(who: Talker, text: string): Promise<void> {
 }
 
 it.each([true, false])(
-  "a restored profile shows its own message's delivery status, not the original's (keeps the log id: %s)",
+  "a message written on a device restored from a backup does not take on another message's read status (keeps log id: %s)",
   async (keepsId) => {
     const world = new AppWorld();
     onTestFinished(() => world.end());

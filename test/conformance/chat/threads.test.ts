@@ -165,7 +165,7 @@ it("a thread includes changes that were applied without notifying its tab", asyn
   await thread.shows("Plums!", "Or pears");
 });
 
-it("a thread shows only the messages that remain after the logs are replayed", async () => {
+it("an open thread drops replies and edits that are gone after the device rebuilds its data from the logs", async () => {
   const [ana] = await talking(world, "Ana");
   const { channel, space } = ana;
   const { core } = space;
@@ -333,7 +333,7 @@ it("a message's reply count includes replies on other pages", async () => {
   expect((await answersCounted(await another(ana), question))()).toBe(2);
 });
 
-it("replies applied by an earlier version are counted once a tab becomes the leader", async () => {
+it("replies stored by an earlier app version appear in threads and reply counts once a new leader tab starts", async () => {
   const [ana] = await talking(world, "Ana");
   const question = await farApart(ana);
   const { kv } = ana.space.core.device;
@@ -367,7 +367,7 @@ it.each([
   ["here", 0],
   ["not here", 1],
 ])(
-  "a new reply shows its unloaded parent as pending until it is known to be %s",
+  "a new reply's quote shows as loading until the quoted message is looked up and found to be %s",
   async (state, index) => {
     const [ana] = await talking(world, "Ana");
     const { id, lamport } = await farApart(ana);

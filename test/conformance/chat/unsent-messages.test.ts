@@ -32,7 +32,7 @@ afterEach(() => {
 });
 
 it.each(["stands", "is undone", "is made in another tab", "outlives its page"])(
-  "sends nothing of a deleted message early, if the deletion %s",
+  "a message deleted offline reaches others only if the deletion is undone: the deletion %s",
   async (how) => {
     const [first, ben] = await talking(world, "Ana", "Ben");
     let ana = how === "is made in another tab" ? await another(first) : first;
@@ -130,7 +130,7 @@ async function pauseMove(
 }
 
 it.each(["this", "another"])(
-  "keeps an edit and a deletion made in %s tab during the move",
+  "keeps an edit and a deletion made in %s tab while a newcomer's offline messages are moved below the history",
   async (which) => {
     const [ana, leader] = await offlineNewcomer();
     const ben = which === "this" ? leader : await another(leader);
@@ -151,7 +151,7 @@ it.each(["this", "another"])(
   },
 );
 
-it("keeps the last edit when the page closes during the move", async () => {
+it("keeps the last edit if the page closes while a newcomer's offline messages are moved below the history", async () => {
   const [ana, ben] = await offlineNewcomer();
   await ben.channel.post("one");
   const key = await keyOf(ben, "one");

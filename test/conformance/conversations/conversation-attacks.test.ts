@@ -36,7 +36,7 @@ const names = ({ space }: Person) => space.conversations.get().map(({ name }) =>
 const begin = (person: Person, name: string, ...others: readonly Person[]) =>
   person.tab.app.converse(person.space.tag, { kind: "private", name, others: others.map(idOf) });
 
-it("ignores a conversation offered with an invalid write key", async () => {
+it("ignores an invitation to a conversation that comes with an invalid write key", async () => {
   const [ben, mallory] = await together(world, "Ben", "Mallory");
   const trap = await begin(mallory, "trap", ben);
   await inside(mallory, trap).core.changeRecord((record) => {

@@ -109,7 +109,7 @@ it("drafts, archiving and disappearing messages apply to both merged conversatio
   await expect.poll(() => here.messages.get()[2]?.expiresMs, eventually).toBeDefined();
 });
 
-it("long histories are paged and searched without gaps", async () => {
+it("two duplicate conversations shown as one can be scrolled and jumped through without skipping a message", async () => {
   const all = ["Water on Sunday?", "Away on Sunday"];
   for (let batch = 0; batch < 8; batch++) {
     const texts = Array.from({ length: batch % 2 ? 40 : 200 }, (_, index) => `${batch}.${index}`);

@@ -59,30 +59,33 @@ const unread = ({ space }: Person): string[] =>
 it.each([
   [64, "the sender"],
   [256, "others"],
-])("after %i conversations from %s, each new one is a request", async (count, from) => {
-  const [ana, ben] = await together(world, "Ana", "Ben");
-  const { core, requests } = ben.space;
-  const sender = ana.space.core.me;
-  await receive(ben, count - 1, from === "others" ? core.me : sender);
-  await start(ana, "a", ben);
-  const joined = ["a 1"];
-  await expect.poll(() => unread(ben), eventually).toEqual(joined);
-  const sdk = spaceFacade(ben.tab.app, ben.space, new Lifetime());
-  for (const name of ["b", "c"]) {
-    await start(ana, name, ben);
-    await expect.poll(() => requests.senders.get(), eventually).toEqual([sender]);
-    expect(unread(ben)).toEqual(joined);
-    expect(await sdk.requests?.()).toEqual([sender]);
-    await sdk.acceptRequests?.(sender);
-    joined.push(`${name} 1`);
+])(
+  "after %i conversations started by %s, the user must accept each new one before joining it",
+  async (count, from) => {
+    const [ana, ben] = await together(world, "Ana", "Ben");
+    const { core, requests } = ben.space;
+    const sender = ana.space.core.me;
+    await receive(ben, count - 1, from === "others" ? core.me : sender);
+    await start(ana, "a", ben);
+    const joined = ["a 1"];
     await expect.poll(() => unread(ben), eventually).toEqual(joined);
+    const sdk = spaceFacade(ben.tab.app, ben.space, new Lifetime());
+    for (const name of ["b", "c"]) {
+      await start(ana, name, ben);
+      await expect.poll(() => requests.senders.get(), eventually).toEqual([sender]);
+      expect(unread(ben)).toEqual(joined);
+      expect(await sdk.requests?.()).toEqual([sender]);
+      await sdk.acceptRequests?.(sender);
+      joined.push(`${name} 1`);
+      await expect.poll(() => unread(ben), eventually).toEqual(joined);
+      await expect.poll(() => requests.senders.get(), eventually).toEqual([]);
+    }
+    await start(ana, "d", ben);
+    await expect.poll(() => requests.senders.get(), eventually).toEqual([sender]);
+    await ben.tab.app.setSetting(blockKey(sender), blockValue([]));
     await expect.poll(() => requests.senders.get(), eventually).toEqual([]);
-  }
-  await start(ana, "d", ben);
-  await expect.poll(() => requests.senders.get(), eventually).toEqual([sender]);
-  await ben.tab.app.setSetting(blockKey(sender), blockValue([]));
-  await expect.poll(() => requests.senders.get(), eventually).toEqual([]);
-});
+  },
+);
 
 it("conversations that do not fit on one connection sync over further ones", async () => {
   const { spacesMax } = limits;
@@ -108,7 +111,7 @@ it("conversations that do not fit on one connection sync over further ones", asy
   await expect.poll(() => unread(reloaded), eventually).toEqual(names.map((name) => `${name} 2`));
 });
 
-it("revoking a device withdraws its conversation requests", async () => {
+it("revoking a device withdraws its invitations to conversations that are not accepted yet", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const lost = await alsoOn(world, ana);
   const { senders } = ben.space.requests;

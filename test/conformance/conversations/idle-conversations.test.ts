@@ -182,7 +182,7 @@ it("a follower tab can write to an idle conversation, and an entry left unsent b
   await expect.poll(() => relay.store.heads(tag), eventually).toMatchObject([{ to: head }]);
 });
 
-it("a read mark stored just before closing is not hidden by the summary", async () => {
+it("a conversation read just before the page closes shows no unread messages after a reload", async () => {
   const { tag, ...before } = await pair();
   const ana = await idle(before.ana, tag);
   relay.stop();
@@ -216,7 +216,7 @@ function readerCount({ tab }: Person, tag: SpaceTag): number {
   ).length;
 }
 
-it("in a group, a read mark reaches only the author and the reader's idle device", async () => {
+it("reading a group message is reported to its author and the reader's other device, but not to another member", async () => {
   const { ana, ben, cleo, dan, tag, settled } = await group();
   const phone = await alsoOn(world, ana);
   await expect.poll(() => rows(phone), eventually).toMatchObject([{ unread: 1 }]);
@@ -256,7 +256,7 @@ it("in a group, a read mark made offline is sent by the next page", async () => 
   await expect.poll(() => readerCount(author, tag), eventually).toBe(1);
 });
 
-it("in a group, every member learns that a readmitted one is back", async () => {
+it("when a member is re-added to a group conversation, a third member stops listing their return as pending", async () => {
   const { ana, ben, cleo, tag, settled } = await group();
   await ana.tab.app.leave(tag);
   await expect.poll(() => ana.tab.app.space(tag) === undefined, eventually).toBe(true);
@@ -375,7 +375,7 @@ it("all idle conversations are watched and then opened at a relay that rate-limi
   );
 });
 
-it("an idle conversation checks its files when its space finds one missing at the relay", async () => {
+it("an idle conversation is opened when the relay turns out to have lost a file of its parent space", async () => {
   const { ana, tag } = await alone();
   const files = await ana.space.files();
   const object = await files.keep(new Blob(["plan"]), () => {}, new AbortController().signal);

@@ -52,7 +52,7 @@ async function planned({ tab }: Person, ...places: NotePlace[]) {
   return tab.app.planDeletion(space.tag, notes);
 }
 
-it("names the kind and the readers of every space, including someone who left", async () => {
+it("describes who can read a workspace, a conversation, private notes and a guest link, including someone who left", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const [, theirs] = await conversationOf("private", ana, ben);
   const diary = await written(ana, await onlyMe(ana), "Diary", "Plums");
@@ -80,7 +80,7 @@ it("names the kind and the readers of every space, including someone who left", 
     .toContain("conversation: shed: you, and possibly Ben (left), and anyone added to shed later");
 });
 
-it("a conversation that a block hides keeps its readers, and is counted and exported", async () => {
+it("a conversation hidden by blocking still names its readers, is exported, and reports its unsent changes", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const [{ space: direct }] = await conversationOf("direct", ana, ben);
   const loan = await written(ana, direct, "Loan record", "Owes 50");
@@ -135,7 +135,7 @@ it("reports who can still read the original of a moved note after a deletion", a
 });
 
 it.each(["deleted", "left"])(
-  "finds the first original of a twice-moved note when the second is %s",
+  "deleting a twice-moved note also deletes its first copy, even if the copy or conversation in between was %s",
   async (gap) => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const shared = await board(ana, ben);

@@ -75,7 +75,7 @@ describe("a device's unsent entries", () => {
     expect(holes?.some(({ first }) => first === 50)).toBe(true);
   });
 
-  it("lose their spare copy soon after they are sent", async () => {
+  it("do not accumulate spare copies once they are sent", async () => {
     const world = await DeviceWorld.begin();
     const relay = world.relay(new MemoryRelayStore());
     const ana = await world.device();

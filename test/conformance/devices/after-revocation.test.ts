@@ -47,7 +47,7 @@ async function open(guest: Pick<Person, "tab">, link: string): Promise<void> {
   await untilReads(guest, { space: tag, note: guestNoteId(tag) }, "Dig");
 }
 
-it("thirty guest links made after a revocation all open, and no later space changes its keys", async () => {
+it("thirty guest links made after revoking a device all work, and need no key rotation", async () => {
   const [ana] = await together(world, "Ana");
   const phone = await withPhone(ana);
   const sharing = await sharingOf(ana, await written(ana, ana.space, "Plan", "Dig"));
@@ -65,7 +65,7 @@ it("thirty guest links made after a revocation all open, and no later space chan
   await untilProgress(ana.tab, phone, { Garden: "done" });
 });
 
-it("links made before the revocation has reached their space stay open", async () => {
+it("invite and guest links made while a device's revocation is still in progress keep working", async () => {
   const [ana] = await together(world, "Ana");
   const phone = await withPhone(ana);
   const sharing = await sharingOf(ana, await written(ana, ana.space, "Plan", "Dig"));
@@ -83,7 +83,7 @@ it("links made before the revocation has reached their space stay open", async (
   expect(await gus.tab.app.readInvite(invite)).toMatchObject({ space: "Garden" });
 });
 
-it("a member who revoked a device earlier does not close a guest link by using it", async () => {
+it("a guest link keeps working after it is used by a member who once revoked a device", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const phone = await withPhone(ben);
   await revoke(ben.tab, phone);
@@ -119,7 +119,7 @@ it("a revocation reaches a conversation that another device created without know
   expect(core.record.get().certificates.length).toBeGreaterThanOrEqual(3);
 });
 
-it("a guest link that a revocation closed is replaced, and its guests stay", async () => {
+it("a guest link disabled by revoking a device can be replaced, and its existing guests stay", async () => {
   const [ana] = await together(world, "Ana");
   const phone = await withPhone(ana);
   const sharing = await sharingOf(ana, await written(ana, ana.space, "Plan", "Dig"));
@@ -141,7 +141,7 @@ it("a guest link that a revocation closed is replaced, and its guests stay", asy
     .toEqual(["Ana", "Gus", "Hal"]);
 });
 
-it("an invite is listed as revoked as soon as it is withdrawn, while no owner is online", async () => {
+it("revoking a device immediately lists its user's invite link as revoked, even with no owner online", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const phone = await withPhone(ben);
   const url = await inviteFrom(ben.space);
@@ -152,7 +152,7 @@ it("an invite is listed as revoked as soon as it is withdrawn, while no owner is
 });
 
 it.each(["revoked", "signed out"])(
-  "the new-device notice disappears when the device is %s",
+  "the alert about a member's new device disappears when the device is %s",
   async (how) => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const noticed = () => ben.space.furtherDevices.get().map(({ name }) => name);
@@ -169,7 +169,7 @@ it.each(["revoked", "signed out"])(
   },
 );
 
-it("the notice stays for a new device that revokes the old one", async () => {
+it("other members are still alerted to a user's new device if that device revokes the old one", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await expect.poll(() => ben.space.core.record.get().knownDevices, eventually).toBeDefined();
   const words = await ana.tab.app.recoveryWords();

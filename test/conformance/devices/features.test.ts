@@ -13,7 +13,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-it("a device advertises its features once after an update, for a space and its conversations", async () => {
+it("an updated app announces its features once, and is no longer listed as outdated in the space or its conversations", async () => {
   const silent = vi.spyOn(OwnRegisterStore.prototype, "setItems").mockReturnValue(false);
   const [ana, ben] = await together(world, "Ana", "Ben").finally(() => silent.mockRestore());
   const { me, replica, identity } = ben.space.core;

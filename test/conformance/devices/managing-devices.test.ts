@@ -169,8 +169,8 @@ describe("the recovery seed", () => {
   });
 });
 
-describe("the personal space", () => {
-  it("withholds new keys from a revoked device, including keys from a device that learns of the revocation late", async () => {
+describe("the personal space (a user's settings and list of spaces, synced between their devices)", () => {
+  it("hides later changes from a revoked device, even those made by a device that has not heard of the revocation", async () => {
     const tablet = await alsoOn(world, ana, "tablet");
     await untilIdle(ana.browser, tablet.browser);
     await tablet.tab.app.setOffline(true);
@@ -228,7 +228,7 @@ describe("the personal space", () => {
     await expect.poll(() => app.setting("motto").get(), { timeout: 120_000 }).toBe("Still me");
   }, 180_000);
 
-  it("stays pending after two simultaneous revocations, until one is repeated", async () => {
+  it("is reported as unsafe after two simultaneous device revocations, and syncs new spaces once one is repeated", async () => {
     const tablet = await alsoOn(world, ana, "tablet");
     const [laptop, desktop] = [await recovered(), await alsoOn(world, ana, "desktop")];
     await untilIdle(ana.browser, tablet.browser, laptop.browser, desktop.browser);
@@ -316,14 +316,14 @@ describe("a stolen device", () => {
     await revoke(ana, phone);
   });
 
-  it("cannot pass for a device that is impossible to revoke", async () => {
+  it("is not believed when it claims to hold the identity keys, which would make it impossible to revoke", async () => {
     await phone.tab.app.setSetting(custodyKey(idOf(phone)), "keys");
     await untilSetting(ana, custodyKey(idOf(phone)), "keys");
     const devices = await ana.tab.app.ownDevices();
     expect(devices.get().map(({ custody }) => custody)).toEqual(["words", undefined]);
   });
 
-  it("cannot erase a space: it returns with its conversations and unsent changes", async () => {
+  it("cannot destroy a space by leaving it: the user can restore it with its conversations and unsent changes", async () => {
     const direct = await directMessage(ana, ben, "Between us");
     await untilIdle(ana.browser, phone.browser);
     await ana.tab.app.setOffline(true);
@@ -346,7 +346,7 @@ describe("a stolen device", () => {
     await untilSays(ben.space, ["Before", "Unsent", "Back"]);
   });
 
-  it("is also revoked in a space that approves an earlier join request", async () => {
+  it("is also revoked in a space that approves the user's join request only after the revocation", async () => {
     const orchard = spaceOf(ben.tab, await ben.tab.app.createSpace("Orchard"));
     await untilAt(orchard, relay);
     const link = await orchard.createInvite({

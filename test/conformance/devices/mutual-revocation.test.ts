@@ -34,7 +34,7 @@ const revoke = async ({ tab }: Person, target: Person) =>
 const signOut = async ({ tab }: Person, target: Person) =>
   (await tab.app.deviceManager()).signOut(idOf(target));
 
-it("devices that revoke each other keep the recovery words, as does the one that then revokes again", async () => {
+it("two devices that revoke each other at once both keep the recovery words, until one revokes the other again", async () => {
   // Neither appends its rotation until both have made one.
   const both = Promise.withResolvers<void>();
   const append = vi.spyOn(SpaceCore.prototype, "appendMembership");
@@ -83,7 +83,7 @@ it("refuses to revoke or sign out from a device that has begun to erase itself",
     .toMatchObject([{ isThis: true, isTold: false, custody: "words" }]);
 });
 
-it("does not obey a sign-out from a device that it is revoking", async () => {
+it("a device ignores a remote sign-out from the device that it is revoking", async () => {
   const { locks } = first.space.core.device.platform;
   const isGone = () => first.tab.app.setting(goneKey(idOf(first))).get() !== undefined;
   const isWaiting = async () =>

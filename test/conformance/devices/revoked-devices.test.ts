@@ -217,7 +217,7 @@ it("a revoked device loses direct connections, presence and pushes before the ke
   expect(cleo.tab.app.space(tag)).toBeUndefined();
 });
 
-it("a reader's revocation survives a restart without a relay, and an owner completes it later", async () => {
+it("a read-only member's revocation of their device survives an offline restart, and an owner completes it later", async () => {
   const [ana] = await talking(world, "Ana");
   const arrived = await arrive(world, "Ben");
   const ben = {
@@ -252,7 +252,7 @@ it("a reader's revocation survives a restart without a relay, and an owner compl
   await expectSecret(owner.space, back.space, phone.space);
 });
 
-it("a device that cannot catch up publishes the revocation after ten connected minutes", async () => {
+it("a device that never finishes syncing still announces another device's revocation after ten minutes online", async () => {
   const [ana] = await talking(world, "Ana");
   const phone = await alsoOn(world, ana);
   await idle(ana, phone);
@@ -373,7 +373,7 @@ it("the recovery words alone can revoke the only device, and recover every key a
   }
 });
 
-it("another participant rotates a conversation that only the revoked device has joined", async () => {
+it("if only a user's revoked device had joined a conversation, the other participant rotates its keys", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ben);
   await idle(ana, ben, phone);
@@ -399,7 +399,7 @@ it("another participant rotates a conversation that only the revoked device has 
   await expect.poll(() => textsIn(channel), eventually).toEqual(["Before", "Secret"]);
 });
 
-it("the review of a revoked device lists its invites and grants, and undoes the chosen ones", async () => {
+it("revoking a device lists the invites and role changes that it made, and undoes those that the user chooses", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ana);
   await phone.space.setRole(ben.space.core.me, "reader");
@@ -455,7 +455,7 @@ async function pendingOnBen() {
   return { ana, ben, phone };
 }
 
-it("a revocation stays pending while a device runs an older version, and the keys rotate again after it updates", async () => {
+it("a revocation stays pending while a member uses an outdated app, and the keys rotate again after they update", async () => {
   const { ana, ben, phone } = await pendingOnBen();
   const { core } = ana.space;
   const membership = core.membership.get();
@@ -475,7 +475,7 @@ it("a revocation stays pending while a device runs an older version, and the key
   expect([await supplies(ana, updated), await supplies(ana, phone)]).toEqual([true, false]);
 });
 
-it("an owner excludes older devices, which catch up once they are updated", async () => {
+it("an owner completes a revocation by locking out devices with an outdated app, which catch up once updated", async () => {
   const { ana, ben, phone } = await pendingOnBen();
   const revocations = await ana.tab.app.revocations();
   const status = revocations.inSpace(ana.space.tag);
@@ -500,7 +500,7 @@ it("an owner excludes older devices, which catch up once they are updated", asyn
   await expect.poll(() => status.get(), eventually).toMatchObject({ state: "done", excluded: [] });
 });
 
-it("an excluded device does not get the keys from its member's personal space", async () => {
+it("a device locked out for its outdated app does not get the new keys through its user's other devices", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ana);
   await say(ana.space, phone.space, "Before");
@@ -525,7 +525,7 @@ it("an excluded device does not get the keys from its member's personal space", 
   await expectSecret(ana.space, ben.space, tablet.space);
 });
 
-it("an older device counts in a conversation that it has yet to join", async () => {
+it("an outdated app keeps a revocation pending, even in a conversation it has not joined", async () => {
   const { ana, ben, phone } = await pendingOnBen();
   const others = [ben.space.core.me];
   await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "plans", others });

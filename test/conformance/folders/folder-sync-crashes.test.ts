@@ -143,7 +143,7 @@ it("neither loses nor duplicates text when the command is killed at random momen
   await check(async () => (await command(["notes", "--once"])).output());
 }, 300_000);
 
-it("neither loses nor duplicates text when a run ends just before or after saving its state", async () => {
+it("neither loses nor duplicates text when sync crashes just before or after saving its state", async () => {
   const { sync, below, editBoth, check } = await story();
   for (let round = 0; round < 16; round++) {
     await editBoth();
@@ -175,7 +175,7 @@ it("neither loses nor duplicates text that changes again after a crash at any st
   expect(point).toBeGreaterThan(6);
 }, 300_000);
 
-it("completes a long edit of which only the first entry was stored", async () => {
+it("completes a long edit that a crash left partly stored, and keeps a change made meanwhile", async () => {
   const { space, live } = await syncedFolder();
   const id = (await space.createNote("Long", "start\n")).id as DocumentId;
   const text = `start\n${Array.from({ length: 100 }, (_, at) => `\nline${at}${" word".repeat(300)}\n`).join("")}`;

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { withFiles } from "../../support/synced-folder.ts";
 
-it("restores a directory that is put back, with its folders", async () => {
+it("restores the trashed notes and folders of a directory that is removed and then put back", async () => {
   const all = {
     "README.md": "Read me",
     "Trips/README.md": "Read me",
@@ -31,7 +31,7 @@ it("restores a directory that is put back, with its folders", async () => {
 });
 
 it.for(["moved", "copied", "moved after 0.3.0", "copied before the original was synced"] as const)(
-  "catches up in a folder that was %s",
+  "updates the files, without reverting any note, in a synced folder that was %s",
   async (how) => {
     const { space, live, sync, root, at, home, id, titles, write } = await withFiles({
       "Beds.md": "We dig the north bed in April.\n\nOld paragraph.\n",
@@ -68,7 +68,7 @@ it.for(["moved", "copied", "moved after 0.3.0", "copied before the original was 
   },
 );
 
-it("keeps a file's name when only its folder changes, and gives a second folder long names whole", async () => {
+it("keeps long and unusual file names when their notes move, also in a second synced folder", async () => {
   const long = "2031-05-04 Meeting with the allotment committee about the water supply part";
   const names = [`${long} 1`, `${long} 2`, "What now?"];
   const index = names.map((name) => `[[${name}]]\n`).join("\n");
@@ -106,7 +106,7 @@ it("updates the links to a file that gets another name because its own is taken"
   });
 });
 
-it("restores a file that was truncated to zero bytes, and copies one that lost most of its text", async () => {
+it("restores a file that was truncated to zero bytes, and backs up the text of one that is saved almost empty", async () => {
   const text = "First line\n\nSecond line\n\nThird line\n";
   const { space, sync, write, read } = await withFiles({ "N.md": text });
   write("N.md", "");

@@ -91,7 +91,7 @@ it("restores text that git removed, even if the editor reloads", async () => {
 });
 
 it.for(["root", "below the root", "linked worktree"] as const)(
-  "pauses on another branch or commit until the user returns or adopts it: %s",
+  "pauses syncing on another git branch or commit until the user switches back or passes --adopt-branch: %s",
   async (layout) => {
     const { git, commit, arrive, sync, files, notes } = await repository(layout);
     await arrive();

@@ -58,7 +58,7 @@ async function withNote(text = "_one_ two\n\nthree four\n") {
 }
 
 it.for(["in place", "by rename"] as const)(
-  "merges a save %s at any step of a write, with a crash at any step",
+  "keeps both edits when the user saves %s while sync is rewriting the file, even if sync crashes at any step",
   async (kind) => {
     const { sync, read, saves, arrive, expectBoth } = await withNote();
     for (const crashAt of [undefined, 0, 1, 2, 3]) {
@@ -86,7 +86,7 @@ it.for(["in place", "by rename"] as const)(
   },
 );
 
-it("merges a write to a file that was opened before it was replaced, then removes that file", async () => {
+it("merges text written through a handle opened before sync replaced the file, and later removes the leftover file", async () => {
   const { sync, at, arrive, expectBoth } = await withNote();
   const descriptor = fs.openSync(at("A.md"), "a");
   await arrive("theirs");
@@ -131,7 +131,7 @@ it("deletes nothing if a line is appended, or the old text restored, while the f
   ]);
 });
 
-it("keeps a racing save that cannot be merged", async () => {
+it("backs up a non-UTF-8 file that the user saves while sync is replacing it", async () => {
   const { sync, write, at, arrive } = await withNote();
   const bytes = Buffer.from("Café Zoë", "latin1");
   await arrive("theirs");
@@ -163,7 +163,7 @@ it("keeps a save that races with creating, moving or trashing a file", async () 
   expect(await space.readNote("D")).toBe("edited again\n");
 });
 
-it("completes a move after a crash at any step", async () => {
+it("finishes renaming a note's file after a crash at any step", async () => {
   const { sync, space, files } = await withNote("a");
   let title = "A";
   for (const crashAt of [0, 1, 2, 3]) {
@@ -211,7 +211,7 @@ it.for([
   },
 );
 
-it("merges an outdated save against its own base version, and deletes only text that a save contained", async () => {
+it("a save from a text editor with a stale copy keeps others' newer text, unless an earlier save already contained that text", async () => {
   const { sync, write, read, arrive, expectBoth } = await withNote();
   await arrive("seen");
   await sync();
@@ -236,7 +236,7 @@ it("merges an outdated save against its own base version, and deletes only text 
   await expectBoth(buffer);
 });
 
-it("keeps both words if a save replaces a word that has just arrived", async () => {
+it("keeps both words if a saved file has the user's word where another member's has just arrived", async () => {
   const { sync, write, read, arrive } = await withNote();
   const buffer = read("A.md");
   await arrive("theirs");
@@ -246,7 +246,7 @@ it("keeps both words if a save replaces a word that has just arrived", async () 
   expect(read("A.md")).toMatch(/two (mine theirs|theirs mine)\n/);
 });
 
-it("keeps a member's lines that resemble those of an outdated editor", async () => {
+it("keeps another member's new lines when a text editor saves a stale copy with similar lines", async () => {
   const lists = (first: string, second: string) =>
     `## Ben\n\n- Start\n${first}\n## Ana\n\n- Start\n${second}`;
   const { sync, write, space, read } = await withNote(lists("", ""));
@@ -262,7 +262,7 @@ it("keeps a member's lines that resemble those of an outdated editor", async () 
   }
 });
 
-it("keeps what arrived, and what another program appended, when an outdated editor saves", async () => {
+it("keeps text added by other members and other programs when a text editor saves a stale copy", async () => {
   const { sync, write, read, arrive, expectBoth } = await withNote();
   const buffer = read("A.md");
   await arrive("theirs");
@@ -274,7 +274,7 @@ it("keeps what arrived, and what another program appended, when an outdated edit
   await expectBoth("_one_ two theirs\n\nthree mine four\n\nappended\n");
 });
 
-it("keeps an earlier line when an outdated editor adds the same line as a member", async () => {
+it("keeps both of a member's new lines when a text editor saves a stale copy that adds only the second", async () => {
   const [list, milk] = ["# Shopping\n\n- Kale\n", "- Buy more oat milk\n"];
   const { sync, write, space, expectBoth } = await withNote(list);
   for (const line of ["- Pick up the prescription\n", milk]) {
@@ -286,7 +286,7 @@ it("keeps an earlier line when an outdated editor adds the same line as a member
   await expectBoth(`${list}- Pick up the prescription\n${milk}`);
 });
 
-it("applies any edit to new text if the editor reloads, but no empty or racing save", async () => {
+it("if the text editor reloads changed files, a save may overwrite others' new text, unless it is empty or follows too quickly", async () => {
   const { sync, write, writeLater, at, read, space, expectBoth } = await withNote("- [ ] Dig\n");
   const save = (text: string) => {
     writeLater("A.md", text);

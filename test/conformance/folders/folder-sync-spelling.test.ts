@@ -48,7 +48,7 @@ const lines = [
   "<div class=x>raw</div>",
 ];
 
-it("writes any Markdown to a second folder as typed, and syncs a one-word change", async () => {
+it("arbitrary Markdown reaches a second synced folder unchanged, and a one-word edit changes only that word", async () => {
   const piece = fc.oneof(
     fc.constantFrom(...lines),
     fc.constantFrom(...examples),
@@ -241,21 +241,24 @@ it("rewrites link definitions when their note or target moves", async () => {
   expect([a.files(), b.files()]).toEqual([edited, edited]);
 });
 
-it.skipIf(process.platform === "win32")("gives a second folder the names as typed", async () => {
-  const files = {
-    "Q: A?/What now?.md": "![](<at 10:30.png>)\n",
-    "Q: A?/at 10:30.png": "picture",
-    "Aux.md": "[[What now?]] and [it](Q%3A%20A%3F/What%20now%3F.md)\n",
-    'Etc/"So" <it> goes*...md': "text",
-  };
-  const { a, b, both, live, id } = await twoFolders(files);
-  expect(b.files()).toEqual(files);
-  await live.renameNote(id("Aux"), "~$ignored");
-  await both();
-  expect([a.files(), b.files()]).toEqual([files, files]);
-});
+it.skipIf(process.platform === "win32")(
+  "keeps file names with special characters unchanged in a second synced folder",
+  async () => {
+    const files = {
+      "Q: A?/What now?.md": "![](<at 10:30.png>)\n",
+      "Q: A?/at 10:30.png": "picture",
+      "Aux.md": "[[What now?]] and [it](Q%3A%20A%3F/What%20now%3F.md)\n",
+      'Etc/"So" <it> goes*...md': "text",
+    };
+    const { a, b, both, live, id } = await twoFolders(files);
+    expect(b.files()).toEqual(files);
+    await live.renameNote(id("Aux"), "~$ignored");
+    await both();
+    expect([a.files(), b.files()]).toEqual([files, files]);
+  },
+);
 
-it("gives a file its encoding when the note arrives before its text", async () => {
+it("writes a file with its original byte order mark and line endings, even if the note's text arrives after the note", async () => {
   const { space, live, sync, read } = await syncedFolder();
   const id = (await space.createNote("A")).id as DocumentId;
   await sync();
@@ -273,7 +276,7 @@ it("gives a file its encoding when the note arrives before its text", async () =
   expect(read("A.md")).toBe("\uFEFFOne\r\n\r\nTwo\r\n");
 });
 
-it("leaves a link as typed whose name fits several notes equally", async () => {
+it("does not rewrite a wiki link that matches several notes of the same name", async () => {
   const namesakes = Array.from({ length: 8 }, (_, at) => [`${at}/Index.md`, `index ${at}`]);
   const files = Object.fromEntries([...namesakes, ["A.md", "See [[Index|it]]\n"]]) as Files;
   const { a, b, both } = await twoFolders(files);
@@ -296,7 +299,7 @@ it("merges front matter by key, also of files that were never synced", async () 
   expect([a.files(), b.files()]).toEqual([wanted, wanted]);
 });
 
-it("continues from the state of version 0.3 without an edit", async () => {
+it("changes nothing in a folder last synced by version 0.3, and syncs later edits", async () => {
   const text = "* See [the lease](lease.pdf) before Friday\n\n[plan](Plan.md) \\[due:: 1\\]\n";
   const { space, live, sync, write, read, state, root } = await syncedFolder();
   for (const [path, each] of Object.entries({ "A.md": text, "Plan.md": "p", "lease.pdf": "l" }))

@@ -69,7 +69,7 @@ it("parses every saved variant of a file to the same note, and rewrites none", a
   expect(await sync()).toEqual(["latin.md: It is not UTF-8 or UTF-16 text. Save it as UTF-8."]);
 });
 
-it("follows renames and moves on both sides with the same notes", async () => {
+it("syncs renames and moves in both directions without creating new notes", async () => {
   const { live, sync, write, files, at, move, note, id } = await withFiles({
     "A.md": "a",
     "B.md": "b",
@@ -102,7 +102,7 @@ it("follows renames and moves on both sides with the same notes", async () => {
   expect(await sync()).toEqual([]);
 });
 
-it("gives every title a safe name, and stays out of hidden folders and links", async () => {
+it("gives every note a safe, unique file name, and ignores hidden folders and symbolic links", async () => {
   const { space, live, sync, home, at, root, titles } = await withFiles({
     "Why?.md": "a",
     "Linked.md": "![](../outside/Other.md) ![[Out/Other.md]]",
@@ -177,7 +177,7 @@ it("restores a note that was trashed before the file's edit could be sent", asyn
   expect(await sync()).toEqual(["restore note: A.md"]);
 });
 
-it("a sent edit overrides a move to the trash only if the two were concurrent", async () => {
+it("an edited file survives its note being trashed only if the trashing device had not seen the edit", async () => {
   const { space, sync, write, files, id, home, live, joined } = await withFiles({
     "A.md": "a",
     "Old/B.md": "b",
@@ -260,7 +260,7 @@ it("does not restore a note that was made private while its file was edited", as
   expect(read(".trash/A.md")).toBe("a edited");
 });
 
-it("stops at an empty or missing folder, and restores it on request", async () => {
+it("refuses to sync an emptied or missing folder, and restores its files on request", async () => {
   const { sync, at, root, files, titles } = await withFiles({ "A.md": "a\n" });
   fs.rmSync(at("A.md"));
   await expect(sync()).rejects.toThrow("has no notes any more. Nothing was deleted.");
@@ -270,7 +270,7 @@ it("stops at an empty or missing folder, and restores it on request", async () =
   expect([files(), await titles()]).toEqual([{ "A.md": "a\n" }, ["A"]]);
 });
 
-it("joins a file and a note of the same name that were never synced", async () => {
+it("merges the text of a file and a note of the same name that were never synced", async () => {
   const { space, sync, write, files } = await syncedFolder();
   await space.createNote("Today", "# Log\n\n- shared\n- theirs\n");
   write("Today.md", "# Log\n* shared\n* mine\n");
@@ -279,7 +279,7 @@ it("joins a file and a note of the same name that were never synced", async () =
   expect(await space.readNote("Today")).toBe("# Log\n\n- shared\n- theirs\n- mine\n");
 });
 
-it("keeps a reader's own edits in the folder", async () => {
+it("does not overwrite a file that a read-only member edited, and reports that the edit cannot be sent", async () => {
   const { space, sync, write, read } = await syncedFolder("reader");
   await space.createNote("A", "a");
   await sync();
@@ -289,7 +289,7 @@ it("keeps a reader's own edits in the folder", async () => {
   expect(read("A.md")).toBe("mine");
 });
 
-it("removes the files of late notes that a read-only device undoes, unless they were edited locally", async () => {
+it("on a read-only device, trashes the files of notes rejected after their author's demotion, unless edited locally", async () => {
   const { space, joined, live, home, sync, write, read, files } = await syncedFolder("reader");
   const [{ app }, { core }] = [runtimeOf(space), runtimeOf(joined).space];
   const poll = <Value>(get: () => Value) => expect.poll(get, { timeout: 30_000 });
@@ -387,7 +387,7 @@ it("waits for an editor that truncates the file or moves it aside", async () => 
   expect(await space.readNote("A")).toBe("saved\n");
 });
 
-it("keeps keys out of the folder, and private notes unless asked", async () => {
+it("refuses to sync a folder that holds the device's keys, and syncs private notes only with --private", async () => {
   const { joined, sync, files, command, titles } = await withFiles({ "A.md": "a" });
   const { app, space, life } = runtimeOf(joined);
   const own = app.space(await app.onlyMe(space.tag)) as typeof space;

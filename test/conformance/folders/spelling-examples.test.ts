@@ -18,7 +18,7 @@ function firstSave(text: string) {
   return { content: edit.content, base, shared: withChanges(new Map(), changes) };
 }
 
-it("gives a second folder each CommonMark example as typed", () => {
+it("every CommonMark example is unchanged after conversion to a note and back to a file", () => {
   const arrived = examples.map((text) => {
     const { content, shared } = firstSave(text);
     return new NextText(links, record, content, shared).base.text;
@@ -26,6 +26,6 @@ it("gives a second folder each CommonMark example as typed", () => {
   expect(arrived).toEqual(examples);
 });
 
-it("stores nothing for a text that is typed as Skein prints it", () => {
+it("stores no extra formatting data for Markdown that is already in the style Skein writes", () => {
   expect(firstSave("# Plan\n\n- [ ] Pay rent [due:: 2031-05-04]\n").shared.size).toBe(0);
 });

@@ -18,7 +18,7 @@ afterEach(() => {
   return world.end();
 });
 
-it("waits for a write that a timer has yet to start", async () => {
+it("the untilIdle test helper waits for a write that a timer has yet to start", async () => {
   const { browser, tab } = await arrive(world, "Ana");
   await untilIdle(browser);
   const tag = await tab.app.createSpace("Garden");
@@ -26,7 +26,7 @@ it("waits for a write that a timer has yet to start", async () => {
   expect(tab.app.setting(ownSpaceKey(tag)).get()).toBeDefined();
 });
 
-it("leaves no background write behind after the common set-up", async () => {
+it("no background write happens after the shared test setup returns", async () => {
   // Lease renewal is periodic maintenance. It would start during this test if set-up took ten seconds.
   vi.spyOn(LeaderFiles.prototype, "connected").mockImplementation(() => {});
   const people = await talking(world, "Ana", "Ben", "Cleo");
@@ -47,7 +47,7 @@ it("waits until a follower tab's message is stored on another device's slow disk
   await posting;
 });
 
-it("reports data in transit that the receiver has not heard of", async () => {
+it("reports both devices as busy while a sent message has not arrived", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   vi.spyOn(ObjectSocket.prototype, "deliver").mockImplementation(() => {});
   await ana.channel.post("Plums");

@@ -21,8 +21,8 @@ it(
   3 * hourMs,
 );
 
-describe("a virtual-time run", { tags: "real-time" }, () => {
-  it("repeats exactly from its seed", async () => {
+describe("code that runs on a simulated clock", { tags: "real-time" }, () => {
+  it("gives the same result for the same random seed", async () => {
     const outcomeOf = async (seed: number) => {
       return onVirtualTime({ seed, cryptoMsMax: 2, pauseMsMax: 20 }, async (kernel) => {
         const world = new AppWorld();
@@ -42,7 +42,7 @@ describe("a virtual-time run", { tags: "real-time" }, () => {
     expect(await outcomeOf(1)).toEqual(first);
   });
 
-  it("computes what WebCrypto computes", async () => {
+  it("gets the same cryptographic results as with real WebCrypto", async () => {
     const results = async () => {
       const suite = await webSuite();
       const [seed, nonce] = [new Uint8Array(32).fill(7), new Uint8Array(12)];
@@ -65,7 +65,7 @@ describe("a virtual-time run", { tags: "real-time" }, () => {
     expect(await onVirtualTime({}, results)).toEqual(await results());
   });
 
-  it("stops the clock for real work, and restores the globals", async () => {
+  it("does not advance the clock during real I/O, and has the global timers restored afterwards", async () => {
     const globals = () => [setTimeout, sleep, Date, BroadcastChannel, navigator.locks];
     const before = globals();
     await onVirtualTime({}, async (kernel) => {
@@ -79,7 +79,7 @@ describe("a virtual-time run", { tags: "real-time" }, () => {
     expect(globals()).toEqual(before);
   });
 
-  it("leaves WebCrypto working if a spy is restored after the run", async () => {
+  it("leaves WebCrypto working if a spy is restored afterwards", async () => {
     const digest = () => crypto.subtle.digest("SHA-256", new Uint8Array(1));
     const expected = await digest();
     const spy = await onVirtualTime({}, async () => vi.spyOn(crypto.subtle, "digest"));
@@ -88,7 +88,7 @@ describe("a virtual-time run", { tags: "real-time" }, () => {
     expect(await onVirtualTime({}, digest)).toEqual(expected);
   });
 
-  it("reports a deadlock, a timer that throws, and real work in a test", async () => {
+  it("fails on a deadlock, a timer that throws, or undeclared real I/O", async () => {
     await expect(onVirtualTime({}, () => new Promise(() => {}))).rejects.toThrow("Deadlock");
     const throwing = onVirtualTime({}, async () => {
       setTimeout(() => JSON.parse("?") as never, 1);

@@ -4,7 +4,7 @@ import { arrive, joined, together, untilMembers } from "../../support/app-people
 import { AppWorld } from "../../support/app-world.ts";
 import { untilIdle } from "../../support/idle.ts";
 
-it("creates an invite when the keys rotate during the request", async () => {
+it("creates a working invite even if the keys rotate while the relay is being asked for it", async () => {
   const world = new AppWorld();
   onTestFinished(() => world.end());
   world.relay();

@@ -103,7 +103,7 @@ it("no device encrypts with a key forged by an editor, with or without a relay",
   expect(used.size).toBe(1);
 });
 
-it("a holder of the first admin key cannot become the founder under another identity", async () => {
+it("a stranger with an owner's keys cannot join by claiming to be the space's founder", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.space.setRole(ben.space.core.me, "owner");
   const { record, tag } = ben.space.core;
@@ -126,7 +126,7 @@ it("a holder of the first admin key cannot become the founder under another iden
   expect(members.get().map(({ name }) => name)).toEqual(["Ana", "Ben"]);
 });
 
-it("an entry with a nonexistent dependency does not stop owners from granting keys and revoking links", async () => {
+it("an entry that depends on a nonexistent entry does not stop owners from sharing new keys and revoking links", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const link = await inviteFrom(ana.space);
   const cleo = await arrive(world, "Cleo");

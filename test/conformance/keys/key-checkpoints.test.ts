@@ -51,7 +51,7 @@ afterEach(() => {
 const granted = async ({ core }: LiveSpace) =>
   (await readEpochs(core)).all.filter((epoch) => !isRetired(epoch)).map(({ n }) => n);
 
-it("serves a newcomer and a returning member from a confirmed snapshot without old grants", async () => {
+it("a newcomer and a returning member can read all messages from a snapshot that omits old key rotations", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await rotate(ana.space, 2);
   await untilIdle(ana.browser, cleo.browser);
@@ -81,7 +81,7 @@ it("serves a newcomer and a returning member from a confirmed snapshot without o
   expect(await relay.store.certificate(tag)).toMatchObject({ n: 14 });
 });
 
-it("enforces a removal that an offline owner made from a key that is retired meanwhile", async () => {
+it("a member removed by an offline owner is locked out, even if the keys were rotated many times meanwhile", async () => {
   const [ana, ben, eve] = await talking(world, "Ana", "Ben", "Eve");
   await ana.space.setRole(ben.space.core.me, "owner");
   await rotate(ana.space, 1);
@@ -101,7 +101,7 @@ it("enforces a removal that an offline owner made from a key that is retired mea
     expect(eve.space.core.keyring.has(space.core.keyring.current)).toBe(false);
 });
 
-it("waits for an older device until it has been unused for 90 days", async () => {
+it("keeps the records of old key rotations until a device with an outdated app has been unused for 90 days", async () => {
   vi.spyOn(OwnRegisterStore.prototype, "setItems").mockReturnValue(false);
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await rotate(ana.space, 13);
@@ -121,7 +121,7 @@ it("waits for an older device until it has been unused for 90 days", async () =>
   expect(await grantsAfter(2)).toBe(3);
 });
 
-it("archives a retired key that only the log granted", async () => {
+it("a returning member gets a key from an offline rotation even after the entry that shared it was pruned", async () => {
   const [ana, , cleo] = await talking(world, "Ana", "Ben", "Cleo");
   const { core, tag } = ana.space;
   for (const { tab } of [cleo, ana]) await tab.app.setOffline(true);

@@ -70,7 +70,7 @@ async function succeed(ana: Talker): Promise<Person> {
   return { ...cleo, space };
 }
 
-it("reports that it is waiting for keys, and syncs both ways once an owner is online", async () => {
+it("a device that missed many key rotations shows that it is waiting for an owner, and syncs once one is online", async () => {
   const { ana, ben } = await benGoesAway();
   await rotate(ana.space, 8);
   await ana.channel.post("Meanwhile");
@@ -91,7 +91,7 @@ it("reports that it is waiting for keys, and syncs both ways once an owner is on
   }
 });
 
-it("readmits a member whose rotations an earlier relay deleted without a trace", async () => {
+it("a returning member syncs again even if an outdated relay kept no trace of the key rotations they missed", async () => {
   const earlier = vi.spyOn(relay.store, "putMarkers").mockResolvedValue();
   const { ana, ben } = await benGoesAway();
   await rotate(ana.space, 16);
@@ -99,7 +99,7 @@ it("readmits a member whose rotations an earlier relay deleted without a trace",
   await expectReturn(ben, await succeed(ana));
 });
 
-it("gives the keys to a device restored from the recovery words", async () => {
+it("a device restored from the recovery words can read a space after missing many key rotations", async () => {
   const { ana, ben } = await benGoesAway();
   await rotate(ana.space, 16);
   await ana.channel.post("Meanwhile");
@@ -108,7 +108,7 @@ it("gives the keys to a device restored from the recovery words", async () => {
   expect(recovered.core.me).toBe(ben.space.core.me);
 });
 
-it("tells a member who was removed meanwhile, and gives them no keys", async () => {
+it("a member removed during a long absence learns of the removal, and gets no new keys", async () => {
   const { ana, ben } = await benGoesAway();
   const { record, me } = ben.space.core;
   const { contentKeys } = record.get();
@@ -119,7 +119,7 @@ it("tells a member who was removed meanwhile, and gives them no keys", async () 
   expect(record.get().contentKeys).toEqual(contentKeys);
 });
 
-it("lets a later owner refill an empty relay and readmit a member after 520 rotations", async () => {
+it("after 520 key rotations, a new owner can refill a wiped relay and let a long-absent member sync again", async () => {
   const { ana, ben } = await benGoesAway();
   await rotate(ana.space, 520, 40);
   const cleo = await succeed(ana);
@@ -138,7 +138,7 @@ it("updates the keys of a relay restored from a backup that is many rotations ol
   await expectReturn(ben, ana);
 });
 
-it("completes a certificate chain although the log has a certificate with an invalid signature", async () => {
+it("a returning member syncs again although the log has a key rotation with an invalid signature", async () => {
   const { ana, ben } = await benGoesAway();
   await rotate(ana.space, 16);
   const { core } = ana.space;
@@ -148,7 +148,7 @@ it("completes a certificate chain although the log has a certificate with an inv
   await expectReturn(ben, await succeed(ana));
 });
 
-it("completes a certificate chain with a key rotation that only the relay received", async () => {
+it("a returning member syncs again although one of the missed key rotations was sent only to the relay", async () => {
   const { ana, ben } = await benGoesAway();
   await handBack(ana.space.core, async (request) => {
     const context = { store: relay.store, suite: relaySuite() };
@@ -163,7 +163,7 @@ it("completes a certificate chain with a key rotation that only the relay receiv
   await expectReturn(ben, await succeed(await another(ana)));
 });
 
-it("readmits an owner whose losing key rotation displaced the first certificate from the handshake", async () => {
+it("a returning owner syncs again after rotating the keys offline while another owner rotated them many times", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.space.setRole(ben.space.core.me, "owner");
   await rotate(ana.space, 13);
@@ -179,7 +179,7 @@ it.each([
   [8, "still has"],
   [24, "has deleted"],
 ])(
-  "readmits a device that has %i keys from the log whose rotations the relay %s",
+  "a returning device syncs again after getting %i newer keys from a peer, whose rotations the relay %s",
   async (count) => {
     const { ana, ben } = await benGoesAway();
     await rotate(ana.space, count);
@@ -197,7 +197,7 @@ it.each([
   },
 );
 
-it("readmits a member through a new invite while nobody is online", async () => {
+it("a member who missed too many key rotations reconnects through a new invite while nobody else is online", async () => {
   const { ana, ben } = await benGoesAway();
   await rotate(ana.space, 24);
   const link = await inviteFrom(ana.space);
@@ -209,7 +209,7 @@ it("readmits a member through a new invite while nobody is online", async () => 
   await expectReturn(ben, await another(ana));
 });
 
-it("reads what a device wrote between getting the newest keys and reading their rotations", async () => {
+it("others can read a message that a returning device wrote with the newest keys before it had caught up on the log", async () => {
   const { ana, ben } = await benGoesAway();
   const eves = await joined((await arrive(world, "Eve")).tab, await inviteFrom(ana.space));
   await ben.tab.app.setOffline(false);

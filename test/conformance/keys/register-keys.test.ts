@@ -8,7 +8,7 @@ import { untilIdle } from "../../support/idle.ts";
 import { jpegHeader } from "../../support/jpeg-header.ts";
 import { rotate } from "../../support/turnover.ts";
 
-it("reads a register whose combined key no log entry uses", async () => {
+it("decrypts a member's profile photo that is encrypted with a derived key that no log entry uses", async () => {
   const world = new AppWorld();
   world.relay();
   const [ana, ben] = await talking(world, "Ana", "Ben");

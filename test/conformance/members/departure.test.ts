@@ -87,7 +87,7 @@ it("keeps private notes as a separate space after their workspace is deleted, un
 }, 120_000);
 
 it.each(["first", "further"])(
-  "keeps %s private notes of a device that missed the deletion",
+  "keeps a user's %s private notes written on an offline device while their workspace was deleted",
   async (which) => {
     const [ana, ben] = await talking(world, "Ana", "Ben");
     const phone = await alsoOn(world, ben);
@@ -106,7 +106,7 @@ it.each(["first", "further"])(
   120_000,
 );
 
-it("offers kept notes on a device from which the space was deleted earlier", async () => {
+it("a deleted workspace's private notes can be restored on a device that had already removed its copy of the workspace", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ben);
   const tag = await writePrivately(ben, "Plums");
@@ -178,7 +178,7 @@ it("keeps a private note that reached the relay but not the device that left", a
   expect(await exported(phone.tab)).toContain("Quinces");
 }, 120_000);
 
-it("keeps a conversation that was left elsewhere", async () => {
+it("a device with an unsent message keeps a conversation that the user left on another device", async () => {
   const { phone, conversation, jam, leaveAndReconnect } = await withPhone();
   await jam.post("Quinces");
   await leaveAndReconnect(conversation.tag);
@@ -200,7 +200,7 @@ it("leaves a space without confirmation once all changes are sent", async () => 
   await expect.poll(() => textsIn(ana.channel), eventually).toContain("Quinces");
 }, 120_000);
 
-it("sends the kept changes when the user joins again", async () => {
+it("a message left unsent when the user left the space on another device is sent once they rejoin", async () => {
   const { ana, ben, phone, leaveAndReconnect } = await withPhone();
   await phone.channel.post("Quinces");
   await leaveAndReconnect();

@@ -66,7 +66,7 @@ it("revokes an offline member's invite links, but keeps approval links, members 
   await untilNewKeys(ana.space, 2);
 });
 
-it("waits for the relay across the reconnection that new keys cause", async () => {
+it("removing a member finishes only after invite links are revoked, although the key rotation forces a reconnect", async () => {
   world.stallsMsMax = 150;
   const [ana, ...others] = await together(world, "Ana", "Ben", "Cleo", "Dan");
   for (const other of others) {
@@ -84,7 +84,7 @@ it("leaves other invite links open after a removal without endInvites", async ()
   expect(await served(link)).toEqual([true]);
 });
 
-it("deletes the links that an offline remover missed before the relay gets new keys", async () => {
+it("an owner who removed a member offline revokes invite links made meanwhile before giving the relay the new keys", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   ana.browser.online.set(false);
   await remove(ana, cleo);
@@ -116,7 +116,7 @@ it("deletes the links that an offline remover missed before the relay gets new k
   ).toEqual(["Ana", "Ben", "Dan"]);
 });
 
-it("revokes a link that was created after only one of two concurrent removals", async () => {
+it("revokes an invite link made after one member's removal when a concurrent offline removal arrives", async () => {
   const [ana, ben, cleo, dan] = await together(world, "Ana", "Ben", "Cleo", "Dan");
   await ana.space.setRole(ben.space.core.me, "owner");
   await expect.poll(() => ben.space.myRole.get(), eventually).toBe("owner");
@@ -131,7 +131,7 @@ it("revokes a link that was created after only one of two concurrent removals", 
   expect(await served(link)).toEqual([false]);
 });
 
-it("ends the primary owner's owner link when another owner removes someone", async () => {
+it("the primary owner's invite link for new owners is revoked when another owner removes a member", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   await ana.space.setRole(ben.space.core.me, "owner");
   const link = await inviteFrom(ana.space, "owner");
@@ -143,7 +143,7 @@ it("ends the primary owner's owner link when another owner removes someone", asy
   await untilClosed(ben);
 });
 
-it("recognizes an earlier version's approval link only by its creator's request keys", async () => {
+it("a removal spares an outdated app's invite link only if the link's own creator marked it as needing approval", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const links = [];
   for (const { space } of [ana, ben]) {
@@ -166,7 +166,7 @@ async function publish({ space }: Person, title: string): Promise<void> {
 const publishedOn = ({ space }: Person) =>
   space.notes.get().flatMap(({ title, published }) => (published ? title : []));
 
-it("stops publishing notes, also unsynced ones, but not those published afterwards", async () => {
+it("removing a member unpublishes notes, even those the remover has not seen, but not notes published afterwards", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   await publish(ben, "Known");
   await idle(ana, ben);
@@ -187,7 +187,7 @@ it("stops publishing notes, also unsynced ones, but not those published afterwar
   expect(ben.space.publishing.carriers.get().size).toBe(0);
 });
 
-it("ends a guest link for new guests only, and lets its host replace it", async () => {
+it("removing a member closes a guest link to new guests only, and its creator can replace it", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   const plan = await written(ben, ben.space, "Plan", "Dig");
   const sharing = await sharingOf(ben, plan);

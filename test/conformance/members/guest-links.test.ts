@@ -150,14 +150,14 @@ it("a member of a private relay shares a private note with readers, within the q
   await Promise.all([gus, hal].map(untilOut));
 });
 
-it("a link's preview names a note", async () => {
+it("a guest link's preview shows the note's title, and says that it is a note", async () => {
   const [ana] = await together(world, "Ana");
   const plan = await written(ana, ana.space, "Plan", "Dig");
   const link = await (await sharingOf(ana, plan)).createLink("reader");
   expect(await ana.tab.app.readInvite(link)).toMatchObject({ space: "Plan", isNote: true });
 });
 
-it("a link ends when its host becomes a reader with changes that cannot be sent", async () => {
+it("a guest link is revoked when its creator is made read-only, even if they have unsent changes", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const plan = await written(ben, ben.space, "Plan", "Dig");
   const link = await (await sharingOf(ben, plan)).createLink("reader");
@@ -172,7 +172,7 @@ it("a link ends when its host becomes a reader with changes that cannot be sent"
   expect(await ana.tab.app.join(link)).toMatchObject({ reason: "unknown or revoked" });
 });
 
-it("a link ends when its removed host recovers on a device that cannot read the space", async () => {
+it("a guest link is revoked when its creator, removed while offline, recovers their account on a new device", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const plan = await written(ben, ben.space, "Plan", "Dig");
   const link = await (await sharingOf(ben, plan)).createLink("reader");
@@ -187,7 +187,7 @@ it("a link ends when its removed host recovers on a device that cannot read the 
 });
 
 it.each(["leaves", "is removed", "finds the note deleted"])(
-  "links end when their host %s",
+  "a guest link stops working when its creator %s",
   async (how) => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const plan = await written(ben, ben.space, "Plan", "Dig");
@@ -235,7 +235,7 @@ async function hosting() {
   return { ana, ben, gus, plan, link };
 }
 
-it("a link survives undoing a move to the trash, and copies nothing in between", async () => {
+it("guest edits do not reach a note while it is in the trash, and the link works again once it is restored", async () => {
   const { ana, ben, gus, plan, link } = await hosting();
   await ana.space.trashNote(plan.note, true);
   await append(gus, gus.copy, "Sow");
@@ -283,7 +283,7 @@ async function untilClosed({ space }: Person): Promise<void> {
     .toMatchObject([{ isClosed: true }]);
 }
 
-it("revocation keeps the guests' threads with the note, and a guest's unsent text with the guest", async () => {
+it("revoking a guest link copies the guests' comments to the note, and leaves unsent text on the guest's device", async () => {
   const { ana, ben, gus, plan } = await hosting();
   await comment(ana, plan, ["Between ourselves"]);
   await append(gus, gus.copy, "Dig again");
@@ -334,7 +334,7 @@ it("revocation keeps the guests' threads with the note, and a guest's unsent tex
 });
 
 it.each(["at once", "after waiting for a lost device"])(
-  "what a guest sends while being removed reaches the note of a host who leaves %s",
+  "a guest's last edit and comment reach the note when the link's creator leaves the space %s",
   async (when) => {
     const { ana, ben, gus, plan } = await hosting();
     if (when !== "at once") {
@@ -368,7 +368,7 @@ it.each(["at once", "after waiting for a lost device"])(
 );
 
 it.each(["returns", "is lost"])(
-  "comments reach a trashed note once if one of two devices stops halfway and %s",
+  "guest comments are copied to a trashed note exactly once, even if the copying device crashes halfway and %s",
   async (fate) => {
     const { ana, ben, gus, plan } = await hosting();
     const phone = await alsoOn(world, ben);
@@ -407,7 +407,7 @@ it.each(["returns", "is lost"])(
 );
 
 it.each(["a revocation", "the host's removal"])(
-  "edits not yet merged before %s become a private note of the host",
+  "guest edits not yet merged before %s become a private note of the link's creator",
   async (cause) => {
     const { ana, ben, gus, plan, link } = await hosting();
     const hal = await visit(link, "Hal");
@@ -437,7 +437,7 @@ it.each(["a revocation", "the host's removal"])(
   },
 );
 
-it("closing a read link adds no comment that a relay accepted from its guest", async () => {
+it("revoking a read-only guest link does not copy a guest's forged comment to the note", async () => {
   const [ana] = await together(world, "Ana");
   const plan = await written(ana, ana.space, "Plan", "Dig");
   const sharing = await sharingOf(ana, plan);
@@ -462,21 +462,24 @@ it("closing a read link adds no comment that a relay accepted from its guest", a
   expect(await threadsAt(ana, plan)).toEqual([]);
 });
 
-it.each(["revoking", "trashing"])("a host who leaves merges nothing after %s", async (how) => {
-  const { ana, ben, gus, plan } = await hosting();
-  await ben.tab.app.setOffline(true);
-  const { sync } = spaceOf(ben.tab, gus.space.tag);
-  await expect.poll(() => sync.get().network.kind, eventually).not.toBe("connected");
-  if (how === "revoking") await (await sharingOf(ben, plan)).revokeLink(gus.space.tag);
-  else await ben.space.trashNote(plan.note, true);
-  await append(ben, gus.copy, "Sow");
-  await ben.tab.app.leave(ben.space.tag);
-  await ben.tab.app.setOffline(false);
-  await untilClosed(ana);
-  expect(await linesOf(ana, plan)).toEqual(["Dig"]);
-});
+it.each(["revoking", "trashing"])(
+  "after %s, edits to the guests' copy stay out of the shared note even when the link's creator leaves",
+  async (how) => {
+    const { ana, ben, gus, plan } = await hosting();
+    await ben.tab.app.setOffline(true);
+    const { sync } = spaceOf(ben.tab, gus.space.tag);
+    await expect.poll(() => sync.get().network.kind, eventually).not.toBe("connected");
+    if (how === "revoking") await (await sharingOf(ben, plan)).revokeLink(gus.space.tag);
+    else await ben.space.trashNote(plan.note, true);
+    await append(ben, gus.copy, "Sow");
+    await ben.tab.app.leave(ben.space.tag);
+    await ben.tab.app.setOffline(false);
+    await untilClosed(ana);
+    expect(await linesOf(ana, plan)).toEqual(["Dig"]);
+  },
+);
 
-it("a host who leaves merges the last edits, and has no link after rejoining", async () => {
+it("when a guest link's creator leaves, the last edits reach the note, and rejoining does not bring the link back", async () => {
   const { ana, ben, gus, plan } = await hosting();
   await comment(gus, gus.copy, ["Why?"]);
   await idle(ben, gus);
@@ -498,7 +501,7 @@ it("a host who leaves merges the last edits, and has no link after rejoining", a
   await expect.poll(() => [links.get(), closingLinks.get()], eventually).toEqual([[], []]);
 });
 
-it("text that two of the host's devices merged independently appears in the note once", async () => {
+it("a guest's edit appears in the note once, even if two devices merged it independently", async () => {
   const { ana, ben, gus, plan } = await hosting();
   const phone = await alsoOn(world, ben);
   await untilHas(phone.tab, gus.space);
@@ -522,7 +525,7 @@ it("text that two of the host's devices merged independently appears in the note
   await expect.poll(() => linesOf(gus, gus.copy), eventually).toEqual(["Dig deep", "Sow"]);
 });
 
-it("no merge runs while only half of an earlier one has arrived", async () => {
+it("guest edits are not merged until an earlier merge shows in both the note and the guests' copy", async () => {
   const { ben, gus, plan } = await hosting();
   const [source, guests] = [{ ...plan, space: ben.space }, spaceOf(ben.tab, gus.space.tag)];
   await withNote(source, (note) => countMerge(guests.core, gus.copy.note, note));

@@ -93,7 +93,7 @@ describe.each([
   ["has every entry", false],
   ["joined from a snapshot", true],
 ])("a reader who %s", (_name, isFromSnapshot) => {
-  it("undoes a removed member's late changes in every tab, and reapplies them after readmission", async () => {
+  it("undoes in every tab what a member wrote before learning of their removal, and reapplies it if they are readmitted", async () => {
     const { ana, ben, cleo, note, message } = await garden(isFromSnapshot);
     const tabs = [cleo, await another(cleo)];
     const views = await Promise.all(tabs.map(({ space }) => space.openNote(note)));
@@ -150,7 +150,7 @@ describe.each([
   }, 600_000);
 });
 
-it("keeps a removed member's late changes if a member with write access has applied them", async () => {
+it("keeps a message sent before its author learned of their removal, if a member with write access has received it", async () => {
   const { ana, ben, cleo } = await garden();
   const dev = await join(ana, "Dev", "editor");
   await untilIdle(ana.browser, dev.browser);
@@ -164,7 +164,7 @@ it("keeps a removed member's late changes if a member with write access has appl
   expect(cleo.space.rewinds.get()).toBe(0);
 });
 
-it("keeps a new reader's own late changes while it undoes another's", async () => {
+it("a member demoted by an offline owner keeps their own rejected message, but drops another demoted member's later one", async () => {
   const { ana, ben } = await garden();
   const dev = await join(ana, "Dev", "editor");
   await untilIdle(ana.browser, dev.browser);
@@ -182,7 +182,7 @@ it("keeps a new reader's own late changes while it undoes another's", async () =
   expect(textsIn(dev.channel)).toEqual(["Early", "Ben's", "Dev's"]);
 });
 
-it("deletes a message for everyone if a late deletion has erased it at the relay", async () => {
+it("a message stays deleted for everyone if its author erased it at the relay before learning of their removal", async () => {
   const { ana, ben, cleo, message } = await garden();
   ana.browser.online.set(false);
   await ana.space.removeMember(ben.space.core.me);
@@ -210,7 +210,7 @@ async function withLateMessage() {
   return { ana, ben, cleo };
 }
 
-it("marks only a removed member's late message as not sent, until access is restored", async () => {
+it("a message written after its author's removal shows as failed until they are readmitted, and earlier ones stay delivered", async () => {
   const { ana, ben, cleo } = await withLateMessage();
   const levels = () =>
     ben.channel.messages.get().map(({ key }) => ben.channel.receipt(key).get().level);
@@ -225,7 +225,7 @@ it("marks only a removed member's late message as not sent, until access is rest
   await expect.poll(levels, eventually).toEqual(["delivered", "delivered"]);
 }, 600_000);
 
-it("undoes late changes before a program closes, but not during a read", async () => {
+it("a closing program drops a message written after its author's removal, and concurrent reads see a consistent channel", async () => {
   const { space, channel } = (await withLateMessage()).cleo;
   const { core } = space;
   const shown = async (afterMs: number) => {
@@ -241,7 +241,7 @@ it("undoes late changes before a program closes, but not during a read", async (
   expect([await before, await during]).toEqual([["Early", "Late"], ["Early"]]);
 });
 
-it("undoes a blocked member's late message, and keeps the block", async () => {
+it("drops a message written after its author's removal even if that author is blocked, and keeps the block", async () => {
   const { ana, ben, cleo } = await withLateMessage();
   await (await cleo.space.moderation()).setBlocked(ben.space.core.me, true);
   await settle(ana, cleo);
@@ -249,7 +249,7 @@ it("undoes a blocked member's late message, and keeps the block", async () => {
   expect([...cleo.space.blocked.get().keys()]).toEqual([ben.space.core.me]);
 });
 
-it("undoes late changes after a restart, once the disk has room", async () => {
+it("a restarted device with a full disk drops a message written after its author's removal once there is room", async () => {
   const { ana, cleo } = await withLateMessage();
   cleo.tab.close();
   const { channel } = await another(cleo);
@@ -262,7 +262,7 @@ it("undoes late changes after a restart, once the disk has room", async () => {
   expect(textsIn(channel)).toEqual(["Early"]);
 });
 
-it("delivers what a promoted reader adds to a connected document that still has undone text", async () => {
+it("a reader promoted to editor can sync an open Yjs document that still has a removed member's rejected text", async () => {
   const { ana, ben, cleo } = await garden();
   const connect = ({ space: { core, link, notePeers } }: Person) => {
     const doc = new Y.Doc();

@@ -161,7 +161,7 @@ it("accepts a moderator's deletion only if it was made while they were an owner"
   await expectShown([ana, ben, await another(cleo)], ["before", "(removed)", "after"]);
 });
 
-it("converges when a message was erased before an offline demotion became known", async () => {
+it("a message erased by a moderator stays removed for everyone, even if an offline owner had already demoted the moderator", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await setRole(ana, ben, "owner");
   await cleo.channel.post("free cruise");
@@ -178,7 +178,7 @@ it("converges when a message was erased before an offline demotion became known"
 });
 
 it.each(["has gone", "has had 30 days"])(
-  "hides a moderated message immediately, and erases it when an older device %s",
+  "hides a message deleted by a moderator immediately, and erases it once a device with an outdated app %s",
   async (how) => {
     const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
     await ben.channel.post("free cruise");
@@ -391,7 +391,7 @@ it("ignores an editor's changes to an announcement channel, also without an owne
   expect(rowOf(cleo, id)).toMatchObject({ ...untouched, topic: "Fees" });
 });
 
-it("keeps an announcement channel that an editor deletes from the catalog", async () => {
+it("an announcement channel stays listed when an editor forges its deletion", async () => {
   const [ana, ben] = await withNews();
   const { id } = ana.channel;
   await restrict(ana, true);
@@ -413,7 +413,7 @@ it("keeps an announcement channel that an editor deletes from the catalog", asyn
   await expect.poll(() => ben.space.catalog.storedChannel(id), eventually).toMatchObject(untouched);
 });
 
-it("keeps a channel change made before its restriction, and notifies the author of a later one", async () => {
+it("keeps an editor's change made before a channel became announcement-only, and tells them that a later one was refused", async () => {
   const [ana, ben] = await withNews();
   const { id } = ana.channel;
   await goOffline(ana);
@@ -435,7 +435,7 @@ it("keeps a channel change made before its restriction, and notifies the author 
   expect(await refused(ana)).toEqual([]);
 });
 
-it("completes the restriction of an owner's older app, and accepts its changes", async () => {
+it("a channel made announcement-only by an outdated app accepts the owner's changes, and ignores an editor's", async () => {
   const [ana, ben] = await withNews();
   const { id } = ana.channel;
   const { core } = ana.space;
@@ -453,7 +453,7 @@ it("completes the restriction of an owner's older app, and accepts its changes",
   expect([rowOf(ana, id), rowOf(ben, id)]).toMatchObject([expected, expected]);
 });
 
-it("keeps what others posted while the restricting owner was offline", async () => {
+it("when an offline owner makes a channel announcement-only, keeps what others posted before that owner reconnected", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await goOffline(ana);
   await restrict(ana, true);
@@ -466,7 +466,7 @@ it("keeps what others posted while the restricting owner was offline", async () 
   expect(textsIn(ana.channel)).toEqual(["meanwhile"]);
 });
 
-it("keeps a former owner's announcements and restriction", async () => {
+it("after an owner's demotion, their channel stays announcement-only and keeps their earlier announcements", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await setRole(ana, ben, "owner");
   await restrict(ben, true);
@@ -479,7 +479,7 @@ it("keeps a former owner's announcements and restriction", async () => {
   await expectShown([ana, await another(ana)], ["as owner"]);
 });
 
-it("shows announcements behind pages of refused posts, and exports the channel's setting", async () => {
+it("shows an announcement followed by hundreds of refused posts, and an export keeps the channel announcement-only", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await restrict(ana, true);
   await ana.channel.post("news");

@@ -135,7 +135,7 @@ it("owners agree on a primary owner, who then removes the founder", async () => 
   await vi.waitFor(() => expect(ana.space.isRemoved.get()).toBe(true), eventually);
 });
 
-it("the primary owner restates a role that an older app changed", async () => {
+it("the primary owner's app restores an owner whom another owner demoted with an outdated app", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await promote(ana, ben);
   await promote(ana, cleo);
@@ -169,7 +169,7 @@ it("an invite restriction made offline locks out users whom an editor admits mea
   });
 });
 
-it("a tab finds the primary owner in an operation that an older version deferred", async () => {
+it("finds the primary owner even if an outdated app stored the entry that names them without applying it", async () => {
   const [ana] = await together(world, "Ana");
   const { device, tag, documents } = ana.space.core;
   await device.kv.write(["operations", "parked"], "strict", async (tx) => {

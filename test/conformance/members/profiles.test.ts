@@ -60,7 +60,7 @@ it("shows a reader's photo in all their spaces, until another device removes it"
   for (const person of [ana, phone, cleo]) await expectPictures(person, {});
 });
 
-it("gives a new member the pictures and the rename after pruning", async () => {
+it("a member who joins after pruning sees profile photos, the space's picture and its new name", async () => {
   const world = ArchiveWorld.inMemory();
   world.snapshots = eagerSnapshots;
   const [ana] = await talking(world, "Ana");
@@ -129,8 +129,8 @@ it.each([false, true])(
   },
 );
 
-it.each(["the switch", "a block"])(
-  "sends no location, typing or cursor after %s",
+it.each(["turning on the privacy setting", "a block"])(
+  "others do not see a member's current channel, typing or cursor after %s",
   async (cause) => {
     const [ana, ben] = await talking(ArchiveWorld.inMemory(), "Ana", "Ben");
     const id = await ana.space.createNote("Plan");

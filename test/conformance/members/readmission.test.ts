@@ -22,7 +22,7 @@ async function reload(person: Person) {
 }
 
 it.each([0, 100, 500])(
-  "a readmitted device resumes with one reload when a write takes %i ms",
+  "a removed and readmitted member gets new messages after one reload, when a disk write takes %i ms",
   async (slowMs) => {
     const [ana, ben] = await talking(world, "Ana", "Ben");
     ben.browser.slowMs = slowMs;
@@ -36,7 +36,7 @@ it.each([0, 100, 500])(
   },
 );
 
-it("shows a removed member's revocation as pending, and finishes it on their return", async () => {
+it("a device revoked while its user was removed reads nothing new, and the revocation completes after their readmission", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ben);
   const name = ana.space.name.get();

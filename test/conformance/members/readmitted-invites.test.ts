@@ -38,7 +38,7 @@ const revocations = (viewer: Person, author: Person): boolean[] =>
     .invites.flatMap(({ by, revoked }) => (by === author.space.core.me ? revoked : []));
 
 it.each(["editor", "reader"] as const)(
-  "admits a new %s through a readmitted member's link when the remover wrote last",
+  "admits a new %s through a readmitted member's invite link, even if the owner who removed that member posted since",
   async (role) => {
     const [ana, ben] = await talking(world, "Ana", "Ben");
     await removeAndReadmit(ana, ben);
@@ -61,7 +61,7 @@ it("revokes a member's earlier links with each removal", async () => {
   expect(revocations(ana, ben)).toEqual([true, true]);
 });
 
-it("keeps a link revoked that a readmitted member created with an older app", async () => {
+it("treats an invite link as revoked if a readmitted member created it with an outdated app", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await removeAndReadmit(ana, ben);
   await ben.space.core.appendMembership({

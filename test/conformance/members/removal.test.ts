@@ -231,7 +231,7 @@ it("two owners who concurrently remove different members converge on the same ke
   expect(["Without Cleo", []]).toContainEqual(textsIn(dora.channel)[0] ?? []);
 });
 
-it("the target of an invalid removal sees who left under its keys", async () => {
+it("a member whose removal by a demoted owner is invalid stays, and sees that this owner then left", async () => {
   const [ana, ben, eve] = await together(withoutRanks(world), "Ana", "Ben", "Eve");
   await ana.space.setRole(idOf(ben), "owner");
   await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
@@ -320,7 +320,7 @@ it("when two owners remove each other, the senior one stays even if the other re
   expect(told()).toEqual([]);
 });
 
-it("a removed owner cannot read the removal while the relay still accepts their keys", async () => {
+it("an owner being removed is locked out of the relay before they can read the entry that removes them", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.space.setRole(idOf(ben), "owner");
   await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
@@ -337,7 +337,7 @@ it("a removed owner cannot read the removal while the relay still accepts their 
   await untilStored(ana);
 });
 
-it("a removed owner cannot read the removal early if the connection drops during the key rotation", async () => {
+it("an owner being removed is locked out before they can read that entry, even if the remover's connection drops", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.space.setRole(idOf(ben), "owner");
   await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);

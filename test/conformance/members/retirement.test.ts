@@ -87,7 +87,7 @@ async function expectQuietReconnection({ tab, space }: Person): Promise<void> {
   expect(space.sync.get()).toMatchObject({ equal: true, network: { kind: "connected" } });
 }
 
-it("admits more logs over time than fit at once, and refills an empty relay with them", async () => {
+it("former members' logs do not use up a space's log limit, and are still uploaded to a wiped relay", async () => {
   const [ana] = await talking(world, "Ana");
   const names = ["V1", "V2", "V3", "V4", "V5"];
   for (const name of names) await remove(ana, await admit(ana, name));
@@ -98,7 +98,7 @@ it("admits more logs over time than fit at once, and refills an empty relay with
   expect(textsIn(ben.channel)).toEqual([...names, "Ben"].map((name) => `From ${name}`));
 });
 
-it("sends a newcomer only the register with a former member's changed name", async () => {
+it("a newcomer downloads none of former members' status records, except one with a changed name", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await cleo.tab.app.rename("Cleopatra");
   await untilIdle(ana.browser, cleo.browser);
@@ -109,7 +109,7 @@ it("sends a newcomer only the register with a former member's changed name", asy
   expect([ben, cleo].map(({ space }) => core.nameOf(space.core.me))).toEqual(["Ben", "Cleopatra"]);
 });
 
-it("exchanges no lists or registers with a device that still stores retired ones", async () => {
+it("a device that still stores a former member's status records reconnects without comparing or re-uploading them", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await remove(ana, cleo);
   ana.tab.close();
@@ -119,7 +119,7 @@ it("exchanges no lists or registers with a device that still stores retired ones
   expect(await registersOf(cleo)).toBe(0);
 });
 
-it("exchanges lists only once with an older device, which lists retired registers", async () => {
+it("an outdated app that still lists a former member's status records compares them once, and does not re-upload them", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await remove(ana, cleo);
   ana.tab.close();
@@ -130,7 +130,7 @@ it("exchanges lists only once with an older device, which lists retired register
   expect(await registersOf(cleo)).toBe(0);
 });
 
-it("stays in sync with a relay that cannot retire replicas", async () => {
+it("stays in sync with a relay that cannot delete former members' status records", async () => {
   restart(relay, { store: Object.assign(new MemoryRelayStore(), { dropRegisters: undefined }) });
   const [ana, , cleo] = await talking(world, "Ana", "Ben", "Cleo");
   const before = await registersOf(cleo);
@@ -175,7 +175,7 @@ it("exchanges receipts with a readmitted member again, at another relay of the c
   expect(await registersOf(back)).toBeGreaterThan(0);
 });
 
-it("keeps only the read mark of a revoked device, and frees its log", async () => {
+it("the relay keeps only the read position among a revoked device's status records, and its log leaves room for a new member", async () => {
   Object.assign(limits, { logsMax: 3 });
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ben);

@@ -188,7 +188,7 @@ it("transfers ownership if the primary owner leaves before the members are loade
   expect(space.ownership.get().primary).toBe(ben.space.core.me);
 });
 
-it("reads the membership's rows only if they changed, and redraws once", async () => {
+it("reads the membership history from the database only if it changed since the last page load, and redraws once", async () => {
   let page = await reload();
   const load = async (): Promise<{ reads: number; redraws: number }> => {
     const { core } = page.space;

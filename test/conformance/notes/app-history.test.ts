@@ -83,7 +83,7 @@ async function compact({ core, tag }: LiveSpace, note: OpenNote): Promise<void> 
 }
 
 it.each(["imported", "duplicated"])(
-  "keeps a note's version as it was %s separate from an immediate edit",
+  "an edit made right after a note is %s becomes a separate version in its history",
   async (how) => {
     const [{ space }] = await together(world, "Ana");
     const lines = ["Chop the plums.", "Simmer for 95 minutes.", "Fill the jars."];

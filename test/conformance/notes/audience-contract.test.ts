@@ -246,7 +246,7 @@ describe.each(audiences)("%s", (audience) => {
   });
 });
 
-it("a guest copy refuses a guest's deletion, and keeps the host's note out of the trash", async () => {
+it("a guest cannot permanently delete a shared note, which stays listed and editable", async () => {
   const note = await noteIn("guest copy", "Kept");
   expect(held(ana, note).mayDeleteNotes.get()).toBe(false);
   await expect(destroy(note)).rejects.toThrow(/owner/u);
@@ -284,7 +284,7 @@ describe.each(audiences.filter((each) => each !== "guest copy"))("%s", (audience
   });
 });
 
-it("a paste looks for a file only where it was copied", async () => {
+it("pasting an attachment fails if it is not in the note it was supposedly copied from, even if another note has it", async () => {
   const [diary, bait] = [await noteIn("only me", "Diary"), await noteIn("private channel", "Bait")];
   const [file, target] = [
     await attach(ana, diary, "Secret"),
@@ -314,7 +314,7 @@ it("a file that cannot be downloaded is reported, and copied when it arrives", a
   expect(await paste(source, target, file)).toEqual([]);
 });
 
-it("work in a conversation's note ends when the user leaves the conversation", async () => {
+it("reports that a conversation is no longer on the device once the user leaves it", async () => {
   const isHere = isOnDevice(ben.tab.app, spaceOf(ben.tab, spaces["private channel"].tag));
   const seen = [isHere.get()];
   isHere.subscribe(() => seen.push(isHere.get()));

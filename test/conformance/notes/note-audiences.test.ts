@@ -190,7 +190,7 @@ it("moving a note includes its files and offline edits, and asks about edits by 
   expect(await linesOf(ben, moved)).not.toContain("Later");
 });
 
-it("moving a note to more readers reveals no linked titles or late edits without confirmation", async () => {
+it("moving a private note to a shared place reveals neither the titles of linked notes nor later edits to the original", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const mine = await onlyMe(ana);
   const draft = await written(ana, mine, "Draft", "Hello");
@@ -212,7 +212,7 @@ it("moving a note to more readers reveals no linked titles or late edits without
   ]);
 });
 
-it("late edits are not written into a deleted note", async () => {
+it("edits to a moved note's original are not copied over once the moved note is permanently deleted", async () => {
   const [ana] = await together(world, "Ana");
   const [original, mine] = [await written(ana, ana.space, "Plan", "Dig"), await onlyMe(ana)];
   const { note } = await move(ana, original, mine);
@@ -226,7 +226,7 @@ it("late edits are not written into a deleted note", async () => {
   expect(changed).not.toContain(note);
 });
 
-it("a restored original no longer changes the moved note", async () => {
+it("once a moved note's original is restored from the trash, edits to it no longer reach the moved note", async () => {
   const [ana] = await together(world, "Ana");
   const original = await written(ana, ana.space, "Plan", "Keep this");
   const moved = await move(ana, original, await onlyMe(ana));
@@ -243,7 +243,7 @@ it("a restored original no longer changes the moved note", async () => {
   ]);
 });
 
-it("forged move records and reused ids leak nothing from a private note", async () => {
+it("a member who falsely claims that a note was moved, or reuses its id, learns nothing from its private original", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const [mine, audience] = [await onlyMe(ana), await board(ana, ben)];
   const draft = await written(ana, mine, "Draft", "Hello");

@@ -21,23 +21,26 @@ it("commits an edit made during a write before the note counts as closed", async
   await reopened.close();
 });
 
-it.each(["demoted", "removed"])("offers the unsaved text to a typist who is %s", async (how) => {
-  const world = new AppWorld();
-  onTestFinished(() => world.end());
-  world.relay();
-  const [ana, ben] = await talking(world, "Ana", "Ben");
-  const { unfinished } = await ben.tab.app.workJournal();
-  const note = await ben.space.openNote(await ben.space.createNote("Plan"));
-  const { me } = ben.space.core;
-  await (how === "demoted" ? ana.space.setRole(me, "reader") : ana.space.removeMember(me));
-  await expect.poll(() => ben.space.core.mayWrite).toBe(false);
-  expect(unfinished.get()).toEqual([]);
-  const paragraph = new Y.XmlElement("paragraph");
-  paragraph.push([new Y.XmlText("sow beans")]);
-  note.doc.getXmlFragment(note.fragment).push([paragraph]);
-  await expect.poll(() => unfinished.get()).toMatchObject([{ text: "sow beans" }]);
-  expect(unfinished.get()[0]?.message).toContain("were not saved");
-});
+it.each(["demoted", "removed"])(
+  "a member who is %s while editing a note is shown the text that could not be saved",
+  async (how) => {
+    const world = new AppWorld();
+    onTestFinished(() => world.end());
+    world.relay();
+    const [ana, ben] = await talking(world, "Ana", "Ben");
+    const { unfinished } = await ben.tab.app.workJournal();
+    const note = await ben.space.openNote(await ben.space.createNote("Plan"));
+    const { me } = ben.space.core;
+    await (how === "demoted" ? ana.space.setRole(me, "reader") : ana.space.removeMember(me));
+    await expect.poll(() => ben.space.core.mayWrite).toBe(false);
+    expect(unfinished.get()).toEqual([]);
+    const paragraph = new Y.XmlElement("paragraph");
+    paragraph.push([new Y.XmlText("sow beans")]);
+    note.doc.getXmlFragment(note.fragment).push([paragraph]);
+    await expect.poll(() => unfinished.get()).toMatchObject([{ text: "sow beans" }]);
+    expect(unfinished.get()[0]?.message).toContain("were not saved");
+  },
+);
 
 describe("after a change of role", () => {
   const type = ({ doc, fragment }: OpenNote, text: string) =>
@@ -74,7 +77,7 @@ describe("after a change of role", () => {
     expect(textOf(await open())).toBe("");
   });
 
-  it("saves edits while a session with a refused edit is still open", async () => {
+  it("a note can be edited again while an earlier view of it with a refused edit is still open", async () => {
     const { open, become, expectEditable } = await setUp();
     const note = await open();
     await become("reader");
@@ -83,7 +86,7 @@ describe("after a change of role", () => {
     expect(note.readOnly.get()).toBe(true);
   });
 
-  it("saves edits while a reader's session is still open", async () => {
+  it("a note can be edited again while an earlier read-only view of it is still open", async () => {
     const { open, become, expectEditable } = await setUp();
     await become("reader");
     const note = await open();

@@ -186,7 +186,7 @@ it("refuses permanent deletion by editors, outside the trash, and of built-in do
   await expectReadable([ana, ben], [secret, "welcome"], [secret, "welcome"]);
 });
 
-it("erases offline edits and restores that arrive later, and keeps a note added to the folder", async () => {
+it("a permanently deleted folder stays erased despite an offline member's edit and restore, but their new note in it survives", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const folder = await ana.space.createFolder("Committee");
   const note = await noteOf(ana, "Contacts", secret, folder);
@@ -231,7 +231,7 @@ it("does not delete notes that were restored or moved out while the owner was of
   await expectListed([ana, ben], ["Minutes", "Plan"]);
 });
 
-it("spares a note restored at the relay while the owner reaches only a stale peer", async () => {
+it("does not erase a note that a member restored from the trash while the deleting owner could reach only an out-of-date peer", async () => {
   const peers = (world.peers = new PeerHub());
   const [ana, ben] = await talking(world, "Ana", "Ben");
   world.peers = undefined;
@@ -260,7 +260,7 @@ it("spares a note restored at the relay while the owner reaches only a stale pee
   await expectListed([ana, ben, cleo], ["Minutes"]);
 });
 
-it("erases a file that only a program's document names, and keeps that document", async () => {
+it("erases a deleted note's attachment even if an SDK document mentions it, and keeps that document", async () => {
   const [ana] = await talking(world, "Ana");
   const note = await noteOf(ana, "Contacts", secret);
   const file = await attach(ana, note);
@@ -271,31 +271,34 @@ it("erases a file that only a program's document names, and keeps that document"
   expect(await planText(ana.space)).toBe(nameOfObject(file));
 });
 
-it.each(["online", "offline"])("keeps a file until a copy made %s is deleted too", async (how) => {
-  const [ana, ben] = await talking(world, "Ana", "Ben");
-  const note = await noteOf(ben, "Contacts", secret);
-  const file = await attach(ben, note);
-  await idle(ana, ben);
-  if (how === "offline") await goOffline(ben);
-  const copy = (await ben.space.duplicateNote(note, "Copy")) ?? note;
-  await write(ana, note, "original only");
-  await idle(ana, ben);
-  await destroy(ana, note);
-  await expectReadable([ana], ["original only"], []);
-  await ben.tab.app.setOffline(false);
-  await untilKept(ben.space, ana.space);
-  await idle(ana, ben);
-  await expectReadable([ana, ben], ["original only", asText(file.key)], [asText(file.key)]);
-  expect(await new NoteFiles(ana.space.core, copy).find(nameOfObject(file))).toMatchObject({
-    object: file,
-  });
-  expect(await shelved(ben)).toHaveLength(1);
-  await destroy(ana, copy);
-  await expectReadable([ana, ben], [asText(file.key)], []);
-  expect(await shelved(ben)).toEqual([]);
-});
+it.each(["online", "offline"])(
+  "keeps a deleted note's attachment until a duplicate of the note, made %s, is deleted too",
+  async (how) => {
+    const [ana, ben] = await talking(world, "Ana", "Ben");
+    const note = await noteOf(ben, "Contacts", secret);
+    const file = await attach(ben, note);
+    await idle(ana, ben);
+    if (how === "offline") await goOffline(ben);
+    const copy = (await ben.space.duplicateNote(note, "Copy")) ?? note;
+    await write(ana, note, "original only");
+    await idle(ana, ben);
+    await destroy(ana, note);
+    await expectReadable([ana], ["original only"], []);
+    await ben.tab.app.setOffline(false);
+    await untilKept(ben.space, ana.space);
+    await idle(ana, ben);
+    await expectReadable([ana, ben], ["original only", asText(file.key)], [asText(file.key)]);
+    expect(await new NoteFiles(ana.space.core, copy).find(nameOfObject(file))).toMatchObject({
+      object: file,
+    });
+    expect(await shelved(ben)).toHaveLength(1);
+    await destroy(ana, copy);
+    await expectReadable([ana, ben], [asText(file.key)], []);
+    expect(await shelved(ben)).toEqual([]);
+  },
+);
 
-it("hides a deleted note immediately, and erases it when an older device has had 30 days to update", async () => {
+it("hides a deleted note immediately, and erases it once a device with an outdated app has had 30 days to update", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   vi.spyOn(ana.space.core.board.features, "get").mockReturnValue(undefined);
   expect(ana.space.delaysErasure.get()).toBe(true);
@@ -314,26 +317,32 @@ it("hides a deleted note immediately, and erases it when an older device has had
   await expectReadable([ana, ben], [secret], []);
 });
 
-it.each(["before", "after"])("converges when a demotion arrives %s the erasure", async (when) => {
-  const [ana, ben] = await talking(world, "Ana", "Ben");
-  const note = await noteOf(ana, "Contacts", secret);
-  await ana.space.setRole(ben.space.core.me, "owner");
-  await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
-  await idle(ana, ben);
-  const away = when === "before" ? ben : ana;
-  await goOffline(away);
-  await destroy(ben, note);
-  if (when === "after") await expectReadable([ben], [secret], []);
-  await ana.space.setRole(ben.space.core.me, "editor");
-  await idle(ana, ben);
-  await away.tab.app.setOffline(false);
-  await vi.waitFor(() => expect(ben.space.mayDeleteNotes.get()).toBe(false), eventually);
-  await idle(ana, ben);
-  await expectListed([ana, ben], when === "before" ? ["Contacts"] : []);
-  await expectReadable([ana, ben], [secret], when === "before" ? [secret] : []);
-});
+it.each(["before", "after"])(
+  "members agree on whether a note is deleted when the deleting owner's demotion arrives %s the note is erased",
+  async (when) => {
+    const [ana, ben] = await talking(world, "Ana", "Ben");
+    const note = await noteOf(ana, "Contacts", secret);
+    await ana.space.setRole(ben.space.core.me, "owner");
+    await vi.waitFor(
+      () => expect(ben.space.core.record.get().seeds.role).toBe("owner"),
+      eventually,
+    );
+    await idle(ana, ben);
+    const away = when === "before" ? ben : ana;
+    await goOffline(away);
+    await destroy(ben, note);
+    if (when === "after") await expectReadable([ben], [secret], []);
+    await ana.space.setRole(ben.space.core.me, "editor");
+    await idle(ana, ben);
+    await away.tab.app.setOffline(false);
+    await vi.waitFor(() => expect(ben.space.mayDeleteNotes.get()).toBe(false), eventually);
+    await idle(ana, ben);
+    await expectListed([ana, ben], when === "before" ? ["Contacts"] : []);
+    await expectReadable([ana, ben], [secret], when === "before" ? [secret] : []);
+  },
+);
 
-it("returns notes to the trash when a demotion interrupts their deletion", async () => {
+it("returns notes to the trash if the owner who is deleting them is demoted before they are erased", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const folder = await ana.space.createFolder("Committee");
   const note = await noteOf(ana, "Draft", secret, folder);
@@ -450,7 +459,7 @@ it.each([
   600_000,
 );
 
-it("saves an edit that no owner could restore in a copy", async () => {
+it("when a note erased by a removed owner is restored, an edit that the restoring owner never saw is saved in a copy", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   const note = await noteOf(ana, "Contacts", secret);
   await cutOff(ana, ben, "removed");
@@ -470,7 +479,7 @@ it("saves an edit that no owner could restore in a copy", async () => {
   expect((await shown(ana, note)).text).toMatch(/Treasurer.*afterwards/);
 }, 600_000);
 
-it("restores a note on a device that started from a snapshot, and in later snapshots", async () => {
+it("a note erased by a removed owner is restored, also for members who joined from an earlier or later snapshot", async () => {
   const { ana, ben: cleo, note } = await withSnapshot();
   const ben = await newcomer(world, "Bob", ana);
   const dan = await newcomer(world, "Dan", ana);
@@ -492,7 +501,7 @@ it("restores a note on a device that started from a snapshot, and in later snaps
   }
 }, 600_000);
 
-it("replaces a note by a copy if the owner has it only from a snapshot", async () => {
+it("a note erased by a removed owner comes back as a copy if the restoring device has it only from a snapshot", async () => {
   const { ana, note } = await withSnapshot();
   const ben = await newcomer(world, "Bob", ana);
   world.snapshots = { ...eager, worthEntries: 5 };
@@ -512,7 +521,7 @@ it("replaces a note by a copy if the owner has it only from a snapshot", async (
   expect((await shown(ana, copy!.id)).text).toContain(secret);
 }, 600_000);
 
-it("replaces a note by a copy if the relay cannot restore entries", async () => {
+it("a note erased by a removed owner comes back as a copy if the relay cannot restore erased entries", async () => {
   Object.assign(relay.store, { restoreBodies: undefined });
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await ana.space.setRole(cleo.space.core.me, "reader");
@@ -552,7 +561,7 @@ it("replaces a note by a copy if the relay cannot restore entries", async () => 
   await expectReadable([ana, dan], [secret], [secret]);
 });
 
-it("ignores a removed owner's late erasures that the relay did not carry out", async () => {
+it("keeps notes and messages that an owner deleted after being removed, if the relay has not erased them", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const note = await noteOf(ana, "Contacts", secret);
   const trashed = await noteOf(ana, "Old", "discarded");
@@ -600,7 +609,7 @@ it("spares a restored note when the owner's list of notes fails to refresh", asy
   expect(deletions.notesAt("confirm", "erase")).toEqual([]);
 });
 
-it("spares channels and comments whose ids are listed as notes", async () => {
+it("deleting a folder does not erase channels or comments that a member disguised as notes in it", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const comments = commentsOn(ana.space.core.device.suite, await ana.space.createNote("Plan"));
   const ids = [comments, await ana.space.createChannel("seeds")];
@@ -614,7 +623,7 @@ it("spares channels and comments whose ids are listed as notes", async () => {
   await expectListed([ana, ben], ["Plan"]);
 });
 
-it("does not repeat a former owner's erasure because members erased their own entries", async () => {
+it("a demoted owner's request to erase notes takes effect only for a trashed note whose entries they had already erased", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   const note = await noteOf(ana, "Contacts", secret);
   const channel = await ana.space.createChannel("seeds");
@@ -701,7 +710,7 @@ async function withSnapshot() {
   return { ana, ben, note };
 }
 
-it("replaces snapshots and published history; a device that never saw the note confirms them", async () => {
+it("erases a deleted note from snapshots, and a new member who never saw the note verifies the new snapshot", async () => {
   const { ana, ben, note } = await withSnapshot();
   await destroy(ana, note);
   await expectReadable([ana, ben], ["filler", secret], ["filler"]);
@@ -715,7 +724,7 @@ it("replaces snapshots and published history; a device that never saw the note c
   expect(verdicts.filter(({ agrees }) => !agrees)).toEqual([]);
 }, 60_000);
 
-it("erases entries that only the relay has, and outdates an absent member's snapshot", async () => {
+it("an owner who joined from a snapshot erases a note's entries at the relay, and publishes a new snapshot", async () => {
   const { ana, ben, note } = await withSnapshot();
   const { core } = ben.space;
   await ana.space.setRole(core.me, "owner");

@@ -17,7 +17,7 @@ afterEach(() => world.end());
 
 const onlyMe = async ({ tab, space }: Person) => spaceOf(tab, await tab.app.onlyMe(space.tag));
 
-it("names guests in pickers while a link is open, and in a deletion even after it ended", async () => {
+it("the note picker flags a note with an active guest link, and deleting it mentions guests even after the link is revoked", async () => {
   const [ana] = await together(world, "Ana");
   const { app } = ana.tab;
   const mine = await onlyMe(ana);
@@ -53,7 +53,7 @@ it("says that a note is still syncing unless it is known to be gone", async () =
   await expect((await sharingOf(ana, old)).createLink("editor")).rejects.toThrow("or deleted");
 });
 
-it("counts a blocked member's files in the storage of the hidden conversation", async () => {
+it("a conversation hidden by blocking still lists the blocked member's stored files", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const [mine, theirs] = await conversationOf("direct", ana, ben);
   const loan = await written(ben, theirs.space, "Loan", "900");

@@ -26,7 +26,7 @@ it.each([
   expect(withCurrentLinks(`from: ${typed}`, "aa Mill", addresses)).toBe(`from: ${exported}`);
 });
 
-it("follows a renamed note into exports, and into another audience for its readers only", async () => {
+it("a link in a note's properties follows its target through a rename, and through a move only for those who can still read it", async () => {
   const [ana, ben] = await people();
   const { space } = ana;
   const { app } = ana.tab;

@@ -189,7 +189,7 @@ it("publishing resumes after the note temporarily could not be saved", async () 
   expect(note.text).toBe("one|two");
 });
 
-it("does not refill a published note's room after it was emptied", async () => {
+it("does not publish a note's text again after its published copy was emptied", async () => {
   room = "emptied";
   const note = new Note();
   write(note.content, "private after all");
@@ -281,7 +281,7 @@ describe("an app", () => {
   });
 
   it.each(["current", "former"])(
-    "empties the %s room of a permanently deleted note",
+    "permanently deleting a note empties its %s published copy",
     async (which) => {
       const { here, id } = await published();
       const note = await here.openNote(id);

@@ -76,7 +76,7 @@ async function view(space: LiveSpace) {
   return { rows, shows, finished: () => list.get().finished };
 }
 
-it("lists everyone's tasks or mine by date, and ticks the chosen one beside a concurrent edit", async () => {
+it("lists all or only the user's tasks by due date, and ticks the right one despite a concurrent edit", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const { rows, shows } = await view(ben.space);
   const text =
@@ -230,7 +230,7 @@ it(
   },
 );
 
-it("lists private tasks for their audience, and flags notes with more readers than a message", async () => {
+it("lists private tasks only for their readers, and warns if a task made from a message would reach more people", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const { app } = ana.tab;
   const board = spaceOf(

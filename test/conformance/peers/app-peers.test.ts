@@ -310,7 +310,7 @@ describe("two people without any relay", () => {
     expect(await ana.space.takeHandCode(answer)).toEqual({ kind: "refused", reason: "outdated" });
   });
 
-  it("keep a space at its members' relay when a code is read at another address", async () => {
+  it("keep a space's original relay address when one joins by connection code from an app hosted elsewhere", async () => {
     const other = world.relay("https://other.test");
     const ana = await world.browser("Ana").tab();
     const ben = await world.browser("Ben", other.origin).tab();
@@ -423,7 +423,7 @@ describe("direct connections", () => {
     }
   });
 
-  it("are not set up from an offer that is broadcast to everyone", async () => {
+  it("are not set up from a connection request that is broadcast instead of addressed to one device", async () => {
     const people = await company("Ana", "Ben", "Eva");
     await allDirect(people);
     const [ana] = people;

@@ -53,7 +53,7 @@ describe("two devices", () => {
 });
 
 describe("a device between two peers", () => {
-  it("forwards entries and registers in both directions", async () => {
+  it("forwards entries one way and their delivery receipts back", async () => {
     const { world, peers } = await room(3);
     const [a, b, c] = [at(peers, first), at(peers, second), at(peers, third)];
     world.connect(a, b);
@@ -105,7 +105,7 @@ describe("a peer that proves a write key", () => {
     ["belongs to a member with write access and has old keys", true, false, 1],
     ["belongs to a member who lost write access", false, true, 0],
   ] as const)(
-    "has its entries accepted only if authorised: it %s",
+    "can add entries only if authorised: a peer that %s",
     async (_, mayWrite, isNewest, taken) => {
       const { world, space, peers } = await room(3);
       const [a, b, c] = [at(peers, first), at(peers, second), at(peers, third)];
@@ -275,7 +275,7 @@ describe("a malicious peer", () => {
     expect(codeOf(called.offerer.endings)).toBe(codes.unproven);
   });
 
-  it("cannot reuse a proof from another channel", async () => {
+  it("cannot authenticate with a proof made for another connection", async () => {
     const { world, peers } = await room(2);
     const [a, b] = [at(peers, first), at(peers, second)];
     const { answerer } = world.connect(a, b, { channel: "peer:cc:dd" });

@@ -136,7 +136,7 @@ describe("a mesh", () => {
     expect(room.world.bugs).toEqual([]);
   });
 
-  it("admits a device that the offering side has stopped trying to reach", async () => {
+  it("connects two devices after each was briefly unreachable for the other", async () => {
     const room = await MeshRoom.of(2);
     const [offers, calls] = pairOf(room.all);
     calls.present = false;
@@ -187,7 +187,7 @@ describe("in a mesh", () => {
     expect(room.sizes).toEqual([2, 2, 2]);
   });
 
-  it("peers try only a few addresses of a device that floods them with candidates", async () => {
+  it("a device tries only a limited number of network addresses from a peer that floods it with them", async () => {
     const room = await MeshRoom.of(3);
     await room.world.settle();
     const [hostile, victim] = pairOf(room.all);

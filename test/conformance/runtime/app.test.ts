@@ -245,7 +245,7 @@ describe("tabs of one device", () => {
     );
   });
 
-  it("do not overwrite a pending value with an initial value", async () => {
+  it("do not overwrite a setting that is still being saved with its initial value", async () => {
     const [ana] = await talking(world, "Ana");
     const personal = new PersonalSettings(ana.space.core);
     await Promise.all([personal.set("name", "Anna"), personal.setFirst("name", "Ana")]);
@@ -474,7 +474,7 @@ describe("notes", () => {
     expect(textOf(again.doc, again.fragment)).toBe(texts()[0]);
   });
 
-  it("keep what was typed last when they are closed, and continue under the same id", async () => {
+  it("keep the last typed text when closed, and reuse their Yjs client id when reopened", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const space = spaceOf(ana.tab, tag);
@@ -576,8 +576,8 @@ describe("notes", () => {
   });
 });
 
-describe("the catalog", () => {
-  it("renders from its stored view after a reload, and can be changed by every member", async () => {
+describe("the list of channels and notes", () => {
+  it("syncs every member's changes, and is still shown after a reload without a relay", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const here = spaceOf(ana.tab, tag);

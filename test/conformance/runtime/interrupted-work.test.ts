@@ -56,7 +56,7 @@ it.each(["leave", "putAway"] as const)("completes %s after a storage failure", a
   await untilSays(ana.space, ["Goodbye"]);
 });
 
-it("rereads the registers after a storage failure", async () => {
+it("retries reading devices' status records after a storage failure, and clears the warning", async () => {
   const { core } = ben.space;
   const read = vi.spyOn(core.device.store, "registers").mockRejectedValueOnce(failure);
   core.readRegisters();
@@ -114,7 +114,7 @@ it("syncs a space that was removed from the device and restored while it was sta
   await untilSays(space, ["Welcome back"]);
 });
 
-it("applies deferred operations after a storage failure", async () => {
+it("retries applying postponed changes after a storage failure, and clears the warning", async () => {
   const first = ben.tab;
   ben = await another(ben);
   const replay = vi.spyOn(ben.space.core.device.store, "replayParked").mockRejectedValue(failure);
@@ -148,7 +148,7 @@ it("keeps the private notes if the departure from their space cannot be stored",
   ]);
 });
 
-it("lets a view read a space's ownership after its keys are deleted", async () => {
+it("reading who owns a space does not throw after the user has left and its keys are deleted", async () => {
   await ben.tab.app.leave(ben.space.tag);
   await expect.poll(() => ben.space.core.record.get().left, eventually).toBe("gone");
   expect(ben.space.ownership.get()).toMatchObject({ managesOwners: false });

@@ -7,7 +7,7 @@ import { AppWorld } from "../../support/app-world.ts";
 const world = new AppWorld();
 afterEach(() => world.end());
 
-it("verifies each membership entry once, and shows a later removal and name", async () => {
+it("reopening a space skips membership signatures that are already verified, and still shows a later removal and rename", async () => {
   world.relay();
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo", "Dan", "Eve");
   const live = ana.space.core;

@@ -97,7 +97,7 @@ it.each([
   expect(channel.messages.get()).toEqual(before);
 });
 
-it("a message cancelled during a read is not quoted", async () => {
+it("a reply does not quote an older message that is cancelled while the quote loads", async () => {
   const seq = await written(ana.channel.post("regretted"));
   await postTogether(ana, aPage);
   await written(ana.channel.post("about that", keyOf("regretted")));
@@ -105,14 +105,14 @@ it("a message cancelled during a read is not quoted", async () => {
   expect(channel.messages.get().at(-1)?.answers).toMatchObject({ state: "not here", text: "" });
 });
 
-it("a message cancelled during a read is not quoted by a reply on the same page", async () => {
+it("a reply does not quote a nearby message that is cancelled while the channel loads", async () => {
   const seq = await written(ana.channel.post("regretted"));
   await written(ana.channel.post("about that", keyOf("regretted")));
   const channel = await overtaken("messagesBefore", open, () => takeBack(seq));
   expect(channel.messages.get().at(-1)?.answers).toMatchObject({ state: "not here", text: "" });
 });
 
-it("a page is read again if all its messages were cancelled during the read", async () => {
+it("a channel shows earlier messages if all the newest ones are cancelled while it loads", async () => {
   const seq = await written(postTogether(ana, aPage));
   const channel = await overtaken("messagesBefore", open, () => takeBack(seq));
   expect(textsIn(channel)).toEqual(["question"]);
@@ -131,7 +131,7 @@ it("a message cancelled during the reload after a leader tab's crash is not show
   expect(textsIn(ana.channel)).toEqual(["question"]);
 });
 
-it("a thread does not start with a message that was removed during the read", async () => {
+it("a thread does not open if its first message is cancelled while it loads", async () => {
   const seq = await written(ana.channel.post("regretted"));
   const name = ana.channel.nameOf(keyOf("regretted")) ?? "";
   const opening = () => ana.space.openThread(ana.channel.id, name);
@@ -145,7 +145,7 @@ it("a reply that is added and removed while its thread loads is not shown", asyn
   expect(messages).toMatchObject([{ text: "question", answered: 0 }]);
 });
 
-it("discards results that were read before the logs are replayed", async () => {
+it("a channel discards the messages and pins it was loading when the device starts rebuilding its data from the logs", async () => {
   await written(ana.channel.pin(keyOf("question"), true));
   const pinless = await overtaken("pins", open, anew);
   ana.space.core.onApplied.emit(applied.slice(0, 1));
@@ -154,7 +154,7 @@ it("discards results that were read before the logs are replayed", async () => {
   expect([textsIn(channel), channel.hasOlder.get()]).toEqual([[], false]);
 });
 
-it("writes no edit for a message removed during the read, because the edit would outlive it", async () => {
+it("editing a message fails if the message is cancelled while it is being loaded", async () => {
   const seq = await written(ana.channel.post("regretted"));
   const name = ana.channel.nameOf(keyOf("regretted")) ?? "";
   await written(postTogether(ana, aPage));
@@ -167,7 +167,7 @@ it("writes no edit for a message removed during the read, because the edit would
   await expect(editing).rejects.toThrow("not here any more");
 });
 
-it("another page's pending deletion survives a replay of the logs", async () => {
+it("a message deletion left pending by another tab is kept while the device rebuilds its data from the logs", async () => {
   const { core } = ana.space;
   const channel = await ana.space.openChannel(ana.channel.id);
   noteRemoval(core, { channel: channel.id, message: question });
@@ -175,7 +175,7 @@ it("another page's pending deletion survives a replay of the logs", async () => 
   expect(namesBeside(core, "deleted ")).toHaveLength(1);
 });
 
-it("a draft edit survives a replay of the logs", async () => {
+it("a draft edit is kept while the device rebuilds its data from the logs", async () => {
   const edit = { message: question, text: "a better question" };
   ana.channel.changeDraft({ edit });
   ana.channel.close();
@@ -185,7 +185,7 @@ it("a draft edit survives a replay of the logs", async () => {
   await expect.poll(() => channel.draftAbout.get()?.text, eventually).toBe("question");
 });
 
-it("a thread opened during a replay of the logs finds its first message", async () => {
+it("a thread opened while the device rebuilds its data from the logs finds its first message", async () => {
   await written(ana.channel.post("answer", question));
   const name = ana.channel.nameOf(keyOf("answer")) ?? "";
   const thread = await overtaken(

@@ -92,7 +92,7 @@ it("a resumed tab restarts if it discovers the sign-out only when its database r
   expect(onHide).toHaveBeenCalled();
 });
 
-it("a resumed tab does not treat an old activity report as new", async () => {
+it("a resumed tab hides its content if another tab's last activity is older than the auto-lock time", async () => {
   const { browser, tab, away, onHide } = await twoHiddenTabs();
   browser.muted.clear();
   show(tab, true);
@@ -117,25 +117,28 @@ it("locks if the computer slept while the tab was active", async () => {
 it.each([
   ["a lock", 0, [{ kind: "begin anew" }]],
   ["a long sleep", 60_000, []],
-])("a lock screen ignores keys that were sent before %s", async (_, sleptMs, after) => {
-  const posts = vi.spyOn(BroadcastChannel.prototype, "postMessage");
-  onTestFinished(() => posts.mockRestore());
-  const lastPost = (kind: string) =>
-    posts.mock.calls.findLastIndex(([message]) => (message as { kind?: string }).kind === kind);
-  const { browser, tab, away } = await twoHiddenTabs();
-  const keys: unknown = posts.mock.calls[lastPost("keys")]![0];
-  for (const each of [tab, away]) each.close();
-  await browser.tab({
-    unlock: async (door) => {
-      const channel = posts.mock.contexts[lastPost("ask")] as BroadcastChannel;
-      world.aheadMs += sleptMs;
-      for (const data of [keys, ...after])
-        channel.dispatchEvent(new MessageEvent("message", { data }));
-      await vi.dynamicImportSettled();
-      expect(await Promise.race([door.opened.then(() => true), door.open("a wrong one")])).toBe(
-        false,
-      );
-      await door.open(passphrase);
-    },
-  });
-});
+])(
+  "the lock screen stays locked if another tab's keys were sent before %s",
+  async (_, sleptMs, after) => {
+    const posts = vi.spyOn(BroadcastChannel.prototype, "postMessage");
+    onTestFinished(() => posts.mockRestore());
+    const lastPost = (kind: string) =>
+      posts.mock.calls.findLastIndex(([message]) => (message as { kind?: string }).kind === kind);
+    const { browser, tab, away } = await twoHiddenTabs();
+    const keys: unknown = posts.mock.calls[lastPost("keys")]![0];
+    for (const each of [tab, away]) each.close();
+    await browser.tab({
+      unlock: async (door) => {
+        const channel = posts.mock.contexts[lastPost("ask")] as BroadcastChannel;
+        world.aheadMs += sleptMs;
+        for (const data of [keys, ...after])
+          channel.dispatchEvent(new MessageEvent("message", { data }));
+        await vi.dynamicImportSettled();
+        expect(await Promise.race([door.opened.then(() => true), door.open("a wrong one")])).toBe(
+          false,
+        );
+        await door.open(passphrase);
+      },
+    });
+  },
+);

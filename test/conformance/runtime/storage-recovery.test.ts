@@ -19,7 +19,7 @@ beforeEach(() => {
 afterEach(() => world.end());
 
 it.each([true, false])(
-  "a peer's copy counts as safe only in persistent storage (%s)",
+  "a message that only a peer has is treated as sent only if that peer's storage is persistent (%s)",
   async (isPersistent) => {
     world.isPersistent = isPersistent;
     world.peers = new PeerHub();
@@ -41,7 +41,7 @@ it.each([true, false])(
   },
 );
 
-it("an erased device comes back with a new log and its latest passphrase", async () => {
+it("after the browser erases its storage, an open tab restores the device with a new log and the latest passphrase", async () => {
   world.relay();
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post("before");

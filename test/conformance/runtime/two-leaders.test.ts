@@ -63,7 +63,7 @@ async function clockOf(other: Tab, vector: VersionVector): Promise<StoredRegiste
 }
 
 describe("a new leader tab", () => {
-  it("loads a register that the old leader stored when it arrives again", async () => {
+  it("applies an incoming delivery receipt even if the previous leader tab has already stored it", async () => {
     const old = tabOf(pair, disk);
     await old.lead(topics);
     const leader = tabOf(pair, disk);
@@ -80,7 +80,7 @@ describe("a new leader tab", () => {
     expect(replica.exchange.holdings.register(other.replicaId, register.name)?.number).toBe(1);
   });
 
-  it("is the only tab that publishes its device's registers", async () => {
+  it("publishes the device's read position, and the previous leader tab cannot overwrite it", async () => {
     const old = tabOf(pair, disk);
     await old.lead(topics);
     const leader = tabOf(pair, disk);
@@ -97,7 +97,7 @@ describe("a new leader tab", () => {
     }, patience);
   });
 
-  it("skips past a register version that its device used before a restore", async () => {
+  it("publishes a new read position even if the device used the same version number before being restored from a backup", async () => {
     const leader = tabOf(pair, disk);
     const replica = await leader.lead(topics);
     const author = leader.replicaId;

@@ -31,7 +31,7 @@ const newStore = () => ({ SKEIN_DATA: tempFolder() });
 
 archiveSuite(newStore);
 
-it("recovers a member who was away when the keys changed", async () => {
+it("the recovery words restore all files after 400 days, for a member who was offline during a key rotation", async () => {
   const world = await ArchiveWorld.start(newStore());
   const [ana, ben, cem] = await talking(world, "Ana", "Ben", "Cem");
   const words = await ben.tab.app.recoveryWords();
@@ -118,7 +118,7 @@ it("stores a removed member's snapshot while it is the only copy of pruned entri
 });
 
 it.each([1, 0])(
-  "stores a 90-day message's file that snapshots omit, with the channel then set to %i days",
+  "keeps the attachment of a 90-day disappearing message until it expires, even if the channel's expiry changes to %i days",
   async (laterDays) => {
     const world = await ArchiveWorld.start(newStore());
     world.snapshots = eagerSnapshots;
@@ -142,7 +142,7 @@ it.each([1, 0])(
   },
 );
 
-it("reclaims nothing for a device that is behind or cannot read an entry, and spares unapplied entries", async () => {
+it("a device frees no relay files while it is behind or cannot read an entry, and keeps the files of entries not yet applied", async () => {
   const world = await ArchiveWorld.start(newStore());
   const [ana, away] = await talking(world, "Ana", "Ben");
   await away.tab.app.setOffline(true);
@@ -168,7 +168,7 @@ it("reclaims nothing for a device that is behind or cannot read an entry, and sp
   expect(await world.lacking(tag, chunks)).toEqual([]);
 });
 
-it("uploads a file again whose message is sent after the upload was reclaimed", async () => {
+it("uploads an attachment again if the relay deleted it as unused before its message was sent", async () => {
   const world = await ArchiveWorld.start(newStore());
   const [first, ben] = await talking(world, "Ana", "Ben");
   const file = await upload(first.space, "late.txt");
@@ -184,7 +184,7 @@ it("uploads a file again whose message is sent after the upload was reclaimed", 
   await expect.poll(lacking, patiently).toEqual([]);
 });
 
-it("a device records pending work in a space until its last deleted file is reclaimed", async () => {
+it("a device remembers to free the relay's copy of a deleted attachment, even if the space has no other files", async () => {
   const world = await ArchiveWorld.start(newStore());
   const [ana] = await talking(world, "Ana");
   const { tag, core } = ana.space;

@@ -49,7 +49,7 @@ test("admin reports a misspelt setting", async () => {
 
 // Only there does SSL_CERT_FILE name the system's roots.
 test.runIf(process.platform === "linux")(
-  "send trusts the system's roots, and names a refused certificate",
+  "skein send trusts the system's root certificates, and says why it refuses a certificate",
   async () => {
     const tls = selfSigned();
     const { folder, certificate } = certificateFiles(tls);

@@ -71,14 +71,14 @@ async function setUp() {
   };
 }
 
-it("twenty copies of a device folder, used in sequence, continue one log", async () => {
+it("twenty copies of a device's data folder, used in turn, deliver every message without forking its log", async () => {
   const { inCopy, arrived, branches } = await setUp();
   for (const text of numbered(20)) await inCopy(send(text));
   expect(await arrived()).toEqual(numbered(20));
   expect(await branches()).toBe(0);
 });
 
-it("twenty concurrent copies of a device folder take turns writing", async () => {
+it("twenty copies of a device's data folder that run at the same time all deliver their messages", async () => {
   const { inCopy, arrived } = await setUp();
   await Promise.all(numbered(20).map((text) => inCopy(send(text))));
   expect(await arrived()).toEqual(numbered(20));
@@ -94,7 +94,7 @@ it("a copy whose first connections are dropped still catches up", async () => {
   expect(await branches()).toBe(0);
 });
 
-it("copies that predate a key change continue one log", async () => {
+it("copies of a device's data folder made before a key rotation deliver their messages without forking its log", async () => {
   const { owner, asMember, inCopy, arrived, branches } = await setUp();
   await asMember("Guest", send("run 0"));
   await untilMembers(owner, 3);
@@ -106,7 +106,7 @@ it("copies that predate a key change continue one log", async () => {
   expect(await branches()).toBe(0);
 });
 
-it("each copy edits the note that the previous one left", async () => {
+it("copies of a device's data folder, used in turn, each build on the previous copy's edit to a note", async () => {
   const { asMember, inCopy, branches } = await setUp();
   await inCopy((space) => space.createNote("Runs", "start").then(() => space.sync()));
   for (const line of numbered(2)) {
@@ -120,7 +120,7 @@ it("each copy edits the note that the previous one left", async () => {
   expect(await branches()).toBe(0);
 });
 
-it("copies that write before they connect are sent as branches, or refused over the limit", async () => {
+it("copies of a device's data folder that write offline fork its log and still deliver, until the limit on forks refuses them", async () => {
   const { inCopy, arrived, branches } = await setUp();
   // Each fork takes seconds to heal. shared/src/sync/forks.test.ts reaches the real limit.
   const { branchesMax } = limits;

@@ -389,7 +389,7 @@ test("a peer started by npx shuts down cleanly when npx is terminated", async ()
   expect(said).toMatch(/Stopped\n$/);
 });
 
-test("a peer follows an owner's move, and is moved by hand when its relay is gone", async () => {
+test("a headless peer follows its space to a new relay, and can be moved with --move-to when its relay is gone", async () => {
   const token = { SKEIN_SPACE_TOKEN: "open-sesame-and-let-me-in" };
   const [first, second, third] = await Promise.all([startRelay(), startRelay(), startRelay(token)]);
   const { space, link } = await found(first.origin);

@@ -69,7 +69,7 @@ async function jobsOf({ bot, botDevice, open }: World) {
 const sortedTexts = async (space: MemberSpace, channel: string): Promise<string[]> =>
   (await space.messages(channel)).map(({ text }) => text).sort();
 
-it("parallel jobs share one log, also after a key change and pruning", async () => {
+it("parallel jobs that use one bot credential deliver all messages in one log, also after a key rotation and pruning", async () => {
   const world = await sdkPair(pruning);
   const job = await jobsOf(world);
   await Promise.all(["a", "b", "c"].map((name) => job(name)));
@@ -84,7 +84,7 @@ it("parallel jobs share one log, also after a key change and pruning", async () 
   expect(await world.store.heads(ana.id as SpaceTag)).toHaveLength(4);
 });
 
-it("jobs share one log in a conversation that is newer than their credential", async () => {
+it("jobs that use one bot credential write to one log in a private channel created after that credential", async () => {
   const world = await sdkPair();
   const { ana, store } = world;
   const job = await jobsOf(world);
@@ -98,7 +98,7 @@ it("jobs share one log in a conversation that is newer than their credential", a
   expect(logs.flat()).toHaveLength(2);
 });
 
-it("a job that dies while it enters a conversation leaves the keys for the next", async () => {
+it("if a job crashes while joining a private channel, the next job with the same credential can still post there", async () => {
   const world = await sdkPair();
   const { ana, store, bot, botDevice, open } = world;
   const records = await spaceRecords(runtimeOf(bot).space.core.device.kv).all();
@@ -149,7 +149,7 @@ it("a job that dies while it enters a conversation leaves the keys for the next"
   await expect.poll(() => sortedTexts(ana, "builds"), patience).toEqual(["second"]);
 });
 
-it("a program without a credential writes to a new conversation while offline", async () => {
+it("a program with its own data folder can post offline to a private channel that it has just joined", async () => {
   const { ana, bot } = await sdkPair();
   await ana.createChannel("builds", { members: ["Bot"] });
   await vi.waitUntil(
@@ -164,7 +164,7 @@ it("a program without a credential writes to a new conversation while offline", 
   await expect.poll(() => sortedTexts(ana, "builds"), patience).toEqual(["offline"]);
 });
 
-it("a job with an old credential does not write to the personal log, which would fork it", async () => {
+it("a job started with a day-old credential writes nothing to the log of its account's settings", async () => {
   const world = await sdkPair();
   const { kv, env } = runtimeOf(world.bot).space.core.device;
   const personal = (await spaceRecords(kv).all()).filter(({ value }) => value.kind === "personal");

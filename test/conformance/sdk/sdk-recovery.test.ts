@@ -120,7 +120,7 @@ describe.each(runtimes)("%s", (runtime) => {
     expect(await read(await ben.join(await space.invite()))).toBe("one");
   });
 
-  it("hides the cursor while another device has blocked a member", async () => {
+  it("a recovered device hides its cursor from a member whom the user blocked on another device, until they are unblocked", async () => {
     const { ana, space, words } = await person();
     const ben = await sdk.open();
     const watching = (await ben.join(await space.invite())).connect("plan", new Y.Doc());
@@ -140,7 +140,7 @@ describe.each(runtimes)("%s", (runtime) => {
     expect(await seenAfter(2)).toEqual({ cursor: 2 });
   });
 
-  it("revokes the app in its guest links, private notes and conversations", async () => {
+  it("revoking an app's device from the SDK also locks it out of guest links, private notes and conversations", async () => {
     const [ana, ben] = await talking(world, "Ana", "Ben");
     const { app } = ana.tab;
     await written(ana, spaceOf(ana.tab, await app.onlyMe(ana.space.tag)), "Diary", "Plums");
@@ -190,7 +190,7 @@ describe.each(runtimes)("%s", (runtime) => {
     expect(second.spaces()).toHaveLength(1);
   });
 
-  it("finds the space while recovery still waits for the relay", async () => {
+  it("findOrCreateSpace returns the existing space, not a duplicate, when called while recovery waits for the relay", async () => {
     const { space, words } = await person();
     relay.stop();
     const next = await sdk.open();
@@ -201,7 +201,7 @@ describe.each(runtimes)("%s", (runtime) => {
     expect(next.spaces()).toHaveLength(1);
   });
 
-  it("keeps finding its own space after joining one of the same name", async () => {
+  it("findOrCreateSpace still returns the user's own space after they join another with the same name", async () => {
     const { space } = await person();
     const ben = await sdk.open();
     const own = await ben.findOrCreateSpace("Studio");
@@ -250,7 +250,7 @@ describe.each(runtimes)("%s", (runtime) => {
     expect(await ben.revokeDevice(id)).toEqual({ pendingSpaces: [] });
   });
 
-  it("sends its changes before it erases itself, and is then listed as erased", async () => {
+  it("a device sends its changes before it erases itself, and is then listed as erased", async () => {
     const { ana, space, words } = await person();
     await write(space, " two");
     await ana.erase();

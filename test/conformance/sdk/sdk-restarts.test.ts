@@ -33,7 +33,7 @@ it("an idempotency key sends once, whether a crash comes before or after the mes
   expect(await again.messages("general")).toEqual([plain, before]);
 });
 
-it("a subscription gets both sides of a fork once, also where they sort before what it has handled", async () => {
+it("a subscription gets each message exactly once when two copies of a device wrote different messages offline", async () => {
   const { ana, bot, botDevice, open, folder } = await sdkPair();
   const heard = collect(ana.subscribe({ name: "all" }));
   expect(() => ana.subscribe({ name: "all" })).toThrow("is running");
@@ -64,7 +64,7 @@ it("a subscription gets both sides of a fork once, also where they sort before w
   }
 });
 
-it("a credential survives key changes, reaches its private channels, and never forks", async () => {
+it("a bot credential still posts to public and private channels after key rotations, without creating extra logs", async () => {
   const { ana, bot, botDevice, open, store } = await sdkPair();
   await ana.createChannel("builds", { members: ["Bot"] });
   await expect.poll(() => bot.channels(), patience).toHaveLength(2);
@@ -98,7 +98,7 @@ it("a credential survives key changes, reaches its private channels, and never f
   });
 });
 
-it("a used link leads to its space even if the folder has no record of it", async () => {
+it("joining again with a used single-use link returns the same space, even if the device did not record using it", async () => {
   const { ana, open } = await sdkPair();
   const [link, device] = [await ana.invite({ uses: 1 }), await open("Peer")];
   await ana.sync();

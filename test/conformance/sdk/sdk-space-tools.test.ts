@@ -61,7 +61,7 @@ describe.each(runtimes)("%s", (runtime) => {
     await expect(ana.revokeInvite(links[0]!)).rejects.toMatchObject({ code: "unreachable" });
   });
 
-  it("tells a reader that an editor's link changes nothing, and leaves it unused", async () => {
+  it("a read-only member who opens an editor invite link is pointed to setRole, and the link stays unused", async () => {
     const { ana, benDevice } = await pair("reader");
     const link = await ana.invite({ uses: 1 });
     await sleep(2_000);
@@ -88,7 +88,7 @@ describe.each(runtimes)("%s", (runtime) => {
     await expect(ben.deleteFile(added[0]!.id)).rejects.toMatchObject({ code: "read-only" });
   });
 
-  it("keeps a file beyond its lease, and frees a deleted one everywhere", async () => {
+  it("the relay still has a file after 40 days offline, and a deleted file frees storage on the device and the relay", async () => {
     const { ana, ben, anaDevice, benDevice, tag } = await pair();
     const [kept, deleted] = [await ana.addFile(picture), await ana.addFile(picture)];
     await sleep(2_000);

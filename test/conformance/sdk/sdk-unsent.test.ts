@@ -60,7 +60,7 @@ describe.each(runtimes)("%s", (runtime) => {
     expect(await (await ana.getFile(added!.id)).text()).toBe("plums");
   });
 
-  it("counts changes as unsent while only the old relay answers", async () => {
+  it("after a space moves to another relay, changes stay unsent while only the old relay is reachable", async () => {
     const { next, reopen } = await missedMove();
     next.stop();
     const ben = await reopen();

@@ -175,7 +175,7 @@ it.each([
     await expect.poll(() => space.readNote("Plan"), patience).toBe(edit(after));
 });
 
-it("converted and moved blocks read back after every pair of layouts", async () => {
+it("a note reads back exactly as written after updates that reorder its blocks and change their types", async () => {
   const { owner } = await founded();
   const { id } = await owner.createNote("Plan");
   const layouts = [
@@ -209,7 +209,7 @@ it("a note reads back as it was updated, and `base` keeps edits made in between"
   expect(await owner.readNote(id)).toBe(plan.replace("End", "Done").replace("oak", "ash"));
 });
 
-it("expected failures have a code and store nothing", async () => {
+it("invalid calls reject with a specific error code, and store nothing", async () => {
   const { owner, bot, link } = await pair("reader");
   const stranger = await open("Stranger");
   await owner.createNote("Twin");

@@ -421,7 +421,7 @@ it("leaves no gap in an open channel when its space reloads from a snapshot", as
   expect(his.hasOlder.get()).toBe(true);
 }, 270_000);
 
-it("keeps no file of a disappearing message that the snapshot omits", async () => {
+it("a device that catches up from a snapshot deletes the attachment of a disappearing message that it no longer has", async () => {
   const ana = await world.browser("Ana").tab();
   await ana.app.introduce("Ana");
   const space = spaceOf(ana, await ana.app.createSpace("Garden"));
@@ -705,7 +705,7 @@ async function busySpace(): Promise<{ space: LiveSpace; general: OpenChannel }> 
   return { space, general };
 }
 
-it("publishes a due snapshot without the random delay when it creates an invite", async () => {
+it("creating an invite publishes a snapshot that is due, without the usual random delay", async () => {
   world.snapshots = { ...eager, spreadMs: 1e12 };
   const { space } = await busySpace();
   await space.core.untilApplied(space.core.head.get());
@@ -735,7 +735,7 @@ async function joinedWithoutAutomerge(isVisible = true) {
   return { space, general, browser, cleo, hers: spaceOf(cleo, space.tag), automerge };
 }
 
-it("publishes a due snapshot for an invite while it is not idle, several chunks at a time", async () => {
+it("creating an invite publishes a snapshot that is due even on a busy device, uploading four chunks at a time", async () => {
   world.snapshots = { ...eager, idleAfterMs: 60 * minuteMs };
   const { space } = await busySpace();
   for (const title of ["Roses", "Beans", "Peas"]) await write(space, title, ["red"]);
@@ -753,7 +753,7 @@ it("publishes a due snapshot for an invite while it is not idle, several chunks 
   expect(concurrentMax).toBe(4);
 });
 
-it("shows a newcomer the newest messages before Automerge loads, and writes after it", async () => {
+it("a newcomer sees the newest messages before the Automerge library loads, and their changes are sent once it has", async () => {
   const { space, general, hers, automerge } = await joinedWithoutAutomerge();
   const channel = await hers.openChannel(general.id);
   await vi.waitFor(() => expect(channel.messages.get().at(-1)?.text).toBe("corrected"), eventually);
@@ -782,7 +782,7 @@ it("shows a newcomer the newest messages before Automerge loads, and writes afte
   expect(general.messages.get().at(-1)?.expiresMs).toBeDefined();
 });
 
-it("verifies a pending catalog after a reload without a network", async () => {
+it("a newcomer who reloads offline before the snapshot's note list was verified still gets the list", async () => {
   const { space, browser, cleo } = await joinedWithoutAutomerge();
   browser.online.set(false);
   cleo.close();
@@ -790,7 +790,7 @@ it("verifies a pending catalog after a reload without a network", async () => {
   await vi.waitFor(() => expect(notes.get()).toMatchObject([{ title: "Roses" }]), eventually);
 });
 
-it("refuses an export while the catalog is pending", async () => {
+it("refuses an export until the snapshot's list of notes and channels is verified", async () => {
   const { hers, automerge } = await joinedWithoutAutomerge();
   vi.spyOn(hers.catalog, "untilCurrent").mockResolvedValueOnce();
   const exporting = hers.exportTo({ write: async () => {} }, {});
@@ -798,7 +798,7 @@ it("refuses an export while the catalog is pending", async () => {
   automerge.resolve();
 });
 
-it("verifies the catalog before installing on a device without a screen, as in Node", async () => {
+it("a headless device loads nothing from a snapshot until it can verify the list of notes and channels", async () => {
   const { hers, automerge } = await joinedWithoutAutomerge(false);
   expect(await hers.core.device.models.tails(hers.tag)).toEqual([]);
   automerge.resolve();

@@ -109,7 +109,7 @@ async function setUp(world = ArchiveWorld.inMemory()) {
 }
 
 it(
-  "recovers messages, files, edits and reactions after pruning, and erases them on deletion and expiry",
+  "recovers disappearing messages with their files, edits and reactions after pruning, and erases them on deletion or expiry",
   { tags: "real-time" },
   async () => {
     const world = await ArchiveWorld.start({ SKEIN_DATA: tempFolder() });
@@ -160,7 +160,7 @@ it(
   },
 );
 
-it("shows nothing that expired while every device was gone, and erases it from the relay", async () => {
+it("a recovered device hides a message that expired while no device existed, and erases it from the relay", async () => {
   const { world, ana, publish, recover, reopen, atRelay } = await setUp();
   const message = await post(ana, "brief");
   await publish();
@@ -174,7 +174,7 @@ it("shows nothing that expired while every device was gone, and erases it from t
   await expect.poll(() => atRelay(message), patiently).toBe("hollow");
 });
 
-it("gives a returning device the messages that it had and those that it missed, in an open channel", async () => {
+it("a device that catches up from a snapshot shows both the disappearing messages it had and those it missed", async () => {
   const { world, ana, ben, publish } = await setUp();
   const cem = await world.join("Cem", ana.space);
   await post(ana, "brief, seen");
@@ -207,7 +207,7 @@ it("gives a returning device the messages that it had and those that it missed, 
   expect(heard.filter(isBrief)).toEqual(["brief, missed"]);
 });
 
-it("prunes the rest of a snapshot's entries once they have expired", async () => {
+it("the relay prunes a disappearing message's entry only after the message has expired", async () => {
   const { world, ana, tag, publish, atRelay } = await setUp();
   const message = await post(ana, "brief");
   await publish();
@@ -224,7 +224,7 @@ it("prunes the rest of a snapshot's entries once they have expired", async () =>
   expect(await atRelay(message)).toBe("pruned");
 });
 
-it("resumes after a restart, and limits pruning by what it fetched", async () => {
+it("resumes fetching disappearing messages after a restart, and does not let the relay prune them", async () => {
   const { world, ana, tag, publish, recover, hurry, reopen } = await setUp();
   const { log, seq } = await post(ana, "brief");
   await publish();
@@ -254,7 +254,7 @@ it("resumes after a restart, and limits pruning by what it fetched", async () =>
     .toMatchObject({ number: seq - 1, rows: [{ seq: seq - 1, hash: new Uint8Array(hash) }] });
 });
 
-it("rejects a log whose hash chain does not match the snapshot, and still shows the other logs", async () => {
+it("hides disappearing messages from a log whose hashes do not match the snapshot, and shows those from other logs", async () => {
   const { world, ana, ben, publish, recover, hurry } = await setUp();
   const message = await post(ana, "brief from Ana");
   await world.settle(ana.space, ben.space);
@@ -311,7 +311,7 @@ it("erases a message that was deleted while it was being fetched", async () => {
   await expect.poll(() => coveredRows(space), patiently).toHaveLength(1);
 });
 
-it("fetches more than one request and one flow-control window can hold", async () => {
+it("a recovered device fetches all of 1,100 disappearing messages, more than fit in one request", async () => {
   const { world, ana, publish, recover } = await setUp();
   for (let at = 0; at < 1_100; at++) await ana.channel.post(`brief ${at}`.padEnd(1_500, "x"));
   await publish();
@@ -321,7 +321,7 @@ it("fetches more than one request and one flow-control window can hold", async (
   expect(counts.get(ana.channel.id)?.count).toBe(1_125);
 });
 
-it("recovers the messages on both branches of a fork after pruning", async () => {
+it("after pruning, recovers the disappearing messages written by both a device and its restored copy", async () => {
   const { world, ana, publish, recover } = await setUp();
   const cem = await world.join("Cem", ana.space);
   await untilIdle(cem.browser);
@@ -345,7 +345,7 @@ it("recovers the messages on both branches of a fork after pruning", async () =>
   expect((await briefTexts(space)).toSorted()).toEqual(["brief, copy", "brief, original"]);
 });
 
-it("fetches from a relay that holds more than the last one, and prunes nothing until then", async () => {
+it("fetches missing disappearing messages once a relay has them, and does not let that relay prune them", async () => {
   const { world, ana, tag, publish, recover, spare, hurry } = await setUp();
   const { log, seq } = await post(ana, "brief");
   await publish();
@@ -377,37 +377,40 @@ it("fetches from a relay that holds more than the last one, and prunes nothing u
 it.each([
   { fault: "cannot be fetched", result: undefined },
   { fault: "lacks a key", result: { entries: [], lacksKeys: true, first: 1 } },
-])("withholds a member's messages while another of their logs $fault", async ({ result }) => {
-  const { world, ana, ben, tag, publish, recover, hurry } = await setUp();
-  const phone = await world.browser("Ben's phone").tab();
-  await phone.app.link(await ben.tab.app.recoveryWords());
-  const other = await untilSpace(phone, tag);
-  await post(ana, "brief from Ana");
-  await world.settle(ana.space, ben.space, other);
-  await post(ben, "brief, retracted");
-  await world.settle(ben.space, other);
-  const channel = await openGeneral(other);
-  await channel.edit(channel.messages.get().at(-1)?.key ?? "", "brief from Ben");
-  await world.settle(ana.space, other);
-  await publish();
-  // oxlint-disable-next-line typescript/unbound-method -- called with its instance
-  const { run } = LogScan.prototype;
-  const unreadable = vi.spyOn(LogScan.prototype, "run").mockImplementation(async function (
-    this: LogScan,
-    relay,
-  ) {
-    const read = await run.call(this, relay);
-    return read?.entries[0]?.replica === other.core.log ? result : read;
-  });
-  onTestFinished(() => unreadable.mockRestore());
-  const space = await recover();
-  await hurry(space, async () => expect(await briefTexts(space)).toContain("brief from Ana"));
-  expect(await briefTexts(space)).toEqual(["brief from Ana"]);
-  unreadable.mockRestore();
-  await hurry(space, async () =>
-    expect(await briefTexts(space)).toEqual(["brief from Ana", "brief from Ben"]),
-  );
-});
+])(
+  "hides a member's disappearing messages while the log of their other device, which may hold edits, $fault",
+  async ({ result }) => {
+    const { world, ana, ben, tag, publish, recover, hurry } = await setUp();
+    const phone = await world.browser("Ben's phone").tab();
+    await phone.app.link(await ben.tab.app.recoveryWords());
+    const other = await untilSpace(phone, tag);
+    await post(ana, "brief from Ana");
+    await world.settle(ana.space, ben.space, other);
+    await post(ben, "brief, retracted");
+    await world.settle(ben.space, other);
+    const channel = await openGeneral(other);
+    await channel.edit(channel.messages.get().at(-1)?.key ?? "", "brief from Ben");
+    await world.settle(ana.space, other);
+    await publish();
+    // oxlint-disable-next-line typescript/unbound-method -- called with its instance
+    const { run } = LogScan.prototype;
+    const unreadable = vi.spyOn(LogScan.prototype, "run").mockImplementation(async function (
+      this: LogScan,
+      relay,
+    ) {
+      const read = await run.call(this, relay);
+      return read?.entries[0]?.replica === other.core.log ? result : read;
+    });
+    onTestFinished(() => unreadable.mockRestore());
+    const space = await recover();
+    await hurry(space, async () => expect(await briefTexts(space)).toContain("brief from Ana"));
+    expect(await briefTexts(space)).toEqual(["brief from Ana"]);
+    unreadable.mockRestore();
+    await hurry(space, async () =>
+      expect(await briefTexts(space)).toEqual(["brief from Ana", "brief from Ben"]),
+    );
+  },
+);
 
 it("discards a prune command if the connection changed while it was being signed", async () => {
   const { world, ana, tag, hurry } = await setUp();

@@ -57,7 +57,7 @@ async function joinLargeSpace(): Promise<number> {
   return bytes;
 }
 
-it("downloads the compressed copy instead of the membership operations", async () => {
+it("a newcomer to a large space downloads the membership history in compressed form", async () => {
   expect(await joinLargeSpace()).toBeLessThan(15_000);
 });
 
@@ -65,14 +65,17 @@ it.each([
   ["is not compressed data", new Uint8Array(100)],
   ["has other content", deflateSync("other")],
   ["expands beyond the original's size", deflateSync(new Uint8Array(1_000_000))],
-])("downloads the membership operations if the copy %s", async (_, copy) => {
-  vi.stubGlobal(
-    "CompressionStream",
-    class extends TransformStream {
-      constructor() {
-        super({ transform() {}, flush: (controller) => controller.enqueue(copy) });
-      }
-    },
-  );
-  expect(await joinLargeSpace()).toBeGreaterThan(40_000);
-});
+])(
+  "a newcomer downloads the uncompressed membership history if the compressed copy %s",
+  async (_, copy) => {
+    vi.stubGlobal(
+      "CompressionStream",
+      class extends TransformStream {
+        constructor() {
+          super({ transform() {}, flush: (controller) => controller.enqueue(copy) });
+        }
+      },
+    );
+    expect(await joinLargeSpace()).toBeGreaterThan(40_000);
+  },
+);

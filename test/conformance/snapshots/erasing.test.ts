@@ -78,7 +78,7 @@ const untilErased = ({ space }: Talker) =>
     eventually,
   );
 
-it("erases the text, edits and file key for members, the relay and a new joiner", async () => {
+it("deleting a message erases its text, edits and attachment key for members, the relay and a later newcomer", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post("the code?");
   const files = await ben.space.files();
@@ -109,7 +109,7 @@ it("erases the text, edits and file key for members, the relay and a new joiner"
   expect(await shownBy(cleo)).toEqual(await shownBy(ana));
 });
 
-it("erases from the author's other device, also an edit that arrives afterwards", async () => {
+it("deleting a message on the author's other device erases it everywhere, including an edit that arrives afterwards", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ben);
   await ben.channel.post("swordfish");
@@ -151,7 +151,7 @@ it("does not erase other members' messages, or other messages in the same log en
   expect(textsIn(cleo.channel)).toEqual(["by Ben", "", "second import"]);
 });
 
-it("repeats the dependencies of an erased entry in a later entry", async () => {
+it("after an entry is erased, a later entry in its log records which entries it depended on", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ben.channel.post("earlier");
   await untilKept(ana.space, ben.space);

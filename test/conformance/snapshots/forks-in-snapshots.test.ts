@@ -86,7 +86,7 @@ describe("a snapshot of a log that has forked", () => {
     }
   });
 
-  it("includes new entries of both branches, and matches a full replay", async () => {
+  it("is followed by a newer one that others verify, when both copies of the device keep writing", async () => {
     const snapshots = await beginWithSnapshots();
     const { world } = snapshots;
     const { one, two, owner } = await forked(snapshots);
@@ -123,7 +123,7 @@ describe("a snapshot of a log that has forked", () => {
     await expectConfirmed(snapshots);
   });
 
-  it("lets relays prune all branches, and tells a wiped relay where they start", async () => {
+  it("lets the relay prune the fork, and both copies of the device keep syncing, even through an empty relay", async () => {
     const snapshots = await beginWithSnapshots();
     const { world, relay, store, device } = snapshots;
     const { one, two, owner } = await forked(snapshots);
@@ -179,7 +179,7 @@ describe("a device that joined from a snapshot", () => {
     return { ...snapshots, owner, one, two };
   }
 
-  it("reloads the snapshot when a fork splits off later entries of a log", async () => {
+  it("gets every message when two copies of another device write conflicting entries after the snapshot", async () => {
     // The hashes decide which branch gets a new log id.
     for (let taken = 0, round = 0; taken === 0; round++) {
       if (round === 20) throw new Error("nobody takes anything apart");
@@ -209,7 +209,7 @@ describe("a device that joined from a snapshot", () => {
 
   // Which device learns of the fork first is random.
   it.each([1, 2, 3])(
-    "recovers with the next snapshot if the first has a fork's branch under the original log id, run %i",
+    "gets every message when a copy of another device writes entries that conflict with the snapshot, attempt %i",
     async () => {
       const { world, relay, device, owner, one, two: copy } = await beginPublished();
       await one.post("one 1", "one 2");

@@ -101,7 +101,7 @@ async function outdatedFolder() {
 }
 
 it(
-  "sends from copies of a cached folder, whether they write before or after catching up",
+  "stale copies of a device's data folder deliver their messages, whether they write before or after catching up",
   { tags: "real-time", timeout: 120_000 },
   async () => {
     const { cached, network, arrived } = await outdatedFolder();
@@ -127,7 +127,7 @@ it(
 );
 
 it(
-  "sends a cached unsent message once, and refuses when that cannot be checked",
+  "copies of a data folder send its unsent message only once, and refuse to sync when pruning hides whether it was sent",
   { tags: "real-time", timeout: 120_000 },
   async () => {
     const { world, ana, ben, cached, network, arrived } = await outdatedFolder();
@@ -298,7 +298,7 @@ it.each([1, 3, 8])(
   120_000,
 );
 
-it("sends notes, files, replies and edits from a second tab, which keeps its note open", async () => {
+it("a restored device sends the notes, files, replies and edits made in a second tab, whose open note keeps syncing", async () => {
   const { world, ana, ben } = await start();
   const old = await ana.space.createNote("Old");
   await append(ana.space, old, "Ana. ");
@@ -336,7 +336,7 @@ it("sends notes, files, replies and edits from a second tab, which keeps its not
 }, 120_000);
 
 it.each([0, 1])(
-  "does not repeat a message that the original sent after the backup (%i new)",
+  "a restored device does not resend a message that was sent after its backup was made (%i new messages)",
   async (count) => {
     const { world, ana, ben } = await start();
     await ben.tab.app.setOffline(true);
@@ -355,7 +355,7 @@ it.each([0, 1])(
   120_000,
 );
 
-it("deleting an unsent message does not delete the other device copy's message", async () => {
+it("deleting an unsent message on a restored device does not delete a message sent after its backup", async () => {
   const { world, ana, ben } = await start();
   const before = await restoreAfterPruning(world, ana, ben);
   const restored = await another(ben);
@@ -365,7 +365,7 @@ it("deleting an unsent message does not delete the other device copy's message",
   await expectRebase(world, ana, restored, before, await write(restored, 1));
 }, 120_000);
 
-it("sends a message once if a directly connected member still has the pruned entries", async () => {
+it("a restored device sends its message only once, even if a directly connected member still has the pruned entries", async () => {
   const { world, ana, ben } = await start(new PeerHub());
   const before = await restoreAfterPruning(world, ana, ben);
   const [hers, restored] = [await another(ana), await another(ben)];
@@ -421,7 +421,7 @@ it("sends a restored device's settings without overwriting newer values", async 
 }, 120_000);
 
 it.each([1, 8])(
-  "warns and recovers with a membership change and %i unsent messages",
+  "a restored device with an unsent space rename and %i unsent messages warns the user, and can recover the messages",
   async (count) => {
     const { world, ana, ben } = await start();
     const before = await restoreAfterPruning(world, ana, ben);
@@ -436,7 +436,7 @@ it.each([1, 8])(
   120_000,
 );
 
-it("warns and recovers in a direct conversation", async () => {
+it("a restored device that cannot merge its changes to a direct conversation warns the user, and can recover its message", async () => {
   const { world, ana, ben } = await start();
   const others = [ben.space.core.me];
   const space = spaceOf(
@@ -453,7 +453,7 @@ it("warns and recovers in a direct conversation", async () => {
   await expectRecovery(world, restored, before, unsent);
 }, 120_000);
 
-it("sends messages written while the snapshot downloads and during the rebase", async () => {
+it("a restored device sends messages written while it downloads and installs the snapshot", async () => {
   const { world, ana, ben } = await start();
   const before = await restoreAfterPruning(world, ana, ben);
   const restored = await another(ben);
@@ -469,7 +469,7 @@ it("sends messages written while the snapshot downloads and during the rebase", 
   await expectRebase(world, ana, restored, before, unsent);
 }, 120_000);
 
-it("sends unsent messages of a device that already writes to a branch", async () => {
+it("a restored device sends its unsent message even if an earlier restore had already forked its log", async () => {
   const { world, ana, ben } = await start();
   const restore = await backUp(ben);
   await commit(ben, "original");
@@ -500,7 +500,7 @@ it("sends unsent messages of a device that already writes to a branch", async ()
   await expectRebase(world, ana, restored, before, await write(restored, 1));
 }, 120_000);
 
-it("warns if a cloned session wrote other entries at the same positions", async () => {
+it("a device cloned while running warns the user if its unsent entries conflict with the original's pruned ones", async () => {
   const { world, ana, ben } = await start();
   const before = await restoreAfterPruning(world, ana, ben);
   const restored = await another(ben);
@@ -517,7 +517,7 @@ it("warns if a cloned session wrote other entries at the same positions", async 
   await expectRecovery(world, restored, before, unsent);
 }, 120_000);
 
-it("keeps a later edit and unpin over stale ones", async () => {
+it("a restored device's stale edit and pin do not override the edits and unpin made after its backup", async () => {
   const { world, ana, ben } = await start();
   const keyIn = ({ channel }: Talker): string => channel.messages.get()[0]?.key ?? "";
   await commit(ben, "first");
@@ -536,7 +536,7 @@ it("keeps a later edit and unpin over stale ones", async () => {
   expect([(await allTexts(hers.space))[0], hers.channel.pinned.get()]).toEqual(["e", []]);
 }, 120_000);
 
-it("deletes a message that moved during the undo delay", async () => {
+it("a restored device deletes a message even if catching up moves it in the log during the undo period", async () => {
   const { world, ana, ben } = await start();
   const before = await restoreAfterPruning(world, ana, ben);
   const restored = await another(ben);

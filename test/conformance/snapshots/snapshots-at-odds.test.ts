@@ -62,7 +62,7 @@ describe("a snapshot that a member rejects", () => {
     expect(author.tab.desk?.notice.published?.root).toEqual(root);
   });
 
-  it("is verified by more devices than usual", async () => {
+  it("is still checked by another device after two have rejected it", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const author = await device({ witnesses: 0 });
     const others = [await device(passive), await device(passive)];
@@ -80,7 +80,7 @@ describe("a snapshot that a member rejects", () => {
     expect(third.tab.desk?.notice.verdicts).toEqual([{ digest, agrees: true }]);
   });
 
-  it("never replaces entries, even if a relay claims to have pruned them", async () => {
+  it("is not loaded by a returning device, even if the relay claims to have pruned the entries", async () => {
     const { world, relay, store, device } = await beginWithSnapshots();
     const liar = await device(passive);
     const honest = await device({ publishEntries: never });
@@ -132,7 +132,7 @@ describe("a false snapshot announcement", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("does not block publishing and confirming when it overstates its snapshot", async () => {
+  it("does not stop another device from publishing a snapshot by exaggerating its number of entries", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const [liar, honest] = [await device(passive), await device()];
     for (const each of [liar, honest]) await each.connect(relay);
@@ -165,7 +165,7 @@ describe("a false snapshot announcement", () => {
 });
 
 describe("a device that joined from an unconfirmed snapshot", () => {
-  it("confirms no snapshot built on it until another device does", async () => {
+  it("does not vouch for a later snapshot until a device with the full logs has verified it", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const author = await device({ witnesses: 0 });
     await author.connect(relay);
@@ -211,7 +211,7 @@ describe("a device that asks for a snapshot", () => {
     expect(author.tab.desk?.notice.published?.entries).toBe(6);
   });
 
-  it("gets none if it belongs to no member", async () => {
+  it("is ignored if the device does not belong to a member", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const stranger = await device(passive);
     const strangers = stranger.tab.replicaId;
@@ -243,7 +243,7 @@ describe("a device", () => {
     return { world, again, device, relay: world.relay(store) };
   }
 
-  it("restored from an old copy keeps offering the snapshot that it published later", async () => {
+  it("restored from an old backup still announces the snapshot that it published after that backup", async () => {
     const { world, relay, again, device } = await restored();
     await again.connect(relay);
     await seconds(world, 5);

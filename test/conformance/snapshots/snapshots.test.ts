@@ -93,7 +93,7 @@ describe("a snapshot", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("is not used for only a few entries", async () => {
+  it("is skipped by a new member when there are only a few entries to download", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const author = await device();
     await author.connect(relay);

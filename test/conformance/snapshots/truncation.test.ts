@@ -218,7 +218,7 @@ describe.each([
     expect(await froms()).toEqual([1]);
   });
 
-  it("does not immediately prune a fork's branch that is still stored under the original log", async () => {
+  it("for a fork that the relay does not know of yet deletes no entries of the original log until the fork is known", async () => {
     const { store, world, relay, author, send, froms } = await begin();
     const { tag } = world.space;
     const branch = await firstEntryOf(store, world, author);
@@ -235,7 +235,7 @@ describe.each([
     expect(world.bugs).toEqual([]);
   });
 
-  it("changes nothing if its entries have since moved to a fork's branch", async () => {
+  it("changes nothing if a fork has since moved its entries to a separate log", async () => {
     const { store, world, relay, author, base, send } = await begin();
     const { tag } = world.space;
     await send(await world.order(1, [base]));
@@ -355,7 +355,7 @@ describe.each([
     expect(world.bugs).toEqual([]);
   });
 
-  it("causes one cluster message and one comparison of the space's logs", async () => {
+  it("notifies other relays in one message and makes each compare logs once, however many logs it covers", async () => {
     const { store, world, relay, author, base, send } = await begin();
     const second = await world.device();
     await second.connect(relay);

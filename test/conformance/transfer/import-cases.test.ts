@@ -168,7 +168,7 @@ describe("properties", () => {
     expect(note).toMatchObject({ ...expected, body });
   });
 
-  it("that are empty leave nothing", async () => {
+  it("in an empty front matter block add nothing to the note", async () => {
     const { content } = await one("---\n---\nFirst words.\n\n---\n\nLast words.\n");
     expect(content.map(({ type }) => type)).toEqual(["paragraph", "horizontalRule", "paragraph"]);
   });
@@ -315,7 +315,7 @@ describe("sources", () => {
     expect([...files.values()].join()).not.toMatch(/Plot|gate/u);
   });
 
-  it("a note may be named like a chat", async () => {
+  it("a note whose name resembles a chat export is still imported as a note", async () => {
     const file = zip("notes-with-chat-like-name");
     expect(detectSource(await readChosen([file]))).toEqual({ kind: "notes" });
     expect((await imported(file)).titles).toEqual(["Mulch", "Rules for our WhatsApp group"]);
@@ -343,7 +343,7 @@ describe("sources", () => {
   });
 
   // html.browser.test.ts and import.spec.ts convert it.
-  it("Notion: HTML is attached with a reason where there is no browser", async () => {
+  it("Notion: outside a browser, the report says that HTML pages need a browser to be imported", async () => {
     const { titles, remarks } = await imported(zip("notion-html"));
     expect(titles).toEqual(["Plot", "Shed"]);
     expect(remarks[0]).toContain("only a browser can import");
@@ -365,7 +365,7 @@ describe("sources", () => {
     expect(notes).toMatchObject([{ title: "Leaf", files: [{ name: "a.pdf" }] }]);
   });
 
-  it("Logseq: properties, tasks, namespaces and block references", async () => {
+  it("Logseq: tags, tasks, namespaced titles and block references are imported", async () => {
     const { note, titles } = await imported(zip("logseq"));
     const [north, anchor] = [note("plot/north"), "^11111111-2222-4333-8444-555555555555"];
     expect(titles).toEqual(["2024-03-05", "plot/north"]);

@@ -88,13 +88,13 @@ describe.each(
     ],
   }),
 )("%s", (name, rows) => {
-  it("has its authors, texts and files", async () => {
+  it("is imported with the expected authors, texts and files, and no warnings", async () => {
     const result = await chatsInCase(name);
     expect([rowsOf(result), result.warnings, result.notes?.files]).toEqual([rows, [], []]);
     expect(result.chats[0]?.isPrivate).toBe(!name.startsWith("slack"));
   });
 
-  it("reads the same however it was saved", async () => {
+  it("is parsed the same with other encodings, line endings and kinds of space character", async () => {
     const { vault } = await chatsInCase(name);
     for (const save of [
       (text: string) => `\uFEFF\n${text.replaceAll(/\r?\n/gu, "\r\n")}\n`,
@@ -131,7 +131,7 @@ it.each([
     ["A", "Dates\nMarket 18/05/2024 10:00 - stalls\n- 19/05/2024 10:00 - fair"],
   ],
   ["A: (*Yes*) 2*3*4 `*a*`", ["A", "(**Yes**) 2*3*4 `*a*`"]],
-])("reads WhatsApp's %j in both styles", async (text, row) => {
+])("parses the WhatsApp line %j with both timestamp formats", async (text, row) => {
   for (const stamp of ["17/05/2024, 14:05 - ", "[17/05/2024, 14:05:31] "])
     expect(rowsOf(await found({ "_chat.txt": stamp + text, "a (1).pdf": "x" }))).toEqual([row]);
 });
@@ -212,7 +212,7 @@ it.each([
   ["whatsapp-spare-files.zip", [/^rota.csv is left out/u, /^Member C.vcf is left out/u], 0],
   ["notes-with-chat.zip", [/^Compost.md is not/u, /^Beds\/North.html is not/u], 2],
   ["discord.json", [/does not import Discord chats/u], 0],
-])("names what the chats in %s leave out", async (name, forms, count) => {
+])("warns about the files in %s that a chat import skips", async (name, forms, count) => {
   const { warnings, notes } = await chatsInCase(name);
   expect(warnings).toEqual(forms.map((form): unknown => expect.stringMatching(form)));
   expect(notes?.files).toHaveLength(count);
@@ -230,16 +230,19 @@ it.each([
   ["a.html", '<div class="chatlog">', "Discord"],
   ["a.csv", "AuthorID,Author,Date,Content", "Discord"],
   ["2024-05-17.json", '[{"ts":"1.0"}]', "whole export"],
-])("keeps %s with %j and its media out of the notes beside it", async (path, text, reason) => {
-  const { warnings, notes } = await found({
-    [path]: text,
-    "IMG-20240517-WA0001.jpg": "x",
-    "Agenda.txt": "09:00 - 10:00 - Talk: Soil",
-    "bed.png": "x",
-  });
-  expect(warnings.find((warning) => warning.startsWith(path))).toContain(reason);
-  expect(notes?.files).toMatchObject([{ path: "Agenda.txt" }, { path: "bed.png" }]);
-});
+])(
+  "warns about the unreadable chat %s containing %j, and imports neither it nor its media as notes",
+  async (path, text, reason) => {
+    const { warnings, notes } = await found({
+      [path]: text,
+      "IMG-20240517-WA0001.jpg": "x",
+      "Agenda.txt": "09:00 - 10:00 - Talk: Soil",
+      "bed.png": "x",
+    });
+    expect(warnings.find((warning) => warning.startsWith(path))).toContain(reason);
+    expect(notes?.files).toMatchObject([{ path: "Agenda.txt" }, { path: "bed.png" }]);
+  },
+);
 
 it("does not attach a zipped chat to notes", async () => {
   const zip = await downloadZip([
@@ -283,10 +286,13 @@ it.each([
   ["17/05/2024, 14:05 - ", "[16/05/2024, 09:00] B: Copied"],
   ["[17/05/2024, 14:05:31] ", "[09:00, 16/05/2024] B: Copied"],
   ["[17/05/2024, 14:05:31] ", "18/05/2024 10:00 - stalls"],
-])("keeps a dated line of another form within its message: %s%s", async (stamp, line) => {
-  const result = await found({ "_chat.txt": `${stamp}A: See\n${line}\n${stamp}A: Well?` });
-  expect(rowsOf(result)).toEqual([
-    ["A", `See\n${line}`],
-    ["A", "Well?"],
-  ]);
-});
+])(
+  "a line with a timestamp in a different format does not start a new message: %s%s",
+  async (stamp, line) => {
+    const result = await found({ "_chat.txt": `${stamp}A: See\n${line}\n${stamp}A: Well?` });
+    expect(rowsOf(result)).toEqual([
+      ["A", `See\n${line}`],
+      ["A", "Well?"],
+    ]);
+  },
+);

@@ -114,7 +114,7 @@ it("imports Slack with threads and files, silently, and keeps private conversati
   expect(news.messages.map(({ text }) => text)).toEqual(["Done"]);
 });
 
-it("splits a long message, and stops when asked", async () => {
+it("an import splits an overlong message without losing text, and can be cancelled", async () => {
   const [{ tab, space }] = await together(world, "Ana");
   const text = "日本".repeat(20_000);
   const chats = await found({
@@ -160,7 +160,7 @@ const bodies = (channel: SpaceFile["channels"][number] | undefined) =>
   channel?.messages.map(({ text }) => text.replace(/^.*\n?/u, ""));
 
 it(
-  "keeps a Slack channel archived, its pins, and a message that fits whole",
+  "a Slack import keeps a channel's archived state and pins, and does not split a long message within the size limit",
   { tags: "real-time" },
   async () => {
     const [{ tab, space }] = await together(world, "Ana");
@@ -205,7 +205,7 @@ it(
   },
 );
 
-it("continues a renamed channel and its threads, without repeating edited or deleted messages", async () => {
+it("re-importing adds to a renamed channel and its threads, without repeating edited or deleted messages", async () => {
   const [{ tab, space, browser }] = await together(world, "Ana");
   const bring = async (...messages: object[]) =>
     importChats(
@@ -242,7 +242,7 @@ const whatsApp = (lines: readonly string[], media: Record<string, string> = {}) 
     ...media,
   });
 
-it("continues a WhatsApp chat from another time zone, and keeps another chat of that name separate", async () => {
+it("re-importing recognizes a WhatsApp chat exported in another time zone, and keeps another chat of that name separate", async () => {
   const [{ tab, space }] = await together(world, "Ana");
   for (const lines of [
     ["10:00 - Encrypted", "10:01 - A: OK"],
@@ -268,7 +268,7 @@ it("adds the media that an earlier export omitted, once", async () => {
   expect(channel?.messages.slice(3)).toMatchObject([{ answers: 2, files: [{ name: "a.pdf" }] }]);
 });
 
-it("does not continue a private chat in a channel that another member imported", async () => {
+it("importing a private chat adds nothing to the channel that another member imported from the same chat", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await importChats(ben.tab.app, ben.space, await whatsApp(["10:00 - A: Hello"]), options);
   const tag = ben.space.conversations.get()[0]?.space ?? assert.fail();
@@ -374,11 +374,14 @@ it.each([
     ["15:30 - A: Dig", "15:31 - B: Sow", "15:32 - B: Rake"],
     [["Dig", "Sow", "Rak"]],
   ],
-])("imports again with %s", async (_, earlier, later, expected) => {
-  const { bring, texts } = await importer();
-  for (const lines of [earlier, later, later]) await bring(lines);
-  expect(await texts()).toEqual(expected);
-});
+])(
+  "re-importing a chat adds only new messages, despite %s",
+  async (_, earlier, later, expected) => {
+    const { bring, texts } = await importer();
+    for (const lines of [earlier, later, later]) await bring(lines);
+    expect(await texts()).toEqual(expected);
+  },
+);
 
 it("keeps two chats with the same name and the same greeting separate", async () => {
   const { bring, texts } = await importer();
@@ -401,7 +404,7 @@ it("resumes a WhatsApp import that stopped before its first message", async () =
   expect(await texts()).toEqual([["Dig"]]);
 });
 
-it("erases only the deleted message of an entry, and no later export restores it", async () => {
+it("deleting one imported message keeps the others, and importing the chat again does not bring it back", async () => {
   const { bring, texts, erase } = await importer();
   const lines = (hour: number, second: number) =>
     ["Dig", "Regret", "Sow"].map((text, at) => `${hour}:0${at}:${second} - A: ${text}`);

@@ -156,7 +156,7 @@ const note = fc
     );
   });
 
-it("keeps every word, link target, property, formula and code block, and a second round changes nothing", async () => {
+it("import and export keep every word, link target, property, formula and code block, and repeating them changes nothing", async () => {
   await fc.assert(
     fc.asyncProperty(note, async (marked) => {
       const { text } = await read(marked.replaceAll(/[«»]/gu, ""));
@@ -196,14 +196,14 @@ it("ignores spaces after a Notion property", async () => {
   expect(first?.text).toContain("---\nStock: 03\nBed: 1\n");
 });
 
-it("invents no tags", async () => {
+it("does not mistake a # in links, formulas, HTML or escapes for a tag", async () => {
   const { tags } = await read(
     "#real [[No#one]] (#two) \\#three $a #four$ <font color=#fff>x</font>\n#also",
   );
   expect(tags).toEqual(["real", "also"]);
 });
 
-it("restores a title and tags that were changed after their properties were typed", () => {
+it("a note's current title and tags survive export and import, even if its front matter still has the old ones", () => {
   const yaml = "title: Old\ntags: [a]\narchived: true";
   const head = {
     title: "New",
@@ -230,7 +230,7 @@ it("exports scripts in source text as code", () => {
   }
 });
 
-it("names every affected file in the report", () => {
+it("splits an import report about 1,200 files into pages without dropping any", () => {
   const remarks = Array.from({ length: 1_200 }, (_, at) => ({
     kind: "links" as const,
     of: `${at}.md`,
@@ -260,7 +260,7 @@ describe("a file as people save it", () => {
     ["UTF-16LE", (text) => utf16(`\uFEFF${text}`)],
     ["UTF-16BE", (text) => utf16(`\uFEFF${text}`).swap16()],
     ["unmarked UTF-16", utf16],
-  ])("with %s gives the clean file's result", async (_, save) => {
+  ])("with %s is imported the same as plain UTF-8", async (_, save) => {
     for (const [path, text] of samples) {
       const clean = await readNotes({ [path]: text });
       expect(clean.notes).toHaveLength(1);
@@ -274,7 +274,7 @@ describe("a file as people save it", () => {
       (sign) => `Name${sign}Price\nÉclair${sign}1,50\n"Two\nlines"${sign}007\n${sign}\n`,
     ),
     `sep=,\n${table}`,
-  ])("CSV %j is the same table", async (text) => {
+  ])("the CSV variant %j is imported as the expected table", async (text) => {
     const { first } = await readNotes({ "Table.csv": text });
     expect(first?.body).toBe(
       "| Name | Price |\n| --- | --- |\n| Éclair | 1,50 |\n| Two<br>lines | 007 |",

@@ -72,14 +72,14 @@ it.each([
   ]);
 });
 
-it("asks whether a short year comes first", async () => {
+it("offers both day-first and year-first readings of a date with a two-digit year", async () => {
   expect((await chatOf("24/5/17 14:05 - A: Hi")).dateOrders).toEqual(["day first", "year first"]);
 });
 
 const chatOn = (dates: string) => chatOf(dates.replaceAll(/(\S+) ?/gu, "$1 14:05 - A: Hi\n"));
 
 it.each(["24/5/25", "22/3/25 24/5/25"])(
-  "asks about the year in the sparse chat %s",
+  "asks whether the year comes first in a chat whose only dates are %s",
   async (dates) => {
     const chat = await chatOn(dates);
     expect(chat.ambiguousDate).toBe(dates.slice(0, 7));
@@ -87,7 +87,7 @@ it.each(["24/5/25", "22/3/25 24/5/25"])(
   },
 );
 
-it("offers an unlikely year, unless it puts the messages out of order", async () => {
+it("lets the user read a date such as 17/5/24 as year first, unless that puts the messages out of order", async () => {
   const chat = await chatOn("17/5/24");
   expect([chat.ambiguousDate, chat.assumedDate]).toEqual([undefined, "17/5/24"]);
   expect(chat.messages("year first")[0]?.at).toBe(new Date(2017, 4, 24, 14, 5).toJSON());
