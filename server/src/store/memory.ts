@@ -134,11 +134,13 @@ export class MemoryRelayStore implements RelayStore {
     return this.#inOrder(async () => {
       const counters = this.#space(space);
       const outcomes: Begun[] = [];
+      const heads = new Map((await this.#logs.heads(space)).map((head) => [head.replica, head]));
       for (const base of bases) {
-        const { entries, bytes } = await this.#heldUpTo(space, base);
+        const { entries, bytes } = await this.#heldUpTo(space, base, heads.get(base.replica));
         for (const outcome of await this.#logs.begin(space, [base])) {
           outcomes.push(outcome);
           if (outcome.kind !== "begun" || !outcome.news) continue;
+          heads.set(base.replica, outcome.head);
           counters.to.set(base.replica, outcome.head.to);
           counters.entries -= entries;
           counters.bytes -= entryCost(entries, bytes);
@@ -529,8 +531,8 @@ export class MemoryRelayStore implements RelayStore {
   /** The quota cost of all entries of a space. */
   async #cost(space: SpaceTag): Promise<{ readonly entries: number; readonly bytes: number }> {
     const cost = { entries: 0, bytes: 0 };
-    for (const { replica, publicKey, to: seq, hash } of await this.#logs.heads(space)) {
-      const held = await this.#heldUpTo(space, { replica, publicKey, seq, hash });
+    for (const head of await this.#logs.heads(space)) {
+      const held = await this.#heldUpTo(space, { ...head, seq: head.to }, head);
       cost.entries += held.entries;
       cost.bytes += entryCost(held.entries, held.bytes);
     }
@@ -538,9 +540,7 @@ export class MemoryRelayStore implements RelayStore {
   }
 
   /** The entries and body bytes that pruning the log up to `seq` would delete. */
-  async #heldUpTo(space: SpaceTag, { replica, seq }: LogBase) {
-    const heads = await this.#logs.heads(space);
-    const head = heads.find((each) => each.replica === replica);
+  async #heldUpTo(space: SpaceTag, { replica, seq }: LogBase, head: LogHead | undefined) {
     const last = Math.min(seq, head?.to ?? 0);
     const held = { entries: 0, bytes: 0 };
     for (let next = head?.from ?? 1; next <= last;) {

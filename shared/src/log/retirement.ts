@@ -1,5 +1,5 @@
 /**
- * An owner's signed list of the replicas that have left a space for good (docs/protocol.md section
+ * An owner's signed list of the replicas that have left a space (docs/protocol.md section
  * 5.1). A relay stops counting their logs, and deletes their registers. Each command replaces the
  * previous list.
  *

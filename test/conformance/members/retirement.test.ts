@@ -123,6 +123,7 @@ it("an outdated app that still lists a former member's status records compares t
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await remove(ana, cleo);
   ana.tab.close();
+  restart(relay);
   vi.spyOn(Connection.prototype, "theyCan").mockImplementation(function (this: Connection, bit) {
     return ((this.theirs?.capabilities ?? 0) & bit & ~capabilities.retirement) !== 0;
   });
