@@ -33,6 +33,7 @@ import { isKnownToRevoked } from "@skein/shared/space/closing.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { hashOf, withKeysAhead } from "../core/key-record.ts";
 import type { EngineCore } from "../core/engine-core.ts";
+import { recentlyGone } from "./recently-gone.ts";
 import { recipientsOf, revocationPlan } from "./revocation-plan.ts";
 import { endingMark, hasApprovalKey, isUnexpired } from "@skein/shared/space/link-endings.ts";
 
@@ -166,7 +167,7 @@ export async function handBack(
   const keys = await newKeys(suite, env.random, { certificate, admin: seeds.admin }, true);
   const handed = {
     grants: await sealGrants(suite, tag, keys, staying(membership.get())),
-    gone: [...membership.get().members.values()].flatMap(({ id, hasLeft }) => (hasLeft ? id : [])),
+    gone: recentlyGone(membership.get()),
     older: [],
   };
   const by = { certificates: keys.certificates, admin: keys.seeds.admin };

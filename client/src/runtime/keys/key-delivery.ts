@@ -3,11 +3,13 @@
  * device's log entries are held back until the relay has it. In the space's record, `ahead` counts
  * the certificates that the relay lacks, and `undelivered` those that this device must send.
  */
+import { rotationCertificatesMax } from "@skein/shared/protocol/rotation.ts";
 import type { Epochs } from "@skein/shared/space/epochs.ts";
 import { contentKeyOf, sealGrants, sealRotation } from "@skein/shared/space/rotation.ts";
 import { hashOf, withDelivered } from "../core/key-record.ts";
 import { type LeaderKeysOptions, turnMs, soonMs, never } from "./key-options.ts";
 import { recoveryRecipients } from "./recovery-grants.ts";
+import { recentlyGone } from "./recently-gone.ts";
 import type { Cancel } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 
@@ -121,18 +123,26 @@ export class KeyDelivery {
     const { core, request } = this.#options;
     const { suite, env } = core.device;
     const { recoverySuite = suite } = this.#options;
-    const { certificates, undelivered, seeds, contentKeys } = core.record.get();
+    const held = core.record.get();
+    const { undelivered, contentKeys } = held;
     if (undelivered === undefined || !this.#isAtRelay() || this.#now < this.#deliverAtMs) return;
     this.#deliverAtMs = this.#now + soonMs;
-    const coming = certificates.slice(-undelivered);
-    const previous = certificates.at(-undelivered - 1);
+    const step =
+      undelivered > rotationCertificatesMax
+        ? await import("./delivery-step.ts").then(({ nextDeliveryStep }) =>
+            nextDeliveryStep(core, held, epochs),
+          )
+        : held;
+    if (step === undefined) return;
+    const { certificates, seeds } = step;
+    const delivered = held.certificates.length - undelivered;
+    const coming = certificates.slice(delivered);
+    const previous = certificates[delivered - 1];
     const before = previous && contentKeyOf(suite, previous, contentKeys);
     const epoch = epochs.get(hashOf(suite, certificates.at(-1)));
     if (epoch === undefined || seeds.role !== "owner" || before === undefined) return;
     this.#deliverAtMs = this.#now + deliverAgainMs;
-    const gone = [...core.membership.get().members.values()].flatMap(({ id, hasLeft }) =>
-      hasLeft ? [id] : [],
-    );
+    const gone = recentlyGone(core.membership.get());
     const by = { certificates: coming, admin: seeds.admin };
     const contentKey = contentKeyOf(suite, epoch.certificate, contentKeys);
     const members = recoveryRecipients(core.membership.get(), epoch);
@@ -152,6 +162,7 @@ export class KeyDelivery {
       ...withDelivered(record, certificates.length, seeds),
       isToWithdraw: true,
     }));
+    if (step !== held) return;
     // Another rotation may have been announced since.
     if (this.#relayFirst !== undefined && certificates.length > this.#relayFirst.known)
       this.release();
