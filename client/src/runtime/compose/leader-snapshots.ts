@@ -67,6 +67,10 @@ export class LeaderSnapshots extends EngineSnapshots {
         const loaded = await import("../backfill/prune-limit.ts").catch(() => undefined);
         return loaded?.limitPruning(core, relays, pruning);
       },
+      needsEntries: async () => {
+        const loaded = await import("../catalog/longest-lifetime.ts").catch(() => undefined);
+        return (await loaded?.longestLifetimeDays(core)) !== 0;
+      },
       isPaused: () => this.#isRestoring(),
       isPending: () => this.backfill.isPending,
       beforeInstalling: async (vector) => {

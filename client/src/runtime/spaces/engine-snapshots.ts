@@ -31,6 +31,7 @@ import { schedulerOf } from "../core/engine-device.ts";
 import { hasOnlyDocuments } from "../core/only-documents.ts";
 import { kindOf } from "../core/space-kind.ts";
 import { addUpkeep, onUpdateBytes, upkeepMsMax } from "../core/upkeep.ts";
+import { watchAbsence } from "./absence-watch.ts";
 
 const finishPollMs = 10;
 const appliedWithinMs = 1_000;
@@ -77,6 +78,8 @@ export interface SnapshotContent extends Pick<KeeperHost, ContentHooks> {
   reclaim?(relay: Session): Promise<void>;
   /** Whether content that the installed snapshot omits is still being fetched. */
   isPending?(): boolean;
+  /** Whether the space may have such content, so that a snapshot would save no download. */
+  needsEntries?(): Promise<boolean>;
   /** Whether publishing and verifying must wait. */
   isPaused?(): boolean;
   onArrived?(): void;
@@ -158,7 +161,11 @@ export class EngineSnapshots {
         onBug,
       },
     });
+    const needsEntries = async (): Promise<boolean> =>
+      // Refilling a relay and restoring erased notes depend on the owners' entries.
+      core.record.get().seeds.role === "owner" || (await content.needsEntries?.()) === true;
     this.#unsubscribers.push(
+      watchAbsence(core, policy, (absence) => this.keeper.onAbsence({ ...absence, needsEntries })),
       core.onWritten.on(() => {
         this.#writtenAtMs = env.clock.now();
       }),

@@ -7,15 +7,17 @@
  *        └──a snapshot is worth it──▶ loading ──installed──▶ filling ──all parts stored──▶ settled
  *                                       └──unavailable──▶ deciding
  *     settled, filling ──a relay has pruned entries that we lack──▶ deciding
+ *     settled ──back after many key rotations (absence.ts)──▶ deciding
  *     filling ──a part is unavailable──▶ deciding ──no better snapshot──▶ filling
  *
  * Invariants:
  * 1. A snapshot is installed only if it matches its author's signed notice, its own membership
  *    record includes the author, and those members do not dispute it. It must lose neither applied
  *    entries nor own entries that may be unsent.
- * 2. While a new device decides, it does not announce its heads (`Exchange.holdBack`). The delay is
- *    too short to notice.
+ * 2. While a new or long-absent device decides, it does not announce its heads
+ *    (`Exchange.holdBack`). The delay is too short to notice.
  * 3. Parts are loaded in sequence, starting with those that the user is waiting for.
+ * 4. A device that could replay entries instead replaces its data only once it has every part.
  */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { dominates, seqOf, type VersionVector } from "../../clock/version-vector.ts";
@@ -32,6 +34,8 @@ import { type Manifest, type ManifestLog, vectorOf } from "./manifest.ts";
 import { type MemberOf, type Offer, offerKey, offersLargeHistory, offersOf } from "./notice.ts";
 import type { SnapshotPolicy } from "./policy.ts";
 import type { SnapshotSource } from "./source.ts";
+import type { PartLoader } from "./part-loader.ts";
+import { type Absence, isBackedByOwner, savesDownload } from "./absence.ts";
 import { isBranchOf, ambiguousLogs } from "./ambiguous-logs.ts";
 import { replacesUnsent } from "./unsent.ts";
 import { getOrInsert } from "../../bytes/maps.ts";
@@ -91,6 +95,8 @@ export interface SnapshotBootstrapOptions {
   readonly host: SnapshotBootstrapHost;
   /** Parts of an earlier snapshot are still to come. */
   readonly isPartial: boolean;
+  /** Without it, a long-absent device replays the entries that peers still have. */
+  readonly parts?: Pick<PartLoader, "prefetch">;
 }
 
 /** How long to wait for other devices' heads. A device that is not new lists them immediately. */
@@ -118,6 +124,8 @@ export class SnapshotBootstrap {
   #takesOutdated = false;
   /** Offers tried in this round of deciding. Each is tried once, so the round ends. */
   readonly #tried = new Set<string>();
+  /** Set until the next round of deciding ends. */
+  #absence: Absence | undefined;
   #phase: Phase;
   #isPartial: boolean;
   #closed = false;
@@ -166,6 +174,20 @@ export class SnapshotBootstrap {
     this.#fill();
   }
 
+  /** Withholds the heads from the next peers, until their snapshots have been considered. */
+  onAbsence(absence: Absence): void {
+    const { host } = this.#options;
+    const isAtRelay = [...(host.sessions ?? [])].some(({ withRelay }) => withRelay);
+    if (this.#phase !== "settled" || isAtRelay) return;
+    this.#absence = absence;
+    host.holdBack();
+  }
+
+  /** The absence, if it is the only reason to load a snapshot. */
+  get #optionalFor(): Absence | undefined {
+    return this.#absence && !this.#needsSnapshot() ? this.#absence : undefined;
+  }
+
   /** Checks again whether peers have pruned entries that this device lacks. */
   #checkForPruning(): void {
     if (this.#needsSnapshot()) this.#enter("deciding");
@@ -204,6 +226,7 @@ export class SnapshotBootstrap {
       }
       lists.noticesComplete = listed.isComplete;
     }
+    if (this.#phase === "settled" && this.#absence !== undefined) this.#enter("deciding");
     if (this.#phase === "settled" || this.#isFillingLater()) this.#checkForPruning();
     this.decide();
   }
@@ -252,7 +275,8 @@ export class SnapshotBootstrap {
       lists.every(({ noticesComplete }) => noticesComplete) &&
       expected.every(([replica, number]) => board.hasNotice(replica, number));
     const isWorthIt =
-      toFetch >= policy.worthEntries || (toFetch > 0 && this.#mayBeLarge(hasAllNotices));
+      toFetch >= policy.worthEntries ||
+      (toFetch > 0 && (this.#absence !== undefined || this.#mayBeLarge(hasAllNotices)));
     if (!needsSnapshot && !this.#isPartial && (!isWorthIt || linksRelays)) {
       this.#options.host.wantSnapshot(false);
       return this.#finishDeciding();
@@ -303,10 +327,12 @@ export class SnapshotBootstrap {
     const { env, board } = this.#options;
     const now = env.clock.now();
     const isLastResort = this.#needsSnapshot() && !this.#knowsOthers();
+    const absence = this.#optionalFor;
     return offersOf(board.notices, memberOf).find(
       (each) =>
         !this.#tried.has(offerKey(each)) &&
         now >= (this.#retryOfferAtMs.get(offerKey(each)) ?? Number.NEGATIVE_INFINITY) &&
+        (absence === undefined || isBackedByOwner(absence, each, memberOf)) &&
         // Prefer fetching entries to a disputed snapshot. Accept one only as a last resort and
         // never in place of stored entries, because a relay can falsely claim to have pruned them.
         (isLastResort || isTrusted(each)),
@@ -355,6 +381,11 @@ export class SnapshotBootstrap {
     if (!this.#fits(manifest)) return false;
     const best = () => this.#best(host.memberOf);
     const isSafe = this.#isProgress(manifest) && !this.#replacesUnsent(manifest);
+    const absence = this.#optionalFor;
+    if (absence !== undefined) {
+      const isReady = isSafe && (await this.#prefetchIfSmaller(absence, manifest));
+      return isReady && (await host.install(offer, manifest, best)) === "applied";
+    }
     if (isSafe && (await host.install(offer, manifest, best)) === "applied") return true;
     // Asked only now, because the user may have written during the download.
     const outcome = host.mayRebase?.(manifest)
@@ -364,6 +395,13 @@ export class SnapshotBootstrap {
       host.onOwnAtStake();
     }
     return outcome === "applied";
+  }
+
+  async #prefetchIfSmaller(absence: Absence, manifest: Manifest): Promise<boolean> {
+    const missing = Math.max(0, ...[...this.#lists.values()].map((each) => this.#toFetch(each)));
+    if (!savesDownload(absence, manifest, this.#heldTo(), missing)) return false;
+    if (await absence.needsEntries()) return false;
+    return (await this.#options.parts?.prefetch(manifest)) === true && !this.#closed;
   }
 
   #replacesUnsent(manifest: Manifest): boolean {
@@ -434,7 +472,10 @@ export class SnapshotBootstrap {
     const { host, env } = this.#options;
     this.#phase = phase;
     this.#deadlineMs = Number.POSITIVE_INFINITY;
-    if (phase === "settled" || phase === "filling") host.tellHeads();
+    if (phase === "settled" || phase === "filling") {
+      this.#absence = undefined;
+      host.tellHeads();
+    }
     this.#fillAtMs = phase === "filling" ? env.clock.now() : Number.POSITIVE_INFINITY;
     host.onChanged();
   }

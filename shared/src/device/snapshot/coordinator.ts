@@ -25,6 +25,7 @@ import { KvFailure } from "../kv.ts";
 import type { RegisterValues } from "../register-topics.ts";
 import type { OwnRegisterStore } from "../own-register-store.ts";
 import type { Application, AppliedState, DeviceStore } from "../store.ts";
+import type { Absence } from "./absence.ts";
 import { SnapshotBootstrap, type SnapshotBootstrapHost } from "./bootstrap.ts";
 import type { CutLimits } from "./channel-format.ts";
 import type { CheckpointPorts, CheckpointRules, SnapshotEngines } from "./checkpoint-builder.ts";
@@ -167,7 +168,7 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
       onComing: (count) => options.host.onComing(count),
     });
     const common = { env, self, board, source, policy, rules: options.rules, host: this };
-    this.#bootstrap = new SnapshotBootstrap({ ...common, noticeName, isPartial });
+    this.#bootstrap = new SnapshotBootstrap({ ...common, noticeName, isPartial, parts });
     this.#maintenance = new SnapshotMaintenance({
       ...common,
       suite,
@@ -207,6 +208,11 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
     this.#bootstrap.onNotice();
     this.#maintenance.onNotice();
     this.#options.host.onChanged();
+  }
+
+  /** Called when this device is about to reconnect after many key rotations. */
+  onAbsence(absence: Absence): void {
+    this.#bootstrap.onAbsence(absence);
   }
 
   onFork(): void {

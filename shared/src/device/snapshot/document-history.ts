@@ -9,7 +9,7 @@ import type { Exchange } from "../../sync/exchange.ts";
 import type { Session } from "../../sync/session.ts";
 import type { LogBase } from "../../log/store.ts";
 import type { SnapshotMaintenanceOptions } from "./maintenance.ts";
-import { type Manifest, vectorOf } from "./manifest.ts";
+import { sizeOf, vectorOf } from "./manifest.ts";
 import type { Offer } from "./notice.ts";
 
 /** `some`: the space also has chat or notes. */
@@ -103,10 +103,3 @@ export class DocumentHistory {
     return isSafe && documents.relayKeepsSnapshots();
   }
 }
-
-const sizeOf = ({ sessions, parts }: Manifest): number =>
-  parts
-    .flatMap((part) =>
-      part.kind === "channel" ? part.segments.map(({ object }) => object) : part.object,
-    )
-    .reduce((sum, { size }) => sum + size, sessions.object.size);

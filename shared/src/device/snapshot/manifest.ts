@@ -150,6 +150,14 @@ export function* blobsOf(manifest: Manifest): Generator<BlobId> {
   }
 }
 
+/** The bytes of all objects. */
+export const sizeOf = ({ sessions, parts }: Manifest): number =>
+  parts
+    .flatMap((part) =>
+      part.kind === "channel" ? part.segments.map(({ object }) => object) : part.object,
+    )
+    .reduce((sum, { size }) => sum + size, sessions.object.size);
+
 /** The digest of a canonically encoded part, which is every part except CRDT states. */
 export const partDigest = (suite: VerifyingSuite, plain: Uint8Array): Uint8Array<ArrayBuffer> =>
   suite.hash(labels.part, plain);

@@ -3,7 +3,7 @@ import { equalBytes } from "../../bytes/bytes.ts";
 import type { DocumentId } from "../../id/id.ts";
 import { knownDocument } from "../../log/known-document.ts";
 import { essentialsOf } from "./installation.ts";
-import type { Manifest, Stored } from "./manifest.ts";
+import { type Manifest, partDigest, type Stored } from "./manifest.ts";
 import type { PendingPart } from "./pending-rows.ts";
 import type { SnapshotSource } from "./source.ts";
 import type { KeeperOptions, SnapshotCoordinator } from "./coordinator.ts";
@@ -52,6 +52,28 @@ export class PartLoader {
       if (!(await this.#matchesDigest(part.document, plain, part))) return undefined;
     }
     return given;
+  }
+
+  /** Downloads, verifies and stores every part. False if one is missing or invalid. */
+  async prefetch({ parts }: Manifest): Promise<boolean> {
+    const { suite } = this.#options.keyring;
+    const all = parts.flatMap((part) =>
+      (part.kind === "channel" ? part.segments : [part]).map((stored) => ({ part, stored })),
+    );
+    for (let at = 0; at < all.length; at += concurrentFetchesMax) {
+      const batch = all.slice(at, at + concurrentFetchesMax);
+      const given = await this.fetch(batch.map(({ stored }) => stored));
+      for (const { part, stored } of batch) {
+        const plain = given?.get(stored);
+        if (plain === undefined) return false;
+        const isValid =
+          part.kind === "engine"
+            ? await this.#matchesDigest(part.document, plain, stored)
+            : equalBytes(partDigest(suite, plain), stored.digest);
+        if (!isValid) return false;
+      }
+    }
+    return true;
   }
 
   async fill(part: PendingPart): Promise<boolean> {
