@@ -60,6 +60,7 @@ import { blobId, epochId, replicaId, type SpaceTag, spaceTag } from "@skein/shar
 import { encodeBlobDrop, parseBlobDrop } from "@skein/shared/log/blob-drop.ts";
 import { encodeBodyDrop, parseBodyDrop } from "@skein/shared/log/body-drop.ts";
 import { encodeBodyRestore, parseBodyRestore } from "@skein/shared/log/body-restore.ts";
+import { encodeKeyReply, parseKeyReply } from "@skein/shared/protocol/key-reply.ts";
 import { decodeDeparture } from "@skein/shared/space/departure.ts";
 import { readBlobIds, writeBlobIds } from "@skein/shared/log/blob.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
@@ -746,6 +747,13 @@ export const decoders: readonly TargetEntry[] = [
     seeds: () => [Uint8Array.of(5, 1, ...new Uint8Array(16), 1, 2, 0, 1, ...new Uint8Array(80))],
     decode: parseRetirement,
     encode: encodeRetirement,
+  }),
+  target({
+    name: "key-reply",
+    about: "a rotation command for one replica",
+    seeds: () => [Uint8Array.of(8, ...new Uint8Array(16), 2, 7, 7, ...new Uint8Array(64))],
+    decode: parseKeyReply,
+    encode: encodeKeyReply,
   }),
   target({
     name: "departure",

@@ -78,6 +78,7 @@ it.each([
   [12, {}],
   [13, { ranks: true, steals: true, forges: true }],
   [20, {}],
+  [22, { onlyAtRelay: true }],
 ])(
   "gives neither keys nor membership through an ended link in seed %i with %o",
   async (seed, fault) => {

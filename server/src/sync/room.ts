@@ -19,6 +19,7 @@ import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
 import { encodeFrame } from "@skein/shared/protocol/codec.ts";
 import { type Code, codeOfFault, codes } from "@skein/shared/protocol/codes.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
+import { keyReplyVersion } from "@skein/shared/protocol/key-reply.ts";
 import { rotationVersion } from "@skein/shared/protocol/rotation.ts";
 import type { Frame, Hello, Mode } from "@skein/shared/protocol/messages.ts";
 import { parseWhisper } from "@skein/shared/protocol/whisper.ts";
@@ -339,7 +340,7 @@ export class Room implements ExchangeHost {
         refusal ? answer(codeOfFault(refusal.fault), refusal.words) : answer(0, "");
       return effects.start(taken, done, failed);
     }
-    if (frame.order[0] === rotationVersion) {
+    if (frame.order[0] === rotationVersion || frame.order[0] === keyReplyVersion) {
       const taken = takeRotation({ store, suite }, tag, frame.order.slice());
       const done = (outcome: Refusal | { readonly news: boolean }): void => {
         if (isRefusal(outcome)) return answer(codeOfFault(outcome.fault), outcome.words);

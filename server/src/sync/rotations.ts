@@ -16,8 +16,10 @@ import {
   type HelloContext,
   parseAccessCertificate,
 } from "@skein/shared/protocol/access.ts";
+import { keyReplyVersion } from "@skein/shared/protocol/key-reply.ts";
 import { parseRotation, verifyRotation } from "@skein/shared/protocol/rotation.ts";
 import { isRemembered, rememberCertificates } from "./certificate-history.ts";
+import { collectKeyReplies, storeKeyReply } from "./key-replies.ts";
 import type { OrderContext } from "./truncation.ts";
 
 /** Verifies and stores a rotation. `news` is true if it changed the space's keys. */
@@ -26,6 +28,7 @@ export async function takeRotation(
   space: SpaceTag,
   bytes: Uint8Array,
 ): Promise<{ readonly news: boolean } | Refusal> {
+  if (bytes[0] === keyReplyVersion) return storeKeyReply({ store, suite }, space, bytes);
   const rotation = await verifyRotation(suite, space, bytes);
   if (isRefusal(rotation)) return rotation;
   const { certificates } = rotation;
@@ -69,6 +72,14 @@ export async function readEarlier(
   // follows each certificate that it presented.
   const shown = new Set(earlier.certificates.map(({ hash }) => toHex(hash)));
   const rotations: Uint8Array[] = [];
+  const { known } = context;
+  // After a rotation every device reconnects, and has nothing to skip.
+  if (known !== undefined && known.n > (earlier.certificates[0]?.n ?? 0) + 1) {
+    for (const { id } of earlier.replicas) {
+      const replies = await collectKeyReplies({ store, suite }, tag, known, id);
+      rotations.push(...replies.filter((bytes) => newestOf(suite, bytes) === toHex(known.hash)));
+    }
+  }
   for (const { hash } of earlier.certificates) {
     const following = await store.rotations(tag, hash);
     rotations.push(...following.filter((bytes) => !shown.has(newestOf(suite, bytes) ?? "")));

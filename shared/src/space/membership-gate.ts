@@ -166,9 +166,18 @@ export class MembershipGate {
    * It changes no state. Their claimed positions are unverified, so they are placed after every
    * entry that anyone has seen. Otherwise a removal of their author would appear to have known of
    * them.
+   * @param admission the verified claims of a first entry, placed just before the rulings.
    */
-  async supposing(replica: ReplicaId, words: readonly UnheardWord[]): Promise<Membership> {
-    const facts: MembershipFact[] = [];
+  async supposing(
+    replica: ReplicaId,
+    words: readonly UnheardWord[],
+    admission: readonly MembershipClaim[] = [],
+  ): Promise<Membership> {
+    const facts = admission.map((op, index): MembershipFact => ({
+      id: { replica, seq: unseenSeq - 1, index },
+      lamport: this.membership.spokenAt,
+      op,
+    }));
     for (const [at, { lamport, operations }] of words.toSorted((a, b) => a.seq - b.seq).entries()) {
       const verdict = await verifyMembershipEntry(this.#context, {
         replica,

@@ -3,6 +3,7 @@
  *
  * @module-tag slow
  */
+import { setTimeout as pause } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { InviteLink } from "@skein/client/runtime/api/invites.ts";
 import {
@@ -22,6 +23,8 @@ import { AppWorld } from "../../support/app-world.ts";
 import { untilIdle } from "../../support/idle.ts";
 import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
 import { rejoin } from "@skein/client/runtime/invites/rejoin.ts";
+import { seedsForRole } from "@skein/shared/crypto/access-keys.ts";
+import { rotate } from "../../support/turnover.ts";
 
 let world: AppWorld;
 beforeEach(() => {
@@ -137,4 +140,34 @@ it("keeps its keys if the invite's chain has a gap and the relay does not confir
     certificates: before.certificates,
     contentKeys: before.contentKeys,
   });
+});
+
+/** Ben opens an invite of Ana's, and she rotates the keys before he can present them. */
+async function rejoinDuringRotation(ana: Person, ben: Person, link: string) {
+  const held = ana.space.core.record.get();
+  const inviteSeed = held.links.find(({ url }) => url === link)?.seed ?? new Uint8Array();
+  await rotate(ana.space, 1);
+  await idle(ana);
+  const seeds = seedsForRole(held.seeds, "editor");
+  const admission = { kind: "joiner", inviteSeed } as const;
+  return rejoin(ben.space.core, { ...held, seeds, admission }, undefined);
+}
+
+it("readmits a member whose invite's keys are rotated while they join", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await remove(ana, ben);
+  // By then Ben's device has stopped asking for keys.
+  await pause(20_000);
+  expect(await rejoinDuringRotation(ana, ben, await inviteFrom(ana.space))).toBeUndefined();
+  await ben.channel.post("Back");
+  await expect.poll(() => textsIn(ana.channel), eventually).toEqual(["Back"]);
+}, 90_000);
+
+it("gives no rotated keys for a working invite that predates the removal", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const earlier = await inviteFrom(ana.space);
+  await ana.space.removeMember(ben.space.core.me);
+  await vi.waitUntil(() => ben.space.isRemoved.get(), eventually);
+  expect(await rejoinDuringRotation(ana, ben, earlier)).toBe("removed");
+  expect(ben.space.core.record.get().certificates).toHaveLength(2);
 });

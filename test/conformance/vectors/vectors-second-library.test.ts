@@ -14,6 +14,7 @@ import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { isRemembered } from "@skein/server/sync/certificate-history.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.ts";
 import { bodyRestoreLabel, bodyRestoreStatement } from "@skein/shared/log/body-restore.ts";
+import { keyReplyLabel, keyReplyStatement } from "@skein/shared/protocol/key-reply.ts";
 import { signKeyCheckpoint } from "@skein/shared/space/key-checkpoint.ts";
 import { omissionOrigin } from "@skein/shared/crdt/engine/omission.ts";
 import { remoteOrigin } from "@skein/shared/crdt/engine/yjs-document.ts";
@@ -316,6 +317,15 @@ it("a relay finds a remembered certificate under a hash of its hash", async () =
   const [store, tag, hash] = [new MemoryRelayStore(), spaceTag(Buffer.alloc(16)), Buffer.alloc(32)];
   await store.putMarkers(tag, [H("skein/accepted-certificate/1", hash)]);
   expect(await isRemembered({ suite, store }, tag, hash)).toBe(true);
+});
+
+it("a key reply signs its recipient and its rotation", async () => {
+  const [seed, to, rotation] = [Buffer.alloc(32, 1), Buffer.alloc(16, 2), raw("aabb")];
+  const signature = S(seed, "skein/key-reply/1", Buffer.concat([raw("08"), to, raw("02aabb")]));
+  const statement = keyReplyStatement({ to: replicaId(to), rotation });
+  expect(await suite.verify(ed25519PublicKey(seed), keyReplyLabel, statement, signature)).toBe(
+    true,
+  );
 });
 
 it("a command that restores entries signs all of its fields", async () => {

@@ -14,6 +14,7 @@ import type { Keyring } from "@skein/shared/crypto/keyring.ts";
 import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
+import type { MembershipClaim } from "@skein/shared/space/membership-fact.ts";
 import type { Gate } from "@skein/shared/device/gate.ts";
 import { RegisterValues, type RegisterTopic } from "@skein/shared/device/register-topics.ts";
 import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
@@ -384,8 +385,12 @@ export class EngineCore<
   }
 
   /** The membership that would result from `words`: removals and role changes in that log. */
-  supposing(replica: ReplicaId, words: readonly UnheardWord[]): Promise<Membership> {
-    return this.#members.rules.supposing(replica, words);
+  supposing(
+    replica: ReplicaId,
+    words: readonly UnheardWord[],
+    admission?: readonly MembershipClaim[],
+  ): Promise<Membership> {
+    return this.#members.rules.supposing(replica, words, admission);
   }
 
   /** Makes the registers of these topics readable, by deriving their opaque names. */

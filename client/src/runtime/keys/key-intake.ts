@@ -221,10 +221,15 @@ export class KeyIntake {
       // unsent removal or demotion of them. A refused key request has no grants at all, and is
       // final.
       if (handed.grants.length > 0 && (await unsentRulings(core)).length > 0) return;
-      // A new invite may have supplied later keys in the meantime.
+      // A new invite may have supplied later keys in the meantime. Until its join is written, owners
+      // list this member as gone, so only the refusal of a request made with those keys counts.
+      const isFinal = (each: SpaceRecord): boolean =>
+        isRevoked
+          ? knownCertificate(suite, each.certificates.at(-1)).n < knownCertificate(suite, last).n
+          : handed.grants.length === 0 &&
+            hashOf(suite, each.certificates.at(-1)) === toHex(from.hash);
       const isSuperseded = (each: SpaceRecord): boolean =>
-        "isAgain" in each.admission &&
-        knownCertificate(suite, each.certificates.at(-1)).n >= knownCertificate(suite, last).n;
+        "isAgain" in each.admission && !isFinal(each);
       await core.changeRecord((each) =>
         isSuperseded(each) ? each : { ...each, removed: each.removed ?? { by: undefined } },
       );

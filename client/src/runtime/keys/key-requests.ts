@@ -17,6 +17,11 @@ import type { Role } from "@skein/shared/crypto/access-keys.ts";
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access.ts";
+import {
+  encodeKeyReply,
+  keyReplyLabel,
+  keyReplyStatement,
+} from "@skein/shared/protocol/key-reply.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { rotationCertificatesMax } from "@skein/shared/protocol/rotation.ts";
 import type { Epochs } from "@skein/shared/space/epochs.ts";
@@ -58,22 +63,45 @@ const unsentBytesMax = 8_192;
  */
 const supportsRevocation: RawOperation = { kind: 0x03, payload: new Uint8Array() };
 
-export async function encryptKeyRequest(core: EngineCore): Promise<Uint8Array> {
+/**
+ * Holds a certificate's hash in a request to skip rotations. Such a request lists no certificates,
+ * so that older versions do not store a reply that every returning device would download.
+ */
+const shortcutKind = 0x04;
+
+export const encryptKeyRequest = async (core: EngineCore): Promise<Uint8Array> =>
+  encryptRequest(core, heldCertificates(core), await unsentRulings(core));
+
+/** A request from a device that can also get the keys from the relay (rotation-shortcut.ts). */
+export const encryptShortcutRequest = (core: EngineCore): Promise<Uint8Array> =>
+  encryptRequest(
+    core,
+    [],
+    heldCertificates(core)
+      .slice(0, 1)
+      .map((payload) => ({ kind: shortcutKind, payload })),
+  );
+
+/** The hashes of the certificates from which a reply can start, newest first. */
+function heldCertificates(core: EngineCore): readonly Uint8Array[] {
   const { suite } = core.device;
-  const { contentKeys } = core.record.get();
   // The relay delivers only a reply that starts from a presented certificate.
   const known = shownKeys(core.record.get()).certificates;
   // List only certificates whose content key this device has, so that it can decrypt the reply.
-  const held = known.filter(contentKeyFinder(suite, contentKeys));
-  const certificates = firstAndNewest(held, limits.certificatesMax)
+  const held = known.filter(contentKeyFinder(suite, core.record.get().contentKeys));
+  return firstAndNewest(held, limits.certificatesMax)
     .toReversed()
     .map((each) => knownCertificate(suite, each).hash);
-  const operations = [
-    ...(await core.admission()),
-    ...(await unsentRulings(core)),
-    supportsRevocation,
-  ];
-  const [firstKey = new Uint8Array()] = contentKeys;
+}
+
+async function encryptRequest(
+  core: EngineCore,
+  certificates: readonly Uint8Array[],
+  more: readonly RawOperation[],
+): Promise<Uint8Array> {
+  const { suite } = core.device;
+  const operations = [...(await core.admission()), ...more, supportsRevocation];
+  const [firstKey = new Uint8Array()] = core.record.get().contentKeys;
   const plea = encodeWhisperContent({ kind: "plea", certificates, operations });
   // Use the first key, since a locked-out device cannot know which others the recipients have.
   return core.sealWhisper(plea, undefined, epochIdOf(suite, firstKey));
@@ -139,9 +167,11 @@ export async function answerKeyRequest(
   if (seeds.role !== "owner" || ahead !== undefined) return false;
   const known = await wholeChain(core);
   const keyOf = contentKeyFinder(suite, contentKeys);
+  const shortcut = plea.operations.find(({ kind }) => kind === shortcutKind);
+  const held = shortcut ? [shortcut.payload] : plea.certificates;
   // Find the last shared certificate whose content key this device has. It may lack some.
   const at = known.findLastIndex(
-    ({ hash, bytes }) => plea.certificates.some((one) => equalBytes(one, hash)) && keyOf(bytes),
+    ({ hash, bytes }) => held.some((one) => equalBytes(one, hash)) && keyOf(bytes),
   );
   const [common, newest] = [known[at], known.at(-1)];
   const [before, contentKey] = [common && keyOf(common.bytes), newest && keyOf(newest.bytes)];
@@ -164,14 +194,16 @@ export async function answerKeyRequest(
   const isOutside = parent?.membership.get().members.get(memberId)?.removedBy !== undefined;
   const role =
     (isOutside ? undefined : await readmitByRulings(core, from, plea, memberId)) ??
-    roleOf(core, from, memberId, claims);
+    (await roleOf(core, from, memberId, claims));
   const agreement = introduced.device.agreement;
   const recipients: Recipient[] = role ? [{ device: introduced.deviceId, agreement, role }] : [];
   const isGone = !role && core.membership.get().members.get(memberId)?.hasLeft === true;
-  if (!role && !isGone) return false;
+  // A refusal is final, so it needs the unsent rulings of an ordinary request.
+  if (!role && (shortcut || !isGone)) return false;
+  const heldTo = shortcut && common ? common.n : 0;
   // Share only keys whose rotation is recorded in the log. Others may be meant to exclude someone.
   const older = epochs.all
-    .flatMap(({ n, certificate }) => (n === 0 ? [] : (keyOf(certificate) ?? [])))
+    .flatMap(({ n, certificate }) => (n <= heldTo ? [] : (keyOf(certificate) ?? [])))
     .slice(-olderKeysMax);
   const handed = {
     grants: await sealGrants(suite, core.tag, { seeds, contentKey }, recipients),
@@ -183,9 +215,23 @@ export async function answerKeyRequest(
     const by = { certificates: page, admin: seeds.admin };
     const content = page === pages.at(-1) ? handed : { grants: [], gone: [], older: [] };
     const records = await sealRotation(suite, env.random, core.tag, before, by, content);
-    for (const order of records) await request({ type: "truncate", order });
+    for (const rotation of records) {
+      const order = shortcut ? await addressTo(core, from, rotation, seeds.admin) : rotation;
+      await request({ type: "truncate", order });
+    }
   }
   return true;
+}
+
+async function addressTo(
+  { device: { suite } }: EngineCore,
+  to: ReplicaId,
+  rotation: Uint8Array,
+  admin: Uint8Array,
+): Promise<Uint8Array> {
+  const { secret } = await suite.signingPairFromSeed(admin);
+  const signature = await suite.sign(secret, keyReplyLabel, keyReplyStatement({ to, rotation }));
+  return encodeKeyReply({ to, rotation, signature });
 }
 
 /**
@@ -226,8 +272,8 @@ async function readmitByRulings(
 
 /**
  * Whether every owner who removed the member since their last admission is junior to them. Also
- * true if nobody removed them, and they are out only because their admitter was concurrently
- * removed.
+ * true if nobody removed them, and they are out only because whoever admitted them, or readmitted
+ * them after they left, concurrently lost that authority.
  */
 function outranksRemovers({ events, owners, members }: Membership, member: MemberId): boolean {
   const theirs = events.filter((event) => event.member === member);
@@ -239,7 +285,7 @@ function outranksRemovers({ events, owners, members }: Membership, member: Membe
     .slice(since + 1)
     .flatMap((event) => (event.kind === "removed" ? event.by : []));
   const [own, others] = [owners.indexOf(member), removers.map((by) => owners.indexOf(by))];
-  const isRemoved = members.get(member)?.removedBy !== undefined || theirs.at(-1)?.kind === "left";
+  const isRemoved = members.get(member)?.removedBy !== undefined;
   return own >= 0 && (others.length > 0 || !isRemoved) && others.every((other) => other > own);
 }
 
@@ -266,14 +312,14 @@ async function claimsOf(
 
 /**
  * The requester's current role, or the one that a valid invite would give them, including a rejoin
- * after leaving.
+ * after leaving or being removed.
  */
-function roleOf(
+async function roleOf(
   core: EngineCore,
   from: ReplicaId,
   member: MemberId,
   claims: readonly MembershipClaim[],
-): Role | undefined {
+): Promise<Role | undefined> {
   const { members, invites, memberByReplica, events } = core.membership.get();
   const nowMs = core.device.env.clock.now();
   const known = members.get(member);
@@ -281,8 +327,10 @@ function roleOf(
     return core.record.get().kind === "personal" ? "editor" : known.role;
   // Only a direct removal counts. A member whose admitter was removed may still have joined by a
   // link.
-  const isRemoved = events.some((event) => event.kind === "removed" && event.member === member);
-  if (isRemoved || memberByReplica.has(from)) return undefined;
+  const history = events.flatMap((event) => (event.member === member ? [event.kind] : []));
+  // A device keeps its replica after a removal, and starts a new one after leaving.
+  const isKnown = memberByReplica.has(from);
+  if (isKnown && history.at(-1) !== "removed") return undefined;
   const joined = claims.find((claim) => claim.kind === "joined")?.invite;
   const mayStillJoin = ({ revoked, isEnded, expiresMs, usesAllowed, usesMade }: Invite): boolean =>
     !revoked &&
@@ -290,7 +338,14 @@ function roleOf(
     (expiresMs === undefined || nowMs < expiresMs + inviteGraceMs) &&
     (usesAllowed === undefined || usesMade < usesAllowed);
   const offer = invites.find((each) => each.invite === joined && mayStillJoin(each));
-  return offer && !isKnownToRevoked(core.membership.get(), offer) ? offer.role : undefined;
+  if (offer === undefined || isKnownToRevoked(core.membership.get(), offer)) return undefined;
+  if (!history.includes("removed")) return offer.role;
+  // The log's rules decide whether the invite's author had seen the removal.
+  const admission = claims.filter(
+    ({ kind }) => kind === "joined" || (kind === "introduced" && !isKnown),
+  );
+  const readmitted = (await core.supposing(from, [], admission)).members.get(member);
+  return readmitted?.hasLeft === false ? offer.role : undefined;
 }
 
 /** @public Former names, for programs written against earlier releases. */

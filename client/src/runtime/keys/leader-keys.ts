@@ -47,6 +47,7 @@ import { KeyIntake } from "./key-intake.ts";
 import { KeyDelivery } from "./key-delivery.ts";
 import { RegisterKeys } from "./register-keys.ts";
 import { RelayReentry } from "./relay-reentry.ts";
+import { RotationShortcut } from "./rotation-shortcut.ts";
 import type { RevocationDelivery } from "./revocation-delivery.ts";
 import { hasVoidRecipient, revocationPlan } from "./revocation-plan.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
@@ -83,6 +84,7 @@ export class LeaderKeys {
   readonly #intake: KeyIntake;
   readonly #delivery: KeyDelivery;
   readonly #reentry: RelayReentry;
+  readonly #shortcut: RotationShortcut;
   readonly #goneOutside: DepartedMembers;
   readonly #allowance: Allowance;
   readonly #closings: Allowance;
@@ -121,6 +123,7 @@ export class LeaderKeys {
     this.#intake = new KeyIntake(core, this.#signed);
     this.#delivery = new KeyDelivery(options, () => this.#isAtRelay);
     this.#reentry = new RelayReentry(options);
+    this.#shortcut = new RotationShortcut(options);
     this.#goneOutside = new DepartedMembers(core, options.parent);
     this.#allowance = new Allowance(core.device.env, rotationRateLimit);
     this.#closings = new Allowance(core.device.env, rotationRateLimit);
@@ -150,6 +153,8 @@ export class LeaderKeys {
         shown = this.#reentry.shown;
         contentKeys = countOfKeys(core.record.get());
         if (contentKeys !== count) options.reconsider();
+        // Requests that were refused before a new invite must not delay those that present it.
+        if (shown !== before && "isAgain" in core.record.get().admission) this.#reentry.restart();
         if (shown !== before) options.onAccess();
         look();
       }),
@@ -159,7 +164,7 @@ export class LeaderKeys {
 
   /** The key request to broadcast while the relay accepts none of this device's keys. */
   get plea(): Uint8Array | undefined {
-    return this.#reentry.plea;
+    return this.#shortcut.request ?? this.#reentry.plea;
   }
 
   /**
@@ -173,6 +178,7 @@ export class LeaderKeys {
       this.#connectedAtMs = this.#now;
       this.#reentry.pleas = 0;
       this.#reentry.plea = undefined;
+      this.#shortcut.onConnected();
       this.#delivery.retryNow();
       this.#look.request();
     }
@@ -215,6 +221,7 @@ export class LeaderKeys {
   /** Processes a rotation record from a relay, which holders of the previous keys can decrypt. */
   take(rotation: Uint8Array): void {
     this.#taking = this.#taking
+      .then(() => this.#shortcut.beforeTaking(rotation))
       .then(() => this.#intake.take(rotation))
       .catch((error: unknown) => this.#failed(error));
   }
@@ -235,6 +242,7 @@ export class LeaderKeys {
   wakeAtMs(): number {
     return Math.min(
       this.#reentry.wakeAtMs(),
+      this.#shortcut.wakeAtMs(),
       this.#delivery.wakeAtMs(),
       this.#actAtMs,
       this.#wereKeysOrphaned ? never : this.#unexplainedSinceMs + explainedWithinMs,
@@ -251,6 +259,7 @@ export class LeaderKeys {
     this.revocations?.tick(() => this.#hasReadAll);
     const lacking = async () => this.#lacking.tick(await this.#epochs);
     lacking().catch((error: unknown) => this.#failed(error));
+    this.#shortcut.tick(now);
     this.#reentry.tick(this.#taking).catch((error: unknown) => this.#failed(error));
     if (now >= this.wakeAtMs()) this.#look.request();
     this.#goneOutside.tick(now);

@@ -64,6 +64,12 @@ export class RelayReentry {
     return isLockedOut && isComing ? { kind: "connecting", relay: network.relay } : network;
   }
 
+  restart(): void {
+    this.pleas = 0;
+    this.plea = undefined;
+    this.#reenterAtMs = never;
+  }
+
   wakeAtMs(): number {
     return Math.min(this.#reenterAtMs, this.#isRefusalHidden ? this.#showRefusalAtMs : never);
   }

@@ -1,0 +1,169 @@
+/**
+ * What a member downloads after missing many rotations that the relay still has.
+ *
+ * @module-tag slow
+ */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { SnapshotSource } from "@skein/shared/device/snapshot/source.ts";
+import { offersOf } from "@skein/shared/device/snapshot/notice.ts";
+import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
+import { decodeFrame } from "@skein/shared/protocol/codec.ts";
+import {
+  another,
+  eventually,
+  type Person,
+  type Talker,
+  talking,
+  textsIn,
+  untilNewKeys,
+} from "../../support/app-people.ts";
+import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+import { untilSays } from "../../support/hosting.ts";
+import { untilIdle } from "../../support/idle.ts";
+import { rotate } from "../../support/turnover.ts";
+
+vi.setConfig({ testTimeout: 400_000 });
+
+let world: AppWorld;
+let relay: RelayHost;
+beforeEach(() => {
+  world = new AppWorld();
+  world.snapshots = { ...snapshotPolicy, spreadMs: 100, idleAfterMs: 100, retireBytes: 1_000 };
+  relay = world.relay();
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  return world.end();
+});
+
+const missed = 24;
+
+/** Ben reads one message, writes one offline and misses the rest. Cleo has yet to see Ana's snapshot. */
+async function benIsAway(prepare?: (ana: Talker, ben: Talker) => Promise<unknown>) {
+  const [ana, ben, cleo, ...others] = await talking(
+    world,
+    "Ana",
+    "Ben",
+    "Cleo",
+    "Dora",
+    "Emil",
+    "Finn",
+  );
+  for (const { tab } of [cleo, ...others]) tab.close();
+  await ana.channel.post("Read");
+  await prepare?.(ana, ben);
+  await untilIdle(ana.browser, ben.browser);
+  await ben.channel.markAllRead();
+  await ben.tab.app.setOffline(true);
+  await ben.channel.post("Unsent");
+  await ana.channel.post("Unread");
+  await rotate(ana.space, missed);
+  await expect.poll(() => offersAt(ana), eventually).toHaveLength(1);
+  return { ana, ben, cleo };
+}
+
+const offersAt = ({ space: { core } }: Person) =>
+  offersOf(core.board.notices, (log) => core.memberOf(log));
+
+async function confirm(witness: Person, author: Person): Promise<void> {
+  const { tab } = await another(witness);
+  await expect.poll(() => offersAt(author)[0]?.witnesses, eventually).toHaveLength(1);
+  tab.close();
+}
+
+async function comeBack({ browser, tab, channel, space }: Talker) {
+  const received = { rotations: 0, entries: 0 };
+  browser.onFrame = (bytes) => {
+    const frame = decodeFrame(bytes);
+    if (isMalformed(frame)) return;
+    if (frame.type === "rotation") received.rotations++;
+    if (frame.type === "entries" || frame.type === "entry") received.entries += bytes.length;
+  };
+  await tab.app.setOffline(false);
+  await expect
+    .poll(() => textsIn(channel).toSorted(), eventually)
+    .toEqual(["Read", "Unread", "Unsent"]);
+  await untilIdle(browser);
+  const heads = await space.core.device.store.heads(space.tag);
+  return {
+    rotations: received.rotations,
+    entryBytes: received.entries,
+    hasAllEntries: heads.every(({ from }) => from === 1),
+  };
+}
+
+it("skips rotations and their entries, and keeps unsent and unread messages", async () => {
+  const { ana, ben, cleo } = await benIsAway();
+  await confirm(cleo, ana);
+  const { rotations, entryBytes } = await comeBack(ben);
+  expect(rotations).toBeLessThan(missed / 2);
+  expect(entryBytes).toBe(0);
+  expect(ben.space.channels.get()).toMatchObject([{ unread: 1 }]);
+  await expect.poll(() => textsIn(ana.channel), eventually).toContain("Unsent");
+});
+
+it("fetches every rotation, and then the snapshot, while nobody is online", async () => {
+  const { ana, ben, cleo } = await benIsAway();
+  await confirm(cleo, ana);
+  ana.tab.close();
+  const { rotations, entryBytes } = await comeBack(ben);
+  expect(rotations).toBe(missed);
+  expect(entryBytes).toBe(0);
+});
+
+it("fetches every rotation from a relay that refuses replies for one device", async () => {
+  const { ben } = await benIsAway();
+  const storing = vi.spyOn(relay.store, "putRotation").mockResolvedValue(false);
+  expect(await comeBack(ben)).toMatchObject({ rotations: missed });
+  expect(storing).toHaveBeenCalledOnce();
+});
+
+it("replays the entries if nobody has confirmed the snapshot", async () => {
+  const { ben } = await benIsAway();
+  expect(await comeBack(ben)).toMatchObject({ hasAllEntries: true });
+});
+
+it("replays the entries on an owner's device", async () => {
+  const { ana, ben, cleo } = await benIsAway((owner, { space }) =>
+    owner.space.setRole(space.core.me, "owner"),
+  );
+  await confirm(cleo, ana);
+  expect(await comeBack(ben)).toMatchObject({ hasAllEntries: true });
+});
+
+it("replays the entries if the snapshot's messages are unavailable", async () => {
+  const { ana, ben, cleo } = await benIsAway();
+  await confirm(cleo, ana);
+  const { manifest } = SnapshotSource.prototype;
+  vi.spyOn(SnapshotSource.prototype, "manifest").mockImplementation(async function (
+    this: SnapshotSource,
+    offer,
+  ) {
+    const found = await manifest.call(this, offer);
+    for (const part of typeof found === "object" ? found.parts : []) {
+      const segments = part.kind === "channel" ? part.segments : [];
+      for (const { object } of segments) Object.assign(object, { chunks: ["00".repeat(32)] });
+    }
+    return found;
+  });
+  expect(await comeBack(ben)).toMatchObject({ hasAllEntries: true });
+});
+
+it("delivers more offline rotations than one command holds", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  for (const { tab } of [ana, ben]) await tab.app.setOffline(true);
+  const { core } = ana.space;
+  for (let count = 0; count < 130; count++) {
+    await changeMember(core, undefined, true);
+    await core.untilApplied(core.head.get());
+  }
+  await ana.channel.post("Meanwhile");
+  await ana.tab.app.setOffline(false);
+  await untilNewKeys(ana.space, 131);
+  await core.untilSent(core.head.get());
+  ana.tab.close();
+  await ben.tab.app.setOffline(false);
+  await untilSays(ben.space, ["Meanwhile"]);
+});
