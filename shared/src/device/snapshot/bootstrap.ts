@@ -383,7 +383,7 @@ export class SnapshotBootstrap {
     const isSafe = this.#isProgress(manifest) && !this.#replacesUnsent(manifest);
     const absence = this.#optionalFor;
     if (absence !== undefined) {
-      const isReady = isSafe && (await this.#prefetchIfSmaller(absence, manifest));
+      const isReady = isSafe && (await this.#prefetchIfSmaller(absence, offer, manifest));
       return isReady && (await host.install(offer, manifest, best)) === "applied";
     }
     if (isSafe && (await host.install(offer, manifest, best)) === "applied") return true;
@@ -397,11 +397,15 @@ export class SnapshotBootstrap {
     return outcome === "applied";
   }
 
-  async #prefetchIfSmaller(absence: Absence, manifest: Manifest): Promise<boolean> {
+  async #prefetchIfSmaller(
+    absence: Absence,
+    { author }: Offer,
+    manifest: Manifest,
+  ): Promise<boolean> {
     const missing = Math.max(0, ...[...this.#lists.values()].map((each) => this.#toFetch(each)));
     if (!savesDownload(absence, manifest, this.#heldTo(), missing)) return false;
     if (await absence.needsEntries()) return false;
-    return (await this.#options.parts?.prefetch(manifest)) === true && !this.#closed;
+    return (await this.#options.parts?.prefetch(author, manifest)) === true && !this.#closed;
   }
 
   #replacesUnsent(manifest: Manifest): boolean {

@@ -1,6 +1,6 @@
 /** Fetches and verifies a snapshot's parts: those needed to start, and later the rest. */
 import { equalBytes } from "../../bytes/bytes.ts";
-import type { DocumentId } from "../../id/id.ts";
+import type { DocumentId, ReplicaId } from "../../id/id.ts";
 import { knownDocument } from "../../log/known-document.ts";
 import { essentialsOf } from "./installation.ts";
 import { type Manifest, partDigest, type Stored } from "./manifest.ts";
@@ -55,9 +55,10 @@ export class PartLoader {
   }
 
   /** Downloads, verifies and stores every part. False if one is missing or invalid. */
-  async prefetch({ parts }: Manifest): Promise<boolean> {
+  async prefetch(author: ReplicaId, manifest: Manifest): Promise<boolean> {
+    await this.#options.host.decompress?.(author, manifest);
     const { suite } = this.#options.keyring;
-    const all = parts.flatMap((part) =>
+    const all = manifest.parts.flatMap((part) =>
       (part.kind === "channel" ? part.segments : [part]).map((stored) => ({ part, stored })),
     );
     for (let at = 0; at < all.length; at += concurrentFetchesMax) {
