@@ -6,8 +6,9 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
 import { WaitingOffers } from "@skein/client/runtime/conversations/waiting-offers.ts";
+import { spaceRecords } from "@skein/client/runtime/core/space-records.ts";
 import { forgetSpace } from "@skein/client/runtime/spaces/forget-space.ts";
-import { OpenSpaces } from "@skein/client/runtime/spaces/open-spaces.ts";
+import { OpenSpaces, type StoredRecords } from "@skein/client/runtime/spaces/open-spaces.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import {
   another,
@@ -218,4 +219,23 @@ it("a tab that was suspended while the user left and rejoined writes to the new 
   await expect.poll(() => asleep.tab.app.space(tag)?.core.replica, eventually).toBe(replica);
   await (await open(asleep, tag)).post("Awake");
   await sees(ana, tag, ["First", "Awake"]);
+}, 120_000);
+
+it("a tab does not reopen a conversation that was left while it was closing another", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const tags = [await startChannel(ana, ben), await startChannel(ana, ben)].sort();
+  const { tab } = await another(ben);
+  const cores = tags.map((tag) => spaceOf(tab, tag).core);
+  await untilIdle(ben.browser);
+  const follow = vi.spyOn(OpenSpaces.prototype, "follow").mockResolvedValue();
+  const updates: StoredRecords[] = [];
+  for (const { tag, device } of cores) {
+    await ben.tab.app.leave(tag);
+    await untilGone(ben, tag);
+    updates.push(await spaceRecords(device.kv).all());
+  }
+  const spaces = (follow.mock.contexts as OpenSpaces<never>[]).find((each) => each.core(tags[0]!))!;
+  follow.mockRestore();
+  await Promise.all(updates.map((records) => spaces.follow(records)));
+  expect(tags.filter((tag) => tab.app.space(tag) !== undefined)).toEqual([]);
 }, 120_000);

@@ -133,12 +133,19 @@ export class OpenSpaces<Space extends ManagedSpace> {
   /** Opens and closes spaces to match records that were changed elsewhere. */
   async follow(records: StoredRecords): Promise<void> {
     await this.#findingIdle;
-    for (const { key, value } of records) {
+    // Records can change while a space opens or closes. An outdated one would reopen a space that
+    // was left, or bring back old keys.
+    let hasWaited = false;
+    for (const { key, value: listed } of records) {
+      const value: SpaceRecord =
+        (hasWaited && (await spaceRecords(this.#device.kv).get(key))) || listed;
       if (this.idle?.remains(key, value) === true) continue;
       const open = this.core(key);
+      hasWaited ||= isDeletedLocally(value) ? this.isOpen(key) : open === undefined;
       if (open !== undefined && this.#isOtherCopy(open, value)) {
         // The user left and returned, or the space was detached from its parent. Either this tab
         // missed that, or `records` predates it.
+        hasWaited = true;
         const stored = await spaceRecords(this.#device.kv).get(key);
         if (stored === undefined || !this.#isOtherCopy(open, stored)) continue;
         await this.#closeAndDelete(open);
@@ -153,7 +160,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
       const core = await this.#openStored(key, value);
       core?.record.set(value);
     }
-    this.#updateAway(records);
+    this.#updateAway(hasWaited ? await this.records() : records);
     this.#summarise();
   }
 
