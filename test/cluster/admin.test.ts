@@ -134,7 +134,7 @@ describe("admin/tables.ts", () => {
     ]);
   });
 
-  test("has sample rows for every table in fillFolder", async () => {
+  test("lists exactly the tables that the tests' sample data fills", async () => {
     expect(await tablesWithRows({ SKEIN_DATA: template })).toEqual(tables.map(({ name }) => name));
   });
 });
@@ -143,7 +143,7 @@ describe.each([
   { name: "SQLite", empty: emptySqlite, filled: filledSqlite },
   { name: "PostgreSQL", empty: emptyPostgres, filled: filledPostgres },
 ])("on $name", ({ name, empty, filled }) => {
-  test("the spaces command lists each space's size, last activity, sponsor and blocked state", async () => {
+  test("the spaces command lists each space's size, last activity and blocked state, and the space that vouched for it", async () => {
     const settings = await filled();
     const size = {
       entries: 5,
@@ -358,7 +358,7 @@ describe("stored formats", () => {
   );
 });
 
-describe("migrate", () => {
+describe("the migrate command (SQLite to PostgreSQL)", () => {
   test("is suggested by a relay on an empty database, and overwrites nothing by default", async () => {
     const settings = { ...(await emptyPostgres()), ...(await filledSqlite()) };
     const { relay } = await startRelayProcess(settings);

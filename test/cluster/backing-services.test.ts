@@ -16,7 +16,7 @@ import { certificateFiles } from "../support/proxies.ts";
 import { RelayClient } from "../support/relay-client.ts";
 import { startRelay, startRelayProcess } from "../support/relay.ts";
 
-test("a PostgreSQL stall of 2.5 seconds cuts no socket behind HAProxy", async () => {
+test("a PostgreSQL stall of 2.5 seconds disconnects no client behind HAProxy", async () => {
   const postgres = await PostgresServer.start();
   onTestFinished(() => postgres.dispose());
   const port = await freePort();

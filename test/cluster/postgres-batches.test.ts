@@ -24,7 +24,7 @@ afterAll(async () => {
   await server.dispose();
 });
 
-test("one SQL statement appends many batches to many logs, and returns a head for each batch", async () => {
+test("one SQL statement appends several batches to two logs, and returns the log's new end for each batch", async () => {
   const [long, short] = [await storedLog(), await storedLog()];
   await one.begin(spaceA, [short.base(1)]);
   const before = await one.usage(spaceA);
@@ -42,7 +42,7 @@ test("one SQL statement appends many batches to many logs, and returns a head fo
   expect(await server.sql(statements)).toBe("1");
 });
 
-test("a fork, a gap or a duplicate affects only its own log", async () => {
+test("a conflicting, out-of-order or duplicate entry does not affect other logs written in the same batch", async () => {
   const [forked, gapped] = [await storedLog(), await storedLog()];
   const [repeated, plain] = [await storedLog(), await storedLog()];
   const [rival, ahead, again] = [forked.fork(), gapped.fork(), repeated.run(1)];

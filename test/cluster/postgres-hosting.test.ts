@@ -106,7 +106,7 @@ describe("restoring a database that a relay is using", () => {
     expect(await contentOf(at(url))).toEqual(original);
   });
 
-  test("an idle relay renews its heartbeat, and that of a crashed one expires", async () => {
+  test("is refused while an idle relay renews its heartbeat, but allowed once a crashed relay's heartbeat is stale", async () => {
     const { url } = await filledDatabase();
     const stale = "SELECT FROM store_state WHERE value = '1'";
     const relay = await relayOn(url);
@@ -184,7 +184,7 @@ describe("the server's timeouts", () => {
   });
 });
 
-describe("a database that publishes all tables", () => {
+describe("a database that publishes all tables for logical replication", () => {
   const publish = (url: string) => query(url, "CREATE PUBLICATION everything FOR ALL TABLES");
 
   test("can be set up, and every table has a replica identity", async () => {
@@ -198,13 +198,16 @@ describe("a database that publishes all tables", () => {
     expect(await query(url, lacking)).toEqual([]);
   });
 
-  test.each(releases)("opens a store of %s and passes the write probe", async (release) => {
-    const { url } = await newDatabase();
-    await query(url, String((await unzip(join(fixtures, release, "postgres.zip")))["dump.sql"]));
-    await publish(url);
-    await relayOn(url);
-    await expect(connect(url).ping(true)).resolves.toBeUndefined();
-  });
+  test.each(releases)(
+    "can be opened and written to when it holds data from release %s",
+    async (release) => {
+      const { url } = await newDatabase();
+      await query(url, String((await unzip(join(fixtures, release, "postgres.zip")))["dump.sql"]));
+      await publish(url);
+      await relayOn(url);
+      await expect(connect(url).ping(true)).resolves.toBeUndefined();
+    },
+  );
 });
 
 describe("URLs that psql accepts", () => {

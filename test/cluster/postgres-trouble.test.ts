@@ -68,7 +68,7 @@ describe("relays on one database", () => {
     expect(server.output).not.toContain("deadlock");
   });
 
-  test("agree on one branch of a forked log, and on the newest value of a register", async () => {
+  test("keep exactly one of three conflicting appends to a log, and the newest version of a device's signed value", async () => {
     const url = await newDatabase();
     const relays = await Promise.all([1, 2, 3].map(() => openStore({ url })));
     for (let round = 0; round < 10; round++) {

@@ -75,13 +75,13 @@ test("computes the same hash slots as Redis", async () => {
   }
 });
 
-test("a primary may announce a name, an IPv6 address or no host", () => {
+test("finds a Redis primary's address when it announces a name, an IPv6 address or no host", () => {
   const at = (host: string | null) => primaryOf({ from: 0, to: 0, master: { host, port: 7 } }, "a");
   expect(["b", "::1", "", null].map(at)).toEqual(["b:7", "[::1]:7", "a:7", "a:7"]);
   expect(() => at("?")).toThrow("cluster-announce-hostname");
 });
 
-test("the documented user publishes and shares rate limits, and shards forward nothing", async () => {
+test("the Redis user from the docs can publish and share rate limits, and no message is forwarded between shards", async () => {
   const docs = readFileSync(join(import.meta.dirname, "../../docs/configuration.md"), "utf8");
   const user = /^user (skein .*spublish.*)/m.exec(docs)?.[1];
   for (const shard of cluster.shards) expect(await shard.ask(`ACL SETUSER ${user}`)).toBe("+OK");
@@ -115,7 +115,7 @@ test("the documented user publishes and shares rate limits, and shards forward n
   expect(logged).toBe("");
 });
 
-test("a Redis without cluster support is named in the log", async () => {
+test("the bus stays down and logs the cause when Redis has cluster support disabled", async () => {
   const single = await RedisServer.start();
   onTestFinished(() => single.dispose());
   let logged = "";
@@ -165,7 +165,7 @@ test("all spaces recover from resharding on busy connections", async () => {
   }
 });
 
-test("a redirection is followed without waiting for the next poll", async () => {
+test("messages arrive after a hash slot moves, without waiting for the next poll of the cluster's layout", async () => {
   const [speaker, hearer, space] = [await connect(rarely), await connect(rarely), spaceOn(cluster)];
   await cluster.moveSlot(slotOfSpace(space));
   const { heard, hears } = await listen(hearer, space);
@@ -173,7 +173,7 @@ test("a redirection is followed without waiting for the next poll", async () => 
   expect(heard.losses).toBeGreaterThan(0);
 });
 
-test("a subscription is restored after its slot has left and returned unnoticed", async () => {
+test("a subscription is restored after its hash slot moves to other shards and back unnoticed", async () => {
   const space = spaceOn(cluster);
   const ports = new Map<string, number>();
   const proxies: FaultProxy[] = [];

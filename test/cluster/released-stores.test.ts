@@ -32,7 +32,7 @@ describe.each(releases.filter((each) => each !== firstRelease))("data of %s", (r
   }
 
   describe.each(["sqlite", "postgres"])(
-    "push subscriptions, erased entries and the pruning order from %s",
+    "push subscriptions, erased entries and the scheduled pruning command from %s",
     (source) => {
       test("survive the upgrade", async () => {
         const [settings, files] = [await emptyStore(source), await unzip(path(`${source}.zip`))];

@@ -86,7 +86,7 @@ async function filledS3Relay() {
   return { sqlite, original: await contentOf(sqlite) };
 }
 
-test("a migration transfers bucket ownership last, and resumes if interrupted before or after that", async () => {
+test("an interrupted migration can be resumed, and the old database keeps the S3 bucket until its rows are copied", async () => {
   await postgres.sql("DROP SCHEMA IF EXISTS skein CASCADE");
   const { sqlite, original } = await filledS3Relay();
   const migrated = { ...sqlite, SKEIN_DATABASE_URL: postgres.url };
@@ -106,7 +106,7 @@ test("a migration transfers bucket ownership last, and resumes if interrupted be
   expect(await contentOf(migrated)).toEqual(original);
 });
 
-test("each restore of a plain copy transfers bucket ownership from the previous database", async () => {
+test("restoring a copied data folder gives the S3 bucket to the new database, and locks out the previous database", async () => {
   const { sqlite, original } = await filledS3Relay();
   const copy = tempFolder();
   cpSync(sqlite.SKEIN_DATA, copy, { recursive: true });
@@ -152,7 +152,7 @@ test.each([
   });
 });
 
-test("an unordered listing or a proxy's 404 page is an error, not a reason to drop blobs", async () => {
+test("an unsorted S3 listing or a proxy's 404 page is reported as an error", async () => {
   const names = ["b", "a"].map((digit) => `${digit.repeat(64)}-${"0".repeat(20)}`);
   const contents = names.map((name) => `<Contents><Key>${name}</Key></Contents>`).join("");
   const server = createServer(({ url }, response) => {

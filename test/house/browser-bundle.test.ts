@@ -34,7 +34,7 @@ it("skein/browser needs no worker, asset or ICU formatter", () => {
   expect(allCode.match(/new Worker|import\.meta|\{\w+, (plural|select|number).*/g)).toBeNull();
 });
 
-it("skein/browser calls only the read models that it includes", () => {
+it("skein/browser includes every database query that its code calls, except the channel list", () => {
   const called = new Set(allCode.match(/(?<=\bmodels\.)\w+/g));
   expect([...called].filter((name) => !(name in DocumentReads.prototype))).toEqual(["channels"]);
 });

@@ -82,7 +82,10 @@ it("reports missing files and anchors, and ignores code", () => {
   );
 });
 
-it.each(["index.html", "main.js"])("the editors page quotes the tested example's %s", (file) => {
-  const example = readFileSync(join(root, "test/examples/codemirror", file), "utf8");
-  expect(pages.get("docs/editors.md")).toContain(example);
-});
+it.each(["index.html", "main.js"])(
+  "docs/editors.md contains the exact %s of the tested CodeMirror example",
+  (file) => {
+    const example = readFileSync(join(root, "test/examples/codemirror", file), "utf8");
+    expect(pages.get("docs/editors.md")).toContain(example);
+  },
+);

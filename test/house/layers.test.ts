@@ -6,7 +6,7 @@ import { layerViolations } from "./layers.ts";
 
 const sources = readSources(join(import.meta.dirname, "../.."));
 
-it("every import follows the layers", () => {
+it("no source file has an import that the architecture's layer rules forbid", () => {
   expect(sources.has("client/src/main.tsx")).toBe(true);
   expect(layerViolations(sources)).toEqual([]);
 });

@@ -16,7 +16,7 @@ kvContract("SQLite for Node 20", async () => {
   return { kv: disk.open(), connect: async () => disk.open(), dispose: () => disk.close() };
 });
 
-test("a failed range read is a storage failure", async () => {
+test("an SQLite error while reading rows is reported as a storage failure", async () => {
   const { database, disk } = open();
   const overflow = database.prepare("SELECT abs(-9223372036854775808)");
   await expect(disk.open().read(contractStores, async () => overflow.all().length)).rejects.toThrow(

@@ -33,13 +33,16 @@ it("every released import path resolves and exports the same names", () => {
   expect(missing).toEqual([]);
 });
 
-it.each(workspaces)("the exports of %s are those of the alias table, and exist", (workspace) => {
-  const { exports } = JSON.parse(read(`${workspace}/package.json`)) as { exports: unknown };
-  const table = exportsOf(workspace);
-  expect(exports, "run node scripts/package/write-exports.ts").toEqual(table);
-  const targets = Object.values(table).map((path) => path.replace(/\*.*/, ""));
-  expect(targets.filter((path) => !existsSync(join(root, workspace, path)))).toEqual([]);
-});
+it.each(workspaces)(
+  "the package.json exports of %s match the table of import paths, and point to existing files",
+  (workspace) => {
+    const { exports } = JSON.parse(read(`${workspace}/package.json`)) as { exports: unknown };
+    const table = exportsOf(workspace);
+    expect(exports, "run node scripts/package/write-exports.ts").toEqual(table);
+    const targets = Object.values(table).map((path) => path.replace(/\*.*/, ""));
+    expect(targets.filter((path) => !existsSync(join(root, workspace, path)))).toEqual([]);
+  },
+);
 
 it("the SDK's declarations match its API report", async () => {
   const files = new Set(["client/src/sdk/index.ts", "client/src/sdk/browser/index.ts"]);

@@ -12,7 +12,7 @@ const suites: Suite[] = [
 ];
 const all = { filters: [], excluded: [] };
 
-test("the quick run needs only a browser, and the rest is exactly what it leaves out", () => {
+test("the quick test run needs only a browser, and --rest selects exactly the tests that it leaves out", () => {
   expect(plan(suites, { filters: [] })).toMatchObject([
     { name: "whole", ...all },
     { name: "sliced", filters: ["a"], needs: ["chromium"], prefers: [] },

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 
-test("the second client imports no Skein code", () => {
+test("the independently written client imports no Skein code", () => {
   const folder = join(import.meta.dirname, "client");
   const files = readdirSync(folder);
   const source = files.map((file) => readFileSync(join(folder, file), "utf8")).join("\n");

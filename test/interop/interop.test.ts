@@ -91,7 +91,7 @@ function alterEntry(frame: Uint8Array): void {
   if (frame[0] === Frame.entry || frame[0] === Frame.entries) frame[frame.length - 65]! ^= 1;
 }
 
-test("the second client prints messages from before and after a key rotation, and Skein shows its post", async () => {
+test("an independent client prints messages from before and after a key rotation, and Skein shows its post", async () => {
   await space.createNote("Plan", "Buy **glue**\n\nSand\n\nPaint\n\nDiscard\n\n- [ ] Varnish\n");
   await rotateKeys();
   await space.updateNote("Plan", "Paint\n\n# Buy **glue**\n\n> Sand\n\n- [x] Varnish twice\n");
@@ -132,7 +132,7 @@ test("a member keeps reading and writing across two key rotations", async () => 
   expect(client.channel("general"), "without the newest key").toEqual(expected.slice(0, -2));
 });
 
-test("both sides accept a join that sorts before its invite", async () => {
+test("Skein and an independent client both accept a member whose join has an earlier logical time than the invite", async () => {
   const client = new Client(await redeemInvite(await newLink()));
   onTestFinished(() => client.connection.close());
   await client.join("Ben"); // Written before any log arrives, so at Lamport time 1.

@@ -8,13 +8,13 @@ import { visibleText } from "./client/note.ts";
 const joined = (fields: string[][]): string => fields.map(([, value]) => value).join("");
 
 test.each(vectors)(
-  "the second client converts the test vector $name to a standard Yjs update",
+  "an independent client converts the test vector $name to a standard Yjs update",
   ({ client, bytes, update }) => {
     expect(hex(expandUpdate(new Reader(fromHex(joined(bytes))), client))).toBe(joined(update));
   },
 );
 
-test("the second client shows a converted block's text in its new place", () => {
+test("an independent client shows a block's text in the right place after the block's type was changed", () => {
   const note = new Y.Doc();
   const content = note.getXmlFragment("content");
   for (const { update, shown } of vectors) {

@@ -10,7 +10,7 @@ test.each([
   ["an equal digest", zeros(16)],
   ["a different digest", Buffer.alloc(16, 1)],
 ])(
-  "the client sends its log heads only once when the relay sends its heads after %s",
+  "the client answers the relay's list of logs with its own list only once per comparison, after %s",
   (_name, digest) => {
     const [tag, seed] = [zeros(16), zeros(32)];
     const replica = { tag, seed, own: new Log(tag, publicKey(seed)), logs: new Map<string, Log>() };

@@ -97,12 +97,15 @@ describe("a device that dies", () => {
     expect(quantile(all, 0.99)).toBeLessThanOrEqual(20);
   });
 
-  it.each([3, 20])("is noticed by its missing heartbeat among %i", (count) => {
-    for (const seed of seeds(15)) {
-      expect(death({ seed, count, loss: 0 }, 60, 20_000).noticedS).toBeLessThanOrEqual(10);
-      expect(death({ seed, count, loss }, 60, 20_000).allS).toBeLessThanOrEqual(20);
-    }
-  });
+  it.each([3, 20])(
+    "is noticed within 10 s in a group of %i, and by all devices within 20 s despite packet loss",
+    (count) => {
+      for (const seed of seeds(15)) {
+        expect(death({ seed, count, loss: 0 }, 60, 20_000).noticedS).toBeLessThanOrEqual(10);
+        expect(death({ seed, count, loss }, 60, 20_000).allS).toBeLessThanOrEqual(20);
+      }
+    },
+  );
 
   it.each(seeds(5))("is shown as offline by the only other device, seed %i", (seed) => {
     expect(death({ seed, count: 2, loss }).allS).toBeLessThanOrEqual(25);

@@ -33,14 +33,14 @@ describe.each([1, 2, 3])("seed %i", (seed) => {
     return { world, ana, ben, cleo, dan, eve, overrule, key: ben.keys.current };
   }
 
-  it("the target of an invalid removal sees a departure encrypted with that removal's key", async () => {
+  it("a member whose removal is overruled learns that someone left while the member was locked out", async () => {
     const { ben, eve, overrule } = await afterRemoval();
     await ben.keys.leave();
     await overrule();
     expect([isGone(eve, eve), isGone(eve, ben)]).toEqual([false, true]);
   });
 
-  it("the targets of two successive invalid removals both see a later departure", async () => {
+  it("two members whose removals are overruled both learn that their remover has since left", async () => {
     const { ana, ben, eve, overrule } = await afterRemoval();
     await remove(ben, ana);
     await ben.keys.leave();
@@ -48,7 +48,7 @@ describe.each([1, 2, 3])("seed %i", (seed) => {
     expect([isGone(ana, ben), isGone(eve, ben)]).toEqual([true, true]);
   });
 
-  it("the target of an invalid removal lists a member who was invited under that removal's key", async () => {
+  it("a member whose removal is overruled sees someone who joined while the member was locked out", async () => {
     const { world, ben, cleo, eve, overrule } = await afterRemoval();
     await ben.invite("editor");
     await world.join(await world.newPerson(false), ben, world.links.at(-1));
@@ -59,14 +59,14 @@ describe.each([1, 2, 3])("seed %i", (seed) => {
     expect(eve.drawn).toBe(cleo.drawn);
   });
 
-  it("the target of a valid removal does not get its key", async () => {
+  it("a validly removed member does not get the new key, even after the remover leaves", async () => {
     const { world, ana, ben, eve, key } = await afterRemoval();
     await ben.keys.leave();
     await world.settle();
     expect([isGone(ana, eve), eve.keys.opens(key)]).toEqual([true, false]);
   });
 
-  it("the target cannot read new entries once an invalid removal becomes valid", async () => {
+  it("a member whose removal is overruled and later upheld cannot obtain the key that the others now write with", async () => {
     const { world, ana, ben, cleo, dan, eve, overrule, key } = await afterRemoval();
     await ben.invite("editor");
     // Ana is offline, and her demotion of Cleo will invalidate Cleo's demotion of Ben.

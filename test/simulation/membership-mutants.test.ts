@@ -17,7 +17,7 @@ async function hunt({ fault, plant }: MembershipMutant, more: MembershipFault, s
 }
 
 it.each(membershipMutants)(
-  "finds the planted bug: $name",
+  "the simulation finds a bug planted in the membership rules: $name",
   async (mutant) => {
     expect(await hunt(mutant, { withoutKeys: true }, 120)).toBeDefined();
   },
@@ -25,7 +25,7 @@ it.each(membershipMutants)(
 );
 
 it.each(keyMutants)(
-  "finds the planted bug: $name",
+  "the simulation finds a bug planted in key handling: $name",
   async (mutant) => {
     expect(await hunt(mutant, {}, 10)).toBeDefined();
   },

@@ -33,7 +33,7 @@ it("neither rotates endlessly for forged keys nor admits anyone through a forged
   }
 }, 180_000);
 
-it("never writes with a key that an editor invented, or renews a removed member's link", async () => {
+it("devices never encrypt with a key that an editor made up, or put new keys in a removed member's invite link", async () => {
   for (const seed of [9, 23]) {
     expect(await runMembership(seed, { tricks: true }), `seed ${seed}`).toBeUndefined();
   }
@@ -62,7 +62,7 @@ it("restores every member's access when devices sync only through the relay", as
 }, 180_000);
 
 it.each([{}, { forges: true }, { steals: true }, { steals: true, forges: true }])(
-  "keeps owner ranks and revocations with %o",
+  "membership invariants hold in spaces with a primary owner, under the attacks %o",
   async (attack) => {
     for (let seed = 17; seed <= 32; seed++) {
       const found = await runMembership(seed, { ...attack, ranks: true, withoutKeys: seed > 18 });
@@ -80,14 +80,14 @@ it.each([
   [20, {}],
   [22, { onlyAtRelay: true }],
 ])(
-  "gives neither keys nor membership through an ended link in seed %i with %o",
+  "an invite link that is no longer valid gives neither keys nor membership, in seed %i with %o",
   async (seed, fault) => {
     expect(await runMembership(seed, { ...fault, endsInvites: true })).toBeUndefined();
   },
   180_000,
 );
 
-it("passes every limit of an aged space and keeps all members in sync", async () => {
+it("all members stay in sync while a long-lived space outgrows the limits on its history", async () => {
   const reached = new Set<string>();
   for (const seed of [1, 2]) {
     const fault = { ages: true, onlyAtRelay: true };
@@ -96,12 +96,12 @@ it("passes every limit of an aged space and keeps all members in sync", async ()
   expect(reached).toEqual(new Set(milestones));
 }, 180_000);
 
-it("lets any owner remove an editor whose join through an owner link is void", async () => {
+it("any owner can remove an editor whose attempt to become an owner through an invite link was invalid", async () => {
   const fault = { withoutKeys: true, ranks: true, steals: true, forges: true };
   expect(await runMembership(708100, fault)).toBeUndefined();
 });
 
-it("keeps a former primary owner's links closed when a removal denies having seen the hand-over", async () => {
+it("a former primary owner's invite links stay closed when a removal pretends to predate the transfer of ownership", async () => {
   const fault = { withoutKeys: true, ranks: true, steals: true, forges: true };
   expect(await runMembership(810311, fault)).toBeUndefined();
 });
@@ -112,11 +112,11 @@ it("does not apply a removed member's late entry as a dependency of an entry wit
 });
 
 it.each([
-  [2033323418, "the attacker grants a key that it holds to a removed member"],
-  [2033323586, "an owner who has not read a removal grants the next key to its target"],
+  [2033323418, "the attacker sends a key that it holds to a removed member"],
+  [2033323586, "an owner who has not read a removal sends the next key to the removed member"],
   [2041000732, "an owner announces a removed member's key under a new certificate"],
 ])(
-  "keeps later writes from a removed member in seed %i, where %s",
+  "a removed member cannot read later entries in seed %i, where %s",
   async (seed) => {
     expect(await runMembership(seed, { ranks: true, steals: true, forges: true })).toBeUndefined();
   },
@@ -127,14 +127,14 @@ it.each([
   [2043000317, "an attacker locked the others out of the relay while it was an owner"],
   [2043000670, "a removed member fetches a link that the removal did not revoke"],
 ])(
-  "recognizes a documented limit in seed %i, where %s",
+  "the simulation reports no failure for a documented limitation in seed %i, where %s",
   async (seed) => {
     expect(await runMembership(seed, { ranks: true, steals: true, forges: true })).toBeUndefined();
   },
   180_000,
 );
 
-it("delivers an owner's rotation that follows one that the relay never got", async () => {
+it("members receive an owner's new keys even though the previous key rotation never reached the relay", async () => {
   const fault = { ranks: true, steals: true, forges: true };
   expect(await runMembership(2040000413, fault)).toBeUndefined();
 }, 180_000);
@@ -150,7 +150,7 @@ it("replaces a revoked device's key when the relay's keys come from a removed ow
 }, 180_000);
 
 it.each([101107, 101221, 101903, 101941, 107791, 109151, 109275, 109471, 109725])(
-  "passes seed %i, which has forged times, with and without ranks",
+  "membership invariants hold despite forged times in seed %i, with and without a primary owner",
   async (seed) => {
     for (const ranks of [false, true])
       expect(await runMembership(seed, { withoutKeys: true, forges: true, ranks })).toBeUndefined();
@@ -162,7 +162,7 @@ it.each([
   [106402, false, "a non-owner's ruling counts"],
   [102951, true, "a role change has no effect"],
 ])(
-  "agrees on members in seed %i, which reaches a limit of equal owners",
+  "devices agree on the members in seed %i, which hits a known flaw of spaces without a primary owner",
   async (seed, forges, limit) => {
     const fault = { withoutKeys: true, forges };
     const world = await World.begin(new Prng(seed), fault, new Prng(seed + forgerSeed));

@@ -24,7 +24,7 @@ async function areOwners(...stamps: Stamp[]): Promise<boolean[]> {
   return stamps.map((stamp) => terms.isByOwner(membership, stamp));
 }
 
-it("ends a revoked device's authority where its member's own device cut it", async () => {
+it("an owner's device loses owner rights from the point where another of that owner's devices revoked it", async () => {
   const laptop = await space.found(true);
   const phone = await space.introduce({ identity: laptop.identity });
   const accomplice = await space.admit(laptop, "editor");
@@ -40,7 +40,7 @@ it("ends a revoked device's authority where its member's own device cut it", asy
   expect(await areOwners(before, after, act(laptop))).toEqual([true, false, false]);
 });
 
-it("counts a successor's operations from the succession to their demotion", async () => {
+it("an editor who inherits a space when its only owner leaves has owner rights from then until being demoted", async () => {
   const ana = await space.found(false);
   const ben = await space.admit(ana, "editor");
   const [founders, before] = [act(ana), act(ben)];
@@ -51,7 +51,7 @@ it("counts a successor's operations from the succession to their demotion", asyn
   expect(await areOwners(before, during, act(ben))).toEqual([false, true, false]);
 });
 
-it("does not count what an editor wrote before using an owner's invite", async () => {
+it("an editor who uses an invite for owners has owner rights only for what they write afterwards", async () => {
   const ana = await space.found(true);
   const ben = await space.admit(ana, "editor");
   const before = act(ben);

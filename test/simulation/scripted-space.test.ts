@@ -21,8 +21,8 @@ async function garden(isRanked = true) {
   return { space, ana, ben, cleo, dan, ownerLink, editorLink };
 }
 
-describe("ranks", () => {
-  it("keep an owner from removing, demoting or making owners", async () => {
+describe("in a space with a primary owner", () => {
+  it("other owners cannot remove, demote or appoint owners", async () => {
     const { space, ana, ben, cleo, dan, ownerLink } = await garden();
     await space.remove(ben, ana);
     await space.setRole(ben, cleo, "reader");
@@ -32,7 +32,7 @@ describe("ranks", () => {
     expect(await space.roles(ana, ben, cleo, dan, eve)).toBe("primary owner owner editor editor");
   });
 
-  it("let an owner remove a former owner only after the demotion", async () => {
+  it("an ordinary owner's removal of another owner works only if made after that owner's demotion", async () => {
     const { space, ana, ben, cleo } = await garden();
     await space.remove(ben, cleo);
     await space.setRole(ana, cleo, "editor");
@@ -44,15 +44,18 @@ describe("ranks", () => {
   it.each([
     [false, "out"],
     [true, "owner"],
-  ])("(%s) decide a backdated removal of another owner", async (isRanked, role) => {
-    const { space, ben, cleo, dan } = await garden(isRanked);
-    space.disconnect(ben);
-    await space.remove(cleo, dan);
-    await space.remove(ben, cleo);
-    expect(await space.roles(cleo, dan)).toBe(`${role} ${isRanked ? "out" : "editor"}`);
-  });
+  ])(
+    "one owner's backdated removal of another fails, though it succeeds among equal owners (primary owner: %s)",
+    async (isRanked, role) => {
+      const { space, ben, cleo, dan } = await garden(isRanked);
+      space.disconnect(ben);
+      await space.remove(cleo, dan);
+      await space.remove(ben, cleo);
+      expect(await space.roles(cleo, dan)).toBe(`${role} ${isRanked ? "out" : "editor"}`);
+    },
+  );
 
-  it("favour a promotion over a concurrent removal, and 0.2.0 agrees once it is repeated", async () => {
+  it("a promotion to owner beats a concurrent removal, and version 0.2.0 agrees once the promotion is repeated", async () => {
     const { space, ana, ben, dan } = await garden();
     space.disconnect(ben);
     await space.setRole(ana, dan, "owner");
@@ -64,7 +67,7 @@ describe("ranks", () => {
     expect((await space.membership()).ranks?.overruled).toEqual([]);
   });
 
-  it("end the founder's authority and owner links at a hand-over", async () => {
+  it("a creator who transfers ownership can no longer remove the successor or admit anyone through old owner invites", async () => {
     const { space, ana, ben, cleo, dan, ownerLink } = await garden();
     const hidden = await space.introduce(ana);
     space.disconnect(hidden);
@@ -79,7 +82,7 @@ describe("ranks", () => {
     expect(await space.roles(ana, ben, cleo, dan, puppet)).toBe("out owner primary editor out");
   });
 
-  it("take a hand-over only with the primary owner's member key, and report a rival", async () => {
+  it("a transfer of ownership needs the primary owner's member key, and a second, conflicting transfer is flagged", async () => {
     const { space, ana, ben, cleo } = await garden();
     const charter = await space.propose(ben, ben);
     const { signing } = ana.identity;
@@ -97,8 +100,8 @@ describe("ranks", () => {
   });
 });
 
-describe("an upgrade", () => {
-  it("needs every owner, keeps earlier rulings and survives backdating", async () => {
+describe("choosing a primary owner among equal owners", () => {
+  it("needs every owner's signature, keeps earlier role changes, and is not undone by backdated removals", async () => {
     const { space, ana, ben, cleo, dan, ownerLink } = await garden(false);
     await space.setRole(ben, dan, "owner");
     const hidden = await space.introduce(ana);
@@ -117,7 +120,7 @@ describe("an upgrade", () => {
     expect(await space.roles(ana, ben, cleo, dan)).toBe("out owner primary owner");
   });
 
-  it("cannot be forged by a removed owner who leaves their removal out", async () => {
+  it("cannot be done by a removed owner who pretends not to have seen their removal", async () => {
     const { space, ana, ben, cleo } = await garden(false);
     space.disconnect(cleo);
     await space.remove(ben, cleo);
@@ -137,7 +140,7 @@ describe("a change of primary owner", () => {
   }
 
   it.each(["an accomplice", "the same successor"])(
-    "survives a backdated hand-over to %s",
+    "stands when the former primary owner backdates another transfer to %s",
     async (to) => {
       const { space, ana, ben, cleo, dan } = await garden();
       const hidden = await space.introduce(ana);
@@ -157,7 +160,7 @@ describe("a change of primary owner", () => {
     },
   );
 
-  it("survives a rival upgrade by a founder who was removed before it", async () => {
+  it("stands when the space's previously removed creator also claims to be primary owner", async () => {
     const { space, ana, ben, cleo } = await garden(false);
     space.disconnect(ana);
     await space.remove(ben, ana);
@@ -171,7 +174,7 @@ describe("a change of primary owner", () => {
   });
 
   it.each([false, true])(
-    "yields to another upgrade that all signed, unless that undoes a removal (%s)",
+    "gives way to a competing choice that all owners signed, unless that would undo a removal (removal: %s)",
     async (removes) => {
       const { space, ana, ben, cleo } = await garden(false);
       const [anas, bens] = [await space.propose(ana, ana), await space.propose(ben, ben)];
@@ -188,7 +191,7 @@ describe("a change of primary owner", () => {
   );
 
   it.each([true, false])(
-    "keeps the founder's invitees despite a backdated departure (ranked: %s)",
+    "keeps the members whom the creator invited when the creator backdates leaving (creator was primary owner: %s)",
     async (isRanked) => {
       const { space, ana, ben, cleo, dan } = await garden(isRanked);
       const charter = await space.propose(isRanked ? ana : cleo, cleo);
@@ -201,7 +204,7 @@ describe("a change of primary owner", () => {
     },
   );
 
-  it("admits no second founder in a space whose id does not name its founder", async () => {
+  it("keeps out a second person who claims to have created the space, even if the space's id names no creator", async () => {
     const { space, ana, ben, cleo } = await garden(false);
     const charter = await space.propose(ana, ana);
     for (const owner of [ben, cleo]) await space.sign(owner, charter);
@@ -209,41 +212,44 @@ describe("a change of primary owner", () => {
   });
 });
 
-describe.each([true, false])("restricted inviting (ranked: %s)", (isRanked) => {
-  it("keeps earlier members, and admits nobody through an editor's old, new or backdated link", async () => {
-    const { space, ana, ben, dan, editorLink } = await garden(isRanked);
-    const old = await space.invite(dan, "editor");
-    const eve = await space.join(old);
-    space.disconnect(eve);
-    await space.say(ben, policyFor(await space.membership(), true));
-    await space.say(dan, policyFor(await space.membership(), false));
-    const late = [
-      await space.join(old),
-      await space.admit(dan, "editor"),
-      await space.admit(eve, "editor"),
-    ];
-    expect(await space.roles(eve, await space.admit(ben, "editor"), ...late)).toBe(
-      "editor editor out out out",
-    );
-    await space.say(ana, closingBy(await space.membership(), ana.member, 0));
-    expect(await space.olderRoles(eve, ...late)).toBe("editor out out out");
-    expect(await space.roles(await space.join(editorLink))).toBe("out");
-    expect(closingBy(await space.membership(), ana.member, 0)).toBeUndefined();
-  });
+describe.each([true, false])(
+  "allowing only owners to invite (space has a primary owner: %s)",
+  (isRanked) => {
+    it("keeps earlier members, and admits nobody through an editor's old, new or backdated link", async () => {
+      const { space, ana, ben, dan, editorLink } = await garden(isRanked);
+      const old = await space.invite(dan, "editor");
+      const eve = await space.join(old);
+      space.disconnect(eve);
+      await space.say(ben, policyFor(await space.membership(), true));
+      await space.say(dan, policyFor(await space.membership(), false));
+      const late = [
+        await space.join(old),
+        await space.admit(dan, "editor"),
+        await space.admit(eve, "editor"),
+      ];
+      expect(await space.roles(eve, await space.admit(ben, "editor"), ...late)).toBe(
+        "editor editor out out out",
+      );
+      await space.say(ana, closingBy(await space.membership(), ana.member, 0));
+      expect(await space.olderRoles(eve, ...late)).toBe("editor out out out");
+      expect(await space.roles(await space.join(editorLink))).toBe("out");
+      expect(closingBy(await space.membership(), ana.member, 0)).toBeUndefined();
+    });
 
-  it("lets no editor readmit someone, and revives no link when it is lifted", async () => {
-    const { space, ana, dan } = await garden(isRanked);
-    const eve = await space.admit(dan, "editor");
-    await space.say(ana, policyFor(await space.membership(), true));
-    await space.remove(ana, eve);
-    await space.join(await space.invite(dan, "editor"), eve);
-    await space.say(ana, policyFor(await space.membership(), false));
-    expect(await space.roles(eve, await space.admit(dan, "editor"))).toBe("out editor");
-  });
-});
+    it("keeps out a removed member whom an editor invited back, even after editors may invite again", async () => {
+      const { space, ana, dan } = await garden(isRanked);
+      const eve = await space.admit(dan, "editor");
+      await space.say(ana, policyFor(await space.membership(), true));
+      await space.remove(ana, eve);
+      await space.join(await space.invite(dan, "editor"), eve);
+      await space.say(ana, policyFor(await space.membership(), false));
+      expect(await space.roles(eve, await space.admit(dan, "editor"))).toBe("out editor");
+    });
+  },
+);
 
 describe("a revoked device", () => {
-  it("keeps its past, and loses its departure, unseen rulings and future replicas", async () => {
+  it("keeps its earlier changes, but can no longer make its user leave, remove members or change roles, even from a new log", async () => {
     const { space, ana, ben, dan } = await garden();
     const laptop = await space.introduce({ identity: ana.identity });
     await space.remove(ana, ana);
@@ -279,7 +285,7 @@ describe("a revoked device", () => {
     expect(await space.roles(ben)).toBe("owner");
   });
 
-  it("can be revoked only by its own member, and others who relay the revocation cannot void its past", async () => {
+  it("is revoked only by its own user's signature, and another member who forwards that cannot cancel its earlier changes", async () => {
     const { space, ana, ben, dan } = await garden();
     await space.revoke(ben, ana, { signer: ben });
     expect(isRevokedLog(await space.membership(), ana.replica)).toBe(false);
@@ -288,7 +294,7 @@ describe("a revoked device", () => {
     expect(await space.roles(ben, dan)).toBe("owner editor");
   });
 
-  it("cannot take back the rulings of a removed owner", async () => {
+  it("still has its removal of a member upheld when its user, a removed owner, tries to cancel the device's past changes", async () => {
     const { space, ana, ben, dan } = await garden();
     await space.remove(ben, dan);
     await space.remove(ana, ben);
@@ -300,7 +306,7 @@ describe("a revoked device", () => {
 });
 
 it.each([4, 8])(
-  "a device that stores 8 entries and has applied %i counts a ruling at the Lamport bound",
+  "a device that stores 8 entries and has applied %i accepts a removal with the highest allowed logical time",
   async (applied) => {
     const { space, ben, dan } = await garden();
     space.write(ben, [{ kind: "remove", member: dan.member, cut: [] }], lamportLimitAfter(7));
@@ -312,7 +318,7 @@ it.each([4, 8])(
   },
 );
 
-it("defers a removed member's late entry while its dependant is beyond the Lamport bound", async () => {
+it("a removed member's late entry is not applied while the entry that depends on it has an implausibly high logical time", async () => {
   const { space, ana, ben, dan } = await garden();
   await space.remove(ana, dan);
   const gate = await space.gate();

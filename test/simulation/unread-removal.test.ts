@@ -19,47 +19,50 @@ async function afterRemoval() {
   return { world, ana, ben, cleo, dan, eve, known };
 }
 
-describe.each(["demotes", "removes"] as const)("Ben %s Dan", (action) => {
-  async function afterBoth(features?: readonly string[]) {
-    const scene = await afterRemoval();
-    const { world, ana, ben, cleo, dan } = scene;
-    if (features !== undefined) world.stage.features = features;
-    await ben.keys.visit();
-    expect(ben.keys.current).toBe(ana.keys.current);
-    const { member } = dan.person;
-    await ben.keys.change(
-      action === "removes"
-        ? { kind: "remove", member, cut: [] }
-        : { kind: "role", member, role: "reader" },
-    );
-    await world.stage.calm();
-    expect(await scene.known(scene.eve)).toContain(ben.keys.current);
-    const bensKey = ben.keys.current;
-    await cleo.hear(ana, 1);
-    // Her next entry may be the rotation that she makes as soon as she has read both.
-    const seq = cleo.heldTo(cleo.replica) + 1;
-    await cleo.hear(ben, 1);
-    await cleo.word({ kind: "seen", logs: [] });
-    const key = world.sealedUnder.get(nameOf({ replica: cleo.replica, seq }));
-    expect(key).toBeDefined();
-    return { ...scene, bensKey, key };
-  }
+describe.each(["demotes", "removes"] as const)(
+  "an owner who has not yet read one member's removal %s another member",
+  (action) => {
+    async function afterBoth(features?: readonly string[]) {
+      const scene = await afterRemoval();
+      const { world, ana, ben, cleo, dan } = scene;
+      if (features !== undefined) world.stage.features = features;
+      await ben.keys.visit();
+      expect(ben.keys.current).toBe(ana.keys.current);
+      const { member } = dan.person;
+      await ben.keys.change(
+        action === "removes"
+          ? { kind: "remove", member, cut: [] }
+          : { kind: "role", member, role: "reader" },
+      );
+      await world.stage.calm();
+      expect(await scene.known(scene.eve)).toContain(ben.keys.current);
+      const bensKey = ben.keys.current;
+      await cleo.hear(ana, 1);
+      // Her next entry may be the rotation that she makes as soon as she has read both.
+      const seq = cleo.heldTo(cleo.replica) + 1;
+      await cleo.hear(ben, 1);
+      await cleo.word({ kind: "seen", logs: [] });
+      const key = world.sealedUnder.get(nameOf({ replica: cleo.replica, seq }));
+      expect(key).toBeDefined();
+      return { ...scene, bensKey, key };
+    }
 
-  it("a device that has read both rotations writes with a key that only members can derive", async () => {
-    const { world, ana, cleo, dan, eve, known, key } = await afterBoth();
-    expect(await known(eve)).not.toContain(key);
-    expect((await known(dan)).has(key ?? "")).toBe(action === "demotes");
-    await world.settle();
-    expect(ana.shown).toBe(cleo.shown);
-  });
+    it("a device that has seen both key changes encrypts with a key that no removed member can derive", async () => {
+      const { world, ana, cleo, dan, eve, known, key } = await afterBoth();
+      expect(await known(eve)).not.toContain(key);
+      expect((await known(dan)).has(key ?? "")).toBe(action === "demotes");
+      await world.settle();
+      expect(ana.shown).toBe(cleo.shown);
+    });
 
-  it("a device writes with the newest key while an older app could not derive the combined key", async () => {
-    const { bensKey, key } = await afterBoth(["revocation"]);
-    expect(key).toBe(bensKey);
-  });
-});
+    it("a device encrypts with the newest key instead of combining both new keys while a member's app is outdated", async () => {
+      const { bensKey, key } = await afterBoth(["revocation"]);
+      expect(key).toBe(bensKey);
+    });
+  },
+);
 
-it("the secrecy check excuses a grant only if it is marked as an attacker passing a key on", async () => {
+it("the simulation treats a key sent to a removed member as leaked, unless an attacker deliberately passed it on", async () => {
   const { world, ana, ben, dan, eve, known } = await afterRemoval();
   const { suite, space, stage, logs, membership: document } = world;
   const { certificates, contentKeys, seeds } = ana.keys.held;

@@ -126,7 +126,7 @@ export function archiveSuite(newStore: () => Promise<Settings> | Settings): void
     await expect.poll(() => history.versions.get().length, patiently).toBeGreaterThanOrEqual(3);
   }, 300_000);
 
-  it("deletes idle spaces only after the operator's limit, and accepts them again", async () => {
+  it("deletes a space only after the configured idle period, and lets a returning member upload it again", async () => {
     const settings = await newStore();
     const world = await ArchiveWorld.start(settings);
     const [[ana], [ben], [cem]] = [

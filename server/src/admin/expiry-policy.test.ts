@@ -5,15 +5,18 @@ test.each([
   ["a restart", 365, 1],
   ["turning it off", 0, 3],
   ["another limit", 900, 3],
-])("calculates the expiry notice period after %s", async (_, between, sinceMs) => {
-  const rows = new Map<string, string>();
-  const registry = {
-    state: async (name: string) => rows.get(name),
-    initState: async (name: string, value: string) =>
-      rows.set(name, rows.get(name) ?? value).get(name)!,
-  };
-  await recordPolicy(registry, 365, 1);
-  await recordPolicy(registry, between, 2);
-  await recordPolicy(registry, 365, 3);
-  expect(await currentPolicy(registry)).toMatchObject({ days: 365, sinceMs });
-});
+])(
+  "the countdown to deleting idle spaces starts over only if the limit was changed: %s",
+  async (_, between, sinceMs) => {
+    const rows = new Map<string, string>();
+    const registry = {
+      state: async (name: string) => rows.get(name),
+      initState: async (name: string, value: string) =>
+        rows.set(name, rows.get(name) ?? value).get(name)!,
+    };
+    await recordPolicy(registry, 365, 1);
+    await recordPolicy(registry, between, 2);
+    await recordPolicy(registry, 365, 3);
+    expect(await currentPolicy(registry)).toMatchObject({ days: 365, sinceMs });
+  },
+);

@@ -283,7 +283,7 @@ test("--help lists every setting with its default", () => {
   expect(text).toMatch(/SKEIN_PORT +8787 +Port to listen on/);
 });
 
-describe("spellings of setting values", () => {
+describe("alternative ways to write a setting's value", () => {
   test.each([
     ["SKEIN_LOG", "INFO", { logLevel: "info" }],
     ["SKEIN_LOG", "Warning", { logLevel: "warn" }],
@@ -320,7 +320,7 @@ describe("spellings of setting values", () => {
     [{ SKEIN_SPACE_TOKEN: '""' }, "SKEIN_SPACE_TOKEN is empty"],
     [{ SKEIN_SPACE_TOKEN_FILE: "" }, "SKEIN_SPACE_TOKEN_FILE is empty"],
     [{ SKEIN_YJS_TOKEN: "0123456789abcdef", SKEIN_YJS: "open" }, "SKEIN_YJS_TOKEN is ignored"],
-  ])("%o gets a warning", (environment, warning) => {
+  ])("warns about an empty or ignored token in %o", (environment, warning) => {
     expect(readConfig(environment)).toMatchObject({ warnings: [expect.stringContaining(warning)] });
   });
 });

@@ -23,7 +23,7 @@ test.each([
   ["comments and quotes", `# it's\n\n export SKEIN_PORT = 1 # a\nSKEIN_DATA="C:\\new é#1" # "b"`],
   ["a repeated name", `SKEIN_PORT=2\n${clean}`],
   ["lower case", clean.replace("SKEIN_PORT", "skein_port")],
-])("reads a file: %s", (_, content) => {
+])("reads the same settings from each variant of an env file: %s", (_, content) => {
   const environment = { SKEIN_PORT: "1", SKEIN_DATA: "C:\\new é#1" };
   expect(load(content)).toEqual({ problems: [], environment });
 });
@@ -33,16 +33,16 @@ test.each([
   ['A="b\nSKEIN_PORT=1', "line 1: the value of A has an unmatched quote."],
   ['A="b\nSKEIN_SPACE_TOKEN=secret"', "line 1: the value of A has an unmatched quote."],
   [Buffer.from(clean, "latin1"), "line 2: save the file as UTF-8."],
-])("names the line that is wrong (%#)", (content, problem) => {
+])("reports the line number and cause of a syntax or encoding error (%#)", (content, problem) => {
   expect(load(content).problems).toEqual([`${file}, ${problem}`]);
 });
 
-test("the environment wins unless it is empty, also over the _FILE variant", () => {
+test("a non-empty environment variable overrides both NAME and NAME_FILE in the env file", () => {
   const { environment } = load("A=file\nB=file\nC_FILE=file", { A: "env", B: "", C: "env" });
   expect(environment).toEqual({ A: "env", B: "file", C: "env" });
 });
 
-test("a file that was asked for must exist", () => {
+test("reports an error when the requested env file is missing", () => {
   expect(loadEnvFile({}, join(folder, "missing"))).toEqual([expect.stringContaining("ENOENT")]);
 });
 
@@ -77,13 +77,16 @@ test.each([
   ["[relay]\nSKEIN_DATA=ab", "ab", 1],
   ["SKEIN_DATA=a\\b", "ab", 1],
   ["SKEIN_DATA=replaced by a second EnvironmentFile", "ab", 1],
-])("reads %j after systemd has set %j", (content, SKEIN_DATA, warningCount) => {
-  const { warnings, ...result } = loadWithWarnings(content, { SKEIN_DATA }, true);
-  expect(result).toEqual({ problems: [], environment: { SKEIN_DATA: "ab" } });
-  expect(warnings).toHaveLength(warningCount);
-});
+])(
+  "resolves the file content %j to the intended value when systemd has already set the variable to %j",
+  (content, SKEIN_DATA, warningCount) => {
+    const { warnings, ...result } = loadWithWarnings(content, { SKEIN_DATA }, true);
+    expect(result).toEqual({ problems: [], environment: { SKEIN_DATA: "ab" } });
+    expect(warnings).toHaveLength(warningCount);
+  },
+);
 
-test("refuses a malformed token that systemd skipped", () => {
+test("under systemd, a malformed line that sets the space token is still reported as an error", () => {
   expect(loadWithWarnings("A=a\\\nb\nSKEIN_SPACE_TOKEN: secret", {}, true).problems).toEqual([
     `${file}, line 3: expected NAME=value.`,
   ]);

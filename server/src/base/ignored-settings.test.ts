@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { readConfig } from "./config.ts";
 
 test.each(["SKIEN_SPACE_TOKEN", "skein_space_token", "SKEIN-SPACE-TOKEN", "SPACE_TOKEN"])(
-  "%s is reported as a misspelt token",
+  "warns that %s may be a misspelling of SKEIN_SPACE_TOKEN",
   (name) => {
     expect(readConfig({ [name]: "secret", PORT: "1", SKEIN_EMPTY: "" })).toMatchObject({
       warnings: [`${name} is not a known setting (did you mean SKEIN_SPACE_TOKEN?)`],
@@ -14,13 +14,13 @@ test.each([
   ["SKEIN_ADMIN_HOST", "127.0.0.1"],
   ["SKEIN_MEMBER_SPACES", "5"],
   ["SKEIN_PUSH_CONTACT", "https://skein.example"],
-])("%s is reported while its feature is off", (name, value) => {
+])("warns that %s is ignored while the feature that it configures is off", (name, value) => {
   expect(readConfig({ [name]: value, SKEIN_PUSH: "off" })).toMatchObject({
     warnings: [expect.stringContaining(`${name} is ignored because`)],
   });
 });
 
-test("a proxy that Node will not use is reported", () => {
+test("warns when HTTPS_PROXY is set without NODE_USE_ENV_PROXY", () => {
   const HTTPS_PROXY = "http://proxy.example";
   expect(readConfig({ HTTPS_PROXY })).toMatchObject({
     warnings: [expect.stringContaining("NODE_USE_ENV_PROXY")],

@@ -13,7 +13,9 @@ it.each([
   "https://wns2-par02p.notify.windows.com/w/?token=a%2b",
   "https://push.example/a",
   "https://eu.wide.example/a",
-])("allows %s", (endpoint) => expect(isAllowedEndpoint(services, endpoint)).toBe(true));
+])("allows the push endpoint %s, which belongs to a listed service", (endpoint) =>
+  expect(isAllowedEndpoint(services, endpoint)).toBe(true),
+);
 
 it.each([
   "http://push.example/a",
@@ -27,9 +29,11 @@ it.each([
   "https://notwide.example/a",
   "https://push.example/a\n",
   "",
-])("refuses %j", (endpoint) => expect(isAllowedEndpoint(services, endpoint)).toBe(false));
+])("refuses the malformed or unlisted push endpoint %j", (endpoint) =>
+  expect(isAllowedEndpoint(services, endpoint)).toBe(false),
+);
 
-it("is on without setup, and can be turned off", () => {
+it("push notifications are on by default, and can be turned off or given more services", () => {
   const contact = "https://skein.example";
   expect(readConfig({ SKEIN_ORIGIN: contact })).toMatchObject({ config: { push: { contact } } });
   expect(readConfig({ SKEIN_PUSH: "off" })).toMatchObject({ config: { push: undefined } });
@@ -42,7 +46,7 @@ it.each([
   ["SKEIN_PUSH_SERVICES", "http://push.example"],
   ["SKEIN_PUSH_SERVICES", "https://*.example"],
   ["SKEIN_PUSH_CONTACT", "admin@skein.example"],
-])("explains %s=%s", (name, value) => {
+])("refuses the invalid value %s=%s and names the setting", (name, value) => {
   expect(readConfig({ [name]: value })).toEqual({
     kind: "refused",
     problems: [expect.stringContaining(name)],
@@ -50,7 +54,7 @@ it.each([
 });
 
 it.each(["localhost:8443", "nas.local", "nas", "nas.home.arpa", "192.168.1.2", "[fd00::1]"])(
-  "does not give %s as its contact",
+  "prefers a public contact address for push services to the local host %s, and warns if there is none",
   (host) => {
     const [local, contact] = [`https://${host}`, "https://skein.example"];
     const accepted = { config: { push: { contact } }, warnings: [] };

@@ -112,7 +112,7 @@ export function busContract(name: string, open: () => Promise<BusUnderTest>): vo
       expect(heard).toEqual([2]);
     });
 
-    test("delivers bytes that do not change afterwards", async () => {
+    test("delivers messages intact, as byte arrays whose slices are copies", async () => {
       const { connect, settle } = await fresh();
       const [speaker, hearer] = [await connect(), await connect()];
       const heard: Uint8Array[] = [];

@@ -48,7 +48,7 @@ describe("packet loss detection", () => {
     expect(all(packets)).toEqual([false, false, false, false, false]);
   });
 
-  test("reports a lost packet once, from the next packet or the repeated count", () => {
+  test("reports a lost packet once, when the next packet arrives, even an empty one", () => {
     const telling = new PacketCounter(1);
     const next = (messages = [message]) => telling.packet(messages, 0);
     const [one, _lost, three, _last, ...repeated] = [
@@ -70,7 +70,7 @@ describe("packet loss detection", () => {
     expect(all([repeated], new GapDetector(5_000), 10_000)).toEqual([false]);
   });
 
-  test("accepts a relay's own loss report unless the loss was long before listening began", () => {
+  test("believes a sender's report of dropped messages, unless they were dropped long before listening began", () => {
     const telling = new PacketCounter(1);
     telling.dropped(0);
     expect(telling.owes).toBe(true);

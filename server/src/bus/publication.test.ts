@@ -15,7 +15,7 @@ const head = (byte: number, from: number, to: number): LogHead => ({
   hash: new Uint8Array(32).fill(byte + 2),
 });
 
-test("round-trips the new start positions of several logs in one bus message", () => {
+test("round-trips a bus message that says where several pruned logs now start", () => {
   const heads = [head(0x10, 5, 4), head(0x20, 300, 1_000)];
   const bytes = encodePublication({ kind: "began", heads });
   expect(decodePublication(space, bytes)).toEqual({ kind: "began", heads });

@@ -96,7 +96,7 @@ describe("polling the store", () => {
     expect(failures).toEqual([]);
   });
 
-  test("loads previously unknown logs and registers", async () => {
+  test("loads logs and registers (devices' latest signed values) that the relay did not know yet", async () => {
     const store = new MemoryRelayStore();
     const { exchange, look } = await room(store);
     const log = new TestLog(ana);
@@ -110,7 +110,7 @@ describe("polling the store", () => {
     expect(exchange.holdings.register(ben, kept.name)).toEqual(kept);
   });
 
-  test("reads at most 16 batches of a log, and leaves the rest to sync sessions", async () => {
+  test("forwards at most 16 batches of a log's new entries, but still learns where the log ends", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
     await store.append(spaceA, [log.run(1)]);
@@ -137,7 +137,7 @@ describe("polling the store", () => {
     expect(exchange.holdings.head(ana)).toEqual({ ...log.head, from: 7 });
   });
 
-  test("reloads the heads when the stored log differs from the cached one", async () => {
+  test("corrects the cached end of a log when the store has different entries or none", async () => {
     for (const rival of [new TestLog(ana).run(3), new TestLog(ana).run(5), undefined]) {
       const before = new MemoryRelayStore();
       const log = new TestLog(ana);
@@ -152,7 +152,7 @@ describe("polling the store", () => {
     }
   });
 
-  test("polls a second time only if requested during a poll", async () => {
+  test("combines all requests made during a poll into one more poll", async () => {
     const store = new MemoryRelayStore();
     const heads = vi.spyOn(store, "heads");
     const { catchingUp } = await room(store);
@@ -163,7 +163,7 @@ describe("polling the store", () => {
     expect(heads).toHaveBeenCalledTimes(2);
   });
 
-  test("counts as out of date after a failed poll, until one succeeds", async () => {
+  test("marks the relay as out of date from a failed poll until a successful one", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
     await store.append(spaceA, [log.run(1)]);
@@ -182,7 +182,7 @@ describe("polling the store", () => {
     expect(exchange.holdings.to(ana)).toBe(2);
   });
 
-  test("does not restore a forked log that was split during the poll", async () => {
+  test("keeps the cache equal to the store when a forked log is split in two during the poll", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
     await store.append(spaceA, [log.run(4)]);
@@ -199,7 +199,7 @@ describe("polling the store", () => {
     expect(catchingUp.isBehind).toBe(true);
   });
 
-  test("stops following a forked log that was split while its entries were read", async () => {
+  test("keeps the cache equal to the store when a forked log is split in two while its entries are being read", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
     await store.append(spaceA, [log.run(1)]);

@@ -36,7 +36,7 @@ test("a single relay shuts down all connections at once, with different reconnec
   expect(new Set(waits).size).toBeGreaterThan(50);
 });
 
-test("a clustered relay waits for the shutdown notice, then closes connections in small batches", async () => {
+test("a clustered relay that shuts down waits for the configured delay, then closes connections in small batches", async () => {
   const { told, ...options } = stage(1_000);
   await drain({ ...options, noticeMs: 5_000 });
   expect(told).toHaveLength(1_000);
@@ -49,7 +49,7 @@ test("a clustered relay waits for the shutdown notice, then closes connections i
   expect(Math.max(...byStep.values())).toBeLessThanOrEqual(13);
 });
 
-test("shutdown without clients takes no longer than the notice period", async () => {
+test("a relay without clients waits only for the configured delay when it shuts down", async () => {
   const { told, ...options } = stage(0);
   let waitedMs = 0;
   await drain({ ...options, noticeMs: 5_000, wait: async (ms) => void (waitedMs += ms) });

@@ -209,7 +209,7 @@ describe("the web app", () => {
     }
   });
 
-  test("is isolated from its opener by a policy that preserves each browser's code cache", async () => {
+  test("is served with a Cross-Origin-Opener-Policy that depends on the browser and its version", async () => {
     const { get } = await start({ app: await builtApp() });
     const policyOf = async (browser: string) =>
       (await get("/", { "user-agent": `Mozilla/5.0 ${browser}` })).headers[
@@ -250,7 +250,7 @@ describe("invite routes", () => {
     expect((await get(path)).status).toBe(410);
   });
 
-  test("count a use only for POST", async () => {
+  test("use up a single-use invite on no method other than POST", async () => {
     const { get, send, store } = await start();
     const invite = newInvite(1, { uses: 1 });
     await store.putInvite(space, invite, Date.now());

@@ -27,7 +27,7 @@ test("repays overdrawn tokens before new ones become available", () => {
   expect(bucket.take(1, 2_000)).toBe(100);
 });
 
-test("consumes no tokens when it refuses a request that may not overdraw", () => {
+test("tryTake consumes no tokens when too few are left", () => {
   const bucket = new TokenBucket(rate, 0);
   expect(bucket.tryTake(15, 0)).toBe(true);
   expect(bucket.tryTake(6, 0)).toBe(false);

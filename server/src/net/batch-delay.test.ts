@@ -27,11 +27,11 @@ test("the delay rises to its limit under saturation and returns to zero", () => 
   expect(load(600, 0.5)).toBe(0);
 });
 
-test("a short pause adds only a small delay", () => {
+test("a relay that is saturated for 50 ms delays messages by only 1 ms", () => {
   expect(begin()(50, 1)).toBe(1);
 });
 
-test("few messages are not delayed, however busy the relay is", () => {
+test("a busy relay stops delaying messages once it has few to send", () => {
   const load = begin();
   load(1_000, 1);
   expect(load(600, 1, 1_000)).toBe(0);

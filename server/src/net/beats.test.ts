@@ -38,7 +38,7 @@ describe("heartbeats", () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it("go to a limited number of connections, and to others once those are idle", () => {
+  it("go to at most 1,000 connections at a time, and to another once those are idle", () => {
     const beats = new HeartbeatSender();
     const crowd = Array.from({ length: 1_001 }, newListener);
     const last = crowd.at(-1);
@@ -54,7 +54,7 @@ describe("heartbeats", () => {
     expect(last?.beatsAtMs).not.toEqual([]);
   });
 
-  it("are timed from each connection's last write, and after the first wait a full interval", () => {
+  it("fill every silence on an active connection, and only the first may come early", () => {
     const beats = new HeartbeatSender();
     const startMs = performance.now();
     const lines = [10, 40, 70, 230].map((entryEveryMs) => {

@@ -128,7 +128,7 @@ test("a busy relay pauses after a flush, and batches new messages into one write
   expect(lengths()).toEqual([12, 36]);
 });
 
-test("a queued message does not count as written for heartbeat timing", async () => {
+test("a connection is marked as written to when a queued message is flushed, not when it is queued", async () => {
   const { send, outlet } = await afterSecondOf(10_000);
   await send(10, "news");
   outlet.hasWritten = false;
@@ -157,7 +157,7 @@ test("droppable messages are delayed longer, and are flushed with reliable ones"
   expect(lengths()).toEqual([3, 9, 6]);
 });
 
-test("a client's backlog counts the bytes that the OS has not accepted, and retains no other memory", async () => {
+test("a client's backlog grows while it does not read, includes an overhead per write, and empties when it resumes", async () => {
   const [reader] = await open(1);
   if (reader === undefined) throw new Error("no reader");
   const { outlet, client, socket, writes } = reader;
@@ -180,7 +180,7 @@ test("a client's backlog counts the bytes that the OS has not accepted, and reta
   await vi.waitFor(() => expect(outlet.waitingBytes).toBe(0), 8_000);
 });
 
-test("a sender that is excluded from its own message gets all others in order", async () => {
+test("three clients that broadcast each receive the other two's messages in order", async () => {
   const readers = await open(3);
   readers.forEach((_, author) => {
     const message = bytes(1, author);

@@ -13,7 +13,7 @@ describe("group commit", () => {
     expect(transactions).toEqual(["ab", "cde"]);
   });
 
-  test("paces transactions only after a burst, which a quiet period restores", async () => {
+  test("starts a burst of transactions at once, spaces out the rest, and allows a new burst after a quiet period", async () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const group = new GroupCommit<number, number>({

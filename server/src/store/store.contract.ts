@@ -65,7 +65,7 @@ export function relayStoreContract(
       await expect(store.ping()).resolves.toBeUndefined();
     });
 
-    test("returns addressed registers only by inbox or sender, and caps them at four times the register limit", async ({
+    test("returns signed values addressed to an inbox only when asked by inbox or sender, and charges them a quarter of the quota cost", async ({
       skip,
     }) => {
       const cost = registerCost(register(ana, clock, 1).bytes.length);
@@ -97,7 +97,7 @@ export function relayStoreContract(
       ["other broadcast", [1, 3, 4]],
       ["all other", [1, 4]],
     ] as const)(
-      "deletes a retired replica's %s registers, and frees their quota",
+      "deletes a former device's %s registers (latest signed values), and frees their quota",
       async ([scope, numbers], { skip }) => {
         const store = await freshStore();
         if (store.dropRegisters === undefined) skip();
@@ -124,7 +124,7 @@ export function relayStoreContract(
       },
     );
 
-    describe("certificates", () => {
+    describe("a space's access certificates", () => {
       test("are undefined until one is stored", async () => {
         const store = await freshStore();
         expect(await store.certificate(spaceA)).toBeUndefined();
@@ -132,7 +132,7 @@ export function relayStoreContract(
         expect(await store.certificate(spaceA)).toBeUndefined();
       });
 
-      test("are never replaced by one with a lower number", async () => {
+      test("are never replaced by one with a lower sequence number", async () => {
         const store = await freshStore();
         const [zero, one, two] = [certificate(0), certificate(1), certificate(2)];
         expect(plain(await store.putCertificate(spaceA, zero))).toEqual(plain(zero));
@@ -141,7 +141,7 @@ export function relayStoreContract(
         expect(plain(await store.certificate(spaceA))).toEqual(plain(two));
       });
 
-      test("with equal numbers resolve to the smaller hash, in either order", async () => {
+      test("that share a sequence number are decided by the smaller hash, whichever arrives first", async () => {
         const store = await freshStore();
         const [smaller, greater] = [certificate(1, 0x0f), certificate(1, 0xf0)];
         await store.putCertificate(spaceA, greater);
@@ -156,7 +156,7 @@ export function relayStoreContract(
       });
     });
 
-    test("a certificate replaces only the one that it was verified against", async () => {
+    test("replaces a space's certificate only if the stored certificate is the one that the caller expects", async () => {
       const store = await freshStore();
       const [zero, one, other] = [certificate(0, 9), certificate(1, 1), certificate(5, 5)];
       await store.putCertificate(spaceA, zero);
@@ -179,7 +179,7 @@ export function relayStoreContract(
       const after = async (store: RelayStore, previous: number, space = spaceA) =>
         (await store.rotations(space, filled(32, previous))).map((bytes) => [...bytes.slice(0, 3)]);
 
-      test("are looked up by the preceding certificate, in arrival order", async () => {
+      test("are looked up by the certificate that they replace, and returned in arrival order", async () => {
         const { store, reopen } = await fresh();
         expect(await after(store, 1)).toEqual([]);
         await put(store, spaceA, rotation(1, 2, filled(3, 7)));
@@ -219,7 +219,7 @@ export function relayStoreContract(
         expect(await after(store, 1, spaceB)).toEqual([[1, 1, 1]]);
       });
 
-      test("do not displace markers, which are stored once per space", async () => {
+      test("do not evict the records of earlier accepted certificates, which are stored once per space", async () => {
         const { store, reopen } = await fresh();
         await store.putMarkers?.(spaceA, [filled(32, 8)]);
         await store.putMarkers?.(spaceA, [filled(32, 8), filled(32, 9)]);
@@ -316,7 +316,7 @@ export function relayStoreContract(
         expect(await store.usage(spaceB)).toMatchObject({ bytes: entryCost(2, 20), entries: 2 });
       });
 
-      test("counts only the current version of a register", async () => {
+      test("includes only the current version of a register (a device's latest signed value)", async () => {
         const store = await freshStore();
         const first = register(ana, clock, 1);
         const longer = { ...register(ana, clock, 2), bytes: new Uint8Array(1_000) };
@@ -369,7 +369,7 @@ export function relayStoreContract(
         }
       });
 
-      test("limit registers separately, and allow replacing one within the limit", async () => {
+      test("limit registers (devices' latest signed values) separately, and allow replacing a register within the limit", async () => {
         const size = register(ana, clock, 1).bytes.length;
         const store = await freshStore({ registerBytesMax: 2 * registerCost(size) });
         await store.putRegisters(spaceA, [register(ana, clock, 1), register(ben, clock, 1)]);
@@ -420,7 +420,7 @@ export function relayStoreContract(
         expect(await store.sweepBlobs(now, 9)).toBe(1);
       });
 
-      test("are reclaimed only in the given space, and only after their lease", async ({
+      test("are deleted by a space's cleanup only in that space, and only once they have expired", async ({
         skip,
       }) => {
         const store = await freshStore();
@@ -438,7 +438,9 @@ export function relayStoreContract(
         expect((await store.usage(spaceA)).blobBytes).toBe(blobCost(100));
       });
 
-      test("count as released once they are dropped or their space has ended", async ({ skip }) => {
+      test("are purged by the relay-wide cleanup only once expired, and only if they or their space were deleted", async ({
+        skip,
+      }) => {
         const store = await freshStore();
         if (store.reclaimBlobs === undefined) return skip();
         const { id, bytes } = blob(1, 100);
@@ -460,7 +462,7 @@ export function relayStoreContract(
         expect(await store.putBlob(spaceB, id, bytes, now)).toBe("kept");
       });
 
-      test("are kept during their lease, and deleted when it ends", async () => {
+      test("are kept until their expiry time, and then deleted", async () => {
         const store = await freshStore();
         const { id, bytes } = blob(1, 100);
         await store.putBlob(spaceA, id, bytes, now + 1_000);
@@ -472,7 +474,7 @@ export function relayStoreContract(
         expect(await store.sweepBlobs(now + 9_000, 9)).toBe(0);
       });
 
-      test("have their lease extended by a renewal or new upload, but never shortened", async () => {
+      test("have their expiry postponed by a renewal or new upload, but never brought forward", async () => {
         for (const renew of ["keep", "put"] as const) {
           const store = await freshStore();
           const { id, bytes } = blob(1, 100);
@@ -668,7 +670,7 @@ export function relayStoreContract(
     });
 
     describe("scheduled relay commands", () => {
-      test("are limited to one per space until that one has been executed", async () => {
+      test("are replaced only after execution, and only by a command with a higher number", async () => {
         const store = await freshStore();
         expect(await store.order(spaceA)).toBeUndefined();
         expect(plainOrder(await store.putOrder(spaceA, order(3)))).toEqual(order(3));
@@ -788,7 +790,7 @@ export function relayStoreContract(
       });
     });
 
-    test("a space sponsors others up to its quota, but not while it is sponsored itself", async () => {
+    test("a space can vouch for a limited number of new spaces, but for none while another space vouches for it", async () => {
       const store = await freshStore();
       await store.putCertificate(spaceA, certificate(0));
       const sponsor = async (space: typeof spaceA, by = spaceA) =>
@@ -806,7 +808,7 @@ export function relayStoreContract(
       ]);
     });
 
-    test("does not count a sponsored space that is no longer used", async () => {
+    test("an idle space frees its place in the quota of the space that vouched for it, if the store records activity", async () => {
       const store: RelayStore & { registry?: Registry } = await freshStore();
       for (const space of [spaceA, spaceB]) await store.putCertificate(space, certificate(0));
       await store.sponsorSpace?.(spaceB, spaceA, 1);
@@ -819,7 +821,7 @@ export function relayStoreContract(
     });
 
     describe("invites", () => {
-      test("make room for others once they are used up or revoked", async () => {
+      test("free their place in the space's invite limit once they are used up or revoked", async () => {
         const store = await freshStore();
         const put = (index: number) => store.putInvite(spaceA, invite(index, { uses: 1 }), now);
         await Promise.all(Array.from({ length: invitesPerSpaceMax }, (_, index) => put(index)));
@@ -871,7 +873,7 @@ export function relayStoreContract(
         expect(await store.peekInvite(short.codeHash, now + 1_000)).toEqual({ kind: "spent" });
       });
 
-      test("that are unknown or revoked look the same", async () => {
+      test("are reported as unknown once revoked, like invites that never existed", async () => {
         const store = await freshStore();
         const revoked = invite(1);
         await store.putInvite(spaceA, revoked, now);
@@ -902,7 +904,7 @@ export function relayStoreContract(
         expect(await store.useInvite(twice.codeHash, now)).toEqual({ kind: "spent" });
       });
 
-      test("belong to the space that stored them first", async () => {
+      test("cannot be overwritten or revoked by another space", async () => {
         const store = await freshStore();
         const theirs = invite(1);
         await store.putInvite(spaceA, theirs, now);

@@ -12,7 +12,7 @@ describe("updates of a room", () => {
     expect([arrivals.through, arrivals.hasGap]).toEqual([6, false]);
   });
 
-  it("are no longer tracked once the store has filled the gaps between them", () => {
+  it("leave no gap once the missing updates have been read from the store", () => {
     const arrivals = new Arrivals();
     arrivals.add(3, 4);
     arrivals.add(8, 9);
@@ -21,7 +21,7 @@ describe("updates of a room", () => {
     expect([arrivals.through, arrivals.hasGap]).toEqual([9, false]);
   });
 
-  it("after a gap are tracked up to a limit, and the gap is still reported", () => {
+  it("that arrive with 50,000 gaps are reported as incomplete until all have been read from the store", () => {
     const arrivals = new Arrivals();
     for (let number = 2; number < 100_000; number += 2) arrivals.add(number, number);
     expect([arrivals.through, arrivals.hasGap]).toEqual([0, true]);

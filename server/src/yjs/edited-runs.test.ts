@@ -13,7 +13,7 @@ function runsOf(update: Uint8Array): readonly StructRun[] {
 }
 
 describe("a sequence of Yjs structs", () => {
-  it.each([1, 2, 3])("is split at any clock exactly as Yjs splits it (seed %i)", (seed) => {
+  it.each([1, 2, 3])("is split at any position exactly as Yjs splits it (seed %i)", (seed) => {
     const doc = documentOf(randomUpdates(seed, 3, 150));
     const states = Y.decodeStateVector(Y.encodeStateVector(doc));
     for (const run of runsOf(Y.encodeStateAsUpdate(doc))) {
@@ -25,7 +25,7 @@ describe("a sequence of Yjs structs", () => {
     }
   });
 
-  it("is split using its index marks when long, and keeps the later marks", () => {
+  it("keeps a usable seek index in its second part when it is long and is split", () => {
     const doc = plainDocument();
     for (let line = 0; line < 3_000; line++) doc.getText("text").insert(0, `line ${line}\n`);
     const [run] = runsOf(Y.encodeStateAsUpdate(doc));

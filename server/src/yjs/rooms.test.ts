@@ -391,7 +391,7 @@ describe("when the store", () => {
     expect((await enter(rooms)).text).toBe("not lost");
   });
 
-  it("is read before it acknowledges a write, the relay does not treat it as replaced", async () => {
+  it("returns a write to a read before acknowledging that write, the writing client stays connected", async () => {
     const store = new FailingStore();
     const bus = new DeafBus(new MemoryBusHub().connect());
     const rooms = relay({ store, bus });

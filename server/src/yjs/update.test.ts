@@ -22,7 +22,7 @@ const item = (kind: number, write: (to: Writer) => void): Uint8Array =>
   structs(1, (to) => write(to.u8(kind).varint(1).text("t")));
 
 describe("a Yjs update", () => {
-  it("of any kind that Yjs writes is accepted, with its clocks", () => {
+  it("is accepted with every kind of content, and its client and clock range are read correctly", () => {
     const doc = new Y.Doc({ gc: false });
     doc.clientID = 7;
     const text = doc.getText("t");
@@ -57,7 +57,7 @@ describe("a Yjs update", () => {
     ]);
   });
 
-  it("is not parsed further once it exceeds the limit on parts", () => {
+  it("is refused as too large if it has too many struct sequences or deleted ranges", () => {
     const many = (count: number): Uint8Array => {
       const writer = new Writer().varint(count);
       for (let client = 0; client < count; client++) {
@@ -78,12 +78,12 @@ describe("a Yjs update", () => {
     expect(readUpdate(gaps, limits)).toMatchObject({ fault: "size" });
   });
 
-  it("with millions of values in one embed is parsed in linear time", () => {
+  it("with millions of values in one embed is accepted", () => {
     const values = new TextEncoder().encode(`[${"1,".repeat(3_500_000)}1]`);
     expect(verdictOf(item(5, (to) => to.bytes(values)))).toBe("taken");
   });
 
-  it("may have several values under one key if it deletes all but the last, as histories do", () => {
+  it("from a client may set one map key several times only if it deletes the overwritten values", () => {
     const doc = new Y.Doc({ gc: false });
     doc.clientID = 7;
     doc.transact(() => {
@@ -162,7 +162,7 @@ describe("a Yjs update", () => {
     expect(verdictOf(bytes)).toBe(why);
   });
 
-  it("with corrupted bytes is either rejected or causes no damage that Yjs would not detect", () => {
+  it("with a corrupted byte is either rejected or still decodable by Yjs", () => {
     const dice = diceOf(5);
     const updates = randomUpdates(5, 3, 120);
     const whole = Y.encodeStateAsUpdate(documentOf(updates));

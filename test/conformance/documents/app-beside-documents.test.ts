@@ -37,7 +37,7 @@ async function benWrites(): Promise<void> {
   await idle(ana, ben);
 }
 
-it("omits SDK documents from notes, search, tasks and unread counts, but includes them in state comparison", async () => {
+it("the app omits SDK documents from notes, search, tasks and unread counts, but includes them when comparing devices", async () => {
   const before = await compared(ana.space);
   await benWrites();
   expect([ana.space.notes.get(), ana.space.news.get()]).toEqual([[], []]);
@@ -56,7 +56,7 @@ it("omits SDK documents from notes, search, tasks and unread counts, but include
   expect(ana.tab.app.troubles.get()).toEqual([]);
 });
 
-it("can cancel a message between unsent edits of an SDK document, but not the edits", async () => {
+it("the app can cancel an unsent message queued between edits of an SDK document, but cannot cancel the edits", async () => {
   await ben.tab.app.setOffline(true);
   await untilAlone(ben);
   await planText(ben.space, "One");
@@ -97,7 +97,7 @@ it("warns that an export or copy omits SDK documents, but does not warn for a de
   expect((await tab.app.copySpace(space, "Garden 2")).omitsDocuments).toBe(true);
 });
 
-it("joins through a link to another site's page", async () => {
+it("the app joins a space at the right relay through an invite link that points to another site's page", async () => {
   const link = linkToPage(
     await inviteFrom(ana.space),
     checkPage("https://my.app.test/a?b", "page"),

@@ -30,7 +30,7 @@ async function store({ host: { core, peers } }: DocumentPage, name: string, upda
 }
 
 describe("the document list", () => {
-  it("has the documents with content, also for readers, and reports its changes", async () => {
+  it("shows only non-empty documents, also to read-only members, and notifies listeners when it changes", async () => {
     const { ana, ben } = await pages.pair("reader");
     const lists: unknown[] = [];
     const stop = ben.space.onDocuments((all) => lists.push(all.map(({ name }) => name)));
@@ -54,7 +54,7 @@ describe("the document list", () => {
     expect(await namesIn(ben)).toEqual(["plan"]);
   });
 
-  it("names a document of 0.4.0 when an editor opens it, and ignores a wrong name", async () => {
+  it("learns the name of a document stored by 0.4.0 when an editor opens it, and ignores a false name", async () => {
     const ana = await pages.open("Ana");
     const source = new Y.Doc();
     source.getText().insert(0, "Hall");
@@ -71,7 +71,7 @@ describe("the document list", () => {
 });
 
 describe("deleting a document", () => {
-  it("ends open and paused providers, whose documents keep their content", async () => {
+  it("disconnects its active and paused sync providers, but leaves the content in their Y.Docs", async () => {
     const { ana, ben } = await pages.pair();
     const [a, b, onDeleted] = [ana.edit(), ben.edit(), vi.fn<() => void>()];
     a.provider.on("deleted", onDeleted);
@@ -114,7 +114,7 @@ describe("deleting a document", () => {
     expect([await textIn(back), await textIn(ana)]).toEqual(["Attic", "Attic"]);
   });
 
-  it("reaches a newcomer through a snapshot, without the content", async () => {
+  it("keeps its content out of the snapshot that a new member loads", async () => {
     const ana = await pages.open("Ana");
     ana.edit().text.insert(0, "x".repeat(600_000));
     ana.edit("gone").text.insert(0, "Hall");
@@ -128,7 +128,7 @@ describe("deleting a document", () => {
   });
 
   it.each(["open", "closed"])(
-    "keeps edits made before the download, with the provider %s",
+    "does not lose edits made under the same name while the stored state is still downloading (provider %s)",
     async (state) => {
       const ana = await pages.open("Ana");
       ana.edit().text.insert(0, "Hall");
@@ -152,7 +152,7 @@ describe("deleting a document", () => {
     },
   );
 
-  it("rejects the wait for an offline edit to be sent", async () => {
+  it("makes waitFor('sent') reject for a member who edited the document offline", async () => {
     const { ana, ben } = await pages.pair();
     ana.edit().text.insert(0, "Hall");
     await settle();
@@ -169,8 +169,8 @@ describe("deleting a document", () => {
   });
 });
 
-describe("authors", () => {
-  it("are the signers of changes and cursors, whatever those claim", async () => {
+describe("the authors that the SDK reports", () => {
+  it("are the members who signed each change or cursor, even if a cursor claims another name", async () => {
     const { ana, ben } = await pages.pair();
     const cleo = await pages.open("Cleo", await ana.space.invite());
     const [a, b, c] = [ana.edit(), ben.edit(), cleo.edit()];
@@ -219,7 +219,7 @@ describe("authors", () => {
     expect(seen).toEqual([["Hallway", undefined]]);
   });
 
-  it("are known for a handle's remote changes", async () => {
+  it("are known for remote changes to an Automerge document, but not for local changes", async () => {
     const { ana, ben } = await pages.pair();
     const a = ana.space.connect("tasks", new Repo().create<{ count: number }>());
     const authors = await ana.space.authors(a);

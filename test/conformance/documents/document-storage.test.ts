@@ -134,20 +134,23 @@ async function twoMonthsWithVisits(owner: Visit): Promise<void> {
 const offers = ({ core }: Visit) => offersOf(core.board.notices, (log) => core.memberOf(log));
 
 describe.each<Runtime>(["app", "skein/browser"])("%s", (runtime) => {
-  it.each([10, 60])("a single author overwrites %i times, invites and closes", async (times) => {
-    const ana = await visit(runtime, world.browser("Ana"));
-    await overwrite(ana, times);
-    const invite = await ana.facade.invite();
-    expect(await storedBytes(ana, [stores.tails, stores.snapshots])).toBeLessThan(6 * size);
-    expect(await storedBytes(ana, [stores.versions])).toBe(0);
-    expect(ana.core.board.pasts.size).toBe(0);
-    ana.leave();
-    (await expectSmallJoin(runtime, invite, ana)).leave();
+  it.each([10, 60])(
+    "storage and a new member's download stay small after one author overwrites a document %i times",
+    async (times) => {
+      const ana = await visit(runtime, world.browser("Ana"));
+      await overwrite(ana, times);
+      const invite = await ana.facade.invite();
+      expect(await storedBytes(ana, [stores.tails, stores.snapshots])).toBeLessThan(6 * size);
+      expect(await storedBytes(ana, [stores.versions])).toBe(0);
+      expect(ana.core.board.pasts.size).toBe(0);
+      ana.leave();
+      (await expectSmallJoin(runtime, invite, ana)).leave();
 
-    await twoMonthsWithVisits(ana);
-    expect(await relayBytes(ana)).toBeLessThan(12 * size);
-    await expectSmallJoin(runtime === "app" ? "skein/browser" : "app", invite, ana);
-  });
+      await twoMonthsWithVisits(ana);
+      expect(await relayBytes(ana)).toBeLessThan(12 * size);
+      await expectSmallJoin(runtime === "app" ? "skein/browser" : "app", invite, ana);
+    },
+  );
 
   it("members shrink their logs after pruning, and lose no offline edit", async () => {
     const ana = await visit(runtime, world.browser("Ana"));
@@ -197,7 +200,7 @@ describe.each<Runtime>(["app", "skein/browser"])("%s", (runtime) => {
   });
 
   it(
-    "confirms the other runtime's snapshot, until its own replaces it",
+    "confirms a snapshot made by the other kind of client, and keeps a new member's download small after more edits",
     async () => {
       const ana = await visit(runtime === "app" ? "skein/browser" : "app", world.browser("Ana"));
       const invite = await ana.facade.invite();
@@ -232,7 +235,7 @@ it("compacts a document that is edited only in one-second sessions", async () =>
   await expectSmallJoin("skein/browser", invite, ana);
 });
 
-it("prunes nothing early at a relay whose snapshots expire", async () => {
+it("a relay that lets stored snapshots expire still has the whole log after two months", async () => {
   serveStorage(world, relay, { ...relayLimits, leaseMs: 86_400_000 });
   const ana = await visit("skein/browser", world.browser("Ana"));
   await overwrite(ana, 10);
@@ -243,7 +246,7 @@ it("prunes nothing early at a relay whose snapshots expire", async () => {
 });
 
 it(
-  "beside chat and notes, skein/browser loads the app's snapshot and replays nothing",
+  "in a space with chat and notes, skein/browser joins from the app's snapshot and neither confirms nor rejects it",
   async () => {
     const ana = await visit("app", world.browser("Ana"));
     const space = ana.space as LiveSpace;

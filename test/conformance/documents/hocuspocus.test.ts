@@ -33,7 +33,7 @@ function updateWith(text: string) {
   return encodeUpdate(Y.encodeStateAsUpdate(doc));
 }
 
-test("documents on one socket stay apart, and close one by one", async () => {
+test("documents that share a socket keep separate content, and closing one leaves the others working", async () => {
   const { port, sockets } = await start();
   const socket = hocuspocusSocket(port);
   const [a, b] = [hocuspocusEditor(socket, "a"), hocuspocusEditor(socket, "b")];
@@ -73,7 +73,7 @@ test("a change counts as synced only once it is stored", async () => {
   await until(ana.isSaved);
 });
 
-test("cursors return after a reconnect without waiting for their renewal", async () => {
+test("clients see each other's cursors again promptly after reconnecting", async () => {
   const { port, sockets } = await start({ limits: { yjsTickMs: 50 } });
   const [ana, ben] = [
     hocuspocusEditor(hocuspocusSocket(port), "a"),
@@ -91,7 +91,7 @@ test("cursors return after a reconnect without waiting for their renewal", async
   await expect.poll(seen, { timeout: 10_000 }).toBe("Ana,Ben Ana,Ben");
 });
 
-test("each document needs the token, in the provider or in the address", async () => {
+test("each document needs the access token, either as a provider option or in the URL", async () => {
   const { port } = await start({ yjs: withToken() });
   const socket = hocuspocusSocket(port);
   const ana = hocuspocusEditor(socket, "a", { token });

@@ -145,7 +145,7 @@ const actions = Object.entries(weights).flatMap(([name, weight]) =>
   Array.from({ length: weight }, () => name as Action),
 );
 
-it("a new member receives everything that a provider reports as sent", async () => {
+it("after random actions, a new member receives every edit that the SDK reported as sent", async () => {
   const step = fc.noBias(fc.tuple(fc.constantFrom(...actions), fc.nat(500)));
   await fc.assert(
     fc.asyncProperty(fc.array(step, { minLength: 40, maxLength: 60 }), async (steps) => {

@@ -15,8 +15,8 @@ const fail = () => {
   throw new Error("Listener");
 };
 
-describe("a Y.Doc", () => {
-  it("saves the edits whose events a throwing listener has suppressed", async () => {
+describe("a Y.Doc connected to a space", () => {
+  it("syncs edits even when one of the app's listeners throws during them", async () => {
     const { ana, ben } = await pages.pair();
     const [a, b] = [ana.edit(), ben.edit()];
     new Y.UndoManager(a.text, { captureTimeout: 0 }).on("stack-item-added", fail);
@@ -29,7 +29,7 @@ describe("a Y.Doc", () => {
     expect(b.text.toJSON()).toBe("two");
   });
 
-  it("saves an edit whose origin is the provider", async () => {
+  it("syncs an edit whose Yjs transaction origin is the sync provider itself", async () => {
     const { ana, ben } = await pages.pair();
     const [a, b] = [ana.edit(), ben.edit()];
     await settle();
@@ -39,7 +39,7 @@ describe("a Y.Doc", () => {
     expect(b.text.toJSON()).toBe("one two");
   });
 
-  it("saves another source's update that waited for stored text", async () => {
+  it("syncs an update from outside Skein that arrived before the text it depends on", async () => {
     const { ana, ben } = await pages.pair();
     const [a, b, outside] = [ana.edit(), ben.edit(), new Y.Doc()];
     await settle();
@@ -55,7 +55,7 @@ describe("a Y.Doc", () => {
   });
 
   it.each(["editor", "reader"] as const)(
-    "ignores stored content that reaches a(n) %s from elsewhere first",
+    "writes nothing when a(n) %s gets already synced content from another source, such as y-indexeddb",
     async (role) => {
       const { ana, ben } = await pages.pair(role);
       const a = ana.edit();
@@ -86,7 +86,7 @@ describe("a Y.Doc", () => {
     },
   );
 
-  it("stops refusing a reader's content once an editor has stored it", async () => {
+  it("stops reporting a read-only member's edit as refused once an editor has saved the same edit", async () => {
     const { ana, ben } = await pages.pair("reader");
     const b = ben.edit();
     b.text.insert(0, "Hall");
@@ -97,7 +97,7 @@ describe("a Y.Doc", () => {
     expect(b.provider.delivery).toBe("none");
   });
 
-  it("loads what an earlier provider is still saving", async () => {
+  it("loads the latest edits when reopened while they are still being saved", async () => {
     const ana = await pages.open("Ana");
     ana.browser.slowMs = 50;
     for (const expected of ["", ".", ".."]) {
@@ -109,7 +109,7 @@ describe("a Y.Doc", () => {
     }
   });
 
-  it("commits and names the backups of documents that are not open, also those of 0.4.0", async () => {
+  it("has its unsaved edits recovered on the next page load without being reopened, even those left by 0.4.0", async () => {
     const { ana, ben } = await pages.pair();
     const editors = [ana.edit("rooms/hall"), ana.edit("old")];
     await settle();
@@ -131,7 +131,7 @@ describe("a Y.Doc", () => {
     expect([...marks.keys()].filter((each) => each.includes("/unsaved/"))).toEqual([]);
   });
 
-  it("sets isLoaded and isSynced", async () => {
+  it("sets isLoaded and isSynced as it loads and syncs, and clears isSynced on disconnect", async () => {
     const { doc, provider } = (await pages.open("Ana")).edit();
     await provider.whenLoaded;
     expect(doc.isLoaded).toBe(true);
@@ -142,17 +142,20 @@ describe("a Y.Doc", () => {
   });
 });
 
-describe("a provider's wait promises", () => {
-  it.each([true, false])("reject after an early destroy, with connect: %s", async (connect) => {
-    const provider = (await pages.open("Ana")).space.connect("plan", new Y.Doc(), { connect });
-    const saved = Promise.allSettled([provider.waitFor("saved")]);
-    provider.destroy();
-    await expect(provider.whenLoaded).rejects.toMatchObject({ code: "closed" });
-    await expect(provider.whenSynced).rejects.toMatchObject({ code: "closed" });
-    expect(await saved).toMatchObject([{ status: connect ? "fulfilled" : "rejected" }]);
-  });
+describe("a sync provider's promises", () => {
+  it.each([true, false])(
+    "whenLoaded and whenSynced reject if the provider is destroyed before loading (connect: %s)",
+    async (connect) => {
+      const provider = (await pages.open("Ana")).space.connect("plan", new Y.Doc(), { connect });
+      const saved = Promise.allSettled([provider.waitFor("saved")]);
+      provider.destroy();
+      await expect(provider.whenLoaded).rejects.toMatchObject({ code: "closed" });
+      await expect(provider.whenSynced).rejects.toMatchObject({ code: "closed" });
+      expect(await saved).toMatchObject([{ status: connect ? "fulfilled" : "rejected" }]);
+    },
+  );
 
-  it("reject for a removed member, whose copy still loads", async () => {
+  it("whenLoaded resolves and whenSynced rejects for a removed member", async () => {
     const { ana, ben } = await pages.pair();
     await ana.space.removeMember("Ben");
     await expect.poll(() => ben.host.core.mayWrite, { timeout: 20_000 }).toBe(false);
@@ -162,10 +165,10 @@ describe("a provider's wait promises", () => {
   });
 });
 
-describe("a DocHandle", () => {
+describe("an Automerge DocHandle connected to a space", () => {
   type Counts = Record<string, number>;
 
-  it("saves another source's change that waited for a stored one", async () => {
+  it("syncs a change from outside Skein that arrived before the change it depends on", async () => {
     const { ana, ben } = await pages.pair();
     const a = ana.space.connect("tasks", new Repo().create<Counts>({ own: 0 }));
     const b = ben.space.connect("tasks", new Repo().create<Counts>());
@@ -178,22 +181,25 @@ describe("a DocHandle", () => {
     expect({ ...b.doc.doc() }).toEqual({ own: 0, one: 1, two: 2 });
   });
 
-  it.each(["delete", "removeFromCache"] as const)("saves and ends on repo.%s", async (method) => {
-    const { space } = await pages.open("Ana");
-    const moments = ["loading", "loading, destroyed", "loaded", "loaded, destroyed"];
-    for (const moment of moments) {
-      const repo = new Repo();
-      const provider = space.connect("tasks", repo.create<Counts>());
-      if (moment.startsWith("loaded")) await provider.whenSynced;
-      provider.doc.change((doc) => (doc[moment] = 1));
-      if (moment.endsWith("destroyed")) provider.destroy();
-      await repo[method](provider.doc.documentId);
-      expect(provider.status).toBe("disconnected");
-    }
-    const reopened = space.connect("tasks", new Repo().create<Counts>());
-    await reopened.whenLoaded;
-    expect(new Set(Object.keys(reopened.doc.doc()))).toEqual(new Set(moments));
-  });
+  it.each(["delete", "removeFromCache"] as const)(
+    "saves its edits and disconnects when repo.%s is called",
+    async (method) => {
+      const { space } = await pages.open("Ana");
+      const moments = ["loading", "loading, destroyed", "loaded", "loaded, destroyed"];
+      for (const moment of moments) {
+        const repo = new Repo();
+        const provider = space.connect("tasks", repo.create<Counts>());
+        if (moment.startsWith("loaded")) await provider.whenSynced;
+        provider.doc.change((doc) => (doc[moment] = 1));
+        if (moment.endsWith("destroyed")) provider.destroy();
+        await repo[method](provider.doc.documentId);
+        expect(provider.status).toBe("disconnected");
+      }
+      const reopened = space.connect("tasks", new Repo().create<Counts>());
+      await reopened.whenLoaded;
+      expect(new Set(Object.keys(reopened.doc.doc()))).toEqual(new Set(moments));
+    },
+  );
 
   it("reports once that broadcasts are not supported", async () => {
     const provider = (await pages.open("Ana")).space.connect("tasks", new Repo().create());

@@ -6,7 +6,7 @@ import * as Y from "yjs";
 import { UserCommand } from "../../support/command.ts";
 import { collect, patience, sdkPair } from "../../support/sdk-world.ts";
 
-it("`changes` does not report a connected document as a note", async () => {
+it("the SDK's `changes` stream does not report a connected Y.Doc as a note", async () => {
   const { ana, bot } = await sdkPair();
   const changes = collect(bot.changes());
   const doc = new Y.Doc();
@@ -17,7 +17,7 @@ it("`changes` does not report a connected document as a note", async () => {
   expect(changes[0]).toMatchObject({ kind: "note-created", note: { title: "Later" } });
 });
 
-it("a command joins through a link to a page, and neither syncs nor exports the document", async () => {
+it("the CLI joins through a link to another app's page, syncs no file for that app's document, and warns that exports omit it", async () => {
   const { ana, folder } = await sdkPair();
   const main = join(import.meta.dirname, "../../../scripts/cli/main.ts");
   const skein = (...words: string[]) =>

@@ -46,7 +46,7 @@ async function store(space: MemberSpace, format: number, updates: Uint8Array[]) 
   await stored.commit();
 }
 
-describe("a Y.Doc", () => {
+describe("a Y.Doc connected to a space", () => {
   it("syncs existing content of any type, and stores it only once", async () => {
     const { ana, bot } = await sdkPair();
     const [doc, other] = [new Y.Doc(), new Y.Doc()];
@@ -79,7 +79,7 @@ describe("a Y.Doc", () => {
     await expectText(second, "🏠");
   });
 
-  it("follows y-websocket's events, and pauses while disconnected", async () => {
+  it("emits the same status and sync events as y-websocket, and exchanges no edits while disconnected", async () => {
     const { ana, bot } = await sdkPair();
     const [a, b] = [editor(ana, new Y.Doc(), { connect: false }), editor(bot)];
     const events: unknown[] = [];
@@ -225,7 +225,7 @@ describe("a Y.Doc", () => {
     expect([b.text.toJSON(), b.provider.delivery]).toEqual(["Hall", "refused"]);
   });
 
-  it("stores an edit whose first commit was refused", async () => {
+  it("saves an edit together with the next edit after the first attempt to save fails", async () => {
     const { ana, bot } = await sdkPair();
     const a = editor(ana);
     await a.provider.whenSynced;
@@ -236,7 +236,7 @@ describe("a Y.Doc", () => {
     await expectText(editor(bot), "Hallway");
   });
 
-  it.each(["sync", "destroy"])("repeats a failed commit on %s", async (ending) => {
+  it.each(["sync", "destroy"])("retries a failed save when %s is called", async (ending) => {
     const { ana } = await sdkPair();
     const a = editor(ana);
     await a.provider.whenSynced;
@@ -248,7 +248,7 @@ describe("a Y.Doc", () => {
     expect((await storedIn(ana)).updates).toHaveLength(1);
   });
 
-  it("waits for a paused edit if it reconnects during an earlier commit", async () => {
+  it("reports an edit made while disconnected as saved after reconnecting during an earlier save", async () => {
     const { ana } = await sdkPair();
     const a = editor(ana);
     await a.provider.whenSynced;
@@ -334,7 +334,7 @@ describe("a Y.Doc", () => {
     expect(() => ana.connect(name, new Y.Doc())).toThrow("closed");
   });
 
-  it("rejects waits once the relay refuses a full space", async () => {
+  it("rejects waiting for an edit to be sent or delivered once the space is over the relay's quota", async () => {
     const { relay, port } = await startRelayProcess({
       SKEIN_DATA: tempFolder(),
       SKEIN_SPACE_BYTES: "1M",
@@ -354,7 +354,7 @@ describe("a Y.Doc", () => {
     expect([a.provider.delivery, a.errors]).toEqual(["refused", ["refused"]]);
   });
 
-  it("is listed and deleted apart from notes", async () => {
+  it("can be listed and deleted through the document API, which neither lists nor deletes notes", async () => {
     const { ana } = await sdkPair();
     const note = await ana.createNote("Minutes", "Nothing yet");
     editor(ana).text.insert(0, "Hall");
@@ -403,7 +403,7 @@ describe("a Y.Doc", () => {
   });
 });
 
-describe("a DocHandle", () => {
+describe("an Automerge DocHandle connected to a space", () => {
   it("merges text, lists and counters, and compacts", async () => {
     const { ana, bot } = await sdkPair();
     const initial = { text: "Hall", rooms: ["attic"], votes: new Automerge.Counter(1) };

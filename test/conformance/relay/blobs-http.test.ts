@@ -90,7 +90,7 @@ describe("a blob", () => {
     expect(await device.next("lacking")).toMatchObject({ blobs: [] });
   });
 
-  test("expires by time alone where a program has set its own lease length", async () => {
+  test("is deleted automatically unless renewed, on a relay configured with a custom blob lifetime", async () => {
     const clock = new MovableClock();
     const limits = { sweepFirstMs: 1, sweepEveryMs: 1, leaseMs: 29 * day };
     const { client } = await open({ env: clock.env, limits });
@@ -108,7 +108,7 @@ describe("a blob", () => {
     expect(await (await client.request("usage")).json()).toMatchObject({ idleFileDays: 29 });
   });
 
-  test("outlasts its lease until a synced writer with a correct clock reclaims it", async () => {
+  test("is kept after it expires, until an up-to-date device with write access and a correct clock asks for cleanup", async () => {
     const clock = new MovableClock();
     const { client } = await open({
       env: clock.env,
@@ -397,7 +397,7 @@ describe("blob request limiting", () => {
   );
 });
 
-test("does not let one address take the last slots with slow requests", async () => {
+test("a new IP address is still served while six others flood the relay with slow downloads", async () => {
   const store = new MemoryRelayStore();
   const { port, client, space } = await open({
     limits: { blobRequestsMax: 32, blobWaitMs: 10 },

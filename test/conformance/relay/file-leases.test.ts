@@ -37,7 +37,7 @@ async function sendFile(ana: Talker): Promise<void> {
   await vi.waitFor(async () => expect(await files.free([object])).toHaveLength(1), eventually);
 }
 
-it("renews file leases on each day's first connection, even a short one", async () => {
+it("a device extends its files' expiry at the relay on each day's first connection, even a short one", async () => {
   const [ana] = await talking(world, "Ana");
   await sendFile(ana);
   await visit(ana);
@@ -49,7 +49,7 @@ it("renews file leases on each day's first connection, even a short one", async 
   expect(await relay.store.sweepBlobs(nowMs + 31 * dayMs, 100)).toBe(1);
 });
 
-it("renews the leases of files that sync late in a connection", async () => {
+it("a device extends the expiry of files that sync late in a connection", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   ben.tab.close();
   await sendFile(ana);
@@ -74,7 +74,7 @@ it("renews the leases of files that sync late in a connection", async () => {
   expect(await relay.store.sweepBlobs(world.env.clock.now() + 29 * dayMs, 100)).toBe(0);
 });
 
-it("renews file leases periodically while a device stays connected", async () => {
+it("a connected device schedules the next extension of its files' expiry within a day", async () => {
   const [ana] = await talking(world, "Ana");
   const files = new LeaderFiles({
     core: ana.space.core,

@@ -61,7 +61,7 @@ const hitIn: Record<Exclude<keyof RelayLimits, OwnPace>, readonly [file: string,
   whispersBurst: [sockets, "are dropped above the rate limit without disconnecting anyone"],
   spaceRegisterBytesMax: [
     sockets,
-    "keeps its existing registers when the register quota is reached",
+    "stores devices' signed values (registers) only as far as they fit in their quota",
   ],
 
   outWhisperBytes: [sockets, "loses ephemeral messages first"],

@@ -17,7 +17,7 @@ import {
 import { AppWorld } from "../../support/app-world.ts";
 import { untilIdle } from "../../support/idle.ts";
 
-it("warns near the log limit, notifies a device over it, and admits that device to a copy of the space", async () => {
+it("warns as a space nears its limit on device logs, tells a device over the limit, and admits that device to a copy of the space", async () => {
   const { logsMax } = limits;
   Object.assign(limits, { logsMax: 5 });
   onTestFinished(() => void Object.assign(limits, { logsMax }));
@@ -68,7 +68,7 @@ it("warns near the log limit, notifies a device over it, and admits that device 
   expect(copy.sync.get().logsUsed).toBeUndefined();
 });
 
-it("keeps a space's restrictions in its copy, and says when the copy may be incomplete", async () => {
+it("a copy of a space keeps its posting and invite restrictions, and is flagged as possibly incomplete if made offline", async () => {
   const world = new AppWorld();
   onTestFinished(() => world.end());
   world.relay();

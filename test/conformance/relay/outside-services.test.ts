@@ -111,12 +111,15 @@ test("uploads carry the checksum that Object Lock requires", async () => {
 test.each([
   [{}, []],
   [{ "x-amz-delete-marker": "true" }, [expect.stringContaining("lifecycle rule")]],
-])("only a versioned bucket gets a warning, once: %j", async (headers, expected) => {
-  const warnings: string[] = [];
-  const bucket = await bucketAt(
-    (_, response) => response.writeHead(204, headers).end(),
-    (text) => warnings.push(text),
-  );
-  for (const name of ["a", "b"]) await bucket.delete([name as CopyName]);
-  expect(warnings).toEqual(expected);
-});
+])(
+  "deleting from S3 warns once about lifecycle rules, and only if the bucket is versioned: %j",
+  async (headers, expected) => {
+    const warnings: string[] = [];
+    const bucket = await bucketAt(
+      (_, response) => response.writeHead(204, headers).end(),
+      (text) => warnings.push(text),
+    );
+    for (const name of ["a", "b"]) await bucket.delete([name as CopyName]);
+    expect(warnings).toEqual(expected);
+  },
+);

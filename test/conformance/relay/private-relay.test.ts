@@ -59,7 +59,7 @@ async function sponsor({ core }: Person["space"]) {
   return answer.kind === "done" ? "admitted" : answer.code;
 }
 
-it("members converse, link a device and recover while the owner is offline", async () => {
+it("invited members can send direct messages, link a device and recover their account while the owner is offline", async () => {
   const [ben, cem] = [await invited("Ben"), await invited("Cem", "reader")];
   await untilMembers(ben.space, 3);
   ana.tab.close();
@@ -75,7 +75,7 @@ it("members converse, link a device and recover while the owner is offline", asy
   await untilSays(await untilHas(await recoverAt(world, ben.tab, relay), direct), ["Hello"]);
 });
 
-it("a stranger is refused, and told that linking and recovery will not work", async () => {
+it("an uninvited user's space is refused, and the user is told that device linking and account recovery will not work", async () => {
   const { tab } = await arrive(world, "Eve");
   const space = spaceOf(tab, await tab.app.createSpace("Mine"));
   expect(await sponsor(space)).toBe(codes.forbidden);
@@ -86,7 +86,7 @@ it("a stranger is refused, and told that linking and recovery will not work", as
   linking.close();
 });
 
-it("a member still needs the token for a shared space of their own", async () => {
+it("an invited member still needs the relay's token to create a shared space", async () => {
   const { tab } = await invited("Ben");
   const space = await tab.app.createSpace("Mine");
   await expect
@@ -94,7 +94,7 @@ it("a member still needs the token for a shared space of their own", async () =>
     .toMatchObject([{ kind: "token needed", space }]);
 });
 
-it("a removed member is refused, even through a conversation with the token's holder", async () => {
+it("a removed member cannot add spaces to the relay, even through a conversation with someone who has the relay's token", async () => {
   const ben = await invited("Ben");
   const direct = await untilHas(ben.tab, await directMessage(ana, ben, "Hello"));
   await untilSays(direct, ["Hello"]);
@@ -115,7 +115,7 @@ it("a conversation over the quota reports the error, and is sent when the quota 
   await untilSays(await untilHas(ana.tab, direct), ["Hello"]);
 });
 
-it("after a wipe, members reconnect by themselves once the token's holder is back", async () => {
+it("after the relay loses its data, members reconnect automatically once the user with the relay's token is back online", async () => {
   const ben = await invited("Ben");
   const direct = await directMessage(ben, ana, "Hello");
   await untilAt(direct, relay);

@@ -249,7 +249,7 @@ describe("a relay", () => {
     expect(most).toBeLessThanOrEqual(64);
   });
 
-  it("assigns few aliases to a log whose author invents many key epochs", async () => {
+  it("forwards a log under at most four short ids, even if its author names a different encryption key in every entry", async () => {
     const relay = newRelay();
     const space = await newSpace(suite, env.random);
     const pair = await suite.newSigningPair();

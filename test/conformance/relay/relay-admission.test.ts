@@ -37,7 +37,7 @@ async function proof(origin: string, sponsor: TestSpace, space: TestSpace, signe
   return formatMemberProof({ sponsor: sponsor.tag, signature });
 }
 
-it("a membership proof is valid for one space at one relay, within the quota", async () => {
+it("a member's proof that lets a new space onto a private relay works only for that space and relay, and within a quota", async () => {
   const { origin, post } = await relay({ config: { spaceToken, memberSpacesMax: 1 } });
   const [garden, first, second] = await Promise.all([
     TestSpace.found(),
@@ -60,7 +60,7 @@ it("a membership proof is valid for one space at one relay, within the quota", a
   expect(await bring(second, proof(origin, first, second))).toBe(204);
 });
 
-it("accepts a certificate chain only if it is complete and the space is unknown", async () => {
+it("registering a space rejects a certificate chain with a gap, and does not change an already registered space", async () => {
   const { post, store } = await relay();
   const { certificate, seeds, tag } = (await TestSpace.found()).founded;
   const { certificates } = await newKeys(
@@ -75,7 +75,7 @@ it("accepts a certificate chain only if it is complete and the space is unknown"
   expect(await store.certificate(tag)).toMatchObject({ n: 1 });
 });
 
-it("updates a known space only from a long, signed certificate chain, and confirms only the stored chain", async () => {
+it("a relay far behind on a space's certificates catches up from a valid chain, but refuses short, forged or conflicting chains", async () => {
   const { origin, post, store } = await relay();
   const { certificate, seeds, tag } = (await TestSpace.found()).founded;
   const newChain = async () => {
@@ -106,7 +106,7 @@ it("updates a known space only from a long, signed certificate chain, and confir
   expect([await offer(chain.slice(15, 16)), await offer(rival.slice(15, 16))]).toEqual([204, 409]);
 });
 
-it("names the reason why a WebSocket would be refused", async () => {
+it("the relay tells a client whether its origin, host name or a missing upgrade header blocks its WebSocket", async () => {
   const relays = ["https://other.example"];
   const { origin, problem } = await relay({ config: { otherRelays: relays } });
   await fetch(`${origin}/sync`);

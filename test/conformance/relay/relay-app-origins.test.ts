@@ -42,16 +42,19 @@ it.each([
   ["POST", "/spaces", 401, 403],
   ["OPTIONS", blob, 204, 403],
   ["GET", blob, 401, 403],
-])("only a listed app can read %s %s", async (method, path, listed, unlisted) => {
-  const { ask } = await relay();
-  const read = async (origin: string) => {
-    const { status, headers } = await ask(origin, method, path);
-    return [status, headers.get(allowOrigin), headers.get("vary")];
-  };
-  expect(await read(app)).toEqual([listed, app, "Origin"]);
-  for (const other of [`${app}:8443`, `${app}.test`, app.replace("https", "http"), "null"])
-    expect(await read(other)).toEqual([unlisted, null, "Origin"]);
-});
+])(
+  "CORS lets only a listed origin read the response to %s %s",
+  async (method, path, listed, unlisted) => {
+    const { ask } = await relay();
+    const read = async (origin: string) => {
+      const { status, headers } = await ask(origin, method, path);
+      return [status, headers.get(allowOrigin), headers.get("vary")];
+    };
+    expect(await read(app)).toEqual([listed, app, "Origin"]);
+    for (const other of [`${app}:8443`, `${app}.test`, app.replace("https", "http"), "null"])
+      expect(await read(other)).toEqual([unlisted, null, "Origin"]);
+  },
+);
 
 it("admits packaged apps by their exact scheme and host", async () => {
   const appOrigins = parseAppOrigins("capacitor://localhost, tauri://localhost/") as string[];
@@ -64,20 +67,20 @@ it("admits packaged apps by their exact scheme and host", async () => {
     await expect(RelayClient.connect(port, { origin })).rejects.toMatchObject({ status: 403 });
 });
 
-it("hides operator endpoints from a listed origin", async () => {
+it("sends no CORS permission for health checks, metrics or the home page, even to a listed origin", async () => {
   const { ask } = await relay();
   for (const path of ["/healthz", "/readyz", "/metrics", "/"])
     expect((await ask(app, "GET", path)).headers.get(allowOrigin)).toBeNull();
 });
 
-it("refuses the app by default, and names the setting once in its log", async () => {
+it("refuses another origin's app by default, and logs one hint about SKEIN_APP_ORIGINS", async () => {
   const { port, logged } = await relay({});
   for (let count = 0; count < 3; count++)
     await expect(RelayClient.connect(port, { origin: app })).rejects.toMatchObject({ status: 403 });
   expect(logged).toEqual([expect.stringContaining("SKEIN_APP_ORIGINS")]);
 });
 
-it("the SDK names the setting instead of waiting, but not when it is merely offline", async () => {
+it("the SDK fails with a hint about SKEIN_APP_ORIGINS when its origin is refused, but not when it is offline", async () => {
   vi.stubGlobal("location", { origin: app });
   onTestFinished(() => void vi.unstubAllGlobals());
   const page = {

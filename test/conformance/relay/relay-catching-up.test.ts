@@ -136,7 +136,7 @@ describe("a relay whose cluster bus lost messages", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("catches up on register updates", async () => {
+  it("catches up on devices' latest signed values (registers)", async () => {
     const { world, hub, right, at, ana } = await fleet();
     hub.loses = () => true;
     const carl = await at(right);
@@ -171,7 +171,7 @@ describe("a relay whose cluster bus lost messages", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("learns that a forked log was split", async () => {
+  it("still delivers all entries to everyone when two copies of a device write conflicting entries to one log", async () => {
     const { world, hub, left, right, at, ana } = await fleet();
     await world.settle(1_000);
     const copy = await world.device({ disk: await copyOf(ana.disk), pair: ana.pair });

@@ -157,7 +157,7 @@ test("an access proof signed for another relay is rejected", async () => {
 });
 
 describe("a malicious member", () => {
-  test("is asked for the preceding hash when appending to another device's log", async () => {
+  test("who appends to another device's log is asked for the previous entry's hash, and nothing is stored", async () => {
     const { client, replica } = await enter(space);
     const before = await held();
     const run = await replica.write(1);
@@ -195,7 +195,7 @@ describe("a read-only member", () => {
     expect(await held()).toEqual(before);
   });
 
-  test("can write only their own devices' registers", async () => {
+  test("can publish signed values (registers) only for their own devices", async () => {
     const { client, replica } = await enter(space, { mode: "read" });
     const other = await space.newReplica();
     for (const one of [other, replica]) {

@@ -394,7 +394,7 @@ describe("a space", () => {
     expect(leave?.retryAfterMs).toBeLessThanOrEqual(60_000);
   });
 
-  test("keeps its existing registers when the register quota is reached", async () => {
+  test("stores devices' signed values (registers) only as far as they fit in their quota", async () => {
     const store = boundedTo({ registerBytesMax: 50_000 });
     const { connect } = await relay({ store });
     const { client, space, replica } = await inside(connect);

@@ -90,7 +90,7 @@ it("devices stay on the old relay and report it while the new one is unreachable
   await untilAt(ben.space, old);
 });
 
-it("members adopt an address when the old host is gone, and an earlier notice does not undo that", async () => {
+it("members switch to a new relay by hand when the old relay is gone, despite an earlier announcement of a wrong address", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await (await ana.space.relay()).announce("typo.test");
   await untilKept(ben.space, ana.space);
@@ -104,7 +104,7 @@ it("members adopt an address when the old host is gone, and an earlier notice do
   expect(ben.tab.app.troubles.get()).toEqual([]);
 });
 
-it("recovery words work at the address that the data was moved to", async () => {
+it("recovery words restore a space after the relay's data has moved to a new address", async () => {
   const [ana] = await talking(world, "Ana");
   await ana.channel.post("Before");
   const witness = await recoverAt(world, ana.tab, old);
@@ -118,7 +118,7 @@ it("recovery words work at the address that the data was moved to", async () => 
   expect((await space.relay()).previousAddress()).toBe(old.origin);
 });
 
-it("a waiting device follows a move that reaches the user's list of spaces later", async () => {
+it("a device that is asking whether a space has moved switches relays once the user confirms on another device", async () => {
   const [ana] = await talking(world, "Ana");
   await ana.channel.post("Before");
   const witness = await recoverAt(world, ana.tab, old);
@@ -138,37 +138,40 @@ it("a waiting device follows a move that reaches the user's list of spaces later
 it.each([
   ["recovery words", (from: Person) => recoverAt(world, from.tab, next)],
   ["a backup", async (from: Person) => (await restoreAt(world, from, next)).tab],
-])("%s: a space and its conversations stay with members who did not move", async (_, restore) => {
-  const [ana, ben] = await talking(world, "Ana", "Ben");
-  const direct = await directMessage(ben, ana, "Hello");
-  const anas = await untilHas(ana.tab, direct);
-  const moved = spaceOf(ben.tab, await ben.tab.app.createSpace("Orchard"));
-  await vi.waitUntil(() => isOwner(moved.core, moved.core.me), eventually);
-  await (await moved.relay()).announce(next.origin);
-  await untilAt(moved, next);
-  // A page at the new address may not connect to the old one, which looks the same as this.
-  old.stop();
-  const first = await restoreAt(world, ben, next);
+])(
+  "restoring from %s at a new relay leaves a space that did not move, and its conversations, on the old relay",
+  async (_, restore) => {
+    const [ana, ben] = await talking(world, "Ana", "Ben");
+    const direct = await directMessage(ben, ana, "Hello");
+    const anas = await untilHas(ana.tab, direct);
+    const moved = spaceOf(ben.tab, await ben.tab.app.createSpace("Orchard"));
+    await vi.waitUntil(() => isOwner(moved.core, moved.core.me), eventually);
+    await (await moved.relay()).announce(next.origin);
+    await untilAt(moved, next);
+    // A page at the new address may not connect to the old one, which looks the same as this.
+    old.stop();
+    const first = await restoreAt(world, ben, next);
 
-  const tab = await restore(first);
-  await untilAt(await untilHas(tab, moved), next);
-  const stayed = [await untilHas(tab, ben.space), await untilHas(tab, direct)] as const;
-  await untilAsked(stayed[0], old);
-  for (const space of stayed) {
-    await (await openGeneral(space)).post("Still here?");
-    expect(space.core.record.get().relays).toEqual([old.origin]);
-    expect(await next.store.certificate(space.tag)).toBeUndefined();
-  }
-  old.start();
-  for (const { app } of [tab, ana.tab]) app.connectNow();
-  await untilSays(ana.space, ["Still here?"]);
-  await expect
-    .poll(async () => textsIn(await openGeneral(anas)).toSorted(), eventually)
-    .toEqual(["Hello", "Still here?"]);
-  await expect.poll(() => tab.app.troubles.get(), eventually).toEqual([]);
-});
+    const tab = await restore(first);
+    await untilAt(await untilHas(tab, moved), next);
+    const stayed = [await untilHas(tab, ben.space), await untilHas(tab, direct)] as const;
+    await untilAsked(stayed[0], old);
+    for (const space of stayed) {
+      await (await openGeneral(space)).post("Still here?");
+      expect(space.core.record.get().relays).toEqual([old.origin]);
+      expect(await next.store.certificate(space.tag)).toBeUndefined();
+    }
+    old.start();
+    for (const { app } of [tab, ana.tab]) app.connectNow();
+    await untilSays(ana.space, ["Still here?"]);
+    await expect
+      .poll(async () => textsIn(await openGeneral(anas)).toSorted(), eventually)
+      .toEqual(["Hello", "Still here?"]);
+    await expect.poll(() => tab.app.troubles.get(), eventually).toEqual([]);
+  },
+);
 
-it("backups fill an empty private relay, with unsent changes and the old invite link", async () => {
+it("members' backups restore a space on an empty private relay, including unsent messages and the old invite link", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const link = linkOf(ana);
   old.stop();
@@ -212,7 +215,7 @@ it.each([undefined, token])(
   },
 );
 
-it("a restored space stays with a permitted relay that is only down", async () => {
+it("a space restored at a new relay stays on its temporarily down old relay if the new relay lists that relay as allowed", async () => {
   const [ana] = await talking(world, "Ana");
   next.otherRelays = [old.origin];
   old.stop();
@@ -224,7 +227,7 @@ it("a restored space stays with a permitted relay that is only down", async () =
   expect(await next.store.certificate(space.tag)).toBeUndefined();
 });
 
-it("neither an editor's notice nor a link to another host redirects a space", async () => {
+it("neither an editor's announcement nor an invite link to another relay moves the owner's space to that relay", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const relay = await ben.space.relay();
   expect(await relay.announce(next.origin)).toEqual({ kind: "not an owner" });

@@ -114,7 +114,7 @@ it("stores VAPID keys and subscriptions in SQLite", async () => {
   await expect(checkPushStore(store.push)).resolves.toBeUndefined();
 });
 
-it("pushes once, for members only, and only after the entry is stored", async () => {
+it("sends a push notification once, only at a member's request, and only for an entry that the relay has stored", async () => {
   const { relay, push, subscribe, received } = await setUp();
   expect([await push(2, ""), await subscribe("PUT", "other", ""), await push(6)]).toEqual([
     401, 401, 409,
@@ -138,7 +138,7 @@ it("delays a push until its entry is stored, even after the sender disconnects",
   await receives("/phone#1");
 });
 
-it("sends a held push unless its sender withdraws it at any relay of the cluster", async () => {
+it("sends a delayed push notification unless its sender cancels it at any relay of the cluster", async () => {
   const { relay, addRelay, requestFor, hold, postTo, received } = await setUp();
   for (const [at, { port }] of [relay, await addRelay()].entries()) {
     expect(await hold(at + 1)).toBe(201);
@@ -155,7 +155,7 @@ it("sends a held push unless its sender withdraws it at any relay of the cluster
   expect(received()).toEqual(["/phone#3"]);
 });
 
-it("refuses invalid bodies", async () => {
+it("refuses malformed push requests with 400, and oversized requests with 413", async () => {
   const { call, requestFor } = await setUp();
   for (const more of [
     { held: null },
@@ -207,7 +207,7 @@ it.each([404, 410])(
   },
 );
 
-it("waits for Retry-After, and drops the preview after 413", async () => {
+it("retries a push after the service's Retry-After delay, and without the message preview after a 413", async () => {
   const { push, receives } = await setUp();
   service.replies.push([429, { "retry-after": "3" }], [413]);
   await push(1);

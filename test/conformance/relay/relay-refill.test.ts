@@ -50,7 +50,7 @@ async function invite({ space }: Person, options: { uses?: number; asks?: boolea
   return made;
 }
 
-it("a lost file counts as unsent until it is uploaded again", async () => {
+it("a file that the relay lost shows as unsent until the device has uploaded it again", async () => {
   const [ana] = await talking(world, "Ana");
   const lacking = await sendFile(ana);
   const { store } = wipe(relay);
@@ -63,7 +63,7 @@ it("a lost file counts as unsent until it is uploaded again", async () => {
   await expect.poll(() => ana.space.core.outgoing.get().size, eventually).toBe(0);
 });
 
-it("another member uploads a file whose author is away, also after today's renewal", async () => {
+it("another member re-uploads a file that the relay lost while its author is offline, even after that day's file check", async () => {
   world.keepsFiles = true;
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const lacking = await sendFile(ana);
@@ -83,7 +83,7 @@ it("another member uploads a file whose author is away, also after today's renew
   await expect.poll(lacking, promptly).toEqual([]);
 });
 
-it("lost invites are restored with their remaining uses, and show as missing until then", async () => {
+it("invites that the relay lost show as missing until their creator restores them with their remaining uses", async () => {
   const [ana] = await talking(world, "Ana");
   const [twice, asks] = [await invite(ana, { uses: 2 }), await invite(ana, { asks: true })];
   const bens = await joined((await arrive(world, "Ben")).tab, twice.url);
@@ -101,7 +101,7 @@ it("lost invites are restored with their remaining uses, and show as missing unt
   await expect.poll(() => ana.space.askers.get(), eventually).toMatchObject([{ name: "Dora" }]);
 });
 
-it("an older backup does not revive revoked or used invites, and open ones get the current keys", async () => {
+it("after a relay is restored from an old backup, revoked and used invites are closed again, and valid invites get current keys", async () => {
   const [ana] = await talking(world, "Ana");
   const puts = vi.spyOn(relay.store, "putInvite");
   const [revoked, used] = [await invite(ana, {}), await invite(ana, { uses: 1 })];

@@ -113,7 +113,7 @@ it("registers a space for each user on a private relay, and stops parallel guess
   expect(await bring(token)).toBe(429);
 });
 
-it("refuses an address that guesses invites, even a correct one, for a minute", async () => {
+it("blocks an IP address for a minute after too many wrong invite codes, even if it then sends a correct code", async () => {
   const clock = new MovableClock();
   const { ask, guess, invite } = await classroom({ env: clock.env });
   const guesses = await times(people, guess);
@@ -123,7 +123,7 @@ it("refuses an address that guesses invites, even a correct one, for a minute", 
   expect(await ask(invite)).toBe(200);
 });
 
-it("does not use an invite for an address that ran out of guesses meanwhile", async () => {
+it("refuses a valid invite without using it up if the IP address exceeds its limit on wrong codes during the request", async () => {
   const [begun, guessed] = [Promise.withResolvers<void>(), Promise.withResolvers<number>()];
   const take = vi
     .fn<Rate["take"]>(async () => 0)
@@ -143,7 +143,7 @@ it("does not use an invite for an address that ran out of guesses meanwhile", as
   expect(uses).not.toHaveBeenCalled();
 });
 
-it("gives a pipelined request no download slot before its turn", async () => {
+it("pipelined downloads stuck behind a stalled request do not block another download from the same address", async () => {
   const { relay, store, space } = await classroom({
     limits: { blobRequestsPerAddressMax: 2, blobWaitMs: 60_000 },
   });
@@ -163,7 +163,7 @@ it("gives a pipelined request no download slot before its turn", async () => {
   expect(reads).toHaveBeenCalledTimes(2);
 });
 
-it("counts guesses across all relays of a cluster", async () => {
+it("adds up an address's wrong invite codes across all relays of a cluster", async () => {
   const rates = new Map<string, Rate>();
   const newRate: NewRate = (name, perMinute) => {
     const rate = rates.get(name) ?? memoryRate(name, perMinute);
@@ -175,13 +175,13 @@ it("counts guesses across all relays of a cluster", async () => {
   expect([await second.guess(), await second.guess()]).toEqual([404, 429]);
 });
 
-it("stops a flood of valid requests", async () => {
+it("answers requests for a valid invite with 429 above the rate limit", async () => {
   const { ask, invite } = await classroom({ limits: { invitesPerMinute: 1 } });
   const statuses = await times(requestsFactors.invites + 5, () => ask(invite));
   expect(statuses.filter((status) => status === 429)).toHaveLength(5);
 });
 
-it("a rate-limited program retries its join automatically", async () => {
+it("the SDK retries automatically when joining a space is rate-limited", async () => {
   // The preview is refused once, and then the keys.
   const waitsMs = [1, 0, 0, 1];
   const newRate: NewRate = (name) => ({

@@ -36,7 +36,7 @@ async function begin() {
   return { store, world, relay, owner, tag, seeds, send, retire, retiredCount };
 }
 
-it("refuses a list that is not an owner's, is for another space or repeats a replica", async () => {
+it("refuses a list of devices to retire that is not signed by an owner, is for another space or repeats a device", async () => {
   const { owner, seeds, retire, retiredCount } = await begin();
   const id = owner.tab.replicaId;
   const elsewhere = spaceTag(new Uint8Array(16));
@@ -46,7 +46,7 @@ it("refuses a list that is not an owner's, is for another space or repeats a rep
   expect(await retiredCount()).toBeUndefined();
 });
 
-it("takes a replica off the list if it is connected, or connects to any relay", async () => {
+it("stops treating a device as retired if it is connected to any relay, or connects later", async () => {
   const { store, world, relay, owner, retire, retiredCount } = await begin();
   const [late, elsewhere] = [await world.device(), await world.device()];
   await elsewhere.connect(world.relay(store));
@@ -56,7 +56,7 @@ it("takes a replica off the list if it is connected, or connects to any relay", 
   await expect.poll(retiredCount).toBe(0);
 });
 
-it("starts 3,100 logs at an empty relay, and accepts more up to the total limit", async () => {
+it("an empty relay takes over 3,100 pruned logs of retired devices, and accepts new logs only up to the total limit", async () => {
   const { store, world, relay, owner, tag, seeds, send, retire } = await begin();
   const { suite } = world;
   const { logsEverMax } = limits;

@@ -40,7 +40,7 @@ function expectSame(devices: readonly TestDevice[]): void {
   for (const other of others) expect(other).toEqual(first);
 }
 
-describe("a log that has forked", () => {
+describe("a log that forked because two copies of a device wrote different entries", () => {
   it("continues as two logs, and every device shows the entries of both", async () => {
     for (let round = 0; round < 2; round++) {
       const world = await DeviceWorld.begin();
@@ -73,7 +73,7 @@ describe("a log that has forked", () => {
     }
   });
 
-  it("converges on devices that had applied different branches", async () => {
+  it("ends up the same on devices that had each received a different copy's entries", async () => {
     for (let round = 0; round < 2; round++) {
       const world = await DeviceWorld.begin();
       const [left, right] = [new MemoryRelayStore(), new MemoryRelayStore()].map((store) =>
@@ -110,7 +110,7 @@ describe("a log that has forked", () => {
     }
   });
 
-  it("counts an entry as sent only if the relay has it on the same branch", async () => {
+  it("has an entry reported as sent only when the relay stores that entry, not the other copy's", async () => {
     for (let round = 0; round < 4; round++) {
       const world = await DeviceWorld.begin();
       const store = new MemoryRelayStore();
@@ -146,7 +146,7 @@ describe("a log that has forked", () => {
     }
   });
 
-  it("is continued on the same branch, even after a restart", async () => {
+  it("is split, and the copy that moved to a new log keeps writing there after a restart", async () => {
     const world = await DeviceWorld.begin();
     const relay = world.relay(new MemoryRelayStore());
     const { one, two, replica } = await twins(world, ["a"]);

@@ -90,8 +90,8 @@ const eventually = { timeout: 10_000, interval: 5 };
 /** Seventy such entries exceed the memory limit for pending entries. */
 const longBytes = 32_000;
 
-describe("a replica with entries that cannot be delivered", () => {
-  it("keeps a bounded number in memory, and delivers all once they are unblocked", async () => {
+describe("a device with received entries that it cannot apply yet", () => {
+  it("keeps only 1,024 of them in memory, and applies all once their author is admitted", async () => {
     const admitted = new Set<ReplicaId>();
     const { author, replica, hand } = await two({
       admitted: (log) => admitted.has(log),
@@ -108,7 +108,7 @@ describe("a replica with entries that cannot be delivered", () => {
     expect(replica.applied.vector.get(author.replicaId)).toBe(count);
   });
 
-  it("reads all membership operations of a log that depends on a missing entry", async () => {
+  it("still scans all of them for membership changes while an entry that they depend on is missing", async () => {
     const examined = new Set<number>();
     const { author, replica, hand } = await two({
       examine: async (entries) => entries.forEach(({ seq }) => examined.add(seq)),
@@ -146,7 +146,7 @@ describe("a replica with entries that cannot be delivered", () => {
     return { author, reader, replica, gate, examined, key, epoch, lacking };
   }
 
-  it("reports a key missing far ahead in a blocked log, and continues when it arrives", async () => {
+  it("reports a missing key for an entry far ahead, and reads on when the key arrives", async () => {
     const { reader, replica, examined, key, lacking } = await lockedFarAhead();
     expect(examined.size).toBe(110);
     reader.keyring.add(key);
@@ -155,7 +155,7 @@ describe("a replica with entries that cannot be delivered", () => {
     expect(lacking()).toBeUndefined();
   });
 
-  it("applies all entries before one with a missing key once the log is unblocked", async () => {
+  it("applies them once their author is admitted, up to the first entry whose key is missing", async () => {
     const { author, reader, replica, gate, epoch, lacking } = await lockedFarAhead();
     gate.isIn = true;
     // As when another log's entry admits the author, with no notification of new keys.

@@ -135,7 +135,7 @@ class World {
 
 const say = (text: string) => () => [{ kind: 0x7f, payload: new TextEncoder().encode(text) }];
 
-describe("replicas through a relay", () => {
+describe("devices that sync through a relay", () => {
   it("apply each other's entries in causal order, and learn of delivery from vector clocks", async () => {
     const world = new World();
     const space = await newSpace(world.suite, world.env.random);
@@ -191,7 +191,7 @@ describe("replicas through a relay", () => {
     expect(b.sentTo).toBe(1);
   });
 
-  it("receive entries that another relay commits while theirs is loading the space", async () => {
+  it("receive an entry that another relay stores while their own relay is still loading the space", async () => {
     const world = new World();
     const space = await newSpace(world.suite, world.env.random);
     const [a, b] = [(await world.device(space)).tab(), (await world.device(space)).tab()];
@@ -220,7 +220,7 @@ describe("replicas through a relay", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("let a second tab become the leader, and block the old leader's writes", async () => {
+  it("let a second tab take over syncing from the first, without applying any entry twice", async () => {
     const world = new World();
     const space = await newSpace(world.suite, world.env.random);
     const device = await world.device(space);
@@ -243,7 +243,7 @@ describe("replicas through a relay", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("stay the leader when the disk recovers while entries are being applied", async () => {
+  it("keep syncing in the same tab when a full disk recovers while entries are being applied", async () => {
     const world = new World();
     const space = await newSpace(world.suite, world.env.random);
     const kv = new MemoryDisk(deviceStores).open();

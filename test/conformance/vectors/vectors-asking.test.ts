@@ -52,7 +52,7 @@ const place = {
 };
 const answerSecret = fieldOf(vector.request.plain, "answer secret");
 
-it("an approval link and the members derive the same space for join requests", async () => {
+it("an invite link that needs approval carries the keys that members use for join requests, as in the golden vector", async () => {
   const token = { code: fromHex(vector.code), secret: fromHex(vector.secret) };
   const preview = await openPreview(suite, token, fromHex(vector.preview.bytes));
   const desk = decodeDesk(bytesOf(vector.desk));

@@ -14,7 +14,7 @@ interface Vector {
 }
 
 it.each(loadVectors<Vector>("carried-signals.json"))(
-  "a forwarded signal matches the golden vector: $name",
+  "a peer-to-peer connection signal forwarded by another device matches the golden vector: $name",
   ({ bytes }) => {
     const field = (name: string) => fromHex(hexOf(bytes.filter(([each]) => each === name)));
     const code = encodeHandCode({

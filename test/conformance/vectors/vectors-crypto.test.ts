@@ -265,7 +265,7 @@ const sealerFrom = async (
 // Ours
 
 describe.each(suites)("our cipher suite in %s", (_, open) => {
-  it("derives the golden ids of members, devices, epochs and documents", async () => {
+  it("derives the golden ids of members, devices, encryption keys and documents", async () => {
     const { suite } = await open();
     const keysOf = (of: string) => ({
       signing: fieldOf(certificate("device certificate").bytes, `${of}Key`),
@@ -296,7 +296,7 @@ describe.each(suites)("our cipher suite in %s", (_, open) => {
     expect(automergeActor(seed)).toBe(vector.automergeActor);
   });
 
-  it("creates the golden certificates, and accepts them as a device's introduction", async () => {
+  it("creates the golden certificates, and verifies from them which member and device a log belongs to", async () => {
     const { suite, agreementPair } = await open();
     const ofDevice = certificate("device certificate");
     const ofReplica = certificate("replica certificate");
@@ -362,7 +362,7 @@ describe.each(suites)("our cipher suite in %s", (_, open) => {
   });
 
   it.each(named(registerNames))(
-    "derives the name of the register %s",
+    "derives the name of a device's signed value: %s",
     async (name, { firstKey, tag }) => {
       const { suite } = await open();
       const keyring = new Keyring(suite, spaceTag(new Uint8Array(16)), fromHex(firstKey));
@@ -370,20 +370,23 @@ describe.each(suites)("our cipher suite in %s", (_, open) => {
     },
   );
 
-  it.each(named(registers))("encrypts and decrypts the register %s", async (_name, vector) => {
-    const { suite } = await open();
-    const space = toHex(fieldOf(vector.bytes, "spaceTag"));
-    const sealer = await sealerFrom(suite, space, vector.epochKey, vector.replicaKey);
-    const plain = fromHex(vector.plain);
-    const register = await sealRegister(sealer, {
-      name: registerName(fieldOf(vector.bytes, "name")),
-      number: Number.parseInt(toHex(fieldOf(vector.bytes, "number")), 16),
-      nonce: fieldOf(vector.bytes, "nonce"),
-      plain,
-    });
-    expect(toHex(register.bytes)).toBe(hexOf(vector.bytes));
-    expect(await openRegister(sealer.keyring, bytesOf(vector.bytes))).toEqual(plain);
-  });
+  it.each(named(registers))(
+    "encrypts and decrypts a device's signed value: %s",
+    async (_name, vector) => {
+      const { suite } = await open();
+      const space = toHex(fieldOf(vector.bytes, "spaceTag"));
+      const sealer = await sealerFrom(suite, space, vector.epochKey, vector.replicaKey);
+      const plain = fromHex(vector.plain);
+      const register = await sealRegister(sealer, {
+        name: registerName(fieldOf(vector.bytes, "name")),
+        number: Number.parseInt(toHex(fieldOf(vector.bytes, "number")), 16),
+        nonce: fieldOf(vector.bytes, "nonce"),
+        plain,
+      });
+      expect(toHex(register.bytes)).toBe(hexOf(vector.bytes));
+      expect(await openRegister(sealer.keyring, bytesOf(vector.bytes))).toEqual(plain);
+    },
+  );
 
   it.each(named(whispers))(
     "encrypts and decrypts the ephemeral message %s",
@@ -531,27 +534,33 @@ describe("an independent OpenSSL implementation", () => {
     }
   });
 
-  it.each(named(registerNames))("reproduces the register name %s", (name, { firstKey, tag }) => {
-    const key = KDF(fromHex(firstKey), "skein/register-name/1", new TextEncoder().encode(name));
-    expect(hex(key.subarray(0, 16))).toBe(tag);
-  });
+  it.each(named(registerNames))(
+    "reproduces the name of a device's signed value: %s",
+    (name, { firstKey, tag }) => {
+      const key = KDF(fromHex(firstKey), "skein/register-name/1", new TextEncoder().encode(name));
+      expect(hex(key.subarray(0, 16))).toBe(tag);
+    },
+  );
 
-  it.each(named(registers))("reproduces the register %s", (_name, { bytes, ...vector }) => {
-    const context = concatBytes(fieldOf(bytes, "replicaId"), fieldOf(bytes, "name"));
-    const key = KDF(fromHex(vector.epochKey), "skein/register/1", context);
-    expect(hex(key)).toBe(vector.contentKey);
-    const whole = bytesOf(bytes);
-    const nonce = fieldOf(bytes, "nonce");
-    const body = AES256GCM(key, nonce, fromHex(vector.plain), whole.subarray(0, 82));
-    expect(hex(body)).toBe(hex(fieldOf(bytes, "body")));
-    expect(hex(H("skein/register-body/1", body))).toBe(hex(fieldOf(bytes, "bodyHash")));
-    const signature = S(
-      fromHex(vector.replicaKey.seed),
-      "skein/register/1",
-      whole.subarray(0, 114),
-    );
-    expect(hex(signature)).toBe(hex(fieldOf(bytes, "signature")));
-  });
+  it.each(named(registers))(
+    "reproduces a device's signed value: %s",
+    (_name, { bytes, ...vector }) => {
+      const context = concatBytes(fieldOf(bytes, "replicaId"), fieldOf(bytes, "name"));
+      const key = KDF(fromHex(vector.epochKey), "skein/register/1", context);
+      expect(hex(key)).toBe(vector.contentKey);
+      const whole = bytesOf(bytes);
+      const nonce = fieldOf(bytes, "nonce");
+      const body = AES256GCM(key, nonce, fromHex(vector.plain), whole.subarray(0, 82));
+      expect(hex(body)).toBe(hex(fieldOf(bytes, "body")));
+      expect(hex(H("skein/register-body/1", body))).toBe(hex(fieldOf(bytes, "bodyHash")));
+      const signature = S(
+        fromHex(vector.replicaKey.seed),
+        "skein/register/1",
+        whole.subarray(0, 114),
+      );
+      expect(hex(signature)).toBe(hex(fieldOf(bytes, "signature")));
+    },
+  );
 
   it.each(named(whispers))("reproduces the ephemeral message %s", (_name, { bytes, ...vector }) => {
     const context = concatBytes(fieldOf(bytes, "from"), fieldOf(bytes, "nonce"));

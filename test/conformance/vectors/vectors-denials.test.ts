@@ -16,17 +16,17 @@ it.each([
   ["revoked", 1],
   ["provisional", 2],
   ["outdated", 3],
-] as const)("encodes the key denial %s as byte %i", (reason, byte) => {
+] as const)("encodes '%s', a reason for denying keys to a device, as byte %i", (reason, byte) => {
   expect(denialGrant({ device, reason })).toEqual(grantOf(byte));
   expect(denialsAmong([grantOf(byte)])).toEqual([{ device, reason }]);
 });
 
-it("decodes no other key grant as a denial", () => {
+it("no other payload is decoded as a reason for denying keys to a device", () => {
   const others = Array.from({ length: 252 }, (_, at) => grantOf(4 + at));
   expect(denialsAmong([grantOf(), grantOf(0), grantOf(1, 1), ...others])).toEqual([]);
 });
 
-it("a features register has the documented encoding", () => {
+it("a device's list of supported features has the documented encoding", () => {
   const names = ["revocation", "ranks"].map((name) => new TextEncoder().encode(name));
   const bytes = encodeItems(names);
   expect(toHex(bytes)).toBe("01020a7265766f636174696f6e0572616e6b73");

@@ -48,13 +48,13 @@ beforeAll(() => {
 describe.each(updates.map((vector) => [vector.name, vector] as const))("%s", (_, vector) => {
   const { client, bytes, update } = vector;
 
-  it("encodes to the golden interned update", () => {
+  it("converts from a Yjs update to the golden bytes of Skein's compact format", () => {
     const interned = internUpdate(bytesOf(update), client);
     if (interned instanceof Malformed) throw interned;
     expect(toHex(interned)).toBe(hexOf(bytes));
   });
 
-  it("decodes from the golden interned update", () => {
+  it("converts from Skein's compact format back to the golden Yjs update", () => {
     const resolved = resolveUpdate(bytesOf(bytes), client);
     if (resolved instanceof Malformed) throw resolved;
     expect(toHex(joinUpdates(client, [resolved]))).toBe(hexOf(update));
@@ -72,7 +72,7 @@ it("the golden updates produce the expected note", () => {
 
 const general = documentId(fromHex("fe".repeat(8)));
 
-it("a new catalog matches the golden bytes", () => {
+it("a new catalog (the list of notes and channels) matches the golden bytes", () => {
   const [genesis] = changes;
   expect(toHex(catalogGenesis.change)).toBe(genesis?.change);
   const { view } = new Catalog({ general });
@@ -80,7 +80,7 @@ it("a new catalog matches the golden bytes", () => {
   expect(view).toMatchObject(genesis?.shows ?? {});
 });
 
-it("the golden changes produce the expected catalog", () => {
+it("the golden changes produce the expected catalog of notes and channels", () => {
   const catalog = new Catalog({ general });
   for (const { actor, hash, change, shows } of changes.slice(1)) {
     const { outcomes } = catalog.apply([{ actor, change: fromHex(change) }]);

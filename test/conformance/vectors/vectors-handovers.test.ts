@@ -42,7 +42,7 @@ const pairOf = ({ secret }: SecretVector) =>
   nobleSuite({ bytes: () => fromHex(secret), fraction: () => 0 }).newAgreementPair();
 
 describe.each(vectors.map((vector) => [vector.name, vector] as const))(
-  "key handover: %s",
+  "keys sent to another device: %s",
   (_, vector) => {
     const { recipient, ephemeral } = vector;
     const place = {
@@ -50,7 +50,7 @@ describe.each(vectors.map((vector) => [vector.name, vector] as const))(
       from: replicaId(fromHex(vector.from)),
     };
 
-    it("is encrypted to one device, and bound to its context", () => {
+    it("encrypt to the golden ciphertext, which authenticates the space and the sender", () => {
       const shared = X25519(fromHex(ephemeral.secret), fromHex(recipient.public));
       const key = KDF(shared, "skein/sealed/1", fromHex(ephemeral.public + recipient.public));
       const aad = fromHex(vector.space + vector.from);
@@ -58,7 +58,7 @@ describe.each(vectors.map((vector) => [vector.name, vector] as const))(
       expect(toHex(sealed)).toBe(vector.sealed);
     });
 
-    it("round-trips to the golden bytes, and only its recipient can decrypt it", async () => {
+    it("round-trip to the golden bytes, and only their recipient can decrypt them", async () => {
       const bytes = bytesOf(vector.register);
       const handovers = decodeHandovers(bytes);
       if (isMalformed(handovers)) throw handovers;
@@ -100,7 +100,7 @@ describe.each(vectors.map((vector) => [vector.name, vector] as const))(
   },
 );
 
-it("rejects a malformed key handover without throwing", () => {
+it("rejects a malformed message of keys for another device without throwing", () => {
   const [vector] = vectors;
   const bytes = bytesOf(vector?.register ?? []);
   for (let length = 0; length < bytes.length; length += 7) {

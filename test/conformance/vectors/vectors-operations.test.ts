@@ -202,7 +202,7 @@ function rewritten(raw: RawOperation): RawOperation {
   return encodeMembershipOperation(op);
 }
 
-it("a founder's first entry makes them a member", async () => {
+it("the golden first entry of a space admits the space's creator and sets its name", async () => {
   const [genesis] = loadVectors<AdmissionVector>("admissions.json");
   const [first] = rumours;
   if (genesis === undefined || first === undefined) throw new Error("vectors are missing");
@@ -260,7 +260,7 @@ describe.each(rumours.map((vector) => [vector.name, vector] as const))(
 );
 
 describe.each(loadVectors<IntroductionVector>("introductions.json"))("$name", (vector) => {
-  it("has the same encoding in a register as in a log entry", () => {
+  it("decodes to the expected operation and dependencies, and encodes back to the golden bytes", () => {
     const { deps, lamport, document } = vector.value;
     const plain = decodeIntroduction(bytesOf(vector.bytes));
     if (isMalformed(plain)) throw plain;

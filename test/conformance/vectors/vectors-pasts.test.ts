@@ -51,7 +51,7 @@ it("note history round-trips to the golden bytes", () => {
   expect(toHex(encodeHistories(value))).toBe(toHex(bytesOf(pasts?.bytes ?? [])));
 });
 
-it("the history's index and its register round-trip to the golden bytes", () => {
+it("the index of note history, and the published reference to it, round-trip to the golden bytes", () => {
   const packs = read(index, decodeHistoryIndex);
   expect(inJson(packs)).toEqual(index?.value);
   expect(toHex(encodeHistoryIndex(packs))).toBe(toHex(bytesOf(index?.bytes ?? [])));

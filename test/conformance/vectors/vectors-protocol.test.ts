@@ -470,7 +470,7 @@ describe.each(load<EntriesVector>("entries.json"))("the log: $name", (vector) =>
     expect(chainHashes(openSsl, space, hollowed, zeroHash).map(toHex)).toEqual(hashes);
   });
 
-  it("is signed at its head", async () => {
+  it("has the golden signature over its last entry's hash", async () => {
     const message = hexOf(vector.head.message);
     const last = fromHex(hashes.at(-1) ?? "");
     expect(toHex(headMessage(space, replica, hashes.length, last))).toBe(message);
@@ -491,7 +491,7 @@ describe.each(load<EntriesVector>("entries.json"))("the log: $name", (vector) =>
     }
   });
 
-  it("decrypts to the expected content with the keys of its replica and writer session", () => {
+  it("decrypts to the expected content with a key derived as documented", () => {
     const context = vector.replica + vector.sessionNonce;
     expect(derive(vector.epochKey, "skein/log/1", context)).toBe(vector.contentKey);
     for (const { seq, plain, aeadNonce, body, header } of vector.entries) {
@@ -513,43 +513,46 @@ interface SealedVector {
   readonly bytes: readonly Field[];
 }
 
-describe.each(load<SealedVector>("registers.json"))("the register $name", (vector) => {
-  const { bytes } = vector;
-  const aad = hexOf(without(bytes, 3));
-  const header = hexOf(without(bytes, 2));
-  const body = field(bytes, "body");
+describe.each(load<SealedVector>("registers.json"))(
+  "a device's signed value (register): $name",
+  (vector) => {
+    const { bytes } = vector;
+    const aad = hexOf(without(bytes, 3));
+    const header = hexOf(without(bytes, 2));
+    const body = field(bytes, "body");
 
-  it("has the documented byte layout", () => {
-    const parts = taken(parseRegister(bytesOf(bytes)));
-    expect(toHex(encodeRegister(parts))).toBe(hexOf(bytes));
-    expect(toHex(registerAad(parts, parts.body.length))).toBe(aad);
-    expect(toHex(registerHeader(parts, parts.body.length, parts.bodyHash))).toBe(header);
-    const { space, replica, name, number, epoch, nonce } = parts;
-    expect([space, replica, name, epoch]).toEqual(
-      ["spaceTag", "replicaId", "name", "epochId"].map((each) => field(bytes, each)),
-    );
-    expect(number).toBe(Number.parseInt(field(bytes, "number"), 16));
-    expect(toHex(nonce)).toBe(field(bytes, "nonce"));
-  });
+    it("has the documented byte layout", () => {
+      const parts = taken(parseRegister(bytesOf(bytes)));
+      expect(toHex(encodeRegister(parts))).toBe(hexOf(bytes));
+      expect(toHex(registerAad(parts, parts.body.length))).toBe(aad);
+      expect(toHex(registerHeader(parts, parts.body.length, parts.bodyHash))).toBe(header);
+      const { space, replica, name, number, epoch, nonce } = parts;
+      expect([space, replica, name, epoch]).toEqual(
+        ["spaceTag", "replicaId", "name", "epochId"].map((each) => field(bytes, each)),
+      );
+      expect(number).toBe(Number.parseInt(field(bytes, "number"), 16));
+      expect(toHex(nonce)).toBe(field(bytes, "nonce"));
+    });
 
-  it("is hashed, signed, encrypted and named with the documented labels", async () => {
-    expect(hash("skein/register-body/1", body)).toBe(field(bytes, "bodyHash"));
-    expect(signatureOf(vector.replicaKey, "skein/register/1", header)).toBe(
-      field(bytes, "signature"),
-    );
-    const name = field(bytes, "name");
-    const inUtf8 = toHex(new TextEncoder().encode(vector.name));
-    expect(derive(vector.epochKey, "skein/register-name/1", inUtf8).slice(0, 32)).toBe(name);
-    const context = field(bytes, "replicaId") + name;
-    expect(derive(vector.epochKey, "skein/register/1", context)).toBe(vector.contentKey);
-    expect(open(vector.contentKey, field(bytes, "nonce"), aad, body)).toBe(vector.plain);
+    it("is hashed, signed, encrypted and named with the documented labels", async () => {
+      expect(hash("skein/register-body/1", body)).toBe(field(bytes, "bodyHash"));
+      expect(signatureOf(vector.replicaKey, "skein/register/1", header)).toBe(
+        field(bytes, "signature"),
+      );
+      const name = field(bytes, "name");
+      const inUtf8 = toHex(new TextEncoder().encode(vector.name));
+      expect(derive(vector.epochKey, "skein/register-name/1", inUtf8).slice(0, 32)).toBe(name);
+      const context = field(bytes, "replicaId") + name;
+      expect(derive(vector.epochKey, "skein/register/1", context)).toBe(vector.contentKey);
+      expect(open(vector.contentKey, field(bytes, "nonce"), aad, body)).toBe(vector.plain);
 
-    const space = spaceTag(fromHex(field(bytes, "spaceTag")));
-    const publicKey = fromHex(vector.replicaKey.public);
-    const stored = taken(await verifyRegister(openSsl, space, publicKey, bytesOf(bytes)));
-    expect(toHex(stored.bodyHash)).toBe(field(bytes, "bodyHash"));
-  });
-});
+      const space = spaceTag(fromHex(field(bytes, "spaceTag")));
+      const publicKey = fromHex(vector.replicaKey.public);
+      const stored = taken(await verifyRegister(openSsl, space, publicKey, bytesOf(bytes)));
+      expect(toHex(stored.bodyHash)).toBe(field(bytes, "bodyHash"));
+    });
+  },
+);
 
 describe.each(load<SealedVector & { readonly aeadNonce: string }>("whispers.json"))(
   "the ephemeral message: $name",

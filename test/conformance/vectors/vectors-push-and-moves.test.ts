@@ -33,7 +33,7 @@ const suite = nobleSuite({ bytes: () => ephemeralSeed.slice(), fraction: () => 0
 const space = spaceTag(ascending(0, 16));
 const replica = replicaId(ascending(0x10, 16));
 
-it("signs and parses a member proof", async () => {
+it("signs and parses the proof of membership that a device shows to a relay", async () => {
   const origin = "https://relay.example";
   const sponsor = spaceTag(ascending(0x20, 16));
   const expected = toHex(S(seed, "skein/member-proof/1", bytes(text(origin), sponsor, space)));
@@ -102,7 +102,7 @@ it.each([
   expect(amendmentOf(expected)).toEqual(erase);
 });
 
-it("encodes and decodes the notice of a move to another relay", async () => {
+it("encodes and decodes an owner's announcement that a space has moved to another relay", async () => {
   const [first, second, to] = ["https://a.example", "https://b.example", "https://c.example"];
   const written: RawOperation[] = [];
   const stored = () =>

@@ -33,7 +33,7 @@ async function firstRun(...lamports: number[]) {
   return runs[0]!;
 }
 
-it("derives the session nonce from the head, key, time, snapshot and entries", async () => {
+it("rewritten unsent entries get a nonce derived from the previous entry's hash, the key, time, snapshot and original entries", async () => {
   const input = [
     base.hash,
     bytesOfId(keyring.current),
@@ -46,6 +46,6 @@ it("derives the session nonce from the head, key, time, snapshot and entries", a
   expect((await firstRun(5)).entries[0]?.writer).toEqual({ kind: "opens", nonce });
 });
 
-it("signs an entry identically whatever a copy wrote after it", async () => {
+it("a rewritten unsent entry has the same bytes and signature whether or not more entries follow it", async () => {
   expect(await firstRun(5, 99)).toEqual(await firstRun(5));
 });

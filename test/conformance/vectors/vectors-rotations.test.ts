@@ -60,7 +60,7 @@ describe.each(vectors)("key rotation: $name", (vector) => {
   const bytes = bytesOf(vector.record);
   const space = spaceTag(fieldOf(vector.record, "space tag"));
 
-  it("binds the content key to the certificate", () => {
+  it("has a certificate whose salt is derived from the new content key", () => {
     expect(saltOf(suite, contentKey)).toEqual(fieldOf(vector.certificate, "salt"));
   });
 
@@ -93,7 +93,7 @@ describe.each(vectors)("key rotation: $name", (vector) => {
     expect(toHex(again ?? new Uint8Array())).toBe(hexOf(vector.record));
   });
 
-  it("can be requested by a device that was left out", () => {
+  it("has a request for missed keys that round-trips to the golden bytes", () => {
     const plea = decodeWhisperContent(bytesOf(vector.plea));
     const before = parseAccessCertificate(fromHex(vector.before));
     if (isMalformed(plea) || plea.kind !== "plea" || isMalformed(before))
@@ -103,7 +103,7 @@ describe.each(vectors)("key rotation: $name", (vector) => {
     expect(toHex(encodeWhisperContent(plea))).toBe(hexOf(vector.plea));
   });
 
-  it("is combined with a concurrent rotation", () => {
+  it("yields the golden combined key when another rotation happens concurrently", () => {
     const epochs = new Epochs(suite);
     const other = fromHex(vector.other);
     for (const [seq, key] of [contentKey, other].entries()) {

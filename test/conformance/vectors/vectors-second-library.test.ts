@@ -124,47 +124,53 @@ it.each(all("objects.json"))("OpenSSL reproduces an encrypted object: %s", (_nam
   }
 });
 
-it.each(all("rotations.json"))("OpenSSL reproduces the vector: %s", (_name, vector) => {
-  const [before, now] = (vector["contentKeys"] as readonly string[]).map(raw);
-  const certificate = vector["certificate"] as readonly Field[];
-  const record = vector["record"] as readonly Field[];
-  if (before === undefined || now === undefined) throw new Error("two content keys");
-  const salt = H("skein/content-key", now).subarray(0, 16);
-  expect(salt).toEqual(Buffer.from(fieldOf(certificate, "salt")));
-  const signature = S(raw(vector["adminSeed"]), "skein/rotation/1", signed(record));
-  expect(signature.toString("hex")).toBe(signatureOf(record));
-  const hash = H("skein/access-certificate", signed(certificate));
-  const sealed = Buffer.from(fieldOf(record, "sealed"));
-  // The length is followed by a nonce and the ciphertext.
-  const nonce = sealed.subarray(2, 14);
-  const plain = bytesOf(vector["plain"] as readonly Field[]);
-  const box = AES256GCM(
-    KDF(before, "skein/rotation-box/1", hash),
-    nonce,
-    plain,
-    fieldOf(record, "space tag"),
-  );
-  expect(sealed.subarray(14)).toEqual(box);
-  const keys = [now, raw(vector["other"])].toSorted((a, b) => a.compare(b));
-  expect(H("skein/joined-content-keys", Buffer.concat(keys)).toString("hex")).toBe(
-    vector["joined"],
-  );
-});
+it.each(all("rotations.json"))(
+  "OpenSSL reproduces a key rotation's signature, ciphertext and combined key: %s",
+  (_name, vector) => {
+    const [before, now] = (vector["contentKeys"] as readonly string[]).map(raw);
+    const certificate = vector["certificate"] as readonly Field[];
+    const record = vector["record"] as readonly Field[];
+    if (before === undefined || now === undefined) throw new Error("two content keys");
+    const salt = H("skein/content-key", now).subarray(0, 16);
+    expect(salt).toEqual(Buffer.from(fieldOf(certificate, "salt")));
+    const signature = S(raw(vector["adminSeed"]), "skein/rotation/1", signed(record));
+    expect(signature.toString("hex")).toBe(signatureOf(record));
+    const hash = H("skein/access-certificate", signed(certificate));
+    const sealed = Buffer.from(fieldOf(record, "sealed"));
+    // The length is followed by a nonce and the ciphertext.
+    const nonce = sealed.subarray(2, 14);
+    const plain = bytesOf(vector["plain"] as readonly Field[]);
+    const box = AES256GCM(
+      KDF(before, "skein/rotation-box/1", hash),
+      nonce,
+      plain,
+      fieldOf(record, "space tag"),
+    );
+    expect(sealed.subarray(14)).toEqual(box);
+    const keys = [now, raw(vector["other"])].toSorted((a, b) => a.compare(b));
+    expect(H("skein/joined-content-keys", Buffer.concat(keys)).toString("hex")).toBe(
+      vector["joined"],
+    );
+  },
+);
 
-it.each(all("linking.json"))("OpenSSL reproduces the vector: %s", (_name, vector) => {
-  const fields = (name: string) => vector[name] as readonly Field[];
-  const reveal = Buffer.from(bytesOf(fields("reveal").slice(2)));
-  const commitment = H("skein/linking-commitment/1", reveal);
-  expect(commitment).toEqual(Buffer.from(fieldOf(fields("commit"), "commitment")));
-  const said = ["commit", "answer", "reveal"].map((name) => bytesOf(fields(name)));
-  const transcript = H("skein/linking/1", Buffer.concat([raw(vector["space"]), ...said]));
-  expect(transcript.toString("hex")).toBe(vector["transcript"]);
-  const digits = transcript.readUIntBE(0, 6) % 1_000_000;
-  expect(`${digits}`.padStart(6, "0")).toBe(vector["digits"]);
+it.each(all("linking.json"))(
+  "OpenSSL reproduces the hashes and confirmation digits for linking a device: %s",
+  (_name, vector) => {
+    const fields = (name: string) => vector[name] as readonly Field[];
+    const reveal = Buffer.from(bytesOf(fields("reveal").slice(2)));
+    const commitment = H("skein/linking-commitment/1", reveal);
+    expect(commitment).toEqual(Buffer.from(fieldOf(fields("commit"), "commitment")));
+    const said = ["commit", "answer", "reveal"].map((name) => bytesOf(fields(name)));
+    const transcript = H("skein/linking/1", Buffer.concat([raw(vector["space"]), ...said]));
+    expect(transcript.toString("hex")).toBe(vector["transcript"]);
+    const digits = transcript.readUIntBE(0, 6) % 1_000_000;
+    expect(`${digits}`.padStart(6, "0")).toBe(vector["digits"]);
 
-  // The space in which the devices meet.
-  expect(tagOfSecret(raw(vector["secret"]), "skein/linking-space/1")).toBe(vector["space"]);
-});
+    // The space in which the devices meet.
+    expect(tagOfSecret(raw(vector["secret"]), "skein/linking-space/1")).toBe(vector["space"]);
+  },
+);
 
 it("OpenSSL derives an approval link's space for join requests", () => {
   const vector = first("asking.json");
@@ -201,14 +207,17 @@ it("OpenSSL derives the address of a Yjs room", () => {
   expect(addressOfRoom("garden")).toBe(address.toString("hex"));
 });
 
-it.each(all("founders.json"))("OpenSSL reproduces the vector: %s", (_name, vector) => {
-  const [adminKey, founder] = [raw(vector["adminKey"]), raw(vector["founder"])];
-  const mark = H("skein/founder/1", adminKey).subarray(0, 4);
-  const name = H("skein/founder/1", Buffer.concat([adminKey, founder])).subarray(0, 12);
-  expect(Buffer.concat([mark, name]).toString("hex")).toBe(vector["salt"]);
-  const salt = saltOfFounder(suite, adminKey, memberId(founder));
-  expect(Buffer.from(salt).toString("hex")).toBe(vector["salt"]);
-});
+it.each(all("founders.json"))(
+  "OpenSSL reproduces the salt that ties a space to its creator: %s",
+  (_name, vector) => {
+    const [adminKey, founder] = [raw(vector["adminKey"]), raw(vector["founder"])];
+    const mark = H("skein/founder/1", adminKey).subarray(0, 4);
+    const name = H("skein/founder/1", Buffer.concat([adminKey, founder])).subarray(0, 12);
+    expect(Buffer.concat([mark, name]).toString("hex")).toBe(vector["salt"]);
+    const salt = saltOfFounder(suite, adminKey, memberId(founder));
+    expect(Buffer.from(salt).toString("hex")).toBe(vector["salt"]);
+  },
+);
 
 it("OpenSSL reproduces the safety numbers", () => {
   const digitsOf = (of: Uint8Array): string => {
@@ -237,7 +246,7 @@ it("OpenSSL reproduces the safety numbers", () => {
   expect(digitsOf(whole)).toBe(list["digits"]);
 });
 
-it("OpenSSL reproduces snapshot digests and channel split points", () => {
+it("OpenSSL reproduces a snapshot's digests, and the points where it splits a channel's messages into parts", () => {
   const named = new Map(all("snapshots.json"));
   for (const name of ["messages", "operations", "sessions"]) {
     const part = named.get(name);
@@ -296,14 +305,14 @@ it("OpenSSL derives the key of a backup", () => {
   expect(sealed).toEqual(Buffer.from(fieldOf(vector["pieces"] as readonly Field[], "sealed")));
 });
 
-it("a program's document is identified by its name in NFC", () => {
+it("an SDK document's id is a hash of its space and its Unicode-normalised name", () => {
   const tag = Buffer.alloc(16, 7);
   const hash = H("skein/named-document/1", Buffer.concat([tag, text("caf\u00e9")]));
   const core = { device: { suite }, tag: spaceTag(tag) };
   expect(documentNamed(core as never, "cafe\u0301")).toBe(documentId(hash.subarray(0, 8)));
 });
 
-it("a key checkpoint signs its certificate's hash and its bridges", async () => {
+it("OpenSSL reproduces a key checkpoint's signature over a certificate hash and the attached certificates", async () => {
   const [seed, hash] = [Buffer.alloc(32, 1), Buffer.alloc(32, 2)];
   const [bytes, bridge] = [Buffer.alloc(214, 3), Buffer.alloc(214, 4)];
   const signer = nobleSuite({ bytes: (length) => new Uint8Array(length), fraction: () => 0 });
@@ -313,13 +322,13 @@ it("a key checkpoint signs its certificate's hash and its bridges", async () => 
   expect(Buffer.from(payload)).toEqual(Buffer.concat(fields));
 });
 
-it("a relay finds a remembered certificate under a hash of its hash", async () => {
+it("a relay recognises a previously accepted certificate by the lookup key that OpenSSL derives", async () => {
   const [store, tag, hash] = [new MemoryRelayStore(), spaceTag(Buffer.alloc(16)), Buffer.alloc(32)];
   await store.putMarkers(tag, [H("skein/accepted-certificate/1", hash)]);
   expect(await isRemembered({ suite, store }, tag, hash)).toBe(true);
 });
 
-it("a key reply signs its recipient and its rotation", async () => {
+it("OpenSSL's signature verifies for a reply that sends new keys to one device", async () => {
   const [seed, to, rotation] = [Buffer.alloc(32, 1), Buffer.alloc(16, 2), raw("aabb")];
   const signature = S(seed, "skein/key-reply/1", Buffer.concat([raw("08"), to, raw("02aabb")]));
   const statement = keyReplyStatement({ to: replicaId(to), rotation });
@@ -328,7 +337,7 @@ it("a key reply signs its recipient and its rotation", async () => {
   );
 });
 
-it("a command that restores entries signs all of its fields", async () => {
+it("OpenSSL's signature verifies for the relay command that restores erased entries", async () => {
   const [seed, tag, log] = [Buffer.alloc(32, 1), Buffer.alloc(16, 2), Buffer.alloc(16, 3)];
   const fields = Buffer.concat([raw("0601"), tag, log, raw("020501aa0202bbcc")]);
   const bodies = [
@@ -378,7 +387,7 @@ it("every cryptographic label in the protocol and the code has an OpenSSL test",
   expect([...labels].filter((label) => !has(label)).toSorted()).toEqual([]);
 });
 
-it("signs the same bytes for a command that retires replicas", async () => {
+it("OpenSSL's signature verifies for the relay command that retires former devices", async () => {
   const [seed, tag] = [Buffer.alloc(32, 1), Buffer.alloc(16, 2)];
   const [name, log] = [Buffer.alloc(16, 3), Buffer.alloc(16, 4)];
   const fields = Buffer.concat([raw("0501"), tag, raw("010201"), name, raw("01"), log]);

@@ -143,7 +143,7 @@ describe("a snapshot matches the golden vectors for", () => {
     expect(toHex(partDigest(suite, bytesOf(bytes)))).toBe(digest);
   });
 
-  it("the nonces of writer sessions", () => {
+  it("the nonces from which each log's encryption keys are derived", () => {
     const { value, bytes, digest } = named<ContentVector<SessionsVector>>("sessions");
     const sessions = new Map(
       value.map(({ replica, sessions: nonces }) => [
@@ -178,7 +178,7 @@ describe("a snapshot matches the golden vectors for", () => {
     ]);
   });
 
-  it("a manifest that names a branch, and its canonical digest", () => {
+  it("a manifest that lists a log split off after a fork, and its canonical digest", () => {
     const {
       branch,
       bytes,
@@ -198,7 +198,7 @@ describe("a snapshot matches the golden vectors for", () => {
     expect(log?.branch?.parent).toBe(signer);
   });
 
-  it("a channel's split points", async () => {
+  it("the points where a channel's messages are split into parts", async () => {
     const { replica, index, seqsTo, boundaries } = named<{
       readonly replica: string;
       readonly index: number;

@@ -47,7 +47,7 @@ it("a device revocation has the documented encoding", async () => {
   expect(await verifyRevocation(suite, proof.slice(1))).toBeUndefined();
 });
 
-it("an ownership charter has the documented encoding", async () => {
+it("the signed statement that names a space's primary owner has the documented encoding", async () => {
   const space = spaceTag(Buffer.alloc(16, 5));
   const terms = `02${member}01${member}01${hash}`;
   const signature = S(seed, "skein/charter/1", Buffer.from(space + terms, "hex"));
@@ -59,7 +59,7 @@ it("an ownership charter has the documented encoding", async () => {
   );
 });
 
-it("an invite policy and the flag for ranked owners have the documented encoding", () => {
+it("the owners-only invite setting and the flag that a space has a primary owner have the documented encoding", () => {
   expectBytes(
     { kind: "policy", ownersOnly: true, members: [member], entries: [hash] },
     0x1e,

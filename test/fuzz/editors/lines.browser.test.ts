@@ -404,7 +404,7 @@ it("a table row that is fully merged into the row above is kept, also after undo
   expect(cellsOf(ben)).toEqual([["a1a2b1b2"], [], ["c1", "c2"]]);
 });
 
-it("typing in a row that a concurrent edit recovered keeps its cells as displayed", async () => {
+it("typing in a deleted table row that another user's edit brought back puts the text in the intended cell", async () => {
   const [ana, ben] = await beginTable();
   caretIn(ana.editor.editor, "b2", 0);
   ana.editor.editor.commands.deleteColumn();
@@ -420,7 +420,7 @@ it("typing in a row that a concurrent edit recovered keeps its cells as displaye
   expect(cellsOf(ana)[1]).toEqual(["a", "late"]);
 });
 
-it("a cell deleted from a row that a concurrent edit recovered stays deleted", async () => {
+it("a column can be deleted from a deleted table that another user's edit brought back", async () => {
   const [ana, ben] = await beginTable();
   caretIn(ana.editor.editor, "b1", 0);
   ana.editor.editor.commands.deleteTable();

@@ -57,7 +57,7 @@ describe.each(cases)("concurrent edits: %s against %s", (one, other, result, rea
     [other, one],
   ] as const;
 
-  it("merges on two upgraded devices, and copies read the same", () => {
+  it("merge to the expected content in either order, also in duplicated and exported copies of the note", () => {
     for (const [first, second] of orders) {
       const [ana] = merged(first, second);
       expect(read(ana.shown)).toBe(result);
@@ -70,18 +70,21 @@ describe.each(cases)("concurrent edits: %s against %s", (one, other, result, rea
     }
   });
 
-  it.each([5, 6])("merges when either edit was stored in schema %i", (schema) => {
-    const stored = fixture(schema);
-    for (const [late, own] of orders) {
-      const writer = new Writer(10, stored("note"));
-      edits[own](writer);
-      writer.receive(stored(late));
-      expect(read(writer.shown)).toBe(result);
-    }
-  });
+  it.each([5, 6])(
+    "merge to the expected content when either edit was saved in note format %i",
+    (schema) => {
+      const stored = fixture(schema);
+      for (const [late, own] of orders) {
+        const writer = new Writer(10, stored("note"));
+        edits[own](writer);
+        writer.receive(stored(late));
+        expect(read(writer.shown)).toBe(result);
+      }
+    },
+  );
 });
 
-it("opens an old note unchanged, and raises its schema only for a new structure", () => {
+it("an old note opens unchanged, and its format version rises only when rows, columns or nesting change", () => {
   const [ana] = pair();
   expect(ana.shown.toJSON()).toEqual(new Writer(1).start(...note).shown.toJSON());
   expect(ana.doc.store.clients.has(10)).toBe(false);
@@ -101,8 +104,8 @@ it("opens an old note unchanged, and raises its schema only for a new structure"
   }
 });
 
-describe("a deleted column that a concurrent edit recovered", () => {
-  it("gets its other values back by undo", () => {
+describe("a deleted table column that another user's concurrent edit brought back", () => {
+  it("gets the values of its other cells back when the deletion is undone", () => {
     const [ana] = merged("delete Count", "append boxes");
     ana.editor.commands.undo();
     expect(tableIn(ana.shown)).toBe("Item|Count|Price / Nails|40 boxes|3.10 / Glue|25|6.50");
@@ -116,7 +119,7 @@ describe("a deleted column that a concurrent edit recovered", () => {
   });
 });
 
-it("keeps the caret and two users' text in a cell that is not stored yet", () => {
+it("keeps both users' text when they type in the cell where a concurrently added row and column cross", () => {
   const [ana, ben] = merged("add Shop", "add Tape");
   for (const writer of [ana, ben]) writer.after("Tape").press("Tab");
   ben.type("B");
@@ -189,14 +192,17 @@ describe("content written without an editor", () => {
     return live(writer).content;
   }
 
-  it.each(cases)("merges: %s against %s", (one, other, result, read) => {
-    const [ana, ben] = pair();
-    live(ana).put(contentAfter(one), null);
-    expect(plainText(live(ana).content)).toBe(plainText(contentAfter(one)));
-    edits[other](ben);
-    sync(ana, ben);
-    expect(read(ana.shown)).toBe(result);
-  });
+  it.each(cases)(
+    "merges with a concurrent edit in an editor: %s against %s",
+    (one, other, result, read) => {
+      const [ana, ben] = pair();
+      live(ana).put(contentAfter(one), null);
+      expect(plainText(live(ana).content)).toBe(plainText(contentAfter(one)));
+      edits[other](ben);
+      sync(ana, ben);
+      expect(read(ana.shown)).toBe(result);
+    },
+  );
 
   it.each([
     [
@@ -208,14 +214,17 @@ describe("content written without an editor", () => {
     ["delete Price", "replace 6.50", "Item|Count|Price / Nails|40|3.10 / Glue|25|7"],
     ["delete Count", "replace 6.50", "Item|Price / Nails|3.10 / Glue|7"],
     ["add Shop", "delete Nails", "Item|Shop|Count|Price / Glue||25|6.50"],
-  ] as const)("merges with a published copy: %s against %s", (one, other, result) => {
-    const [ana] = pair();
-    live(ana).put(merge(contentAfter(), contentAfter(one), contentAfter(other)), null);
-    expect(tableIn(ana.shown)).toBe(result);
-  });
+  ] as const)(
+    "combines two edited copies of a table in a three-way merge: %s against %s",
+    (one, other, result) => {
+      const [ana] = pair();
+      live(ana).put(merge(contentAfter(), contentAfter(one), contentAfter(other)), null);
+      expect(tableIn(ana.shown)).toBe(result);
+    },
+  );
 
   it.each(taskCases)(
-    "merges a checkbox change with a published copy: %s against %s",
+    "combines two edited copies of a task list in a three-way merge: %s against %s",
     (one, other, result) => {
       const [ana] = pair();
       live(ana).put(merge(contentAfter(), contentAfter(one), contentAfter(other)), null);
@@ -227,7 +236,7 @@ describe("content written without an editor", () => {
     ["N|Qty / a|1", "N|Price / a|25", "N|Qty / a|17", "N|Price|Qty / a|25|17"],
     ["N|Qty / fig|7", "N|Qty / kiwi|9", "N|Qty / fig|7 old", "N|Qty / kiwi|9 / fig|7 old"],
   ])(
-    "does not apply a concurrent edit to replaced content: %s becomes %s",
+    "keeps a concurrently edited row or column beside its replacement: %s becomes %s",
     (base, mine, theirs, result) => {
       const read = (text: string) =>
         live(new Writer(1).start(table(...text.split(" / ").map((row) => row.split("|"))))).content;

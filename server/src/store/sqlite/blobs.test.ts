@@ -131,7 +131,7 @@ describe("a version 4 database with inline blobs", () => {
     database.close();
   });
 
-  test("keeps blob leases, and deletes blobs before or after they have moved", async () => {
+  test("deletes blobs on expiry or request, both before and after they have moved into files", async () => {
     for (const moved of [false, true]) {
       const { folder, store } = await openOld();
       if (moved) await moveOut(store);
