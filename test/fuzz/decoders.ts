@@ -113,7 +113,7 @@ import { toySuite } from "@skein/shared/simulated/toy-suite.ts";
 import { bytesOf, type Field, loadVectors } from "../support/vectors.ts";
 import { Broken, type Outcome, type TargetEntry } from "./target.ts";
 import { decodeAddedFile, encodeAddedFile } from "@skein/shared/space/space-file.ts";
-import { encodeRetirement, parseRetirement } from "@skein/shared/log/retirement.ts";
+import { encodeRetirement, parseRetirement } from "@skein/shared/protocol/retirement.ts";
 
 interface Decoder<Value> {
   readonly name: string;

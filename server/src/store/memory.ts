@@ -55,7 +55,7 @@ import {
   isAddressed,
   matchesInbox,
 } from "@skein/shared/log/addressed.ts";
-import { type RetiredGroup, RetiredReplicas } from "@skein/shared/log/retirement.ts";
+import { type RetiredGroup, RetiredReplicas } from "@skein/shared/protocol/retirement.ts";
 
 interface Space {
   certificate: StoredCertificate | undefined;

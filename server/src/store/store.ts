@@ -9,7 +9,7 @@ import type { LogStore, StoredRegister } from "@skein/shared/log/store.ts";
 import type { PutBlob } from "../blobs/blob-bytes.ts";
 import type { ReclaimScope } from "../blobs/leased-blobs.ts";
 import { type InboxFilter, isAddressed } from "@skein/shared/log/addressed.ts";
-import type { RetiredGroup } from "@skein/shared/log/retirement.ts";
+import type { RetiredGroup } from "@skein/shared/protocol/retirement.ts";
 
 /** @public */
 export type { PutBlob } from "../blobs/blob-bytes.ts";

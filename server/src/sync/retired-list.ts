@@ -12,7 +12,7 @@ import {
   encodeRetiredGroups,
   readRetiredGroups,
   RetiredReplicas,
-} from "@skein/shared/log/retirement.ts";
+} from "@skein/shared/protocol/retirement.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
 import type { RelayStore, StoredCertificate } from "../store/store.ts";

@@ -1,5 +1,5 @@
 /**
- * Applies an owner's list of retired replicas (shared/log/retirement.ts) to a room.
+ * Applies an owner's list of retired replicas (shared/protocol/retirement.ts) to a room.
  *
  * Invariants:
  * 1. The room holds and accepts no register that the list covers.
@@ -18,7 +18,7 @@ import {
   RetiredReplicas,
   type Retirement,
   retirementLabel,
-} from "@skein/shared/log/retirement.ts";
+} from "@skein/shared/protocol/retirement.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";

@@ -45,7 +45,7 @@ import { begin, takeOrder, unheldOf } from "./truncation.ts";
 import type { TaskSemaphore } from "../limits/task-semaphore.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
 import { Inboxes } from "./inboxes.ts";
-import { retirementVersion } from "@skein/shared/log/retirement.ts";
+import { retirementVersion } from "@skein/shared/protocol/retirement.ts";
 import { mayHaveRetired } from "./retired-list.ts";
 import { Retirements } from "./retirements.ts";
 

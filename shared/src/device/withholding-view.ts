@@ -1,11 +1,11 @@
 /**
- * Leaves retired registers (log/retirement.ts) out of a device's comparisons with one peer. The
+ * Leaves retired registers (protocol/retirement.ts) out of a device's comparisons with one peer. The
  * device still stores and accepts them. It includes those that the peer lists, so the digests match
  * even while the two disagree about who has left.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import { RegisterDigest } from "../log/digest.ts";
-import type { RetiredReplicas } from "../log/retirement.ts";
+import type { RetiredReplicas } from "../protocol/retirement.ts";
 import type { StoredRegister } from "../log/store.ts";
 import type { VersionRow } from "../protocol/messages.ts";
 import type { Holdings } from "../sync/holdings.ts";

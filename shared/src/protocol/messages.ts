@@ -242,7 +242,7 @@ export const capabilities = {
   beats: 8,
   /** A relay that stores addressed registers and understands `inbox`. */
   inboxes: 16,
-  /** Leaves the registers of retired replicas out of comparisons (log/retirement.ts). */
+  /** Leaves the registers of retired replicas out of comparisons (protocol/retirement.ts). */
   retirement: 32,
 } as const;
 

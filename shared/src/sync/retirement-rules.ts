@@ -1,4 +1,4 @@
-/** How the replicas of former members and revoked devices affect syncing (log/retirement.ts). */
+/** How the replicas of former members and revoked devices affect syncing (protocol/retirement.ts). */
 import type { ReplicaId } from "../id/id.ts";
 import type { Run } from "../log/entry.ts";
 import type { StoredRegister } from "../log/store.ts";

@@ -9,7 +9,7 @@ import {
   encodeRetirement,
   retirementLabel,
   retirementStatement,
-} from "@skein/shared/log/retirement.ts";
+} from "@skein/shared/protocol/retirement.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { DeviceWorld, retentionMs } from "../../support/device-world.ts";

@@ -33,7 +33,7 @@ import type { Entry } from "@skein/shared/log/entry.ts";
 import { saltOfFounder } from "@skein/shared/space/founder.ts";
 import { AES256GCM, ed25519PublicKey, H, KDF, S, x25519PublicKey } from "../../support/open-ssl.ts";
 import { bytesOf, type Field, fieldOf, hexOf, loadVectors } from "../../support/vectors.ts";
-import { retirementLabel, retirementStatement } from "@skein/shared/log/retirement.ts";
+import { retirementLabel, retirementStatement } from "@skein/shared/protocol/retirement.ts";
 
 interface Vector {
   readonly name: string;

@@ -4,7 +4,7 @@
  */
 import { WithholdingView } from "@skein/shared/device/withholding-view.ts";
 import { signerOf } from "@skein/shared/log/branch.ts";
-import { RetiredReplicas } from "@skein/shared/log/retirement.ts";
+import { RetiredReplicas } from "@skein/shared/protocol/retirement.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { capabilities } from "@skein/shared/protocol/messages.ts";
 import { currentOwners } from "@skein/shared/space/membership.ts";

@@ -2,7 +2,7 @@
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { namesOf, type RegisterTopic } from "@skein/shared/device/register-topics.ts";
 import type { RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
-import type { RetiredGroup } from "@skein/shared/log/retirement.ts";
+import type { RetiredGroup } from "@skein/shared/protocol/retirement.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { archivePagesMax } from "@skein/shared/space/key-pages.ts";
 import { displayName } from "@skein/shared/space/member.ts";

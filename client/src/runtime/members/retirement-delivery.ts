@@ -6,7 +6,7 @@ import {
   type RetiredReplicas,
   retirementLabel,
   retirementStatement,
-} from "@skein/shared/log/retirement.ts";
+} from "@skein/shared/protocol/retirement.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { capabilities, type VersionRow } from "@skein/shared/protocol/messages.ts";

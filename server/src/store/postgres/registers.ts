@@ -20,7 +20,7 @@ import { bigints, byteas, uuids } from "./values.ts";
 import { cappedCost, registerCost } from "../store.ts";
 import { chainsOf, wavesOf } from "../waves.ts";
 import { type InboxFilter, inboxLimits } from "@skein/shared/log/addressed.ts";
-import type { RetiredGroup } from "@skein/shared/log/retirement.ts";
+import type { RetiredGroup } from "@skein/shared/protocol/retirement.ts";
 
 type RegisterColumns = readonly [
   replica: Uint8Array,

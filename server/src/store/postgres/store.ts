@@ -72,7 +72,7 @@ import {
 import { Heartbeat } from "./heartbeat.ts";
 import { clearSponsor, sponsorSpace } from "./sponsors.ts";
 import type { InboxFilter } from "@skein/shared/log/addressed.ts";
-import type { RetiredGroup } from "@skein/shared/log/retirement.ts";
+import type { RetiredGroup } from "@skein/shared/protocol/retirement.ts";
 
 export interface PostgresOptions extends DatabaseOptions {
   readonly random?: Random;

@@ -6,7 +6,7 @@ import { cappedCost, mayGrow, registerCost, type SpaceBounds } from "../store.ts
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { addressedPrefix, type InboxFilter, inboxLimits } from "@skein/shared/log/addressed.ts";
 import { registerName } from "@skein/shared/id/id.ts";
-import { isInScope, type RetiredGroup } from "@skein/shared/log/retirement.ts";
+import { isInScope, type RetiredGroup } from "@skein/shared/protocol/retirement.ts";
 
 export interface RegisterRow {
   readonly replica: Uint8Array;

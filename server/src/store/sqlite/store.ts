@@ -60,7 +60,7 @@ import {
   type Sponsoring,
 } from "../store.ts";
 import type { InboxFilter } from "@skein/shared/log/addressed.ts";
-import type { RetiredGroup } from "@skein/shared/log/retirement.ts";
+import type { RetiredGroup } from "@skein/shared/protocol/retirement.ts";
 
 export interface SqliteOptions extends ThreadOptions {
   readonly env?: Env;

@@ -74,7 +74,7 @@ import type {
 } from "../store.ts";
 import type { StoredRoom, StoredSnapshot, YjsBatch } from "../yjs-store.ts";
 import type { InboxFilter } from "@skein/shared/log/addressed.ts";
-import type { RetiredGroup } from "@skein/shared/log/retirement.ts";
+import type { RetiredGroup } from "@skein/shared/protocol/retirement.ts";
 
 /** @public */
 export type { BaseRow, BegunRow, SplitOffRow, SplitRow } from "./cuts.ts";

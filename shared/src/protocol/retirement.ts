@@ -18,11 +18,11 @@ import {
   spaceTag,
   type SpaceTag,
 } from "../id/id.ts";
-import { limits } from "../protocol/limits.ts";
-import { isAddressed } from "./addressed.ts";
-import { signatureBytes } from "./entry.ts";
-import type { StoredRegister } from "./store.ts";
-import { readSuiteId, type SuiteId } from "./suite.ts";
+import { limits } from "./limits.ts";
+import { isAddressed } from "../log/addressed.ts";
+import { signatureBytes } from "../log/entry.ts";
+import type { StoredRegister } from "../log/store.ts";
+import { readSuiteId, type SuiteId } from "../log/suite.ts";
 
 export const retirementVersion = 5;
 export const retirementLabel = "skein/retirement/1";
