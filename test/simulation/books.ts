@@ -161,11 +161,12 @@ export class Books {
 
   /** Whether one of the simulated devices writes the log. */
   isHonest(replica: ReplicaId): boolean {
+    if (this.#ground.formerMembers?.has(replica) === true) return false;
     return this.#mistrusted === undefined || this.#devices.has(replica);
   }
 
   #honest(vector: VersionVector): VersionVector {
-    if (this.#mistrusted === undefined) return vector;
+    if (this.#mistrusted === undefined && this.#ground.formerMembers === undefined) return vector;
     return new Map([...vector].filter(([replica]) => this.isHonest(replica)));
   }
 
@@ -521,7 +522,7 @@ export class Books {
    * decrease.
    */
   receipts(tab: SimTab, replica: ReplicaId): void {
-    if (this.#hasForked) return;
+    if (this.#hasForked || this.#ground.formerMembers?.has(replica) === true) return;
     const subject = this.#devices.get(replica);
     if (subject === undefined) return this.#ground.violated("a register of nobody");
     const shown = this.#shownBy(tab.device);
@@ -623,6 +624,7 @@ export class Books {
   /** Checks that a store writes data only for known replicas. */
   stores(who: string, replica: ReplicaId): void {
     if (this.#devices.has(replica) || replica === this.#mistrusted) return;
+    if (this.#ground.formerMembers?.has(replica) === true) return;
     this.#ground.violated(`${who} stores something of a party that only ever sent rubbish`);
   }
 
@@ -710,7 +712,9 @@ export class Books {
 
   /** The entry's hash, as seen by the first device that applied it. */
   hashOf(replica: ReplicaId, seq: number): Uint8Array | undefined {
-    return this.#entriesOf(replica)[seq - 1]?.hash;
+    return (
+      this.#ground.formerMembers?.hashOf(replica, seq) ?? this.#entriesOf(replica)[seq - 1]?.hash
+    );
   }
 
   writeNamed(name: string): Write | undefined {

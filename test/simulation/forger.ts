@@ -36,6 +36,8 @@ import {
 } from "@skein/shared/space/rotation.ts";
 import { encodeUnheardWord } from "@skein/shared/space/unheard-word.ts";
 import type { HeldKeys } from "./sim-keys.ts";
+import { firstAndNewest } from "@skein/client/runtime/core/key-record.ts";
+import { limits } from "@skein/shared/protocol/limits.ts";
 
 /** The greatest certificate number. */
 const certificatesMax = 2 ** 32 - 1;
@@ -128,7 +130,9 @@ export class Forger {
     );
     return encodeWhisperContent({
       kind: "plea",
-      certificates: held.toReversed().map((each) => certificateHash(this.#suite, parsed(each))),
+      certificates: firstAndNewest(held, limits.certificatesMax)
+        .toReversed()
+        .map((each) => certificateHash(this.#suite, parsed(each))),
       operations: [...admission, ...words],
     });
   }

@@ -9,6 +9,7 @@ import type { FaultKind, Options } from "./options.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { Schedule } from "@skein/shared/simulated/schedule.ts";
 import { Trace } from "./trace.ts";
+import type { FormerMembers } from "./former-members.ts";
 
 const epochMs = 1_700_000_000_000;
 const none = Promise.resolve();
@@ -25,6 +26,7 @@ export class Ground {
   readonly frames = new Map<number, number>();
   readonly trace = new Trace();
   space!: NewSpace;
+  formerMembers: FormerMembers | undefined;
   /** Faults are injected only while this is true. */
   faulty = true;
 

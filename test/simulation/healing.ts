@@ -14,6 +14,10 @@ const healWithinMs = 45_000;
  */
 const forksHealWithinMs = 240_000;
 
+const refusalRetryMs = 60_000;
+/** The owner's list of former members races with the upload that ends each session. */
+const refusalsMax = 3;
+
 /** Starts the clock. Poll the result, which tells whether time is up. */
 export function healingDeadline(world: World): () => boolean {
   const { ground } = world;
@@ -24,11 +28,13 @@ export function healingDeadline(world: World): () => boolean {
     if (world.wires.some(({ halfOpen }) => halfOpen)) {
       healthyAtMs = Math.min(ground.nowMs, startMs + limits.deadAfterMs);
     }
+    // A relay that counts too many logs refuses devices, which retry after a minute.
+    const refusedMs = ground.formerMembers === undefined ? 0 : refusalsMax * refusalRetryMs;
     // What a relay committed just before it died is found when the others reread the store.
     const rereadMs = ground.fired.has("died before it told") ? relayLimits.lookEveryMs : 0;
     const isSlow = world.equivocator !== undefined || branchCount(world) > 1;
     const untilMs = isSlow ? startMs + forksHealWithinMs : healthyAtMs + healWithinMs;
-    return ground.nowMs >= untilMs + rereadMs;
+    return ground.nowMs >= untilMs + rereadMs + refusedMs;
   };
 }
 

@@ -269,6 +269,8 @@ class HostileParty extends Stranger {
     // A failing store disconnects all clients.
     const storeFails = this.ground.options.faults["relay disk failure"] > 0;
     if (attack.codes.includes(code) || (storeFails && code === codes.unavailable)) return;
+    // A relay at its log limit refuses a new log before it checks the signature.
+    if (this.ground.formerMembers !== undefined && code === codes.tooLarge) return;
     this.ground.violated(`${this.name}: it ended with ${code}`);
   }
 }

@@ -51,8 +51,9 @@ const threads =
     : Math.max(1, wholeNumber("threads", values.threads));
 const mix: Mix = {
   ...usualMix,
-  // Not in the usual mix, where it would change the pinned seeds.
+  // Not in the usual mix, where they would change the pinned seeds.
   inboxes: 0.25,
+  aged: 0.2,
   ...(values.docs ? { documents: 1 } : values.opaque ? { documents: 0 } : {}),
 };
 const say = values.json ? (_line: string) => {} : (line: string) => console.log(line);
@@ -91,6 +92,7 @@ const expected: readonly string[] = [
   "snapshot confirmed",
   "part came later",
   "order carried out",
+  "log limit passed",
   ...(values.opaque
     ? []
     : ["documents compared", "documents compacted", "snapshot met", "peer continued"]),

@@ -8,6 +8,7 @@ import type { World } from "./membership.ts";
 /** About ten rotations, or two replies to key requests. */
 export const agedRotationBytes = 24_000;
 const missedRotationsMax = 24;
+const reconnectMs = 250;
 
 /** Evidence that a seed has passed a limit. Each is recorded where it takes effect. */
 export const milestones = [
@@ -85,7 +86,9 @@ export class Ageing {
 
   /** Each refusal brings one rotation. */
   async #catchUp(device: Device): Promise<void> {
-    for (let count = 0; count < missedRotationsMax && !device.keys.isInside; count++)
+    for (let count = 0; count < missedRotationsMax && !device.keys.isInside; count++) {
       await device.visitRelay(1);
+      await this.#world.pass(reconnectMs);
+    }
   }
 }

@@ -297,7 +297,7 @@ export class World {
         for (let left = this.dice.between(0, 2); left > 0; left--) {
           if (device.person.cheats) await device.cheat();
           else await device.act();
-          await this.#pass(this.dice.between(0, 2_000));
+          await this.pass(this.dice.between(0, 2_000));
         }
       }
       for (const device of this.devices) {
@@ -308,7 +308,7 @@ export class World {
         if (this.dice.chance(0.4)) await device.visitRelay(this.dice.fraction());
         if (this.dice.chance(0.05)) device.keys.restart();
         if (!device.person.cheats && this.dice.chance(0.3)) await device.saySight();
-        await this.#pass(this.dice.between(0, 2_000));
+        await this.pass(this.dice.between(0, 2_000));
       }
       if (this.dice.chance(0.2)) await this.settle();
     }
@@ -326,7 +326,7 @@ export class World {
     const isWaiting = ({ keys, isHere }: Device): boolean =>
       isHere && keys.isInside && keys.held.seeds.role === "owner" && keys.hasUnloggedKeys;
     if (!this.honest.some(isWaiting)) return;
-    await this.#pass(unloggedKeysMs - quietMs);
+    await this.pass(unloggedKeysMs - quietMs);
     await this.settle();
   }
 
@@ -360,7 +360,7 @@ export class World {
     };
     if (link === undefined || !this.honest.some(isOwner)) return;
     // Owners wait a minute for an unknown log's introduction.
-    await this.#pass(60_000);
+    await this.pass(60_000);
     await this.settle();
     const person = await this.newPerson(true);
     const device = await this.newDevice(person, link.firstKeys);
@@ -372,7 +372,7 @@ export class World {
   }
 
   /** Advances time and runs due timers. */
-  async #pass(ms: number): Promise<void> {
+  async pass(ms: number): Promise<void> {
     this.stage.nowMs += ms;
     for (const { keys } of this.devices) keys.tick();
     await this.stage.calm();
@@ -398,7 +398,7 @@ export class World {
         for (const other of this.devices) await device.hear(other, 1);
       }
       if (this.fault.onlyAtRelay === true) this.#judged = await this.#judge();
-      await this.#pass(stepMs);
+      await this.pass(stepMs);
       let said = false;
       for (const device of this.honest) if (await device.saySight()) said = true;
       const isNew = this.#written > before || entriesWithin(this.atRelay) > broughtBefore;
@@ -419,7 +419,7 @@ export class World {
   async #checkRest(): Promise<void> {
     for (let turn = 0; this.devices.some(({ keys }) => keys.wakeAtMs <= this.stage.nowMs); turn++) {
       if (turn === 5) throw new Broken("a timer spins");
-      await this.#pass(0);
+      await this.pass(0);
     }
   }
 

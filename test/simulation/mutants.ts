@@ -44,6 +44,7 @@ import type { Prng } from "@skein/shared/simulated/prng.ts";
 import { type Outcome, run } from "./run.ts";
 import type { SimDocuments } from "./sim-documents.ts";
 import { ReceiptScope } from "@skein/shared/receipt/scope.ts";
+import { Retirements } from "@skein/server/sync/retirements.ts";
 
 export interface Mutant {
   readonly name: string;
@@ -200,6 +201,18 @@ export const mutants: readonly Mutant[] = [
     desk: (desk) => {
       desk.holdBack = () => true;
     },
+  },
+  {
+    name: "former members count towards the log limit",
+    breaks: "a space outlives its members",
+    mix: { aged: 1, long: 0 },
+    plant: () => replaced(Retirements.prototype, "hasRoomFor", () => () => false),
+  },
+  {
+    name: "a relay accepts retired registers again",
+    breaks: "a relay stores no retired register",
+    mix: { aged: 1, long: 0 },
+    plant: () => replaced(Retirements.prototype, "refuses", () => () => false),
   },
   {
     name: "no backoff",

@@ -53,6 +53,8 @@ export interface Options {
   readonly largeSpace: boolean;
   /** Receipts go to their authors' inboxes. All relays must share one store. */
   readonly inboxes?: boolean;
+  /** The number of former members. The log limit is lowered to the number of devices plus one. */
+  readonly formerMembers?: number;
   /** Some tabs run an older app that does not understand notes. All update before the end. */
   readonly twoVersions: boolean;
   /** The length of the final idle period, in which nothing may change. */
@@ -142,6 +144,8 @@ export interface Mix {
   readonly largeSpace: number;
   /** Among seeds with one store, receipts in inboxes. */
   readonly inboxes?: number;
+  /** More former members than the log limit allows. */
+  readonly aged?: number;
   /** The faults of `newerKinds` that no seed has. */
   readonly without: readonly FaultKind[];
   /** The faults that every seed has at a high rate. */
@@ -200,10 +204,21 @@ export function optionsOf(seed: number, mix: Mix = usualMix): Options {
   const drawn = withCopies(withDisappearing(withJourney(withAmendments(seed, mix), mix), mix), mix);
   const hasOneStore = drawn.relays === 1 || drawn.sharedStore;
   const inboxes = hasOneStore && new Prng(seed ^ 0x1b0c5).chance(mix.inboxes ?? 0);
-  const options = inboxes ? { ...drawn, inboxes } : drawn;
+  const options = withFormerMembers(inboxes ? { ...drawn, inboxes } : drawn, mix);
   return new Prng(seed ^ 0x1a49e).chance(mix.largeSpace)
     ? { ...options, largeSpace: true }
     : options;
+}
+
+/** Not with forks, which add logs, or with pruning orders, which are not split into pages here. */
+function withFormerMembers(options: Options, { aged = 0 }: Mix): Options {
+  const { seed, forks, snapshots, faults } = options;
+  const random = new Prng(seed ^ 0xa9ed);
+  if (forks || snapshots || faults.equivocation > 0 || !random.chance(aged)) return options;
+  const devices = Math.max(options.devices, random.between(2, 3));
+  const formerMembers = devices + random.between(2, 4);
+  // The owner's code expects one relay session at a time, as in the app.
+  return { ...options, devices, formerMembers, sharedStore: options.relays > 1, linksPerDevice: 1 };
 }
 
 /** Only in worlds whose checks allow for forks and that have none yet. */

@@ -25,6 +25,7 @@ import { loadEngines, readAnew } from "./sim-documents.ts";
 import { World } from "./world.ts";
 import { startCopies } from "./copies.ts";
 import { rowsFor } from "./sim-inboxes.ts";
+import { limits } from "@skein/shared/protocol/limits.ts";
 
 export interface Outcome {
   readonly options: Options;
@@ -51,11 +52,14 @@ export async function run(options: Options, mutant?: Mutant): Promise<Outcome> {
   if (options.snapshots) await import("@skein/shared/device/snapshot/installation.ts");
   const undo = mutant?.plant?.();
   const world = await World.begin(options, mutant);
+  const { logsMax } = limits;
+  if (options.formerMembers !== undefined) Object.assign(limits, { logsMax: options.devices + 1 });
   try {
     await play(world);
   } catch (error) {
     world.ground.bug(error);
   } finally {
+    Object.assign(limits, { logsMax });
     undo?.();
   }
   const { ground, books } = world;
@@ -181,6 +185,7 @@ async function disagreement(world: World): Promise<string | undefined> {
       if (held < seq) return `${relay.name} holds ${held} of ${author.slice(0, 4)}, not ${seq}`;
     }
   }
+  if (world.ground.formerMembers) return world.ground.formerMembers.disagreement(world);
   return world.equivocator && mistrustedDisagreement(world);
 }
 
@@ -491,6 +496,7 @@ async function sameLogs(world: World, losses: ReadonlyMap<SimDevice, Loss>): Pro
       compare(relay.name, replica, to, hash);
     }
   }
+  if (heads.size > limits.logsMax) world.ground.fire("log limit passed");
   if (losses.size > 0) world.ground.fire("damaged log told");
   if (!world.ground.fired.has("mended in place") || world.books.hasForked) return;
   for (const device of world.devices) {

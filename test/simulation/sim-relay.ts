@@ -200,10 +200,20 @@ export class SimRelay {
       addressedRegisters: (space, filter) => slow(() => disk.addressedRegisters(space, filter)),
       putRegisters: (space, registers) =>
         slow(async () => {
-          for (const { replica } of registers) this.#books.stores(this.name, replica);
+          for (const { replica } of registers) {
+            const isRetiredList = ground.formerMembers !== undefined && /^0+$/.test(replica);
+            if (!isRetiredList) this.#books.stores(this.name, replica);
+          }
           this.store.gave((store) => store.putRegisters(space, registers));
           return disk.putRegisters(space, registers);
         }, true),
+      ...(ground.formerMembers && {
+        dropRegisters: (space, groups) =>
+          slow(async () => {
+            this.store.gave(async (store) => store.dropRegisters?.(space, groups));
+            return disk.dropRegisters(space, groups);
+          }),
+      }),
       certificate: (space) => slow(() => disk.certificate(space)),
       putCertificate: (space, certificate, before) =>
         slow(async () => {

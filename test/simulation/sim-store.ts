@@ -34,6 +34,12 @@ export class SimStore {
     this.isShared = isShared;
   }
 
+  /** Writes data that is older than every backup. */
+  async startWith(give: (store: RelayStore) => Promise<unknown>): Promise<void> {
+    this.#given.push({ atMs: Number.NEGATIVE_INFINITY, give });
+    await give(this.disk);
+  }
+
   gave(give: (store: RelayStore) => Promise<unknown>): void {
     this.#given.push({ atMs: this.#ground.nowMs, give });
   }

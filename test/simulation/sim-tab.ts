@@ -6,7 +6,7 @@
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { orderDrops } from "@skein/shared/read-models/body-drops.ts";
 import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
-import { RelayLink } from "@skein/shared/device/link.ts";
+import { type Answer, RelayLink, type RelayRequest } from "@skein/shared/device/link.ts";
 import type { PeerLink } from "@skein/shared/device/peer-link.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import type { RegisterPace } from "@skein/shared/device/register-pace.ts";
@@ -31,6 +31,7 @@ import { signedOrder, snapshotsOf } from "./sim-snapshots.ts";
 import { SimWire } from "./wire.ts";
 import { SimTicks } from "./sim-ticks.ts";
 import { routesOf } from "./sim-inboxes.ts";
+import type { RetirementDelivery } from "@skein/client/runtime/members/retirement-delivery.ts";
 
 const topics: readonly RegisterTopic[] = [{ kind: "clock" }, { kind: "read", document: channel }];
 
@@ -81,6 +82,7 @@ export class SimTab {
   #whispers = 0;
   /** Counts leadership terms, so that work from an earlier term is ignored. */
   #turn = 0;
+  #retirement: RetirementDelivery | undefined;
   #leading = false;
   #looking = false;
   #retrying = false;
@@ -220,6 +222,7 @@ export class SimTab {
   /** Stops leading cleanly, after the lock was stolen or a transaction was fenced. */
   follow(): void {
     this.#turn++;
+    this.#retirement?.close();
     this.#leading = false;
     for (const { link } of this.#links.splice(0)) link?.connection.end(codes.closed, "");
     for (const { connection } of [...this.peers]) connection.end(codes.closed, "");
@@ -305,6 +308,7 @@ export class SimTab {
         this.#ground.struck("log taken apart");
         onSplit(...logs);
       },
+      onListing: (session, listed) => this.#retirement?.onListed(session, listed),
       onHoles: () => this.#ground.fire("damage noticed"),
       onApply: (entries, before) => {
         this.#books.applied(this, entries, before);
@@ -359,6 +363,9 @@ export class SimTab {
     const { head } = await tab.store.writerBase(this.#ground.space.tag, tab.replicaId);
     if (turn !== this.#turn) return;
     if (head !== undefined) replica.ownAppended(head);
+    this.#retirement = this.#ground.formerMembers?.lead(this, replica, (request) =>
+      this.#askFirstRelay(request),
+    );
     for (const relay of this.device.relays) {
       const state = { relay, retry: new Retry(this.env), link: undefined };
       this.#ground.mutant?.retry?.(state.retry);
@@ -366,6 +373,11 @@ export class SimTab {
       this.#connect(state);
     }
     this.look();
+  }
+
+  async #askFirstRelay(request: RelayRequest): Promise<Answer> {
+    const answer = await this.#links[0]?.link?.request(this.#ground.space.tag, request);
+    return answer ?? { kind: "refused", code: codes.unavailable, detail: "not connected" };
   }
 
   /** Checks that a snapshot is available when it is announced. Relays may lose it later. */
@@ -462,7 +474,7 @@ export class SimTab {
           this.look();
         },
         onSpaceState: () => this.look(),
-        onPresent: () => {},
+        onPresent: () => this.#retirement?.connected(),
       },
     });
     state.link = link;

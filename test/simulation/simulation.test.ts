@@ -128,6 +128,7 @@ describe("devices, tabs and relays under faults", () => {
     ["where devices also connect directly", { peers: 1 }],
     ["where receipts are delayed, as in large spaces", { largeSpace: 1 }],
     ["where receipts go to inboxes", { inboxes: 1, sharedStores: 1, forks: 0.2 }],
+    ["where former members exceed the log limit", { aged: 1 }],
     ["where messages disappear", { disappearing: 1, amendments: 0 }],
   ])(
     "keep every invariant in 40 seeds %s",

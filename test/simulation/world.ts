@@ -14,6 +14,7 @@ import { SimPeers } from "./sim-peers.ts";
 import { SimRelay } from "./sim-relay.ts";
 import { SimStore } from "./sim-store.ts";
 import type { SimWire } from "./wire.ts";
+import { FormerMembers } from "./former-members.ts";
 
 export class World {
   readonly ground: Ground;
@@ -28,6 +29,10 @@ export class World {
     const ground = new Ground(options, mutant);
     const { suite, dice } = ground;
     ground.space = await newSpace(suite, dice);
+    if (options.formerMembers !== undefined) {
+      ground.formerMembers = new FormerMembers(ground);
+      await ground.formerMembers.create(options.formerMembers);
+    }
     const { secret: writeKey } = await suite.signingPairFromSeed(ground.space.seeds.write);
     const books = new Books(ground);
     const { sharedStore } = options;
@@ -46,6 +51,8 @@ export class World {
         new SimDevice(ground, books, { index, pair, writeKey, relays: reached, devices }),
       );
     }
+    if (ground.formerMembers !== undefined)
+      await ground.formerMembers.distribute(devices, new Set(relays.map(({ store }) => store)));
     for (const device of devices) {
       if (options.snapshots && device.index === devices.length - 1) {
         // A new device arrives when a snapshot is likely to exist, or at the latest when the faults
