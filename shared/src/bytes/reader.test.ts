@@ -73,7 +73,7 @@ describe("a binary reader", () => {
     }
   });
 
-  it("returns bytes as views of its input", () => {
+  it("returns byte strings that share the input's memory instead of copying it", () => {
     const input = fromHex("03aabbcc0102");
     const from = new Reader(input);
     const bytes = from.bytes(3);

@@ -95,7 +95,7 @@ describe("a binary writer", () => {
     }
   });
 
-  it("writes zeros correctly into a reused larger buffer", () => {
+  it("writes a run of zeros that is longer than its initial buffer", () => {
     const writer = new Writer(2).u8(1).zeros(20).u8(2);
     expect(writer.finish()).toEqual(concatBytes(fromHex("01"), new Uint8Array(20), fromHex("02")));
   });

@@ -550,7 +550,7 @@ describe("a snapshot of the list of notes and channels", () => {
     expect(catalog.snapshot()).toBeInstanceOf(Uint8Array);
   });
 
-  it("and the later changes restore the catalog and its cached view", () => {
+  it("restores the same list when loaded with later changes, and reuses the cached list if there are none", () => {
     const catalog = writing(ana);
     catalog.apply([created(catalog, 1), created(catalog, 2)]);
     const snapshot = catalog.snapshot();
@@ -642,7 +642,7 @@ opBasedLaws<AuthoredChange, Command, Replica>("A catalog", {
   runs: 30,
 });
 
-it("the longest disappearing-message lifetime is found in a snapshot, even if a concurrent setting overrode it", () => {
+it("a reloaded channel list reports the longest disappearing-message timer, even if a concurrent setting overrode it", () => {
   const [one, other] = [writing(ana), writing(ben)];
   expect(one.longestLifetimeDays()).toBe(0);
   const set = (catalog: Catalog, days: number): AuthoredChange =>

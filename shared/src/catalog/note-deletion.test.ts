@@ -38,8 +38,11 @@ it.each<[DeletionStep[], DeletionStep | undefined]>([
   [["request", "cancel", "confirm"], "confirm"],
   [["confirm", "request", "cancel"], "confirm"],
   [["erase", "confirm", "cancel"], "erase"],
-])("resolves the deletion states %j to %s in any arrival order", (steps, expected) => {
-  const all = steps.map((step, lamport) => ({ ...stamp, lamport, step, notes: [note] }));
-  for (const arrived of [all, [...all].reverse()])
-    expect(deletionsByNote(arrived).get(note)?.step).toBe(expected);
-});
+])(
+  "a note whose deletion went through the steps %j ends in the state %s, even if they arrive in reverse",
+  (steps, expected) => {
+    const all = steps.map((step, lamport) => ({ ...stamp, lamport, step, notes: [note] }));
+    for (const arrived of [all, [...all].reverse()])
+      expect(deletionsByNote(arrived).get(note)?.step).toBe(expected);
+  },
+);

@@ -28,7 +28,7 @@ it("encodes announcement channel settings as specified", () => {
   ]);
 });
 
-it("only posts written while a channel was announcement-only are restricted, with 3,000 logs and settings in either order", () => {
+it("posts are restricted only if written while their channel was announcement-only, even with 3,000 authors' logs", () => {
   const operations = stamped([
     ...encodeAnnouncement(channel, "restrict", allAt(1)),
     ...encodeAnnouncement(channel, "cut", allAt(2)),

@@ -36,7 +36,7 @@ const encode = (vector: VersionVector) => {
 const read = (hex: string) => decode(fromHex(hex), (from) => readVector(from, 3));
 
 describe("a version vector", () => {
-  it("covers entries up to its sequence number, and none of unknown replicas", () => {
+  it("includes a device's entries up to the number it records, and no entries of a device it does not list", () => {
     const vector: VersionVector = new Map([[ana, 3]]);
     expect([seqOf(vector, ana), seqOf(vector, ben)]).toEqual([3, 0]);
     expect([covers(vector, ana, 3), covers(vector, ana, 4)]).toEqual([true, false]);

@@ -61,7 +61,7 @@ describe("a keyring", () => {
     expect(keyring.logKey(unknown, replica, nonce)).toBeDefined();
   });
 
-  it("derives a different key for each space key, replica, nonce, name of a published value and purpose", async () => {
+  it("derives a different encryption key when the space's key, the device, the nonce, the record name or the purpose differs", async () => {
     const keyring = new Keyring(suite, space, firstKey);
     const [first, second] = [keyring.current, keyring.add(secondKey)];
     const prints = await Promise.all([
@@ -93,7 +93,7 @@ describe("a keyring", () => {
     expect(derivations).toBe(1);
   });
 
-  it("derives the same names for a device's published values after a key rotation", async () => {
+  it("derives the same storage name for a device's published record before and after the space's key changes", async () => {
     const keyring = new Keyring(suite, space, firstKey);
     const clock = await keyring.registerName("clock");
     keyring.use(keyring.add(secondKey));

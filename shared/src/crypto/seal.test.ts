@@ -182,7 +182,7 @@ describe("a batch of encrypted entries", () => {
     expect(opened).toEqual([plain, plain, plain, plain, plain]);
   });
 
-  it("decrypts by asking the caller for a nonce that is stored in an entry before the batch", async () => {
+  it("read from the middle of a log is decrypted by asking the caller for the nonce stored in an earlier entry", async () => {
     const asked: number[] = [];
     const opened = await openRun(keyring, runFrom(1), (seq) => {
       asked.push(seq);
@@ -192,7 +192,7 @@ describe("a batch of encrypted entries", () => {
     expect(asked).toEqual([1, 1]);
   });
 
-  it("treats an entry as invalid if the earlier entry that it names for its nonce has none", async () => {
+  it("treats an entry as invalid if it says that its nonce is in an earlier entry, and that entry holds no nonce", async () => {
     const run = runFrom(0);
     const entries = run.entries.map((entry, index): Entry =>
       index < 3 ? entry : { ...entry, writer: { kind: "continues", distance: index - 1 } },

@@ -79,7 +79,7 @@ describe("an encrypted object", () => {
     await void_({ key: new Uint8Array(31) });
   });
 
-  it("allocates no memory for a false size", async () => {
+  it("is rejected if its stated size is too large, negative or not a whole number", async () => {
     const { ref, open } = await kept(text(10));
     for (const size of [objectBytesMax + 1, 2 ** 52, -1, 0.5, Number.NaN]) {
       expect(await open({ ...ref, size })).toBe("void");

@@ -225,7 +225,7 @@ describe("corrupted log entries", () => {
   });
 
   it.each(["this", "the other"])(
-    "do not stop a fork between two copies of a device from syncing, when %s copy's entries move to a new log",
+    "are repaired while a device and its clone sync conflicting entries, when %s copy's entries move to a new log",
     async (who) => {
       const env = newEnv();
       const pair = await suite.newSigningPair();
@@ -494,7 +494,7 @@ describe("corrupted log entries", () => {
     expect([...b.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("may be requested repeatedly from a peer with a slow disk", async () => {
+  it("cause no disconnect or pile-up of requests when a device keeps asking for them from a relay whose disk hangs", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, a, b] = [
@@ -514,7 +514,7 @@ describe("corrupted log entries", () => {
     expect([...b.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("requested from a log that the relay has stored but not loaded cause one read, not an endless search", async () => {
+  it("cause only one read when requested from a relay that has their log on disk but not in memory", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, b] = [new TestParty("relay", env), new Device(env)];

@@ -38,7 +38,7 @@ const begun = () => {
 };
 
 describe("reapplying entries", () => {
-  it("keeps all previously applied entries as dependencies of new writes", () => {
+  it("from scratch still orders the device's next write after everything that it had applied before", () => {
     const frontier = [
       { replica: other, seq: 7 },
       { replica: log, seq: 30 },
@@ -60,13 +60,13 @@ describe("reapplying entries", () => {
     });
   });
 
-  it("makes new writes depend on an entry's new log id after a fork moved the entry there", () => {
+  it("makes the next write refer to an entry by its new location, if a conflict moved that entry to another log", () => {
     const frontier = [{ replica: log, seq: 45 }];
     const { frontier: named } = stateForRedelivery({ ...nothing, frontier }, nothing, split);
     expect(named).toEqual([{ replica: branch, seq: 45 }]);
   });
 
-  it("makes new writes depend only on the latest entry of a forked log that was applied under two ids", () => {
+  it("makes the next write refer only to the later of two entries of one history that is known under two log ids", () => {
     const both = [
       { replica: branch, seq: 50 },
       { replica: log, seq: 45 },
@@ -104,7 +104,7 @@ describe("an entry with an impossibly high Lamport time", () => {
     expect(delivery.isHeldBack(log)).toBe(true);
   });
 
-  it("is delivered once enough entries exist to make its time possible", () => {
+  it("is held back until enough other entries have arrived for a logical clock to have counted that high", () => {
     const delivery = begun();
     delivery.add(entry(log, 1, lamportLimitAfter(2)));
     delivery.add(entry(other, 1, 1));
@@ -115,7 +115,7 @@ describe("an entry with an impossibly high Lamport time", () => {
     expect(delivery.appliedTo(log)).toBe(1);
   });
 
-  it("is delivered if a removed member's entries, which it depends on, make that time possible", () => {
+  it("is applied after all if the removed member's entries that it depends on explain the high value", () => {
     const passes = ({ replica, seq }: Pick<OpenedEntry, "replica" | "seq">) =>
       replica === log && seq > 1 ? "built on" : "through";
     const delivery = new Delivery(nothing, passes);
@@ -167,7 +167,7 @@ describe("an entry with an impossibly high Lamport time", () => {
   });
 });
 
-it("an unauthorised entry and the blocked entry it depends on are applied only once an authorised entry depends on them", () => {
+it("two entries written without permission are held back until an entry by a permitted author depends on them", () => {
   const passages = new Map([
     [log, "built on"],
     [branch, "alone"],
@@ -183,7 +183,7 @@ it("an unauthorised entry and the blocked entry it depends on are applied only o
   expect(taken()).toEqual([log, branch, other]);
 });
 
-it("when a log has two conflicting first entries, the one with an impossible time does not block entries that depend on the log", () => {
+it("if a log has two rival first entries, one with an impossible timestamp, the valid one and its dependants are applied", () => {
   const delivery = begun();
   delivery.add(entry(log, 1, lamportMax));
   delivery.add({ ...entry(branch, 1, 1), branch: { ...split.branch, seq: 1 } });
@@ -191,7 +191,7 @@ it("when a log has two conflicting first entries, the one with an impossible tim
   expect(delivery.take(100).map((each) => each.entry.replica)).toEqual([branch, other]);
 });
 
-it("a snapshot excludes an entry that depends on a log with no delivered entries", () => {
+it("when building a snapshot, an entry is left out if the exact entry that it depends on has not arrived", () => {
   const delivery = new Delivery(nothing, () => "through", { needsNamed: true });
   delivery.know(branch, { ...split.branch, seq: 1 });
   delivery.add(entry(log, 1, 1));
@@ -199,7 +199,7 @@ it("a snapshot excludes an entry that depends on a log with no delivered entries
   expect(delivery.take(100).map((each) => each.entry.replica)).toEqual([log]);
 });
 
-it("an unauthorised author cannot get their blocked entries applied by forking their log", () => {
+it("an author without write access cannot get a blocked entry applied by citing it in a rewrite of an earlier entry", () => {
   const delivery = new Delivery(nothing, ({ replica, seq }) => {
     if (replica === other) return "through";
     return seq <= 2 ? "alone" : "built on";
@@ -222,7 +222,7 @@ it("an entry is applied after its dependency even if a fork has moved that depen
 });
 
 describe("the on-screen preview of entries that are not applied yet", () => {
-  it("includes a log's next entries once all their dependencies are displayed", () => {
+  it("shows an entry only if it is next in its author's log and everything that it depends on is already shown", () => {
     const delivery = begun();
     delivery.add(entry(other, 1, 1));
     delivery.take(100);
@@ -245,7 +245,7 @@ describe("the on-screen preview of entries that are not applied yet", () => {
     expect(delivery.state).toEqual(before);
   });
 
-  it("excludes authors that fail the membership check", () => {
+  it("shows nothing from an author who is not allowed to write", () => {
     const delivery = new Delivery(nothing, () => "built on");
     delivery.know(log);
     expect(delivery.foresee([entry(log, 1, 1)], () => 0)).toEqual([]);

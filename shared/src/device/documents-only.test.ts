@@ -94,7 +94,7 @@ it("a client without chat support installs a snapshot's documents and skips its 
   expect(await new ReadModels(kv).channels(space)).toEqual(new Map());
 });
 
-it("the public `install` function still stores a snapshot's chat messages, and `begin` still clears them", async () => {
+it("the exported `install` function stores a snapshot's chat messages, and the exported `begin` function deletes them", async () => {
   const { installation } = await appSnapshot(post("hello"));
   const kv = new MemoryDisk(deviceStores).open();
   const prepared = released.prepare(suite, installation) as released.Prepared;

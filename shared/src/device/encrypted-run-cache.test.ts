@@ -16,7 +16,7 @@ describe("cached batches awaiting decryption", () => {
     expect(waiting.bytes).toBe(0);
   });
 
-  it("are kept while earlier entries are read, and dropped once reading has passed them", () => {
+  it("are dropped once the reader asks for a log position past their first entries", () => {
     const waiting = new EncryptedRunCache(100_000);
     const log = new TestLog(ana);
     log.run(5);

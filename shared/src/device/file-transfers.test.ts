@@ -64,7 +64,7 @@ it("downloads a picture that is still being uploaded soon after the relay has it
   expect(nowMs).toBeLessThanOrEqual(2.5 * relayHasItMs);
 });
 
-it("reports only the newest download requests when many files are unavailable", () => {
+it("with 5,000 file downloads waiting, reports the status of at most 500, including the newest", () => {
   const { transfers } = open({ now: () => 0 }, () => new Promise(() => {}));
   const key = new Uint8Array(32);
   const all = Array.from({ length: 5_000 }, (_, at) => {
@@ -121,7 +121,7 @@ it.each([
   },
 );
 
-it("a download retry queued behind other downloads sets no timer, and forgets its earlier failure on reconnecting", async () => {
+it("a failed download that waits behind other downloads sets no retry timer, and its error is cleared on reconnecting", async () => {
   const sealed = [40, 10, 20, 30].map((size) =>
     sealObject(suite, random.bytes(32), random.bytes(size)),
   );

@@ -113,7 +113,7 @@ describe("a corrupted log", () => {
     expect(await wholeLog(store, 240)).toEqual(log.slice(1, 240).entries);
   });
 
-  test("returns batches that end at a signature, even if a repair overlaps intact entries", async () => {
+  test("is read back with the right signatures after a repair that also resent undamaged entries", async () => {
     const { store, log } = await damagedLog([100, 20, 20], [50]);
     await store.repair(space, log.slice(1, 110));
     for (const [first, last] of [
@@ -142,7 +142,7 @@ describe("a corrupted log", () => {
     expect(await store.repair(space, log.run(1))).toBe("unfit");
   });
 
-  test("recovers the hash of its last corrupted entry from the next segment", async () => {
+  test("still returns the hash of its last damaged entry if undamaged entries follow it", async () => {
     const { store, log } = await damagedLog([100, 50], [150]);
     await store.append(space, [log.run(3)]);
     expect((await store.read(space, ana, 151, everything))?.entries).toHaveLength(3);
@@ -200,13 +200,13 @@ describe("a corrupted log", () => {
     }
   });
 
-  test("reports a fork when asked to prune at a hash that contradicts the intact entries after it", async () => {
+  test("reports a conflict when told to drop old entries up to one whose given hash does not fit the undamaged entries after it", async () => {
     const { store, log } = await damagedLog([100, 100], [50]);
     const other = { ...log.base(100), hash: new Uint8Array(32).fill(9) };
     expect(await store.begin(space, [other])).toEqual([{ kind: "fork", head: log.head }]);
   });
 
-  test("can be repaired after pruning, by batches that chain to the last pruned entry", async () => {
+  test("whose oldest entries were dropped accepts replacement entries only if they continue from the last dropped one", async () => {
     const { kv, store, log } = await damagedLog([100, 100], []);
     await store.begin(space, [log.base(150)]);
     await spoil(kv, 151);
@@ -239,7 +239,7 @@ describe("a corrupted log", () => {
     }
   });
 
-  test("is not modified by a repair of intact entries", async () => {
+  test("stays damaged in the same place when it is given replacements only for undamaged entries", async () => {
     const { store, log } = await damagedLog([100, 100], [150]);
     expect(await store.repair(space, log.slice(1, 100))).toBe("whole");
     expect(await damageFrom(store, 1, 200)).toMatchObject({ first: 101, last: 200 });

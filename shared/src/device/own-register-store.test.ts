@@ -54,7 +54,7 @@ describe("a restored device that receives a snapshot announcement it made after 
   });
 
   it.each(["before", "after"])(
-    "keeps advertising that snapshot if the announcement arrives %s the device publishes a new one",
+    "keeps offering that snapshot, when the old announcement arrives %s the device's next announcement",
     async (when) => {
       desk.setNotice({ ...desk.notice, wants: true, verdicts: [verdictOn(2)] });
       if (when === "after") await sealed(desk);

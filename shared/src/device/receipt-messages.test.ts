@@ -69,7 +69,7 @@ const tell = (...here: readonly ReplicaId[]): readonly ReceiptMessage[] =>
 describe("receipts in a large space", () => {
   beforeEach(() => desk.clockMoved(vector([self, 5], [anas, 7], [bens, 3])));
 
-  it("include no read markers from when read receipts are turned off until they are turned on", async () => {
+  it("stop reporting what the user has read while read receipts are off, and resume when they are turned on", async () => {
     await commit(desk);
     desk.takeHeldBack(true);
     tell(anas);
@@ -84,7 +84,7 @@ describe("receipts in a large space", () => {
     expect(await commit(desk)).toHaveLength(1);
   });
 
-  it("are sent immediately, but only to the author's devices", () => {
+  it("go out immediately, and only to the devices of the person whose messages they confirm", () => {
     const parts = (log: ReplicaId, seq: number) => [
       { document: undefined, vector: vector([log, seq]) },
     ];
@@ -145,7 +145,7 @@ describe("receipts in a large space", () => {
     expect(post.take(() => ({ here, memberOf, me })).map(({ to }) => to)).toEqual([anas]);
   });
 
-  it("are not sent directly if they are already published to everyone", async () => {
+  it("are not sent to individual authors once a receipt for the same messages has been published to everyone", async () => {
     nowMs += 30_000;
     expect(await commit(desk)).toHaveLength(1);
     expect(tell(anas, bens)).toEqual([]);
@@ -169,7 +169,7 @@ describe("receipts in a large space", () => {
 });
 
 describe("full delivery receipts (version vectors)", () => {
-  it("are sent immediately in a small space, which uses no partial receipts", async () => {
+  it("are published to everyone immediately in a small space, with no separate receipt to each author", async () => {
     desk.clockMoved(vector([anas, 7], [bens, 3]));
     expect(tell(anas, bens)).toEqual([]);
     expect(await commit(desk)).toHaveLength(1);
@@ -178,7 +178,7 @@ describe("full delivery receipts (version vectors)", () => {
     expect(await commit(desk)).toHaveLength(1);
   });
 
-  it("are saved first in a large space, and only the newest is sent every 30 seconds", async () => {
+  it("are held back for 30 seconds in a large space, after which only the newest is sent", async () => {
     desk.clockMoved(vector([self, 5], [anas, 7], [bens, 3]));
     expect(await commit(desk)).toEqual([]);
     nowMs += 1_000;

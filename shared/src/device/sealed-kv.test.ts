@@ -25,7 +25,7 @@ kvContract("a sealed memory", async () => {
 
 const everything = { from: Number.NEGATIVE_INFINITY, before: ["\uffff"] } as const;
 
-it("encrypts existing rows in place, and leaves key handles unchanged", async () => {
+it("encrypts a database's existing rows, re-encrypts them with a new key, and reads them back, including a stored CryptoKey", async () => {
   const disk = new MemoryDisk(contractStores);
   const raw = disk.open();
   const made = await crypto.subtle.generateKey("Ed25519", false, ["sign", "verify"]);

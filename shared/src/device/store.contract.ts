@@ -71,7 +71,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         } satisfies WriterBase);
       });
 
-      test("depend on the device's newest entry and on the applied entries", async () => {
+      test("are built from the store's record of the device's last entry and of the entries applied from other devices", async () => {
         const { store } = await freshStore();
         const log = new TestLog(ana);
         const first = await store.writerBase(space, ana);
@@ -205,7 +205,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         expect(segments).toEqual((await dump(others.kv))[stores.segments]);
       });
 
-      test("can be committed together, and each encryption nonce that they introduce can be looked up", async () => {
+      test("can be saved three at once, and the nonce of each entry that has one can be looked up by its position", async () => {
         const { store } = await freshStore();
         const log = new TestLog(ana);
         const sealed = { kind: "sealed" as const, sealed: filled(40, 1) };
@@ -276,7 +276,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
     });
 
     describe("applying entries (invariant 2)", () => {
-      test("updates the state and the read models atomically", async () => {
+      test("records them as applied and adds their messages to the channel, without affecting another space", async () => {
         const { kv, store } = await freshStore();
         const epoch = await store.takeLeadership();
         const { entries } = story();
@@ -387,7 +387,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         expect(await store.registers(space)).toEqual([]);
       });
 
-      test("publishes the device's signed values with increasing version numbers", async () => {
+      test("can replace a record that the device publishes only with one that has a higher version number", async () => {
         const { store } = await freshStore();
         const epoch = await store.takeLeadership();
         expect(await store.publish(space, epoch, ownRegister(2))).toBe("applied");
@@ -427,7 +427,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         );
       });
 
-      test("the version vector must match the applied entries exactly", async () => {
+      test("applying entries throws if the accompanying record of progress lists more or fewer entries than were applied", async () => {
         const { entries } = story();
         const after = advanced(nothingApplied, entries);
         const more = [...entries, new TestSpace().write(replica(9), undefined, [])];

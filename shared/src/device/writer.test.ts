@@ -121,7 +121,7 @@ describe("a log writer", () => {
     expect(troubles).toEqual([]);
   });
 
-  it("adds the timestamp to the next entry if writing the entry meant to include it failed", async () => {
+  it("records the current time in the next entry if the entry that should have recorded it failed", async () => {
     let now = 1_000;
     const writer = await newWriter(() => {}, { now: () => now });
     const operation = { kind: 0x30, payload: new Uint8Array(3) };
@@ -135,7 +135,7 @@ describe("a log writer", () => {
     expect((await writer.append(document, () => [operation])).index).toBe(0);
   });
 
-  it("writes an erasable entry's dependencies in a separate entry, except at the start of a log", async () => {
+  it("puts references to other devices' entries in an extra entry if the new one may be erased later, unless it is the log's first", async () => {
     const suite = nobleSuite(random);
     const pair = await suite.newSigningPair();
     const kv = new MemoryDisk(deviceStores).open();
@@ -177,7 +177,7 @@ describe("a log writer", () => {
     expect((await append()).head.to).toBe(5);
   });
 
-  it("puts neither the time nor dependencies into a disappearing entry", async () => {
+  it("keeps the time and references to other devices' entries out of an entry that holds a disappearing message", async () => {
     const kv = new MemoryDisk(deviceStores).open();
     const writer = await newWriter(() => {}, { now: () => 1_000 }, kv);
     const operation = { kind: 0x30, payload: new Uint8Array(3) };
@@ -198,7 +198,7 @@ describe("a log writer", () => {
     expect(place(await append(false))).toEqual([4, 0]);
   });
 
-  it("continues the Lamport time of its own entry that was synced back but not applied yet", async () => {
+  it("on a restored device gives a new entry a later logical time than the device's own entry that it just downloaded", async () => {
     const suite = nobleSuite(random);
     const pair = await suite.newSigningPair();
     const replica = replicaIdOf(suite, pair.publicKey);
@@ -321,7 +321,7 @@ describe("a log writer", () => {
       expect(await open()).toEqual([1, 2, 3]);
     });
 
-    it("never reuses a nonce and sequence number when another writer commits first", async () => {
+    it("switches its queued entries to a fresh encryption nonce when another writer takes their place in the log", async () => {
       const { one, other, open, nonces, ...disk } = await two();
       await one.append(document, saying(1));
       disk.break(true);

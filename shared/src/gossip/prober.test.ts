@@ -62,7 +62,7 @@ describe("a replica that does not answer", () => {
     expect(prober.ask(dan, 61_000)).toMatchObject({ kind: "probe", to: dan });
   });
 
-  it("is not declared unreachable before any probe is answered, since all replies may be late", () => {
+  it("is not declared unreachable while this device has yet to get a reply to a probe from anyone", () => {
     const prober = new Prober(random);
     prober.ask(ben, 1_000);
     prober.heard(cleo, 1_001);

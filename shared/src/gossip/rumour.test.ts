@@ -140,7 +140,7 @@ describe("a presence update", () => {
     );
   });
 
-  it("is ordered by incarnation, then version, with a consistent tie-break", () => {
+  it("is ordered by its sender's generation counter, then by its version number, with a consistent tie-break", () => {
     const base = { ...content, signature };
     expect(compareRumours({ ...base, incarnation: 301, version: 1 }, base)).toBeGreaterThan(0);
     expect(compareRumours({ ...base, version: 6 }, base)).toBeLessThan(0);

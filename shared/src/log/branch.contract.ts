@@ -63,7 +63,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
     expectHeld(store, log.under(into), from);
 
   describe("a forked log, where one of two conflicting histories moves to a separate log (the branch),", () => {
-    test("is split at the last signature before the fork, after which both histories accept new entries", async () => {
+    test("keeps the entries from before the conflict, and both logs accept new entries afterwards", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       await store.append(spaceA, [mine.run(2), mine.run(3)]);
@@ -80,7 +80,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       await expectBranch(store, mine, 6);
     });
 
-    test("moves shared entries to the branch if no signature separates them from the fork", async () => {
+    test("moves a whole signed batch to the branch if the conflict starts in the middle of that batch", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       await store.append(spaceA, [mine.run(2), mine.run(6)]);
@@ -109,7 +109,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       ["starts right after them", 6],
       ["overlaps them", 3],
     ])(
-      "keeps the shared entries, and appends a batch of the other history that %s",
+      "keeps the entries from before the conflict, and appends a batch of the history that stays if it %s",
       async (_, first) => {
         const { store, reopen } = await fresh();
         const mine = new TestLog(ana);
@@ -143,7 +143,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       await expectBranch(store, mine, 1);
     });
 
-    test("discards a batch of the other history that leaves a gap or does not chain to the remaining entries", async () => {
+    test("is still split, but does not store replacement entries that fail to continue from the entries it kept", async () => {
       for (const at of [4, 5]) {
         const store = await freshStore();
         const mine = new TestLog(ana);
@@ -158,7 +158,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       }
     });
 
-    test("keeps its pruned start position", async () => {
+    test("still starts at the same position if its oldest entries had been deleted before the split", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       mine.run(5);
@@ -173,7 +173,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       await expectBranch(store, mine, 6);
     });
 
-    test("is unchanged if it lacks the forked entry or the branch is already stored", async () => {
+    test("is not split if it does not hold the conflicting entry, or if that entry has already been moved", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       mine.run(3);
@@ -219,7 +219,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       ["some", 3],
       ["none", 0],
     ])(
-      "deletes the moved entries if the branch is already pruned past them, with %s left in the original log",
+      "deletes the entries due to move if the branch has already dropped them as old, leaving %s in the original log",
       async (_, kept) => {
         const { store, reopen } = await fresh();
         const mine = new TestLog(ana);
@@ -326,7 +326,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
   });
 
   describe("a new branch (a separate log for one of a forked log's conflicting histories)", () => {
-    test("is created by a batch that starts anywhere before the fork", async () => {
+    test("is created by storing a batch that begins before the first conflicting entry", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       mine.run(9);
@@ -361,7 +361,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       expect(read?.branch?.signer).toBe(ana);
     });
 
-    test("can be created with a pruned start", async () => {
+    test("can be created without its oldest entries, and then accepts the entries that follow them", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       mine.run(9);

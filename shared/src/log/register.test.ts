@@ -132,7 +132,7 @@ describe("verifying a register (a device's latest signed value)", () => {
     });
   });
 
-  it("refuses every single flipped bit", async () => {
+  it("rejects it when one bit is flipped, trying each byte in turn", async () => {
     const bytes = encodeRegister(await publish());
     for (let at = 0; at < bytes.length; at++) {
       const fault = await faultOf(bytes.with(at, (bytes[at] ?? 0) ^ (1 << (at % 8))));

@@ -344,7 +344,7 @@ export function logStoreContract(
     });
 
     describe("pruning the start of a log", () => {
-      test("creates an empty log at that position if none was stored", async () => {
+      test("that is not stored yet creates an empty log, which accepts the entries after the pruned ones", async () => {
         const store = await freshStore();
         const log = new TestLog(ana);
         log.run(5);
@@ -382,7 +382,7 @@ export function logStoreContract(
         }
       });
 
-      test("deletes all entries without checking them if the log ends before that position", async () => {
+      test("beyond its last stored entry deletes all its entries, without comparing their hashes", async () => {
         const store = await freshStore();
         const other = new TestLog(ana).run(3);
         const log = new TestLog(ana);

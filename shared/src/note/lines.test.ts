@@ -82,7 +82,7 @@ describe("a line in a note", () => {
     expect(ana.blocks[0]).toEqual(["codeBlock", "the very old bees"]);
   });
 
-  it("reaches its text through fewer than 30 references after 100 switches between heading and paragraph", () => {
+  it("stays editable, behind fewer than 30 internal links, after 100 switches between heading and paragraph", () => {
     for (let time = 0; time < 100; time++) ana.turn(0, time % 2 === 0 ? "heading" : "paragraph");
     let depth = 0;
     for (let block: unknown = ana.content.get(0); block instanceof Y.XmlElement; depth++) {
@@ -128,7 +128,7 @@ describe("a line in a note", () => {
     expect(ana.blocks.map(([, text]) => text)).toEqual(["the bees", " sleep"]);
   });
 
-  it("still appears once after a third block type change", () => {
+  it("appears once after two people concurrently make it a heading and a code block, and a third makes it a paragraph", () => {
     const cleo = new Writer();
     ana.write(1, 0, " and their queen");
     meet(ana, ben, cleo);

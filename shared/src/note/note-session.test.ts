@@ -204,7 +204,7 @@ describe("a commit that fails", () => {
     expect(shown(other.session)).toBe(".firstsecondthird");
   });
 
-  it("prevents its Yjs client id from being reused", () => {
+  it("and is still unsaved when the note closes stops the next editing session from reusing the same author id", () => {
     const tab = begun();
     expect(tab.session.resumable()).toEqual({ peer: tab.session.peer, clock: 2 });
     tab.type("lost");
@@ -214,7 +214,7 @@ describe("a commit that fails", () => {
     expect(tab.session.resumable()).toBeUndefined();
   });
 
-  it("blocks snapshots until the log has caught up", () => {
+  it("prevents taking a snapshot of the note until a retry has saved the edit", () => {
     const tab = begun();
     tab.type("a");
     expect(tab.session.snapshot()).toBeUndefined();
@@ -301,7 +301,7 @@ describe("an update from the log", () => {
     expect(tab.session.snapshot()).toBeUndefined();
   });
 
-  it("makes the editor switch Yjs client ids, without an error, if another tab kept writing with the id it resumed", () => {
+  it("makes a reopened note switch to a new author id, without an error, if another tab is still writing with the old one", () => {
     const first = begun();
     const tail = authored(first.log);
     const resumed: Peer = { client: ana, counter: 0, clock: 2 };
@@ -388,7 +388,7 @@ describe("large edits", () => {
     expect(theirs && mine && equalBytes(theirs, mine)).toBe(true);
   });
 
-  it("that fit no operation are reverted, and the user is notified", () => {
+  it("lose an embedded image that is too big to save, which is reported, but keep their text", () => {
     const tab = begun();
     tab.session.doc.transact(() => {
       tab.text.insert(1, "kept");
@@ -404,7 +404,7 @@ describe("large edits", () => {
 });
 
 describe("a newer note schema version", () => {
-  it("is reported, and a read-only view protects the note from the editor's deletions", () => {
+  it("is detected on opening the note, and deleting content in its read-only view leaves the note unchanged", () => {
     const newer = begun();
     newer.session.doc.getMap("meta").set("schema", noteSchemaVersion + 1);
     newer.session.flush();
@@ -458,13 +458,13 @@ describe("a newer note schema version", () => {
     expect(schemaOf(tab.session.doc)).toBe(6);
   });
 
-  it("is recorded when characters are marked as copies of others", () => {
+  it("is set on a note once it records that some of its text was copied from other text", () => {
     const tab = begun();
     noteCopies(tab.session.doc).set("7:0", [1, 0, 1, 0]);
     expect(schemaOf(tab.session.doc)).toBe(5);
   });
 
-  it("does not end the session if it makes an observer throw", () => {
+  it("an incoming edit that makes the editor throw is still applied, and the error is reported", () => {
     const [here, there] = [begun(), new Tab(ben)];
     there.session.doc.on("afterTransaction", (transaction) => {
       if (transaction.origin === remoteOrigin) throw new Error("the editor broke");

@@ -100,7 +100,7 @@ describe("a newly connected device", () => {
     });
   });
 
-  it("keeps probing a device that the relay listed while no answer arrives", () => {
+  it("keeps pinging a device that the relay says is connected but that never answers", () => {
     const eve = device(9);
     eve.meet([replica(1)], 0);
     let probes = 0;

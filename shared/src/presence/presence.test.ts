@@ -239,7 +239,7 @@ describe("a second-hand presence report", () => {
     expect(presence.devices(now)).toHaveLength(2);
   });
 
-  it("is verified first if it is old, since its sender may have been partitioned", () => {
+  it("that a device went silent long ago is treated as doubtful, and the device still shows as online", () => {
     const presence = presenceOf(anas);
     presence.hear([rumour(bens)], bens, 0);
     const old = mention(bens, { silentS: staleMs / 1_000 + 1 });
@@ -328,7 +328,7 @@ describe("inflated presence version numbers (invariant 4)", () => {
     expect(speak(presence, refuteEveryMs + gapMs)?.version).toBe(rumourCountMax);
   });
 
-  it("are not triggered by an echo of the device's own update, which gets no reply", () => {
+  it("are not suspected when a device hears its own status update repeated back, so it sends no correction", () => {
     const presence = presenceOf(anas);
     const said = speak(presence, 0);
     if (said === undefined) throw new Error("nothing said");
@@ -338,7 +338,7 @@ describe("inflated presence version numbers (invariant 4)", () => {
     expect(speak(presence, refuteEveryMs)).toBeUndefined();
   });
 
-  it("do not make two copies of a profile answer each other faster than once a second", () => {
+  it("do not make a device and its clone correct each other's online status more than about once a second", () => {
     const [one, other] = [presenceOf(anas), presenceOf(anas)];
     other.voice.set({ ...here, status: "away" });
     let words = 0;
@@ -352,7 +352,7 @@ describe("inflated presence version numbers (invariant 4)", () => {
     expect(words).toBeLessThan(2 * 60 + 10);
   });
 
-  it("are sent at most once a second by a device that is reported offline", () => {
+  it("are used by a device to correct false reports that it is offline, at most once a second", () => {
     const presence = presenceOf(anas, 5);
     speak(presence, 0);
     const accuse = (now: number) => {

@@ -290,7 +290,7 @@ describe("verifyCertificateChain", () => {
   });
 });
 
-it("a handshake includes only the newest consecutive certificates", () => {
+it("a connection handshake presents at most the newest 14 access certificates, and none from before a missing one", () => {
   const all = [first.bytes, second.bytes, third.bytes];
   expect(shownCertificates(all)).toEqual(all);
   expect(shownCertificates([first.bytes, third.bytes])).toEqual([third.bytes]);
@@ -309,7 +309,7 @@ describe("handshake proofs", () => {
     "22".repeat(16) +
     "33".repeat(16);
 
-  it("sign the origin, both nonces and the space, and the access proof also signs the mode", () => {
+  it("cover the server's origin, both sides' nonces and the space, and the proof of access also covers read or write mode", () => {
     expect(toHex(replicaProofMessage(transcript))).toBe(written);
     expect(toHex(accessProofMessage(transcript, "read"))).toBe(`${written}01`);
     expect(toHex(accessProofMessage(transcript, "write"))).toBe(`${written}02`);
@@ -407,7 +407,7 @@ describe("a handshake is rejected", () => {
     expect(told(await judge({ ...hello, mode: "write" }))).toBe(unproven);
   });
 
-  it("with the initiator's own nonce reflected", async () => {
+  it("if the client's and the server's random challenges are swapped", async () => {
     const swapped = {
       responderNonce: nonces.initiatorNonce,
       initiatorNonce: nonces.responderNonce,

@@ -417,7 +417,7 @@ describe("a frame at its limits is accepted:", () => {
     expect(decodeFrame(encodeFrame(frame))).toEqual(frame);
   });
 
-  it("the largest `hello` and a `greet` fit the byte limit before authentication", () => {
+  it("the two opening handshake frames, at their largest, fit the byte limit for a client that is not yet authenticated", () => {
     const greet = 1 + 4 + 16 + 8;
     const hello = frames.find(({ type }) => type === "hello");
     const bytes = hello === undefined ? 0 : encodeFrame(hello).length;
@@ -426,7 +426,7 @@ describe("a frame at its limits is accepted:", () => {
 });
 
 describe("a log fully covered by a snapshot", () => {
-  it("can be listed with only the hash of its newest entry", () => {
+  it("round-trips in a frame that lists it with no entries left, only the hash of its last one", () => {
     const frame: Frame = {
       type: "heads",
       space: 1,

@@ -124,7 +124,7 @@ describe("verifyWhisper", () => {
     expect(verdict).toEqual(whisper);
   });
 
-  it("refuses every single flipped bit", async () => {
+  it("rejects a signed message when one bit is flipped, trying each byte in turn", async () => {
     const bytes = encodeWhisper(await say());
     for (let at = 0; at < bytes.length; at++) {
       const fault = await faultOf(bytes.with(at, (bytes[at] ?? 0) ^ (1 << (at % 8))));
@@ -210,7 +210,7 @@ describe("the replay protection window", () => {
     expect(ask(window, 1, new Uint8Array(16), noisy)).toBe(true);
   });
 
-  it("agrees with a list of everything that was accepted", () => {
+  it("accepts a message number exactly when it is new and less than 64 below the highest, for random sequences", () => {
     const counters = fc.array(fc.integer({ min: 1, max: 200 }), { maxLength: 300 });
     fc.assert(
       fc.property(counters, (asked) => {

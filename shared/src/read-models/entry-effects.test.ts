@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { manifestModelOf, modelOf } from "./entry-effects.ts";
 
-it("each operation kind stays in the snapshot section that manifest format 1 assigns it", () => {
+it("timestamps, document edits, chat posts and membership changes are each assigned to a fixed section of a snapshot", () => {
   const kinds = Array.from({ length: 0x10_000 }, (_, kind) => kind + 1);
   const of = (model: ReturnType<typeof modelOf>) =>
     kinds.filter((kind) => manifestModelOf(kind) === model);
@@ -22,7 +22,7 @@ it("stores message edits and attachments with their messages, and sets unknown o
   ]);
 });
 
-it("named note versions are stored unchanged, and go into a snapshot's section for unapplied operations", () => {
+it("operations that save a named version of a note are stored whole on a device, and carried uninterpreted in snapshots", () => {
   for (const kind of [0x41, 0x42]) {
     expect(modelOf(kind)).toBe("whole");
     expect(manifestModelOf(kind)).toBe("parked");

@@ -29,7 +29,7 @@ async function holding(messages: readonly MessageRecord[], isPending = false): P
   return new ReadModels(kv);
 }
 
-it("reports only the latest of many old unread messages that arrived late", async () => {
+it("of nine unread messages buried under 12,000 read ones, only the latest eight are listed individually", async () => {
   const models = await holding([...saidBy(ben, 10), ...saidBy(ana, 12_000)]);
   const mark = new Map([[ana, 12_000]]).set(ben, 1);
   const { far, before } = await models.unread(space, channel, mark, new Set(), 999);

@@ -212,7 +212,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(await device.models.channel(space, documents.channel)).toMatchObject({ count: 750 });
       });
 
-      test("records each author's message count and log positions in log order, even if their Lamport time decreases", async () => {
+      test("counts an author's messages and lists them in the order written, even if the later one has an earlier logical time", async () => {
         const device = await leader();
         const told = new TestSpace();
         const [first, second] = [post("first"), post("second")].map((said) =>
@@ -370,7 +370,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
     });
 
     describe("a note, or the list of notes and channels,", () => {
-      test("stores each update with the data needed to derive its peer id", async () => {
+      test("stores each edit with its author, log position, encryption nonce and timestamps", async () => {
         const device = await leader();
         const told = new TestSpace();
         told.write(ana, documents.membership, [clock(99_000)]);
@@ -396,7 +396,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         });
       });
 
-      test("stores each update with its own nonce when one author uses several", async () => {
+      test("stores each edit with the encryption nonce that it was written under, when one author used two different nonces", async () => {
         const device = await leader();
         const told = new TestSpace();
         const nonces = [filled(16, 0x71), filled(16, 0x72)];
@@ -508,7 +508,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         ).rejects.toThrow(/snapshot 5 is beyond the last update 4/);
       });
 
-      test("ignores updates that are malformed or refer to an entry without a nonce", async () => {
+      test("keeps valid edits, and ignores those that are malformed or point to the wrong log entry for their encryption nonce", async () => {
         const device = await leader();
         const told = new TestSpace();
         told.write(ana, documents.note, [noteUpdate("fine", 0)]);
@@ -573,7 +573,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(await device.models.operations(space, documents.note)).toEqual([]);
       });
 
-      test("carry the time that their author last recorded", async () => {
+      test("are dated with the latest valid clock reading that their author logged before them, if any", async () => {
         const device = await leader();
         const told = new TestSpace();
         await device.apply(told.write(ana, documents.membership, [membership(0x11, "a")]));
@@ -612,7 +612,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
       expect(kept.map(({ timeMs }) => timeMs)).toEqual(many.map((_, at) => 1_000 + at));
     });
 
-    test("stores each amendment once with its message, and pins by channel", async () => {
+    test("stores edits, reactions and reply links with the message that they belong to, and pins with their channel", async () => {
       const device = await leader();
       const told = new TestSpace();
       const first = told.write(ana, documents.channel, [post("one"), post("two")]);

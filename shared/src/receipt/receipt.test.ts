@@ -182,7 +182,7 @@ describe("a message's delivery status", () => {
     expect(ledger.receipt(roster, message(4))).toMatchObject({ level: "waiting", delivered: 0 });
   });
 
-  it("still ignores a premature receipt when it is reread after more entries were written", () => {
+  it("stays 'waiting' when a recipient's receipts claim more entries than the author has written", () => {
     const ledger = ledgerOf();
     ledger.noteClock(bens, upTo(1_000), 1_000);
     ledger.noteMark(general, bens, upTo(1_000), 1_000);
@@ -202,14 +202,14 @@ describe("a message's delivery status", () => {
     ]);
   });
 
-  it("remembers for a day when an entry was stored, however many follow", () => {
+  it("still knows, to the hour, when the relay stored the message after a day of further messages", () => {
     const ledger = new ReceiptLedger({ ...owner, head: () => 1_000 });
     const minuteMs = 60_000;
     for (let seq = 1; seq <= 720; seq++) ledger.noteStored(self, seq, 2 * seq * minuteMs);
     expect(ledger.storedByMs(self, 1)).toBeLessThanOrEqual(62 * minuteMs);
   });
 
-  it("stores no state for other members' logs", () => {
+  it("is not tracked for messages that other members wrote", () => {
     const ledger = ledgerOf();
     const before = ledger.state;
     ledger.noteStored(bens, 3, 1_000);
@@ -313,7 +313,7 @@ describe("message info", () => {
     });
   });
 
-  it("lists the authoring device among the user's other devices when viewed on another one", () => {
+  it("shows a message that the user sent from their phone as delivered to that phone, when viewed on their other device", () => {
     expect(ledgerOf().info(roster, message(3, { author: myPhone })).myOtherDevices).toEqual([
       { replica: myPhone, reach: "delivered", byMs: undefined },
     ]);

@@ -38,7 +38,7 @@ describe("before any key rotation", () => {
     expect(holding()).toEqual(nobody);
   });
 
-  it("a member who was removed or left holds keys that they should not have", () => {
+  it("members who were removed or have left are reported as still holding the space's keys", () => {
     story.remove(anas, ben);
     expect(holding()).toEqual({ ...nobody, gone: [ben] });
     story.remove(cleos, cleo);

@@ -74,7 +74,7 @@ describe("an invite's key bundle", () => {
     }
   });
 
-  it("decrypts only with its own link, and only as its own type", async () => {
+  it("fails to decrypt with part of another invite's link, or when swapped with the invite's encrypted preview", async () => {
     const halfs = [
       { code: token.code, secret: other.secret },
       { code: other.code, secret: token.secret },

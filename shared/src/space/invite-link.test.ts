@@ -99,7 +99,7 @@ describe("an invite link", () => {
     expect(reasonOf(text)).toBe("not a link");
   });
 
-  it("has trailing characters removed in one pass", () => {
+  it("is still parsed when a million full stops follow it, and is reported as damaged if it consists of them", () => {
     expect(reasonOf(`#/join/${".".repeat(1_000_000)}A`)).toBe("damaged");
     expect(parseInviteLink(`${link}${".".repeat(1_000_000)}`)).toEqual(found);
   });

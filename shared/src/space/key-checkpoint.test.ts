@@ -72,12 +72,12 @@ async function retiredIn(...operations: RawOperation[]): Promise<number[]> {
 const epochs = chain.map(epoch);
 const signed = await checkpoint(numbered(6));
 
-it("a signed key checkpoint discards the per-device key copies of all but the newest three rotations, and drops duplicates", async () => {
+it("a signed cleanup record discards the keys sent to devices in all but the last three key changes, and drops duplicates", async () => {
   expect(await retiredIn(...epochs)).toEqual([]);
   expect(await retiredIn(...epochs, ...epochs, signed)).toEqual([1, 2, 3]);
 });
 
-it("compacting key history keeps the per-device key copies of a concurrent rotation", async () => {
+it("cleaning up old key changes leaves alone a competing key change that was made concurrently", async () => {
   const rivals = (await chainAfter(numbered(1), 1)).map(epoch);
   expect(await retiredIn(...epochs, ...rivals, signed)).toEqual([1, 2, 3]);
 });
@@ -98,7 +98,7 @@ it("key history is still compacted when the log has a copy of a certificate with
   expect(await retiredIn(copy, ...epochs, signed)).toEqual([1, 2, 3]);
 });
 
-it("key history before a certificate missing from the log is compacted only if the checkpoint supplies that certificate", async () => {
+it("key changes older than one that is missing from the log are cleaned up only if the cleanup record has its certificate", async () => {
   const logged = epochs.toSpliced(1, 1);
   const bridged = await checkpoint(numbered(6), [numbered(2).certificate]);
   expect(await retiredIn(...logged, signed)).toEqual([3]);
@@ -124,7 +124,7 @@ it("compacting key history gives the same result for any arrival order and batch
   );
 });
 
-it("a key rotation that arrives late is still compacted when only an earlier checkpoint has the certificate that links to it", async () => {
+it("an old key change that arrives after two cleanups is cleaned up too, using a certificate kept from the first cleanup", async () => {
   const later = await chainAfter(numbered(6), 3);
   const early = logOf([
     ...epochs.slice(2),

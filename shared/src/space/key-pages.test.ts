@@ -4,7 +4,7 @@ import { archivedCount, decodeKeyPage, encodeKeyPage, keyPages } from "./key-pag
 
 const key = (byte: number): Uint8Array => new Uint8Array(32).fill(byte);
 
-it("archives all but the newest 32 to 63 keys", () => {
+it("old encryption keys are archived 32 at a time, always leaving at least the newest 32 unarchived", () => {
   expect([1, 63, 64, 95, 96, 201].map(archivedCount)).toEqual([0, 0, 32, 32, 64, 160]);
 });
 

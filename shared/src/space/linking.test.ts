@@ -119,7 +119,7 @@ describe("linking a device", () => {
     expect(kept).toEqual([]);
   });
 
-  it("shows different digits under a man-in-the-middle attack, even if the attacker chooses last", async () => {
+  it("shows different digits on the two devices if an attacker sits between them, and saves no keys once the user says so", async () => {
     const [host, guest] = [newHost(), await newGuest()];
     const seed = newMemberSeed(env.random);
     const eveAsHost = newHost({ seed, member: await memberOfSeed(suite, seed) });

@@ -228,7 +228,7 @@ describe("the membership check", () => {
     }
   });
 
-  it("accepts only one identity proof per log, which prevents joining as someone else", async () => {
+  it("does not admit a device that identifies itself as one person and then tries to join as another", async () => {
     const alias = await person(undefined, ben.pair);
     const signed = await sign(invitePair, "skein/join", alias);
     const twice = entry(ben, 1, [introduce(ben), introduce(alias), join(signed)]);
@@ -380,7 +380,7 @@ describe("the membership check", () => {
       },
     );
 
-    it("a snapshot's claims do not override operations read from a log", async () => {
+    it("a snapshot that claims they wrote a different entry does not change who is a member", async () => {
       const { truly, gateWith, here } = await story();
       const gate = await gateWith(...truly);
       const [{ hash }, id] = [entry(ben, 2, [nothing]), { replica: ben.replica, seq: 2, index: 0 }];
@@ -396,7 +396,7 @@ describe("the membership check", () => {
       expect(gate.membership.memberByReplica.get(ben.replica)).toBe(ben.member);
     });
 
-    it("their original entries and everyone else's are still applied, although the fork moved theirs to another log", async () => {
+    it("their original entries, now kept in a separate log, are still applied along with everyone else's", async () => {
       const { others, truly, gateWith } = await story();
       const begins = { signer: ben.replica, seq: 2, hash: new Uint8Array(32) };
       const his = [
@@ -411,7 +411,7 @@ describe("the membership check", () => {
       expect(delivery.take(100)).toHaveLength(others.length + his.length);
     });
 
-    it("a new device of theirs gets only its first entry accepted, and cannot unblock other entries with it", async () => {
+    it("a device that they add afterwards has its first entry, which identifies it, accepted and its second held back", async () => {
       const { truly, gateWith } = await story();
       const tablet = await person(ben.identity);
       const gate = await gateWith(...truly, entry(tablet, 1, [introduce(tablet)]));
@@ -460,7 +460,7 @@ describe("the membership check", () => {
       }
     });
 
-    it("does not authorise their log after a promotion to editor until that log proves their identity", async () => {
+    it("is not enough to accept their edits after a promotion to editor: their device must also identify itself in its log", async () => {
       const gate = await gateAfter(await founding(), entry(ana, 2, [invite()]));
       await gate.meet(ben.replica, 1, await said(3));
       await gate.examine([entry(ana, 3, [role("editor")])]);
@@ -471,7 +471,7 @@ describe("the membership check", () => {
     });
   });
 
-  it("ignores a duplicate entry", async () => {
+  it("receiving the same invite and join a second time leaves the member list unchanged", async () => {
     const gate = await gateAfter(await founding(), entry(ana, 2, [invite()]), await joining());
     const before = gate.membership;
     await gate.examine([await joining(), entry(ana, 2, [invite()])]);

@@ -16,7 +16,7 @@ function twoOwners() {
 const owners = ({ membership }: Story) =>
   [...membership.members.values()].filter(({ role }) => role === "owner").map(({ id }) => id);
 
-it("someone joining through a removed owner's backdated invite stays out, even after promoting the remover", () => {
+it("someone who joins through a removed owner's backdated invite stays out, even if they promote whoever removed that owner", () => {
   const story = twoOwners();
   story.invite(bens, invite("backdated"), "owner");
   story.join(dans, dan, invite("backdated"));

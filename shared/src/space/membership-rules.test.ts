@@ -112,7 +112,7 @@ describe("removing a member", () => {
     expect(here(evaluateMembership(facts))).toEqual({ a: "owner", c: "editor", d: "owner" });
   });
 
-  it("concurrently with another member removes both", () => {
+  it("while another owner concurrently removes a different member takes both members out", () => {
     const story = space("owner", "editor");
     story.apart(() => {
       story.remove(anas, cleo);
@@ -213,7 +213,7 @@ describe("an invite that an owner has closed to further joins", () => {
   const [nines, tens] = [replica("91"), replica("92")];
   const memberOfLog = (log: ReplicaId) => member(log.slice(1, 2));
 
-  it("readmits no removed member, whatever dependencies they claim", () => {
+  it("keeps out anyone whose join the owner had not seen, until an owner admits them directly", () => {
     const links = [invite("Ben's"), invite("for Ben")];
     const { story, membership } = closed((each) => {
       const closing = { kind: "close", invites: links.toReversed(), members: [ben, eve] };
@@ -289,7 +289,7 @@ describe("a member who has left", () => {
     expect(members.get(ben)?.hasLeft).toBe(true);
   });
 
-  it("keeps the people they invited earlier in the space, even if their departure lists none of their entries", () => {
+  it("cannot remove anyone from their second device, but a person they invited from it before leaving stays a member", () => {
     const story = space("owner", "editor");
     story.introduce(replica("b2"), ben);
     story.invite(replica("b2"), invite("before"), "editor");
@@ -320,7 +320,7 @@ describe("a signed membership statement published outside the logs", () => {
     expect(here(membership)).toMatchObject({ b: "owner", c: "editor", d: "editor" });
   });
 
-  it("does not use an invite again or change a member's original name", () => {
+  it("that repeats a member's join under another name neither renames them nor counts as a second use of the invite", () => {
     const story = space("editor");
     const renamed = again(story, bens, 100).map((fact) =>
       fact.op.kind === "joined" ? { ...fact, op: { ...fact.op, name: "Cleo" } } : fact,
@@ -335,7 +335,7 @@ describe("a signed membership statement published outside the logs", () => {
     expect(events.filter(({ member: who }) => who === ben)).toHaveLength(1);
   });
 
-  it("with a future Lamport time raises the time that the next membership change must follow", () => {
+  it("with a logical time far ahead is recorded as the latest membership activity", () => {
     const story = space("editor");
     story.introduce(replica("b2"), ben);
     const facts = story.facts.filter(({ id }) => id.replica !== replica("b2"));

@@ -74,7 +74,7 @@ describe("the membership record", () => {
   );
 
   it.each([100, 2 ** 40])(
-    "keeps its members unchanged when the founder republishes their identity outside the log with Lamport time %d",
+    "keeps the same members when the space's creator announces their identity a second time, with logical time %d",
     (lamport) => {
       const story = founded();
       story.invite(anas, invite("1"), "editor");
@@ -90,7 +90,7 @@ describe("the membership record", () => {
     },
   );
 
-  it("admits a member whom an owner appoints before their log arrives, and ignores non-owners", () => {
+  it("admits a person whom an owner gives a role before their device is known, but not one whom an editor gives a role", () => {
     const story = founded();
     const named = story.appoint(anas, ben, "owner");
     const written = story.name(anas, "Orchard");
@@ -166,7 +166,7 @@ describe("the membership record", () => {
     expect(after.strangers.size).toBe(2);
   });
 
-  it("lists a non-member's applied entries as needing an acknowledgement until a member has logged one", () => {
+  it("lists the entries applied from a non-member's device until a member records having seen them", () => {
     const story = founded();
     story.join(bens, ben, invite("1"));
     const applied = new Map([[bens, 2]]);

@@ -122,7 +122,7 @@ it("devices agree on the user's last choice to join or leave, in any event order
   expect([...ends]).toEqual(expect.arrayContaining(["in ,", "in away,", "out gone,gone"]));
 });
 
-it("a conversation is rejoined with its parent space, but not while the user has left that space", () => {
+it("a device rejoins a conversation only while the user is in the space that the conversation belongs to", () => {
   const away: Stay = { left: "away" };
   const gone: Stay = { left: "gone", isLeftTold: true };
   const stepsWithin = (within: Stay) =>

@@ -14,7 +14,7 @@ const [key, chunk] = ["11".repeat(32), "22".repeat(32)];
 const id = blobId(fromHex(chunk));
 const file = { name: "a", type: "x/y", object: { key: fromHex(key), size: 5, chunks: [id] } };
 
-it("encodes an added file in its first format", () => {
+it("the record of a file added to a space encodes to fixed bytes and back, and is rejected if truncated", () => {
   const { kind, payload } = encodeAddedFile(file);
   expect([kind, toHex(payload)]).toEqual([0x60, `016103782f79${key}0501${chunk}`]);
   expect(decodeAddedFile(payload)).toEqual(file);
@@ -28,6 +28,6 @@ it("encodes a deletion as the file's id", () => {
   expect(decodeDeletedFile(payload.subarray(1))).toBeInstanceOf(Malformed);
 });
 
-it("snapshots keep file operations unapplied, as earlier app versions do", () => {
+it("operations that add or delete a file go into the section of a snapshot that is carried uninterpreted", () => {
   expect([0x60, 0x61].map(manifestPlacementOf)).toEqual(["parked", "parked"]);
 });

@@ -157,7 +157,7 @@ it("after a removal without a key rotation, new entries mix in an existing key t
   expect([writes(known, other)]).toEqual(joinedKeys(suite, epochs.all, all));
 });
 
-it("new entries combine a key made after a member's removal with a higher-numbered key made before it", async () => {
+it("if competing key changes were made before and after a member's removal, new entries use a combination of their keys", async () => {
   const one = await change(first(), "abc");
   const newest = await change(one, "abc");
   remove("c", people.d);
@@ -207,7 +207,7 @@ it("new entries use the newest of successive keys alone, even if a since-demoted
   expect(writes(one, two)).toEqual(two.contentKey);
 });
 
-it("a key made before a member's removal needs rotating, unless its Lamport time is already the maximum", async () => {
+it("an encryption key made before a member's removal must be replaced, unless no key could have a later logical time", async () => {
   await change(first(), "abc");
   remove("a", people.d);
   const [newest] = epochs.all;
@@ -326,7 +326,7 @@ it.each([0, 1] as const)(
   },
 );
 
-it("new entries use a key made by a revoked device only until any key is withheld from that device, even a lower-numbered one", async () => {
+it("new entries stop using a key made by a revoked device once there is a key that this device was not given", async () => {
   const one = await change(first(), "abc");
   const two = await change(one, "abc");
   const three = await change(two, "abc");
@@ -337,7 +337,7 @@ it("new entries use a key made by a revoked device only until any key is withhel
   expect(writesRevoked(one, two, three, safe)).toEqual(safe.contentKey);
 });
 
-it("only an owner's unrevoked device can declare a key withheld from a revoked device, and nobody can revoke another's device", async () => {
+it("a key counts as hidden from a revoked device only if an owner's unrevoked device says so; users revoke only their own devices", async () => {
   const keys = await change(first(), "abc");
   const membership = { ...withRevoked(), owners: [people.a, people.d] };
   const exposed = (["a", "b", "d"] as const).map((by) => isExposed(membership, denied(by, keys)));
@@ -466,7 +466,7 @@ it("a removed member cannot derive the key for new entries when a rotation reuse
   expectSecret([old.contentKey, joined], one.contentKey);
 });
 
-it("a reused key is treated as known to former members once its original recipient list has been discarded", async () => {
+it("a key that is used a second time is assumed known to former members once the list of who first received it is deleted", async () => {
   const first = await change({ certificates: [space.certificate], seeds: space.seeds }, "");
   story.remove(log("d"), people.d);
   await change(first, "abc", first.contentKey);

@@ -93,7 +93,7 @@ describe("entries from an authenticated author", () => {
     }
   });
 
-  it("with a wrong signature are stored and delivered if a valid signature follows", async () => {
+  it("with a wrong signature are still stored and delivered if the author's next entry is validly signed", async () => {
     const { author, relay, writer, reader, sayForged, check } = await begin();
     await sayForged(await author.write(1));
     await settle();

@@ -193,7 +193,7 @@ describe("syncing a log that has forked into conflicting histories", () => {
     },
   );
 
-  it("leaves both histories on the two copies of the device that wrote them, and on their relay", async () => {
+  it("gives both histories to a device and its clone, which each wrote one, and to their relay", async () => {
     for (let round = 0; round < 4; round++) {
       const env = newEnv();
       const { one, two, runs, replica } = await copies([2, 3]);
@@ -420,7 +420,7 @@ describe("syncing a log that has forked into conflicting histories", () => {
     expect(old.exchange.holdings.to(branch)).toBe(0);
   });
 
-  it("stores both histories correctly when two relays concurrently send one of them under different log ids", async () => {
+  it("gives everyone both histories when a new device connects to one relay that has both and another that has only one", async () => {
     for (const lag of [0, 1, 2]) {
       const env = newEnv();
       const { one, two, runs, replica } = await copies([5]);
@@ -514,7 +514,7 @@ describe("syncing a log that has forked into conflicting histories", () => {
     expect(held(left)).toEqual(held(right));
   });
 
-  it("still accepts new entries after a relay is told of a split that did not change the log", async () => {
+  it("still uploads new entries after the relay gets a false alarm that another relay has split the log", async () => {
     const env = newEnv();
     const author = await Author.make();
     const [relay, device] = [
@@ -612,7 +612,7 @@ describe("syncing a log that has forked into conflicting histories", () => {
     },
   );
 
-  it("ends with three logs on every peer when one history, stored as a single batch, forks again", async () => {
+  it("leaves the same three logs on a device and two relays when one of the two histories itself forks again", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([3, 2]);
     const [stays, goes] = await smaller(one, two, 2);

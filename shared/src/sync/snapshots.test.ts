@@ -66,7 +66,7 @@ describe("a pruned log", () => {
     expect([...away.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("compares equal to the complete log, and still detects a fork", async () => {
+  it("counts as in sync with a relay's complete copy if their last entries match, and as conflicting if they differ", async () => {
     const env = newEnv();
     const pair = await suite.newSigningPair();
     const [ana, other] = [new Author(pair), new Author(pair)];
@@ -105,7 +105,7 @@ describe("a pruned log", () => {
 });
 
 describe("a device that postpones downloading logs", () => {
-  it("receives log lists and devices' signed values, but no entries until it sends its log positions", async () => {
+  it("learns which logs the relay has, but receives no entries until it tells the relay what it already holds", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, newcomer] = [new TestParty("relay", env), new TestParty("device", env)];

@@ -80,7 +80,7 @@ describe("two devices and a relay", () => {
     expect(b.exchange.holdings.to(ana.replica)).toBe(1_200);
   });
 
-  it("acknowledge entries to their author that the relay first got from another source", async () => {
+  it("confirm to an author that the relay has stored their entries, even if another device uploaded them first", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const run = await ana.write(2);
@@ -199,7 +199,7 @@ describe("two devices and a relay", () => {
     expect([...b.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("acknowledge only the entry that the relay stored when two copies of a device write conflicting entries", async () => {
+  it("confirm only the entry that the relay kept when a device and its clone write different entries at the same log position", async () => {
     const env = newEnv();
     const pair = await suite.newSigningPair();
     const [one, two] = [new Author(pair), new Author(pair)];

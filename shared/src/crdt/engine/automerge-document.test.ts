@@ -148,7 +148,7 @@ describe("a local Automerge edit", () => {
     );
   });
 
-  it("deletes the other values of a conflict when the winning one is set again", () => {
+  it("that sets a key with two concurrent values to its current value is recorded as deleting the losing value", () => {
     const [here, there, reader] = [writing(ana), writing(ben), writing(cem)];
     const conflict = [set(here, "k", "one"), set(there, "k", "one")];
     there.apply(conflict);
@@ -241,7 +241,7 @@ describe("changes from the log", () => {
     expect(() => here.snapshot()).toThrow(/damaged/);
   });
 
-  it("that reuse the local author's id are applied if no edits are unsaved, and the local author gets a new id", () => {
+  it("that use this device's author id are applied if it has no unsaved edits, and this device switches to a new id", () => {
     const [here, twin] = [writing(ana), writing(ana)];
     expect(kinds(here, [set(twin, "k", "theirs")])).toEqual(["applied"]);
     expect(here.actor?.actor).not.toBe(ana);
@@ -362,7 +362,7 @@ describe("a change that Automerge would not have written", () => {
     expectSound(document);
   });
 
-  it("is accepted when it deletes any values of a conflict, even just the winner", () => {
+  it("is still applied if it deletes only some of the values that were concurrently written to one key", () => {
     const dan = actorOf(0xdd);
     const conflict = [ana, ben, cem].map((actor) => set(writing(actor), "k", actor.slice(0, 1)));
     const values = [ana, ben, cem].map((actor) => `3@${actor}`);

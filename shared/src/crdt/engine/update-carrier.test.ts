@@ -45,7 +45,7 @@ it("updates embedded in a Yjs document are reassembled from chunks, ignoring inc
   expect(contentOf({ doc })).toEqual([[4], [5, 6]]);
 });
 
-it("100 embedded updates from two alternating authors stay in order, and take under 100 bytes once replaced by one", () => {
+it("100 updates stored inside a Yjs document by two authors keep their order, and shrink below 100 bytes when replaced", () => {
   const [a, b] = [writer(1), writer(2)];
   const written = Array.from({ length: 100 }, (_, at) => [at]);
   for (const [at, bytes] of written.entries()) {

@@ -198,7 +198,7 @@ describe("a local Yjs edit", () => {
     expect(one(here).client).toBe(ana);
   });
 
-  it("is never sent when it was written under another client id", () => {
+  it("throws instead of being sent if the document's author id was changed in the middle of the edit", () => {
     const here = writing(ana);
     here.doc.transact(() => {
       here.doc.clientID = 5;
@@ -306,25 +306,28 @@ describe("large edits", () => {
   it.each([
     ["too large for any update", { src: "x".repeat(60_000) }, /bytes in one piece/],
     ["nested too deeply", JSON.parse("[".repeat(40) + "]".repeat(40)), /nested too deeply/],
-  ])("drop and report a value that is %s", (_, embed: object, reason) => {
-    const [here, there] = [writing(ana), writing(ben)];
-    here.doc.transact(() => {
-      textOf(here).insert(0, "kept");
-      textOf(here).insertEmbed(2, embed);
-    });
-    const { updates, omitted } = here.take(roomy);
-    expect(omitted).toEqual([expect.stringMatching(reason)]);
-    kinds(
-      there,
-      updates.map(({ peer, update }) => ({ client: peer.client, update })),
-    );
-    expect(textOf(here).toDelta()).toEqual([{ insert: "kept" }]);
-    expect(stateOf(there)).toBe(stateOf(here));
-  });
+  ])(
+    "keep their text, but drop and report an embedded object that is %s",
+    (_, embed: object, reason) => {
+      const [here, there] = [writing(ana), writing(ben)];
+      here.doc.transact(() => {
+        textOf(here).insert(0, "kept");
+        textOf(here).insertEmbed(2, embed);
+      });
+      const { updates, omitted } = here.take(roomy);
+      expect(omitted).toEqual([expect.stringMatching(reason)]);
+      kinds(
+        there,
+        updates.map(({ peer, update }) => ({ client: peer.client, update })),
+      );
+      expect(textOf(here).toDelta()).toEqual([{ insert: "kept" }]);
+      expect(stateOf(there)).toBe(stateOf(here));
+    },
+  );
 });
 
 describe("Yjs client ids", () => {
-  it("are requested until an unused one is found", () => {
+  it("are skipped when choosing an id for a new editor if the document already has edits made with them", () => {
     const used = writing(ana);
     textOf(used).insert(0, "x");
     const document = new YjsDocument();
@@ -380,7 +383,7 @@ describe("Yjs client ids", () => {
     expect(() => taken(here)).toThrow(/same peer/);
   });
 
-  it("mark the document damaged when an update that uses them is applied directly to Yjs", () => {
+  it("mark the document damaged if someone else's update uses the local id and is applied to Yjs without validation", () => {
     // Yjs only logs this to the console, and continues with a random id.
     const here = writing(ana);
     const other = new Y.Doc();
@@ -392,7 +395,7 @@ describe("Yjs client ids", () => {
     expect(() => taken(here)).toThrow(/damaged/);
   });
 
-  it("recognise the echo of their own updates", () => {
+  it("stay the same, as does the text, when a device receives its own updates back", () => {
     const here = writing(ana);
     textOf(here).insert(0, "abc");
     const first = one(here);
@@ -415,7 +418,7 @@ describe("out-of-order or invalid updates", () => {
     expect(textOf(document).toJSON()).toBe("one");
   });
 
-  it("that leave a gap are skipped, and never stay pending inside Yjs", () => {
+  it("are skipped, not queued inside Yjs, if an earlier edit by the same author is missing", () => {
     const base = new Y.Doc();
     base.clientID = ana;
     base.getText("t").insert(0, "gap");
@@ -591,7 +594,7 @@ describe("several values that one Yjs item writes to the same map key", () => {
     expect(stateOf(loaded)).toBe(stateOf(document));
   });
 
-  it("do not break the document when one is deleted and then their parent is", () => {
+  it("leave the document undamaged when one of them is deleted and then the map itself is", () => {
     const document = new YjsDocument();
     for (const each of [runUnderKey, deleted(2), deleted(0)]) {
       expect(kinds(document, [each])).toEqual(["applied"]);
@@ -705,7 +708,7 @@ describe("a snapshot", () => {
 });
 
 describe("a read-only view", () => {
-  it("follows the document, and does not log deletions that an editor makes in it", () => {
+  it("shows incoming edits, while text deleted in the view stays in the real document", () => {
     const here = writing(ana);
     const other = writing(ben);
     textOf(other).insert(0, "hello");

@@ -101,7 +101,7 @@ describe("a Yjs update compressed with a table of client ids", () => {
     expect(lone.length).toBeGreaterThan(30);
   });
 
-  it("reports the clocks of other clients that it depends on", () => {
+  it("that deletes another author's text reports how many of that author's edits must arrive first", () => {
     const doc = docOf(ana);
     doc.getText("t").insert(0, "abcdef");
     doc.clientID = ben;
@@ -122,7 +122,7 @@ describe("a Yjs update compressed with a table of client ids", () => {
     expect(internUpdate(Y.encodeStateAsUpdate(doc), ben)).toBeInstanceOf(Malformed);
   });
 
-  it("decodes under another client id to the same edit by that client", () => {
+  it("gives the same text, credited to a different author, when decoded with that author's id", () => {
     const doc = docOf(ana);
     const bytes = interned(
       updateOf(doc, () => doc.getText("t").insert(0, "hello")),
@@ -211,7 +211,7 @@ describe("Yjs update validation", () => {
     expect(reasonOf(bytes)).not.toBe("accepted");
   });
 
-  it("accepts minimal valid versions of the rejected updates", () => {
+  it("accepts small, well-formed updates that were written by hand", () => {
     expect(reasonOf(u(1, 1, 0, 0, ...root, 1, 0x61, 0))).toBe("accepted");
     expect(reasonOf(u(1, 1, 0, 0, 0, 1, 0))).toBe("accepted");
     expect(reasonOf(u(1, 1, 0, 3, 0x84, 0, 2, 1, 0x61, 0))).toBe("accepted");

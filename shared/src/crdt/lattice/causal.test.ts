@@ -163,7 +163,7 @@ describe("an observed-remove set", () => {
     expect([[...one.value], [...other.value]]).toEqual([["x"], ["x"]]);
   });
 
-  it("stores any number of removals as one number per replica", () => {
+  it("is smaller after adding and removing 1,000 elements than a set that holds one", () => {
     const set = new Replicated(orSet);
     const bare = new Replicated(orSet);
     for (let round = 0; round < 1_000; round++) {

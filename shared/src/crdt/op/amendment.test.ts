@@ -39,7 +39,7 @@ describe("a chat message with later edits, deletions or reactions", () => {
     expect(after(by(laptop, 9, edit("back"))).isDeleted).toBe(false);
   });
 
-  it("keeps a reaction that its removal had not seen (rule 3)", () => {
+  it("keeps a reaction that a user added on two devices if they removed it on one before seeing the other (rule 3)", () => {
     const seen = by(phone, 5, react("👍"));
     const unseen = by(laptop, 5, react("👍"));
     const removal = by(phone, 6, { kind: "unreact", message, emoji: "👍", observed: [seen.id] });
@@ -91,7 +91,7 @@ describe("a chat message with later edits, deletions or reactions", () => {
     expect(amended.reactions).toHaveLength(1);
   });
 
-  it("still receives its edits after a fork moves it to a log with another id", () => {
+  it("shows its edit even if the message has since moved to a log with a different id", () => {
     const moved = { ...hello, id: { ...hello.id, replica: log("a1f") } };
     expect(textsOf(new AmendedMessage(moved, [by(phone, 5, edit("new"))], authors))).toEqual([
       "hello",

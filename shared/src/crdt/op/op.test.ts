@@ -265,7 +265,7 @@ describe("an operation-based observed-remove set", () => {
     expect([set.value.size, set.early]).toEqual([0, 0]);
   });
 
-  it("keeps one tag of an element that is added over and over", () => {
+  it("remembers only the latest addition of an element that is added five times", () => {
     const set = new OrSet();
     for (let seq = 1; seq <= 5; seq++) set.apply(by(at("aa", seq), set.add("x")));
     expect(set.remove("x")?.observed).toEqual([at("aa", 5)]);
@@ -547,7 +547,7 @@ describe("a list CRDT", () => {
     expect(list.waiting).toBe(3);
   });
 
-  it("stores an element inserted to the left of its tree's root on the right instead", () => {
+  it("accepts an element inserted before the invisible start marker, and stores it after the marker", () => {
     const list = new List<string>();
     const id = { replica: replica("aa"), seq: 1, index: 0 };
     const op = { kind: "insert", parent: undefined, side: "left", value: "x" } as const;

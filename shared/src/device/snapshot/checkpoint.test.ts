@@ -79,7 +79,7 @@ function told(): TestSpace {
 }
 
 describe("a local snapshot (checkpoint)", () => {
-  it("stores a message's deletion separately without applying it, as earlier app versions do", async () => {
+  it("keeps a deleted message's text, and stores the deletion as a separate operation to apply later", async () => {
     const story = new TestSpace();
     const { seq, lamport } = story.write(ana, documents.channel, [post("hello")]);
     const message = { id: { replica: ana, seq, index: 0 }, lamport };
@@ -207,7 +207,7 @@ describe("a local snapshot (checkpoint)", () => {
     );
   });
 
-  it("differs if one message, session or operation differs", async () => {
+  it("has a different hash if a single message, note edit, timestamp or other operation differs", async () => {
     const digests = new Set<string>();
     const variants: ((entry: ReadyEntry) => ReadyEntry)[] = [
       (entry) => entry,

@@ -115,7 +115,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       for (const subject of opened.splice(0)) await subject.dispose();
     });
 
-    test("records the snapshot as the base for the next one, and who vouched for it", async () => {
+    test("saves the snapshot's table of contents, and marks it as unconfirmed until it is confirmed", async () => {
       const { kv, store, epoch } = await prepared();
       const outcome = await store.install(space, epoch, nothingApplied, installation());
       expect(outcome).toBe("applied");
@@ -130,7 +130,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await shelf.checkpoint()).toEqual(encodeManifest(manifest));
     });
 
-    test("makes log positions, nonces, message counts and membership available before all parts have downloaded", async () => {
+    test("can report message counts, membership changes and where each log ends before the whole snapshot has downloaded", async () => {
       const { store, models, epoch } = await prepared();
       const outcome = await store.install(space, epoch, nothingApplied, installation());
       expect(outcome).toBe("applied");
@@ -253,7 +253,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await outcome).toBe("refused");
     });
 
-    test("rejects messages that belong to another segment", async () => {
+    test("rejects it if a page of messages holds the messages of a different page", async () => {
       const { store, epoch } = await prepared();
       const channel = channelPart();
       const [first, second] = channel.segments;
@@ -297,7 +297,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(page.messages.map(({ text }) => text)).not.toContain("from long ago");
     });
 
-    test("counts messages that are still downloading even if all local ones have expired", async () => {
+    test("still counts a channel's messages that are not downloaded yet after its only local message expires", async () => {
       const { kv, store, models, epoch } = await prepared();
       await store.install(space, epoch, nothingApplied, installation());
       const before = await models.channel(space, documents.channel);
@@ -395,7 +395,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(replaced).toBe("moved");
     });
 
-    test("keeps update numbers increasing, even for documents that are not in the manifest", async () => {
+    test("does not restart the numbering of a document's updates, even if the snapshot lacks that document", async () => {
       const { store, models, epoch } = await prepared();
       const more = story.write(cleo, documents.catalog, [noteUpdate("beyond")]);
       await history.add(more);
@@ -441,7 +441,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await dump(kv)).toEqual(before);
     });
 
-    test("changes nothing if a fork has moved one of the snapshot's logs to another id on this device", async () => {
+    test("reports a conflict and changes nothing if this device has moved some of the snapshot's entries to a separate log", async () => {
       const { kv, store, epoch } = await prepared();
       await store.append(space, history.runs);
       const [hash] = await store.hashes(space, ben, 1, 1);
@@ -471,7 +471,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await takeApart(false)).toMatchObject({ kind: "split", branch: { from: to + 4 } });
     });
 
-    test("applies deferred operations that this version understands", async () => {
+    test("applies a message and an edit that the older app which built the snapshot had stored without understanding them", async () => {
       const { kv, store, models, epoch } = await prepared();
       const parked = manifest.parts.find(({ kind }) => kind === "parked");
       if (parked?.kind !== "parked") throw new Error("something is parked");
