@@ -149,7 +149,7 @@ it("an expired message disappears with its edits, reactions and pins, and other 
 });
 
 it.each(["open", "closed"])(
-  "a draft edit expires with its message in a channel that is %s",
+  "an unsent edit of a disappearing message is discarded when the message expires, with the channel %s",
   async (state) => {
     const [ana, ben] = await talking(world, "Ana", "Ben");
     await setStays(ana, 7, [ana]);
@@ -237,7 +237,7 @@ it("attachments expire with their message unless another message uses them", asy
   expect(await left).toEqual([nameOfObject(plan.object)]);
 });
 
-it("the relay erases an expired message once its author or an owner connects, but not for another editor", async () => {
+it("an ordinary member's device erases only their own expired messages from the relay, and the owner's erases the rest", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await setStays(ana, 1, [ben]);
   await ana.channel.post("Ana's");
@@ -328,7 +328,7 @@ it("marking all as read works when an author's newest messages have expired", as
   await vi.waitFor(() => expect(unread()).toBe(1), eventually);
 });
 
-it("a disappearing message written offline lasts until others can read it, however late it is sent", async () => {
+it("a one-day disappearing message sent after three days offline still reaches its recipient, and expires afterwards", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await setStays(ana, 1, [ben]);
   await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
@@ -481,7 +481,7 @@ it("an edit of a message far back in the history expires with that message", asy
 });
 
 it.each(["was open", "is opened"])(
-  "when the first unread message expires, the unread marker moves to the next, in a channel that %s",
+  "when the first unread message expires, the unread marker moves to the next message (the channel %s)",
   async (how) => {
     const [, ben] = await twoTimes(["first"], numbered("plum", 10), false);
     if (how === "is opened") ben.tab.close();
@@ -496,7 +496,7 @@ it.each(["was open", "is opened"])(
 );
 
 it.each([55, 200])(
-  "shows the following messages when all %i around the scroll position expire",
+  "a channel scrolled back to %i old messages shows the newer ones once the old ones expire",
   async (count) => {
     const [, ben] = await twoTimes(numbered("old", count), numbered("new", 100));
     const oldest = ben.channel.nameOf(keyOf(ben, "old 0"))!;

@@ -171,7 +171,7 @@ it("an upload resumes after two relay crashes and a tab reload", async () => {
   expect(given).toBeLessThanOrEqual(pieces + 4);
 });
 
-it("lists pictures across pages of other files, without voice messages", async () => {
+it("a channel's picture list finds pictures on both sides of 70 voice messages, and leaves the voice messages out", async () => {
   const [{ space }] = await together(world, "Ana");
   const channel = await openGeneral(space);
   const post = async (...names: string[]): Promise<AttachedFile[]> => {
@@ -419,7 +419,7 @@ it("a member cannot delete another's attachment by referencing it in their own m
   expect(await looked(there, file)).toBe(hashOf(bytes));
 });
 
-it("an attachment stays intact when a forged file that shares its chunks is incomplete or abandoned", async () => {
+it("an attachment still opens after the device cleans up an incomplete forged file that reuses its data", async () => {
   const { ana, anas, tag } = await pair();
   const here = spaceOf(anas, tag);
   const bytes = film(3);
@@ -442,7 +442,7 @@ it("an attachment stays intact when a forged file that shares its chunks is inco
   expect(await looked(again, file)).toBe(hashOf(bytes));
 });
 
-it("an attachment stays intact when a forged file that shares its chunks is evicted", async () => {
+it("an attachment still opens after the device frees the storage of a forged file that reuses part of its data", async () => {
   const { anas, tag } = await pair();
   const here = spaceOf(anas, tag);
   const file = await chosen(here, "film.mp4", film(3));
@@ -593,7 +593,7 @@ it("an export includes attachments, downloads missing ones and lists unavailable
   expect(written.get("channels/general.md")).toContain("*letter.txt is missing*");
 });
 
-it("a note's attachment is found by name alone, and relays keep it while members keep connecting", async () => {
+it("a note's attachment can be looked up from another note, and a member who connects later extends its expiry at the relay", async () => {
   const { ben, anas, bens, tag } = await pair();
   const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
   const id = await here.createNote("Bees");

@@ -94,7 +94,7 @@ it("receipts reach an offline author and devices linked later, across restarts",
   expect((await another(ben)).channel.firstUnread.get()).toBe(keyOf(bensPhone, "Pears"));
 });
 
-it("receipts reach only the author, after a key rotation and the loss of the relay's data", async () => {
+it("read receipts go to a message's author but not to other members, even after the relay is wiped and the keys change", async () => {
   const [ana, ben, cleo, dan] = await team();
   await ben.channel.post("Plums");
   await idle(ana, ben, cleo, dan);

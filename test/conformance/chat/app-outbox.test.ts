@@ -182,7 +182,7 @@ it("a message cancelled while another tab loads its outbox is not listed there",
   expect(second.space.sync.get().waiting).toBe(1);
 });
 
-it("a tab does not offer to cancel a message that was backed up while its outbox loaded", async () => {
+it("a tab does not offer to cancel unsent messages if another tab put them in a backup while it was listing them", async () => {
   const { ana, second, answer } = await whileAnotherTabReads();
   const told = new Promise((done) => second.space.core.onBackedUp.on(done));
   await ana.tab.app.backUp(cheap);
@@ -364,7 +364,7 @@ async function offlineWhileBeginning() {
   return { ana, unhanded, answer: () => answer.resolve() };
 }
 
-it("no message can be cancelled if the device reconnects while it is still saving the start of its previous connection", async () => {
+it("a device that reconnects while still recording its previous connection does not mark sent messages as cancellable", async () => {
   const { ana, unhanded, answer } = await offlineWhileBeginning();
   await ana.tab.app.setOffline(false);
   await vi.waitFor(() => expect(ana.space.sync.get().network.kind).toBe("connected"), eventually);
@@ -385,7 +385,7 @@ it("a user who goes offline just as a connection opens can cancel their next mes
   expect(await ana.space.takeBack(itemOf(ana, "before").key)).toEqual({ kind: "too late" });
 });
 
-it("a restored browser profile shows a cancelled message again if it had already been sent", async () => {
+it("a message cancelled on a device restored from a backup reappears if it had been sent after the backup was made", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   relay.stop();
   await untilAlone(ana);

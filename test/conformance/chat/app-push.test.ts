@@ -216,7 +216,7 @@ function holdPushes(): PushRequest[] {
   return requests;
 }
 
-it("submits a push before the relay has acknowledged the message", async () => {
+it("a sender requests the push notification without waiting for the relay to store the message", async () => {
   await closePhone();
   const requests = holdPushes();
   const { store } = relay;

@@ -114,7 +114,7 @@ it("reports sent, delivered and read accurately across two relays, even while th
   expect(receipt.get()).toMatchObject(byAll);
 });
 
-it("decrypts read receipts after the first paint, and shows the cached status until then", async () => {
+it("a reloaded page shows a message's cached read status, and loads others' read receipts only after it is first drawn", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post("Plums");
   await ben.channel.post("Pears");
@@ -229,7 +229,7 @@ it("a member with read receipts off is excluded from read status, and sees no re
   expect(unread(again)).toBe(0);
 });
 
-it("sends no earlier read receipt after they are turned off, even with a slow disk", async () => {
+it("a message read offline is not reported as read if the user turns read receipts off before reconnecting", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const one = await say(ana, "one");
   await vi.waitFor(() => expect(one.get()).toMatchObject({ level: "delivered" }), eventually);
@@ -294,7 +294,7 @@ it("turning read receipts back on reports earlier reading, even if the tab close
   await vi.waitFor(() => expect(one.get().level).toBe("read"), eventually);
 });
 
-it("delivery of an edit to an old message with fewer recipients does not mark newer messages as delivered", async () => {
+it("a message that one member has not received stays 'sent', even once a later edit of an older message is delivered", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const first = await ana.channel.post("one");
   if (first.kind !== "posted") throw new Error(first.kind);
@@ -387,7 +387,7 @@ it("shows an incoming message before it is stored, but holds receipts and replie
   expect(early).toBe(0);
 });
 
-it("the next leader tab sends receipts for messages read while there was no leader", async () => {
+it("a message read just after the tab in charge of syncing crashes is still reported as read to its author", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const other = await another(ben);
   const posted = await ana.channel.post("Plums?");

@@ -61,7 +61,7 @@ it("every tab finds messages by their current text until they are deleted", asyn
   await expect.poll(() => excerpts(space, "plums"), eventually).toEqual(["No plums any more"]);
 });
 
-it("search reports when there may be more results than it shows", async () => {
+it("a search with 51 matches is flagged as cut short, and a search with one match is not", async () => {
   const { space } = await founded();
   const channel = await openGeneral(space);
   await Promise.all(Array.from({ length: 51 }, (_, number) => channel.post(`plum ${number}`)));
@@ -70,7 +70,7 @@ it("search reports when there may be more results than it shows", async () => {
   expect(await space.search(wordsAlone("plum"))).toMatchObject({ isCut: true });
 });
 
-it("a search started right after the app opens returns results", async () => {
+it("a search started before the app is first drawn completes, and repeating it finds an edited message", async () => {
   const [ana] = await talking(world, "Ana");
   await ana.channel.post("Plums on Saturday");
   await untilKept(ana.space, ana.space);
@@ -168,7 +168,7 @@ it("search reports a conversation that it could not search", async () => {
   expect(answer?.failed).toEqual(space.conversations.get().map(({ channel }) => channel));
 });
 
-it("finds unlinked mentions of a note, and turns them into links with undo", async () => {
+it("finds notes that contain another note's title as plain text, turns that text into a link, and can undo it", async () => {
   const { space, other } = await founded();
   const bees = await space.createNote("Bees");
   const write = async (title: string, ...children: readonly (Y.XmlElement | Y.XmlText)[]) => {

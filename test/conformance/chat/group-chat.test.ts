@@ -262,7 +262,7 @@ it("saved messages sync between a user's devices, show edits and are deleted wit
 });
 
 it.each(["it expires", "its conversation is left"])(
-  "a saved message is removed when %s",
+  "a bookmarked message disappears from the saved list when %s",
   async (event) => {
     const [ana, ben] = await talking(world, "Ana", "Ben");
     const { app } = ana.tab;

@@ -47,7 +47,7 @@ const filler = ({ tab }: TestDevice, bytes: number): Promise<StoredRegister> =>
     plain: new Uint8Array(bytes),
   });
 
-it("a relay stores the receipts that it has forwarded after a delay, or when their sender disconnects", async () => {
+it("a relay postpones storing a delivery or read receipt for up to 30 seconds, or until its sender disconnects", async () => {
   expect(await stored()).toEqual([]);
   await world.settle(30_000);
   expect(await stored()).toMatchObject([{ number: 1 }]);
@@ -67,7 +67,7 @@ it("a receipt stays small however many documents were read", async () => {
   expect(receipt?.bytes.length).toBeLessThan(400);
 });
 
-it("an unsent read receipt is withheld while read receipts are being turned off, and is sent if they are turned on", async () => {
+it("a read receipt made offline is not sent while receipts are on hold, and is sent once they are turned on", async () => {
   reader.cut();
   markRead(reader, author);
   await world.settle(1_000);
@@ -113,7 +113,7 @@ it.each(["foreign", "forged", "oversized"])(
   },
 );
 
-it("in a full space, the relay stores receipts that need no extra room, and does not keep retrying the rest", async () => {
+it("over the storage quota, a relay still stores a read receipt that is no larger than the one it replaces, but not a larger one", async () => {
   const pass = async (seconds: number) => {
     for (let at = 0; at < seconds; at += 5) await world.settle(5_000);
   };
@@ -138,7 +138,7 @@ it("in a full space, the relay stores receipts that need no extra room, and does
   expect(await numberOf(other)).toBe(2);
 });
 
-it("a receipt crosses the relays of a cluster, and is stored at once", async () => {
+it("a read receipt reaches an author connected to another relay of the cluster, and is stored within two seconds", async () => {
   await reader.connect(world.relay(store));
   await world.settle(2_000);
   markRead(reader, author);

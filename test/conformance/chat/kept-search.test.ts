@@ -191,7 +191,7 @@ it("does not index a message deleted between being read and being stored", async
   expect(await onDisk(ana)).not.toContain("secret");
 });
 
-it("edits and deletions still apply in search when their author turns out not to be a member", async () => {
+it("search does not bring back edited or deleted text when its author is no longer recognised as a member", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await say(ben, ["plum edited", "plum deleted", "pear", "pear"]);
   await ben.channel.edit(keyOf(ben, "plum edited"), "plum otherwise");
@@ -215,7 +215,7 @@ it("search works when the disk is full", async () => {
 });
 
 it.each([1, 2, 3, 4])(
-  "an open search and a new search both match the channel's content, scenario %i",
+  "after random changes to a channel, both a running search and a new one find exactly the messages shown (seed %i)",
   async (seed) => {
     const roll = fairRoller(2 * seed);
     const [ana, ben] = await talking(world, "Ana", "Ben");
@@ -282,7 +282,7 @@ it("indexes old and new messages while idle, but not during input or a search", 
   indexer.close();
 });
 
-it("interrupted background indexing resumes without repeating work, and a later search reads only one page of messages", async () => {
+it("interrupted search indexing can be finished later, after which a search reads only one page of stored messages", async () => {
   const [ana] = await talking(world, "Ana");
   const plums = numbered("plum", 30);
   await say(ana, plums);

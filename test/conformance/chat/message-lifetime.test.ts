@@ -11,7 +11,7 @@ it.each([
   { before: 90, after: 0 },
   { before: 0, after: 90 },
 ])(
-  "new messages follow a channel's changed expiry of $after days, not the cached $before days (0 means never)",
+  "when a channel's message lifetime changes from $before to $after days (0 is forever), other tabs apply it to new messages",
   async ({ before, after }) => {
     const world = ArchiveWorld.inMemory();
     const [ana, ben] = await talking(world, "Ana", "Ben");

@@ -11,7 +11,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-it("lists others' new messages with their current text and mentions", async () => {
+it("the list of unread messages has others' messages as last edited, flags mentions, and omits deleted ones", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const here = await openGeneral(ana.space);
   const there = await openGeneral(ben.space);

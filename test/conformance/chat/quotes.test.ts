@@ -78,7 +78,7 @@ it("an incoming reply has its quote immediately if the parent is loaded", async 
   expect([...shown]).toEqual(["29/9"]);
 });
 
-it("quotes are unloaded and reloaded with their replies", async () => {
+it("scrolling to the oldest messages and back loads the messages quoted by replies from the database again", async () => {
   const channel = await openGeneral(ana.space);
   await channel.reachDay(0);
   expectAllQuoted(channel);
@@ -102,7 +102,7 @@ it("pinned messages and the targets of a reply or edit stay loaded during scroll
   expect(channel.draftAbout.get()?.text).toBe("28/9");
 });
 
-it("a message with a pending deletion still expires after the user scrolls away", async () => {
+it("the deletion of a disappearing message is itself marked to disappear, even if the user has scrolled away", async () => {
   const channel = await openGeneral(ana.space);
   await ana.space.setStays(channel.id, 1);
   await vi.waitFor(() => expect(ana.space.channels.get()[0]?.stays?.days).toBe(1), eventually);

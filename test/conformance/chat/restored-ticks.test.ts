@@ -17,7 +17,7 @@ async function read(who: Talker, text: string): Promise<void> {
 }
 
 it.each([true, false])(
-  "a message written on a device restored from a backup does not take on another message's read status (keeps log id: %s)",
+  "after a restore from backup, a new message is not shown as read because a different one was (device keeps its log id: %s)",
   async (keepsId) => {
     const world = new AppWorld();
     onTestFinished(() => world.end());

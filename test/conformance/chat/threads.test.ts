@@ -106,7 +106,7 @@ it("a thread shows two messages that reply to each other once each", async () =>
   }
 });
 
-it("text with very many combining accents is rejected with a reason, or is identical for everyone", async () => {
+it("a message with 10,000 combining accents is refused as too long, and one with 8,000 arrives unchanged", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const heap = (marks: number) => `e${"\u0301".repeat(marks)}`;
   const tooLong = { kind: "refused", reason: "too long", bytes: 20_001 };
@@ -151,7 +151,7 @@ async function untold(leader: Talker, author: Talker, writing: () => Promise<unk
   leader.tab.die();
 }
 
-it("a thread includes changes that were applied without notifying its tab", async () => {
+it("an open thread picks up a new reply and an edit even if its tab was never told about them", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ben.channel.post("Plums?");
   await untilKept(ana.space, ben.space);
@@ -288,7 +288,7 @@ it("a reply chain is followed upwards only to a maximum depth", async () => {
   expect([texts?.length, texts?.at(-1), thread?.isCut.get()]).toEqual([200, "210", true]);
 });
 
-it("invalid replies do not count towards a thread's limit, and replies to them are excluded", async () => {
+it("a thread still shows a real reply after 600 replies without text, and omits replies to such invalid ones", async () => {
   const [ana] = await talking(world, "Ana");
   const question = await say(ana, "Plums?");
   await say(ana, "Pears", await write(ana, [answer(question), answer(question)]));
@@ -333,7 +333,7 @@ it("a message's reply count includes replies on other pages", async () => {
   expect((await answersCounted(await another(ana), question))()).toBe(2);
 });
 
-it("replies stored by an earlier app version appear in threads and reply counts once a new leader tab starts", async () => {
+it("a missing index of replies is rebuilt when another tab takes over syncing, restoring threads and reply counts", async () => {
   const [ana] = await talking(world, "Ana");
   const question = await farApart(ana);
   const { kv } = ana.space.core.device;

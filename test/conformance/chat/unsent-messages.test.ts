@@ -32,7 +32,7 @@ afterEach(() => {
 });
 
 it.each(["stands", "is undone", "is made in another tab", "outlives its page"])(
-  "a message deleted offline reaches others only if the deletion is undone: the deletion %s",
+  "a message written and deleted offline is never shown to others unless the user undoes the deletion (the deletion %s)",
   async (how) => {
     const [first, ben] = await talking(world, "Ana", "Ben");
     let ana = how === "is made in another tab" ? await another(first) : first;
@@ -76,7 +76,7 @@ it("places a new member's immediate messages after the existing history", async 
   await expectShown([ana, ben], [...history, "hello"]);
 });
 
-it("moves what a newcomer wrote offline below the history, with edits, replies and files", async () => {
+it("messages a new member wrote offline appear after the channel's earlier messages, keeping their edits, replies and files", async () => {
   const [ana, ben] = await offlineNewcomer();
   const { tab, space } = ben;
   const files = await space.files();

@@ -133,7 +133,7 @@ it("a member who leaves only the space also loses access to its private channels
   );
 });
 
-it("one member reaching the limit on conversations with a user does not block other members", async () => {
+it("a member who has started 64 conversations with a user cannot add another, while other members still can", async () => {
   const [ben, ana, mallory] = await together(world, "Ben", "Ana", "Mallory");
   const { core } = inside(ben, ben.space.tag);
   const records = new SpaceRecords(core.device.kv);

@@ -90,7 +90,7 @@ it("two concurrently started conversations appear as one, in unread counts, rece
   expect(forPrograms.map(({ name }) => name)).toEqual(["general", "Ana", "Ana (2)"]);
 });
 
-it("drafts, archiving and disappearing messages apply to both merged conversations", async () => {
+it("two duplicate direct chats shown as one share their draft, archived state and disappearing-message setting", async () => {
   const other = await openGeneral(spaceOf(ana.tab, his.space.tag));
   other.changeDraft({ text: "Half a thought" });
   const here = await timelineOf(hers);

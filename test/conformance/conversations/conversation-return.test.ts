@@ -106,7 +106,7 @@ it("a direct conversation reports unsent messages, and resumes after the member 
   expect(ana.space.conversations.get()).toMatchObject([{ name: "Ben", isDeserted: false }]);
 }, 120_000);
 
-it("a used conversation invitation does not undo a later departure", async () => {
+it("a user who leaves a private channel again is not put back in by the invitation that they already used", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const others = [ben.space.core.me];
   const tag = await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "board", others });
@@ -163,7 +163,7 @@ it("a new group conversation does not show a former member what was said without
 }, 120_000);
 
 it.each(["before", "after"])(
-  "a member blocked %s the departure cannot bring the channel back",
+  "a private channel stays hidden if the user is re-added by someone they blocked %s leaving it, until they unblock them",
   async (when) => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const tag = await startChannel(ana, ben);
@@ -182,7 +182,7 @@ it.each(["before", "after"])(
   120_000,
 );
 
-it("a tab that deletes a left conversation late does not delete the rejoined one", async () => {
+it("a delayed cleanup after leaving a private channel deletes no messages if the user has rejoined meanwhile", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const tag = await startChannel(ana, ben);
   await leave(ben, tag, ana);
@@ -195,7 +195,7 @@ it("a tab that deletes a left conversation late does not delete the rejoined one
   expect(textsIn(await open(ben, tag))).toEqual(["First", "Unsent"]);
 }, 120_000);
 
-it("a tab that was suspended while the user left and rejoined writes to the new log", async () => {
+it("a tab that slept while the user left and rejoined a private channel can post there after it wakes", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const tag = await startChannel(ana, ben);
   const asleep = await another(ben);
@@ -221,7 +221,7 @@ it("a tab that was suspended while the user left and rejoined writes to the new 
   await sees(ana, tag, ["First", "Awake"]);
 }, 120_000);
 
-it("a tab does not reopen a conversation that was left while it was closing another", async () => {
+it("when the user leaves two private channels, a second tab that learns of both at once closes both", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const tags = [await startChannel(ana, ben), await startChannel(ana, ben)].sort();
   const { tab } = await another(ben);

@@ -418,7 +418,7 @@ it("a conversation that fails to open is reported, and blocks no existing or lat
   }
 });
 
-it("leaving a space also leaves a conversation that failed to open, once it opens", async () => {
+it("if a private channel cannot be opened when the user leaves its space, its data is deleted at the next start", async () => {
   const [ana] = await together(world, "Ana");
   const { tag } = ana.space;
   const plums = await ana.tab.app.converse(tag, { kind: "private", name: "plums", others: [] });
@@ -550,7 +550,7 @@ it("an unrelated setting does not notify subscribers of the conversation list", 
   expect(heard).not.toHaveBeenCalled();
 });
 
-it("a new leader tab reads the settings only a few times, however many conversations need them", async () => {
+it("checking the privacy settings of twelve private channels at once takes at most two database reads", async () => {
   const [ana] = await together(world, "Ana");
   for (let number = 0; number < 12; number++) {
     await ana.tab.app.converse(ana.space.tag, { kind: "private", name: `${number}`, others: [] });

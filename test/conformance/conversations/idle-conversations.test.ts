@@ -146,7 +146,7 @@ it("an idle conversation fetches messages sent while the page was closed", async
   await expect.poll(() => rows(ana), eventually).toMatchObject([{ unread: 2 }]);
 });
 
-it("an idle conversation is searched and backed up unopened, and is found by its participants", async () => {
+it("an inactive direct chat is searched and backed up without being loaded, and starting it again creates no duplicate", async () => {
   const { tag, ben, ...before } = await pair();
   const ana = await idle(before.ana, tag);
   await expect
@@ -165,7 +165,7 @@ it("an idle conversation is searched and backed up unopened, and is found by its
   expect(textsIn(await openGeneral(spaceOf(tab, tag)))).toEqual(["Plums?"]);
 });
 
-it("a follower tab can write to an idle conversation, and an entry left unsent by a crash is sent", async () => {
+it("a second tab can post to a conversation that was not loaded, and its message is sent after a reload if that tab crashes", async () => {
   const { ana, tag } = await alone();
   const [follower, third] = [await page(ana), await page(ana)];
   expect(opened(follower)).toEqual([]);
@@ -236,7 +236,7 @@ it("reading a group message is reported to its author and the reader's other dev
   expect(readerCount(other, tag)).toBe(0);
 });
 
-it("in a group, a read mark made offline is sent by the next page", async () => {
+it("a group message read offline is reported as read to its author the next time the app opens", async () => {
   const { ben, cleo, dan, tag, ...before } = await group();
   for (const { tab } of [ben, cleo, dan]) tab.close();
   const ana = await idle(before.ana, tag);
@@ -256,7 +256,7 @@ it("in a group, a read mark made offline is sent by the next page", async () => 
   await expect.poll(() => readerCount(author, tag), eventually).toBe(1);
 });
 
-it("when a member is re-added to a group conversation, a third member stops listing their return as pending", async () => {
+it("once someone who left a group chat is added back, other members no longer list them as waiting to rejoin", async () => {
   const { ana, ben, cleo, tag, settled } = await group();
   await ana.tab.app.leave(tag);
   await expect.poll(() => ana.tab.app.space(tag) === undefined, eventually).toBe(true);
@@ -349,7 +349,7 @@ it("an idle conversation is uploaded again to a relay that has lost it", async (
   await expect.poll(() => relay.store.heads(tag), eventually).toHaveLength(1);
 });
 
-it("all idle conversations are watched and then opened at a relay that rate-limits handshakes", async () => {
+it("a device subscribes to 24 inactive conversations and can post in each, although the relay rate-limits handshakes", async () => {
   const [first] = await together(world, "Ana");
   const tags = [];
   for (let count = 0; count < 24; count++) {
@@ -375,7 +375,7 @@ it("all idle conversations are watched and then opened at a relay that rate-limi
   );
 });
 
-it("an idle conversation is opened when the relay turns out to have lost a file of its parent space", async () => {
+it("a device loads its inactive conversations when it finds that the relay has lost one of the workspace's files", async () => {
   const { ana, tag } = await alone();
   const files = await ana.space.files();
   const object = await files.keep(new Blob(["plan"]), () => {}, new AbortController().signal);
@@ -402,7 +402,7 @@ it("an idle conversation receives over a direct connection while the relay is do
   await expect.poll(() => rows(ana), eventually).toMatchObject([{ unread: 2 }]);
 });
 
-it("a headless program opens idle conversations at startup", async () => {
+it("a program without a user interface loads even inactive conversations at startup", async () => {
   const { ana, tag } = await alone();
   ana.tab.close();
   expect(opened(await another(ana))).toEqual([tag]);

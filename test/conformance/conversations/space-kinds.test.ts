@@ -80,7 +80,7 @@ it("describes who can read a workspace, a conversation, private notes and a gues
     .toContain("conversation: shed: you, and possibly Ben (left), and anyone added to shed later");
 });
 
-it("a conversation hidden by blocking still names its readers, is exported, and reports its unsent changes", async () => {
+it("a direct chat hidden by blocking the other person still says who can read it, is exported, and counts unsent changes", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const [{ space: direct }] = await conversationOf("direct", ana, ben);
   const loan = await written(ana, direct, "Loan record", "Owes 50");
@@ -119,7 +119,7 @@ it("emptying the trash deletes the originals of notes that moved once or several
   expect([mine, ben.space, spaceOf(ben.tab, shared.tag)].map(titles)).toEqual([[], ["Kept"], []]);
 });
 
-it("reports who can still read the original of a moved note after a deletion", async () => {
+it("deleting a note that was moved twice says where its earlier copies remain and who can read them", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const shared = await board(ben, ana);
   const [, middle, last] = await moved(ben, "Pay", ben.space, shared, await onlyMe(ben));
@@ -135,7 +135,7 @@ it("reports who can still read the original of a moved note after a deletion", a
 });
 
 it.each(["deleted", "left"])(
-  "deleting a twice-moved note also deletes its first copy, even if the copy or conversation in between was %s",
+  "deleting a note moved from a workspace via a private channel also deletes the workspace's copy (middle copy or channel: %s)",
   async (gap) => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const shared = await board(ana, ben);

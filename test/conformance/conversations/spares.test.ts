@@ -43,7 +43,7 @@ describe("a device's unsent entries", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("are restored when they follow corrupted entries that the relay has", async () => {
+  it("still reach other members after disk corruption damages both them and the entries that were already sent", async () => {
     const world = await DeviceWorld.begin();
     const relay = world.relay(new MemoryRelayStore());
     const [ana, ben] = [await world.device(), await world.device()];

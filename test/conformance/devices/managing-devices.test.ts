@@ -127,7 +127,7 @@ describe("the recovery seed", () => {
     expect([await storesSeed(ana), await storesSeed(phone)]).toEqual([true, false]);
   });
 
-  it("is sent to a device that a program links with the previously released API", async () => {
+  it("is copied to a device linked with the older API's default options, which can then back up and link more devices", async () => {
     const second = await linked(ana.tab, world.browser("second"), {});
     await untilHas(second, ana.space);
     expect(await second.app.recoveryWords()).toBe(words);
@@ -228,7 +228,7 @@ describe("the personal space (a user's settings and list of spaces, synced betwe
     await expect.poll(() => app.setting("motto").get(), { timeout: 120_000 }).toBe("Still me");
   }, 180_000);
 
-  it("is reported as unsafe after two simultaneous device revocations, and syncs new spaces once one is repeated", async () => {
+  it("is flagged as unsafe after two devices each revoke another at once, and syncs new spaces again after a repeated revocation", async () => {
     const tablet = await alsoOn(world, ana, "tablet");
     const [laptop, desktop] = [await recovered(), await alsoOn(world, ana, "desktop")];
     await untilIdle(ana.browser, tablet.browser, laptop.browser, desktop.browser);
@@ -366,24 +366,30 @@ describe("a stolen device", () => {
       .toMatchObject([{ device: idOf(phone) }]);
   });
 
-  it.each(["garbage", "wrong keys"])("cannot hide a space from recovery with %s", async (kind) => {
-    ana.tab.close();
-    const record = phone.space.core.record.get();
-    const forged = ownSpaceOf({ ...record, seeds: { ...record.seeds, read: new Uint8Array(32) } });
-    const value = kind === "garbage" || forged === undefined ? kind : encodeOwnSpace(forged);
-    const settings = await settingsOf(phone);
-    await settings.set(ownSpaceKey(ana.space.tag), value);
-    await settings.set("motto", "Hidden");
-    await untilIdle(phone.browser);
-    phone.tab.close();
-    const tab = await world.browser("new").tab();
-    await tab.app.link(words);
-    await untilSetting({ tab }, "motto", "Hidden");
-    await revoke({ tab }, phone);
-    expect(tab.app.spaces.get()).toEqual([]);
-    await (await managerOf({ tab })).restoreSpace(idOf(phone), ana.space.tag);
-    await untilSays(await untilHas(tab, ana.space), ["Before"]);
-  });
+  it.each(["garbage", "wrong keys"])(
+    "cannot stop the user from restoring a space by overwriting its record in their list of spaces with %s",
+    async (kind) => {
+      ana.tab.close();
+      const record = phone.space.core.record.get();
+      const forged = ownSpaceOf({
+        ...record,
+        seeds: { ...record.seeds, read: new Uint8Array(32) },
+      });
+      const value = kind === "garbage" || forged === undefined ? kind : encodeOwnSpace(forged);
+      const settings = await settingsOf(phone);
+      await settings.set(ownSpaceKey(ana.space.tag), value);
+      await settings.set("motto", "Hidden");
+      await untilIdle(phone.browser);
+      phone.tab.close();
+      const tab = await world.browser("new").tab();
+      await tab.app.link(words);
+      await untilSetting({ tab }, "motto", "Hidden");
+      await revoke({ tab }, phone);
+      expect(tab.app.spaces.get()).toEqual([]);
+      await (await managerOf({ tab })).restoreSpace(idOf(phone), ana.space.tag);
+      await untilSays(await untilHas(tab, ana.space), ["Before"]);
+    },
+  );
 });
 
 describe("a space that was left from a linked device", () => {

@@ -265,7 +265,7 @@ it("a backup restores everything on a new device, without a relay and while the 
   expect(ben.tab.app.troubles.get()).toEqual([]);
 });
 
-it("rotated keys reach all of a user's devices, including one linked later", async () => {
+it("a device linked after a member's removal changed the keys reads all messages and can post, with no owner online", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await ben.channel.post("With her");
   const second = await linked(ben.tab, world.browser("Ben’s telephone"));

@@ -325,7 +325,7 @@ it("a revocation rotates the keys of idle conversations, but not of later conver
   expect([later, orchard].map(certificatesOf)).toEqual([1, 1]);
 });
 
-it("a conversation that rotates its keys before its space gives the revoked device none", async () => {
+it("a revoked device is not sent a direct chat's new keys while its revocation in the workspace is still pending", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ben);
   const tag = await converse(ana, ben);

@@ -54,7 +54,7 @@ describe("the document list", () => {
     expect(await namesIn(ben)).toEqual(["plan"]);
   });
 
-  it("learns the name of a document stored by 0.4.0 when an editor opens it, and ignores a false name", async () => {
+  it("fills in the missing name of a document stored by version 0.4.0 once it is opened, and ignores a name forged for another", async () => {
     const ana = await pages.open("Ana");
     const source = new Y.Doc();
     source.getText().insert(0, "Hall");
@@ -91,7 +91,7 @@ describe("deleting a document", () => {
     expect(await textIn(ana)).toBe("Hallway");
   });
 
-  it("keeps offline edits and backups out of a new document of that name", async () => {
+  it("keeps a member's offline edits to it out of a new document created under the same name", async () => {
     const { ana, ben } = await pages.pair();
     ana.edit().text.insert(0, "Hall");
     await settle();
@@ -128,7 +128,7 @@ describe("deleting a document", () => {
   });
 
   it.each(["open", "closed"])(
-    "does not lose edits made under the same name while the stored state is still downloading (provider %s)",
+    "and recreating it under the same name keeps the new edits, even if stored data is still downloading (sync provider %s)",
     async (state) => {
       const ana = await pages.open("Ana");
       ana.edit().text.insert(0, "Hall");
@@ -201,7 +201,7 @@ describe("the authors that the SDK reports", () => {
     expect(authors.ofCursor(a.doc.clientID)?.isMe).toBe(true);
   });
 
-  it("are unknown for a change that also has another member's content", async () => {
+  it("are undefined for a single Yjs change that combines text from two members", async () => {
     const { ana, ben } = await pages.pair();
     const [a, source] = [ana.edit(), new Y.Doc()];
     const authors = await ana.space.authors(a.provider);

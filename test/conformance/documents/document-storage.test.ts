@@ -152,7 +152,7 @@ describe.each<Runtime>(["app", "skein/browser"])("%s", (runtime) => {
     },
   );
 
-  it("members shrink their logs after pruning, and lose no offline edit", async () => {
+  it("devices free storage once the relay has deleted a document's old history, and lose no edit made offline", async () => {
     const ana = await visit(runtime, world.browser("Ana"));
     const invite = await ana.facade.invite();
     const ben = await visit(runtime, world.browser("Ben"), invite);
@@ -200,7 +200,7 @@ describe.each<Runtime>(["app", "skein/browser"])("%s", (runtime) => {
   });
 
   it(
-    "confirms a snapshot made by the other kind of client, and keeps a new member's download small after more edits",
+    "verifies a snapshot across the app and the browser SDK, and keeps a new member's download small after more edits",
     async () => {
       const ana = await visit(runtime === "app" ? "skein/browser" : "app", world.browser("Ana"));
       const invite = await ana.facade.invite();
@@ -246,7 +246,7 @@ it("a relay that lets stored snapshots expire still has the whole log after two 
 });
 
 it(
-  "in a space with chat and notes, skein/browser joins from the app's snapshot and neither confirms nor rejects it",
+  "the browser SDK can join from a snapshot that contains the app's chat and notes, but neither vouches for it nor rejects it",
   async () => {
     const ana = await visit("app", world.browser("Ana"));
     const space = ana.space as LiveSpace;

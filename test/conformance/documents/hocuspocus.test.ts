@@ -115,7 +115,7 @@ test("a socket that sends no token gets no data and is closed", async () => {
   expect([await closed, received]).toEqual([closeCodes.denied, []]);
 });
 
-test("a refused document leaves the others on its socket working", async () => {
+test("when one document is refused for exceeding a limit, another on the same WebSocket still saves", async () => {
   const { port } = await start({
     limits: { yjsDocumentsPerSocketMax: 2, yjsDocumentBytesMax: 500 },
   });

@@ -248,7 +248,7 @@ describe("a Y.Doc connected to a space", () => {
     expect((await storedIn(ana)).updates).toHaveLength(1);
   });
 
-  it("reports an edit made while disconnected as saved after reconnecting during an earlier save", async () => {
+  it("saves an edit made while disconnected if the provider reconnects just as the previous edit is written", async () => {
     const { ana } = await sdkPair();
     const a = editor(ana);
     await a.provider.whenSynced;
@@ -275,7 +275,7 @@ describe("a Y.Doc connected to a space", () => {
     expect(b.errors).toEqual(["malformed"]);
   });
 
-  it("keeps a document over the limit in memory, and saves it once it is smaller", async () => {
+  it("reports 'too-large' for a 9 MB edit without discarding it, and syncs once the text is shortened", async () => {
     const { ana, bot } = await sdkPair();
     const a = editor(ana);
     await a.provider.whenSynced;
@@ -289,7 +289,7 @@ describe("a Y.Doc connected to a space", () => {
     expect((await storedIn(bot)).updates[0]?.bytes.length).toBeLessThan(100);
   });
 
-  it("compacts without losing concurrent edits or another format's updates", async () => {
+  it("keeps its stored history small without losing two members' concurrent edits or a stored Automerge update", async () => {
     const { ana, bot } = await sdkPair();
     await store(ana, updateFormats.automerge, [Uint8Array.of(1)]);
     const overwrite = async (space: MemberSpace, key: string) => {

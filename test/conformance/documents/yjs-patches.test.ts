@@ -47,7 +47,7 @@ const note = exercise(session.doc);
 console.log(JSON.stringify({ stock, note, host: exercise(new Y.Doc()), byImport, byNote: overridden() }));
 `;
 
-it("importing Skein overrides nothing, and a host's own document behaves as in stock Yjs", () => {
+it("importing Skein does not patch Yjs, and the patches for notes do not affect the importing program's own documents", () => {
   const output = execFileSync(process.execPath, ["--input-type=module", "--eval", program], {
     cwd: import.meta.dirname,
     encoding: "utf8",

@@ -3,7 +3,7 @@ import { runtimeOf } from "@skein/client/sdk/space.ts";
 import { expect, it } from "vitest";
 import { syncedFolder } from "../../support/synced-folder.ts";
 
-it("folder sync sends a promoted reader's edit, explains restored text, and reports the member's removal", async () => {
+it("the sync command sends an edit once the user may write, explains why it put text back, and exits when the user is removed", async () => {
   const { space, joined, sync, write, writeLater, read, command } = await syncedFolder("reader");
   const member = runtimeOf(joined).space.core.me;
   const poll = <Value>(get: () => Value) => expect.poll(get, { timeout: 20_000 });

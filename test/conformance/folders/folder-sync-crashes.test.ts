@@ -158,7 +158,7 @@ it("neither loses nor duplicates text when sync crashes just before or after sav
   await check(sync);
 }, 300_000);
 
-it("neither loses nor duplicates text that changes again after a crash at any state write", async () => {
+it("neither loses nor duplicates text when sync crashes while saving its state and the text is edited before the next run", async () => {
   const { sync, live, ids, addThenReplace, check } = await story();
   let point = 0;
   for (let hasEnded = false; !hasEnded;) {

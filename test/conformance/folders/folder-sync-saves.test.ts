@@ -86,7 +86,7 @@ it.for(["in place", "by rename"] as const)(
   },
 );
 
-it("merges text written through a handle opened before sync replaced the file, and later removes the leftover file", async () => {
+it("keeps text that a program appends through a file handle opened before sync replaced the file, and leaves no temporary file", async () => {
   const { sync, at, arrive, expectBoth } = await withNote();
   const descriptor = fs.openSync(at("A.md"), "a");
   await arrive("theirs");
@@ -107,7 +107,7 @@ it("merges text written through a handle opened before sync replaced the file, a
   expect(fs.readdirSync(at(".skein")).sort()).toEqual([".gitignore", "folder.json", "owner"]);
 });
 
-it("deletes nothing if a line is appended, or the old text restored, while the file is being replaced", async () => {
+it("loses no text if the user appends a line or saves an old version while sync is replacing the file", async () => {
   const { sync, at, read, write, arrive, space, expectBoth } = await withNote();
   const old = read("A.md");
   await arrive("first");
@@ -236,7 +236,7 @@ it("a save from a text editor with a stale copy keeps others' newer text, unless
   await expectBoth(buffer);
 });
 
-it("keeps both words if a saved file has the user's word where another member's has just arrived", async () => {
+it("keeps both words when the user's saved file and another member's edit each insert a word at the same place", async () => {
   const { sync, write, read, arrive } = await withNote();
   const buffer = read("A.md");
   await arrive("theirs");
@@ -274,7 +274,7 @@ it("keeps text added by other members and other programs when a text editor save
   await expectBoth("_one_ two theirs\n\nthree mine four\n\nappended\n");
 });
 
-it("keeps both of a member's new lines when a text editor saves a stale copy that adds only the second", async () => {
+it("when another member adds two lines and the user saves an older file with one of them typed in, each line appears once", async () => {
   const [list, milk] = ["# Shopping\n\n- Kale\n", "- Buy more oat milk\n"];
   const { sync, write, space, expectBoth } = await withNote(list);
   for (const line of ["- Pick up the prescription\n", milk]) {
@@ -286,7 +286,7 @@ it("keeps both of a member's new lines when a text editor saves a stale copy tha
   await expectBoth(`${list}- Pick up the prescription\n${milk}`);
 });
 
-it("if the text editor reloads changed files, a save may overwrite others' new text, unless it is empty or follows too quickly", async () => {
+it("with editorReloads, saving a file can overwrite others' new text, unless the file is empty or saved right after a sync", async () => {
   const { sync, write, writeLater, at, read, space, expectBoth } = await withNote("- [ ] Dig\n");
   const save = (text: string) => {
     writeLater("A.md", text);

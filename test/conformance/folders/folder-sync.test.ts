@@ -45,7 +45,7 @@ it("merges both ways, keeps the file's own syntax, and previews without changing
   expect(await sync()).toEqual([]);
 });
 
-it("parses every saved variant of a file to the same note, and rewrites none", async () => {
+it("files that differ only in encoding, line endings or whitespace give the same note, and are not rewritten", async () => {
   const text = "---\nby: Zoë\n---\n\n# Café\n\n- [ ] one\n  - two\n";
   const variants = {
     "lf.md": text,
@@ -251,7 +251,7 @@ it("keeps a link's label when its line changes, also after the target is trashed
   expect(await space.readNote("A")).toBe(`read [this](note:${id("B")}#top) first\n`);
 });
 
-it("does not restore a note that was made private while its file was edited", async () => {
+it("moves an edited file to the trash, keeping the edit, if its note was made private meanwhile", async () => {
   const { space, live, sync, write, read, id } = await withFiles({ "A.md": "a" });
   const { app } = runtimeOf(space);
   await (await app.openSharing(live.tag, id("A"))).move(await app.onlyMe(live.tag));

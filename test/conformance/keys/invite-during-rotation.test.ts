@@ -4,7 +4,7 @@ import { arrive, joined, together, untilMembers } from "../../support/app-people
 import { AppWorld } from "../../support/app-world.ts";
 import { untilIdle } from "../../support/idle.ts";
 
-it("creates a working invite even if the keys rotate while the relay is being asked for it", async () => {
+it("an invite link works even if a member's removal changes the keys while the link is being created", async () => {
   const world = new AppWorld();
   onTestFinished(() => world.end());
   world.relay();

@@ -121,7 +121,7 @@ it("keeps the records of old key rotations until a device with an outdated app h
   expect(await grantsAfter(2)).toBe(3);
 });
 
-it("a returning member gets a key from an offline rotation even after the entry that shared it was pruned", async () => {
+it("a returning member gets a key that the owner created offline, even after the relay has deleted that part of the history", async () => {
   const [ana, , cleo] = await talking(world, "Ana", "Ben", "Cleo");
   const { core, tag } = ana.space;
   for (const { tab } of [cleo, ana]) await tab.app.setOffline(true);

@@ -209,7 +209,7 @@ it("a member who missed too many key rotations reconnects through a new invite w
   await expectReturn(ben, await another(ana));
 });
 
-it("others can read a message that a returning device wrote with the newest keys before it had caught up on the log", async () => {
+it("others can read a message from a long-absent device that had the newest keys but had not yet synced what it missed", async () => {
   const { ana, ben } = await benGoesAway();
   const eves = await joined((await arrive(world, "Eve")).tab, await inviteFrom(ana.space));
   await ben.tab.app.setOffline(false);

@@ -94,7 +94,7 @@ async function comeBack({ browser, tab, channel, space }: Talker) {
   };
 }
 
-it("skips rotations and their entries, and keeps unsent and unread messages", async () => {
+it("a long-absent device catches up without downloading most key changes, and keeps its unsent and unread messages", async () => {
   const { ana, ben, cleo } = await benIsAway();
   await confirm(cleo, ana);
   const { rotations, entryBytes } = await comeBack(ben);
@@ -104,7 +104,7 @@ it("skips rotations and their entries, and keeps unsent and unread messages", as
   await expect.poll(() => textsIn(ana.channel), eventually).toContain("Unsent");
 });
 
-it("fetches every rotation, and then the snapshot, while nobody is online", async () => {
+it("with nobody else online, a long-absent device downloads every missed key change, then a snapshot instead of the history", async () => {
   const { ana, ben, cleo } = await benIsAway();
   await confirm(cleo, ana);
   ana.tab.close();
@@ -113,19 +113,19 @@ it("fetches every rotation, and then the snapshot, while nobody is online", asyn
   expect(entryBytes).toBe(0);
 });
 
-it("fetches every rotation from a relay that refuses replies for one device", async () => {
+it("a long-absent device downloads every missed key change if the relay refuses to store keys sent just to that device", async () => {
   const { ben } = await benIsAway();
   const storing = vi.spyOn(relay.store, "putRotation").mockResolvedValue(false);
   expect(await comeBack(ben)).toMatchObject({ rotations: missed });
   expect(storing).toHaveBeenCalledOnce();
 });
 
-it("replays the entries if nobody has confirmed the snapshot", async () => {
+it("a long-absent device downloads the full history if no other member has verified the snapshot", async () => {
   const { ben } = await benIsAway();
   expect(await comeBack(ben)).toMatchObject({ hasAllEntries: true });
 });
 
-it("replays the entries on an owner's device", async () => {
+it("an owner's long-absent device downloads the full history even though a verified snapshot exists", async () => {
   const { ana, ben, cleo } = await benIsAway((owner, { space }) =>
     owner.space.setRole(space.core.me, "owner"),
   );
@@ -133,7 +133,7 @@ it("replays the entries on an owner's device", async () => {
   expect(await comeBack(ben)).toMatchObject({ hasAllEntries: true });
 });
 
-it("replays the entries if the snapshot's messages are unavailable", async () => {
+it("a long-absent device downloads the full history if the snapshot's messages cannot be fetched", async () => {
   const { ana, ben, cleo } = await benIsAway();
   await confirm(cleo, ana);
   const { manifest } = SnapshotSource.prototype;
@@ -151,7 +151,7 @@ it("replays the entries if the snapshot's messages are unavailable", async () =>
   expect(await comeBack(ben)).toMatchObject({ hasAllEntries: true });
 });
 
-it("delivers more offline rotations than one command holds", async () => {
+it("a member can read a message that the owner wrote after changing the keys 130 times offline", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   for (const { tab } of [ana, ben]) await tab.app.setOffline(true);
   const { core } = ana.space;

@@ -8,7 +8,7 @@ import { untilIdle } from "../../support/idle.ts";
 import { jpegHeader } from "../../support/jpeg-header.ts";
 import { rotate } from "../../support/turnover.ts";
 
-it("decrypts a member's profile photo that is encrypted with a derived key that no log entry uses", async () => {
+it("a profile photo is visible to others even if it is encrypted with a temporary key that a device uses while catching up", async () => {
   const world = new AppWorld();
   world.relay();
   const [ana, ben] = await talking(world, "Ana", "Ben");

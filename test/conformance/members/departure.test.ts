@@ -142,7 +142,7 @@ async function withPhone() {
 }
 
 it.each(["channel", "conversation", "private note"])(
-  "keeps a space that was left on another device if a %s has an unsent change",
+  "when the user leaves a space on one device, another device keeps its copy if it has an unsent change in a %s",
   async (where) => {
     const { ben, phone, jam, leaveAndReconnect } = await withPhone();
     if (where === "private note") await writePrivately(phone, "Quinces");
@@ -166,7 +166,7 @@ it.each(["channel", "conversation", "private note"])(
   120_000,
 );
 
-it("keeps a private note that reached the relay but not the device that left", async () => {
+it("a private note written on a phone survives when the user leaves the space on another device that never received the note", async () => {
   const { ben, phone } = await withPhone();
   ben.browser.online.set(false);
   phone.browser.online.set(true);

@@ -47,7 +47,7 @@ async function served(...links: string[]): Promise<boolean[]> {
   return previews.map((each) => each.kind === "invite" || each.reason !== "unknown or revoked");
 }
 
-it("revokes an offline member's invite links, but keeps approval links, members and later links", async () => {
+it("removing a member revokes even offline members' invite links, but not links that need approval or are created later", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   const links = [await inviteFrom(ana.space), await inviteFrom(ben.space, "reader")] as const;
   const { url } = (await ana.space.createInvite(approval)) as InviteLink;
@@ -143,7 +143,7 @@ it("the primary owner's invite link for new owners is revoked when another owner
   await untilClosed(ben);
 });
 
-it("a removal spares an outdated app's invite link only if the link's own creator marked it as needing approval", async () => {
+it("when a member is removed, an invite link stays valid if its creator marked it as needing approval, but not if someone else did", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const links = [];
   for (const { space } of [ana, ben]) {

@@ -69,7 +69,7 @@ async function visit(link: string, name = "Gus") {
   return { ...person, space, copy: { space: space.tag, note: guestNoteId(space.tag) } };
 }
 
-it("a guest edits with the members through any of the host's devices, until a member revokes the link", async () => {
+it("a guest's edits to a shared note sync through any device of the link's creator, until a member revokes the link", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const phone = await alsoOn(world, ben);
   const plan = await written(ben, ben.space, "Plan", "Dig");
@@ -122,7 +122,7 @@ it("a guest edits with the members through any of the host's devices, until a me
   expect(await ana.tab.app.join(link)).toMatchObject({ reason: "unknown or revoked" });
 });
 
-it("a member of a private relay shares a private note with readers, within the quota", async () => {
+it("on a private relay, a member can share a private note by read-only link, and a link over their quota is refused", async () => {
   restart(relay, { token });
   const { tab } = await arrive(world, "Ana");
   const tag = await tab.app.createSpace("Garden");
@@ -368,7 +368,7 @@ it.each(["at once", "after waiting for a lost device"])(
 );
 
 it.each(["returns", "is lost"])(
-  "guest comments are copied to a trashed note exactly once, even if the copying device crashes halfway and %s",
+  "guests' comments are saved to a trashed note exactly once, even if the device saving them crashes halfway and %s",
   async (fate) => {
     const { ana, ben, gus, plan } = await hosting();
     const phone = await alsoOn(world, ben);
@@ -407,7 +407,7 @@ it.each(["returns", "is lost"])(
 );
 
 it.each(["a revocation", "the host's removal"])(
-  "guest edits not yet merged before %s become a private note of the link's creator",
+  "when %s ends a guest link, guest edits that had not reached the note are saved as a private note of the link's creator",
   async (cause) => {
     const { ana, ben, gus, plan, link } = await hosting();
     const hal = await visit(link, "Hal");
@@ -463,7 +463,7 @@ it("revoking a read-only guest link does not copy a guest's forged comment to th
 });
 
 it.each(["revoking", "trashing"])(
-  "after %s, edits to the guests' copy stay out of the shared note even when the link's creator leaves",
+  "once %s has ended a note's guest link, later edits to the guests' copy never reach the note, even if the sharer leaves",
   async (how) => {
     const { ana, ben, gus, plan } = await hosting();
     await ben.tab.app.setOffline(true);
@@ -525,7 +525,7 @@ it("a guest's edit appears in the note once, even if two devices merged it indep
   await expect.poll(() => linesOf(gus, gus.copy), eventually).toEqual(["Dig deep", "Sow"]);
 });
 
-it("guest edits are not merged until an earlier merge shows in both the note and the guests' copy", async () => {
+it("syncing a note with its copy for guests pauses while only one of the two has recorded the previous sync", async () => {
   const { ben, gus, plan } = await hosting();
   const [source, guests] = [{ ...plan, space: ben.space }, spaceOf(ben.tab, gus.space.tag)];
   await withNote(source, (note) => countMerge(guests.core, gus.copy.note, note));
@@ -538,7 +538,7 @@ it("guest edits are not merged until an earlier merge shows in both the note and
   await untilReads(ben, plan, "Dig", "Sow");
 });
 
-it("guests, private notes and recovery follow a move to another relay", async () => {
+it("after a space moves to another relay, guests' edits still arrive and private notes can be recovered there", async () => {
   const { ana, ben, gus, plan } = await hosting();
   const next = world.relay("https://new.test");
   const mine = spaceOf(ben.tab, await ben.tab.app.onlyMe(plan.space));

@@ -164,7 +164,7 @@ it("keeps a message sent before its author learned of their removal, if a member
   expect(cleo.space.rewinds.get()).toBe(0);
 });
 
-it("a member demoted by an offline owner keeps their own rejected message, but drops another demoted member's later one", async () => {
+it("when two members post before learning that they were made read-only, the first keeps their own message but not the second's", async () => {
   const { ana, ben } = await garden();
   const dev = await join(ana, "Dev", "editor");
   await untilIdle(ana.browser, dev.browser);

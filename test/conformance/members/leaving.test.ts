@@ -150,7 +150,7 @@ it("a space and its conversations can be left while it is being removed from the
   await vi.waitFor(() => expect(inPlums()).toEqual([]), eventually);
 });
 
-it("a space removed from a device gets no conversations there, and can be rejoined after leaving", async () => {
+it("a device that removed its copy of a space gets none of its new private channels, and can rejoin after the user leaves", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { tag } = ana.space;
   const second = await linked(ben.tab, world.browser("Ben’s second"));
@@ -217,7 +217,7 @@ it("leaving a space also applies to devices that have removed or are removing th
 });
 
 it.each(["leave", "putAway"] as const)(
-  "sends offline changes before %s ends, even after a key rotation",
+  "a message written offline is sent before %s() removes the space from the device, even if the keys changed meanwhile",
   async (part) => {
     const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
     const { tag } = ana.space;
@@ -374,7 +374,7 @@ it("a device keeps a space whose deletion was cancelled while the device was off
   expect(spaces(back.tab)).toEqual(["Garden"]);
 });
 
-it("the command to delete a space replaces a pending prune command", async () => {
+it("deleting a space replaces the relay's scheduled command to delete only its old history", async () => {
   const [ana] = await talking(world, "Ana");
   const { tag } = ana.space;
   await ana.space.setEnding(true);

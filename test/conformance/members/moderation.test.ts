@@ -139,7 +139,7 @@ it("erases a member's message and edits everywhere, snapshots included", async (
   expect(fromSnapshot.space.core.rules.recordedFields(ana.channel.id).name).toBe("general");
 }, 60_000);
 
-it("accepts a moderator's deletion only if it was made while they were an owner", async () => {
+it("a member's deletion of someone else's message counts only if made while they were an owner, not before or after", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   for (const text of ["before", "during", "after"]) await ana.channel.post(text);
   await forgeDeletion(ben, "before");

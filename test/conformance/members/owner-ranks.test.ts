@@ -46,7 +46,7 @@ const untilPrimary = (primary: Person, ...people: Person[]) =>
       expect(space.ownership.get().primary).toBe(idOf(primary));
   }, eventually);
 
-it("only the primary owner manages owners, and their owner link works while they are away", async () => {
+it("only the primary owner can add or remove owners, and their invite link for owners works while they are offline", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   await promote(ana, ben);
   await expect(ben.space.removeMember(idOf(ana))).rejects.toThrow("Only the primary owner");
@@ -83,7 +83,7 @@ it("transferring ownership from a second tab revokes the owner invite links", as
   expect(ben.space.ownership.get().reversible).toContain(idOf(ana));
 });
 
-it("an ownership transfer is stored, so a later tab rejects a backdated competing one", async () => {
+it("after ownership is transferred, both open and new tabs reject a backdated transfer to someone else", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   await promote(ana, ben);
   const { core } = ana.space;
@@ -169,7 +169,7 @@ it("an invite restriction made offline locks out users whom an editor admits mea
   });
 });
 
-it("finds the primary owner even if an outdated app stored the entry that names them without applying it", async () => {
+it("a space's primary owner is recognised even if an older app version had set that record aside as not understood", async () => {
   const [ana] = await together(world, "Ana");
   const { device, tag, documents } = ana.space.core;
   await device.kv.write(["operations", "parked"], "strict", async (tx) => {

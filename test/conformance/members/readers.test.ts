@@ -303,7 +303,7 @@ it("a read-only member must confirm discarding unsendable changes to remove a sp
   await untilMembers(spaceOf(ben.tab, tag), 2);
 });
 
-it("a demoted member loses only the unsent changes outside conversations", async () => {
+it("the count of changes that a member would lose by becoming read-only includes a channel message but not a direct message", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const { app } = ben.tab;
   const tag = await app.converse(ben.space.tag, { kind: "direct", others: [ana.space.core.me] });

@@ -81,7 +81,7 @@ it("readmits a device that has not heard of its removal, with its unsent message
   expect([ben.space.isRemoved.get(), follower.space.isRemoved.get()]).toEqual([false, false]);
 });
 
-it("readmits by an earlier approval link once an owner approves", async () => {
+it("a removed member can ask to rejoin through an old link that needs approval, and is back once an owner approves", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { url } = (await ana.space.createInvite(approval)) as InviteLink;
   await idle(ana, ben);
@@ -113,7 +113,7 @@ it("tells a removed member that an earlier link does not readmit them", async ()
   expect([ben.space.isRemoved.get(), ana.space.members.get().length]).toEqual([true, 1]);
 });
 
-it("readmits after more rotations than an invite has certificates", async () => {
+it("a removed member can rejoin by invite and post after the keys have changed 15 more times", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await remove(ana, ben);
   for (let count = 3; count < 18; count++) {
@@ -126,7 +126,7 @@ it("readmits after more rotations than an invite has certificates", async () => 
   await expect.poll(() => textsIn(ana.channel), eventually).toEqual(["Back"]);
 });
 
-it("keeps its keys if the invite's chain has a gap and the relay does not confirm it", async () => {
+it("a removed member's device refuses an invite whose key history has a gap that the relay cannot confirm, and keeps its keys", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await remove(ana, ben);
   ana.browser.online.set(false);
@@ -163,7 +163,7 @@ it("readmits a member whose invite's keys are rotated while they join", async ()
   await expect.poll(() => textsIn(ana.channel), eventually).toEqual(["Back"]);
 }, 90_000);
 
-it("gives no rotated keys for a working invite that predates the removal", async () => {
+it("a removed member who tries an invite from before their removal during a key change stays removed, without the newest keys", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const earlier = await inviteFrom(ana.space);
   await ana.space.removeMember(ben.space.core.me);

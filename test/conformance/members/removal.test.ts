@@ -231,7 +231,7 @@ it("two owners who concurrently remove different members converge on the same ke
   expect(["Without Cleo", []]).toContainEqual(textsIn(dora.channel)[0] ?? []);
 });
 
-it("a member whose removal by a demoted owner is invalid stays, and sees that this owner then left", async () => {
+it("when an owner who was already demoted removes a member and then leaves, the removal is ignored but the departure counts", async () => {
   const [ana, ben, eve] = await together(withoutRanks(world), "Ana", "Ben", "Eve");
   await ana.space.setRole(idOf(ben), "owner");
   await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
@@ -640,7 +640,7 @@ it("a member stays when their inviter is made read-only and leaves", async () =>
   expect(told).toEqual(["founded", "joined", "joined", "given role", "left"]);
 });
 
-it("a member removed by mistake is readmitted, and gets everything written meanwhile", async () => {
+it("a removed member who is given a role again receives the message written meanwhile, and can post", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.space.removeMember(idOf(ben));
   await ana.channel.post("Where is Ben?");

@@ -98,7 +98,7 @@ it("former members' logs do not use up a space's log limit, and are still upload
   expect(textsIn(ben.channel)).toEqual([...names, "Ben"].map((name) => `From ${name}`));
 });
 
-it("a newcomer downloads none of former members' status records, except one with a changed name", async () => {
+it("a new member sees removed members' latest names, without downloading their receipts or other status data", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await cleo.tab.app.rename("Cleopatra");
   await untilIdle(ana.browser, cleo.browser);
@@ -109,7 +109,7 @@ it("a newcomer downloads none of former members' status records, except one with
   expect([ben, cleo].map(({ space }) => core.nameOf(space.core.me))).toEqual(["Ben", "Cleopatra"]);
 });
 
-it("a device that still stores a former member's status records reconnects without comparing or re-uploading them", async () => {
+it("a device that still has a removed member's receipts and status data does not sync them back to the relay on reconnecting", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await remove(ana, cleo);
   ana.tab.close();
@@ -119,7 +119,7 @@ it("a device that still stores a former member's status records reconnects witho
   expect(await registersOf(cleo)).toBe(0);
 });
 
-it("an outdated app that still lists a former member's status records compares them once, and does not re-upload them", async () => {
+it("an older app that still has a removed member's receipts and status data does not put them back on the relay", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await remove(ana, cleo);
   ana.tab.close();
@@ -176,7 +176,7 @@ it("exchanges receipts with a readmitted member again, at another relay of the c
   expect(await registersOf(back)).toBeGreaterThan(0);
 });
 
-it("the relay keeps only the read position among a revoked device's status records, and its log leaves room for a new member", async () => {
+it("a revoked device no longer counts towards a space's device limit, and the relay still keeps how far it had read", async () => {
   Object.assign(limits, { logsMax: 3 });
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ben);

@@ -51,7 +51,7 @@ async function paintAndLoadSlowly({
 
 const firstKey = ({ channel }: Talker): string => channel.messages.get()[0]?.key ?? "";
 
-it("shows authors, edits, mentions and the unread line before any member is loaded", async () => {
+it("after a reload, a channel shows authors' names, edits and the unread marker before the member list has loaded", async () => {
   await say(ana, "Sow beans");
   await ana.channel.edit(firstKey(ana), "Sow peas");
   await ben.channel.markAllRead();
@@ -77,7 +77,7 @@ it("shows authors, edits, mentions and the unread line before any member is load
   await expect.poll(() => receipt.get().level, eventually).toBe("delivered");
 });
 
-it("holds writes until the members are loaded", async () => {
+it("posts, deletions and pins made right after a reload are not written until the member list has loaded", async () => {
   await say(ben, "Wrong channel");
   await say(ben, "Stays");
   const page = await reload();
@@ -101,7 +101,7 @@ it("loads the members first if an owner has deleted a message", async () => {
   expect(channel.messages.get()).toMatchObject([{ text: "", isRemovedByOwner: true }]);
 });
 
-it("loads the members first in an announcement channel", async () => {
+it("an announcement-only channel is marked as such immediately after a reload", async () => {
   await (await ana.space.moderation()).setAnnouncementOnly(ana.channel.id, true);
   const { space } = await reload();
   expect(space.channels.get()).toMatchObject([{ isAnnouncementOnly: true }]);
@@ -155,7 +155,7 @@ it("never counts read messages as unread while it loads", async () => {
   expect([...counts]).toEqual([0]);
 });
 
-it("becomes the leader tab and decrypts others' receipts only after the members are loaded", async () => {
+it("a reloaded tab starts syncing and reads others' delivery receipts only after the member list has loaded", async () => {
   await say(ben, "Done");
   const page = await reload();
   const { core } = page.space;

@@ -156,7 +156,7 @@ const wordsFor = (audience: Audience) => (name: string) => name + audience.repla
 describe.each(audiences)("%s", (audience) => {
   const word = wordsFor(audience);
 
-  it("accepts files pasted from every other kind of space, and keeps them when their sources are erased", async () => {
+  it("a file pasted into a note from any other kind of space still opens after the source note is permanently deleted", async () => {
     const target = await noteIn(audience, "Target");
     const others = [...audiences, "another space" as const].filter((each) => each !== audience);
     const pasted = await Promise.all(

@@ -70,7 +70,7 @@ async function move(person: Person, place: NotePlace, { tag }: LiveSpace): Promi
   return { space: tag, note: await (await sharingOf(person, place)).move(tag) };
 }
 
-it("a thousand private notes use no more logs than one", async () => {
+it("a thousand private notes are stored in as few sync logs as a single private note", async () => {
   const [ana] = await together(world, "Ana");
   const { store } = ana.space.core.device;
   const logs = async () => {
@@ -142,7 +142,7 @@ it("revoking a device rotates the keys of private notes and guest links", async 
   expect((await onlyMe(ana)).core.record.get().contentKeys.length).toBeGreaterThan(1);
 });
 
-it("a conversation that has only notes is listed, and cannot pose as private notes", async () => {
+it("a note in a direct chat that its creator named 'Only me' is listed under that person, not among the user's private notes", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const direct = await board(ben, ana, "direct", "Only me");
   await direct.createNote("Trip");

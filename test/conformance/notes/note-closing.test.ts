@@ -5,7 +5,7 @@ import { eventually, talking } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 import { untilIdle } from "../../support/idle.ts";
 
-it("commits an edit made during a write before the note counts as closed", async () => {
+it("closing a note right after two quick edits waits until both are saved", async () => {
   const world = new AppWorld();
   onTestFinished(() => world.end());
   world.relay();

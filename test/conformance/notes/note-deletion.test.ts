@@ -318,7 +318,7 @@ it("hides a deleted note immediately, and erases it once a device with an outdat
 });
 
 it.each(["before", "after"])(
-  "members agree on whether a note is deleted when the deleting owner's demotion arrives %s the note is erased",
+  "a note's permanent deletion stands only if it finished before the owner's demotion arrived (demotion arrives %s)",
   async (when) => {
     const [ana, ben] = await talking(world, "Ana", "Ben");
     const note = await noteOf(ana, "Contacts", secret);
@@ -409,7 +409,7 @@ it.each([
   ["made a reader", "reader"],
   ["removed", "editor"],
 ] as const)(
-  "restores a note that an owner erased while being %s, also for an online %s",
+  "a note permanently deleted by an owner who had just been %s comes back, also for an online %s",
   async (how, role) => {
     const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
     const note = await noteOf(cleo, "Contacts", secret);
@@ -592,7 +592,7 @@ it("does not delete a note that entered the folder after the confirmation opened
   await expectReadable([ana], [secret, "sow beans"], ["sow beans"]);
 });
 
-it("spares a restored note when the owner's list of notes fails to refresh", async () => {
+it("an offline owner's deletion of a note that someone has since restored is dropped, even if the note list fails to reload", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const note = await noteOf(ana, "Contacts", secret);
   await ana.space.trashNote(note, true);
@@ -623,7 +623,7 @@ it("deleting a folder does not erase channels or comments that a member disguise
   await expectListed([ana, ben], ["Plan"]);
 });
 
-it("a demoted owner's request to erase notes takes effect only for a trashed note whose entries they had already erased", async () => {
+it("a demoted owner can finish erasing their own trashed note, but cannot erase another's note, a channel or a note in use", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   const note = await noteOf(ana, "Contacts", secret);
   const channel = await ana.space.createChannel("seeds");

@@ -17,7 +17,7 @@ afterEach(() => world.end());
 
 const onlyMe = async ({ tab, space }: Person) => spaceOf(tab, await tab.app.onlyMe(space.tag));
 
-it("the note picker flags a note with an active guest link, and deleting it mentions guests even after the link is revoked", async () => {
+it("a note shared by guest link is labelled '+ guests' until the link is revoked, and deleting it still reports past guests", async () => {
   const [ana] = await together(world, "Ana");
   const { app } = ana.tab;
   const mine = await onlyMe(ana);

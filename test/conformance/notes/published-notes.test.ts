@@ -146,7 +146,7 @@ it("publishing resumes on another device or after a reload", async () => {
   expect(note.text).toBe("the number one");
 });
 
-it("sends the Yjs room no edit that could still be lost with this device", async () => {
+it("an edit reaches a note's published copy only once it is safely stored, while incoming edits still arrive", async () => {
   room = "safe first";
   const note = new Note();
   let isSafe: () => void = () => {};
@@ -208,34 +208,37 @@ it("does not publish a note's text again after its published copy was emptied", 
 it.each([
   ["arrives after the first check", true],
   ["never arrives", false],
-])("reports whether the published copy is empty when the deletion %s", async (_, arrives) => {
-  room = `late-${arrives}`;
-  const fred = await stranger();
-  write(contentOf(fred), "private after all");
-  const witness = await stranger();
-  await until(() => contentOf(witness).length === 1);
-  const checked = Promise.withResolvers<void>();
-  let sockets = 0;
-  const delayed = (to: string) => {
-    const socket = newSocket(to);
-    if (sockets++ > 0) {
-      socket.addEventListener("message", ({ data }: MessageEvent<ArrayBuffer>) => {
-        const [kind, step] = new Uint8Array(data);
-        if (kind === 0 && step === 1) checked.resolve();
-      });
+])(
+  "emptying a note's published copy reports success only if the server got the deletion (the deletion %s)",
+  async (_, arrives) => {
+    room = `late-${arrives}`;
+    const fred = await stranger();
+    write(contentOf(fred), "private after all");
+    const witness = await stranger();
+    await until(() => contentOf(witness).length === 1);
+    const checked = Promise.withResolvers<void>();
+    let sockets = 0;
+    const delayed = (to: string) => {
+      const socket = newSocket(to);
+      if (sockets++ > 0) {
+        socket.addEventListener("message", ({ data }: MessageEvent<ArrayBuffer>) => {
+          const [kind, step] = new Uint8Array(data);
+          if (kind === 0 && step === 1) checked.resolve();
+        });
+        return socket;
+      }
+      const [send, close] = [socket.send.bind(socket), socket.close.bind(socket)];
+      socket.send = (frame) => {
+        const isUpdate = frame instanceof Uint8Array && frame[0] === 0 && frame[1] !== 0;
+        if (!isUpdate) send(frame);
+        else if (arrives) void checked.promise.then(() => send(frame));
+      };
+      socket.close = () => void checked.promise.then(() => close());
       return socket;
-    }
-    const [send, close] = [socket.send.bind(socket), socket.close.bind(socket)];
-    socket.send = (frame) => {
-      const isUpdate = frame instanceof Uint8Array && frame[0] === 0 && frame[1] !== 0;
-      if (!isUpdate) send(frame);
-      else if (arrives) void checked.promise.then(() => send(frame));
     };
-    socket.close = () => void checked.promise.then(() => close());
-    return socket;
-  };
-  expect(await emptyRoom(address(), delayed)).toBe(arrives);
-});
+    expect(await emptyRoom(address(), delayed)).toBe(arrives);
+  },
+);
 
 it("reports when the relay denies access to the Yjs room", async () => {
   room = "refused";
@@ -296,7 +299,7 @@ describe("an app", () => {
     },
   );
 
-  it("does not mark a note as seen by publishing it, and lets another device take over", async () => {
+  it("a device that publishes a note in the background does not mark edits as seen, and another device can take over publishing", async () => {
     const { here, there, id } = await published();
     const bens = await there.openNote(id);
     const fragment = bens.doc.getXmlFragment(bens.fragment);

@@ -59,7 +59,7 @@ const general = (space: Space) => {
 const behind = (space: Space) =>
   space.members.get().flatMap(({ devices }) => devices.map((device) => device.behind));
 
-it("shows a device as behind if it lacks only a third member's entries", async () => {
+it("a member sees that an offline device is three messages behind, although someone else wrote those messages", async () => {
   const [ana, ben, eva] = await company("Ana", "Ben", "Eva");
   if (ana === undefined || ben === undefined || eva === undefined) throw new Error("three");
   const lacking = (...counts: readonly number[]) =>
@@ -72,7 +72,7 @@ it("shows a device as behind if it lacks only a third member's entries", async (
 });
 
 describe("the connection map", () => {
-  it("queries other devices only while it is watched, and shows changes in transit", async () => {
+  it("shows each device's relay and direct connections and counts their traffic, but stays empty until someone views it", async () => {
     const people = await company("Ana", "Ben", "Eva");
     await allDirect(people);
     const [ana, ben, eva] = people.map(({ space }) => space);

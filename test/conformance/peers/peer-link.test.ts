@@ -336,7 +336,7 @@ describe("a malicious peer", () => {
     expect(c.tab.applied).toHaveLength(1);
   });
 
-  it("cannot act for another device's log", async () => {
+  it("is disconnected if it presents its own signing key for another device's log", async () => {
     const { world, peers } = await room(3);
     const [a, b, c] = [at(peers, first), at(peers, second), at(peers, third)];
     const { offerer, answerer } = world.connect(a, b);

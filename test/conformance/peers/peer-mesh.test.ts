@@ -153,7 +153,7 @@ describe("a mesh", () => {
 });
 
 describe("in a mesh", () => {
-  it("replayed signals do not close a working connection", async () => {
+  it("replaying old connection setup messages does not close or replace working connections", async () => {
     const room = await MeshRoom.of(3);
     await room.world.settle();
     const recorded = [...room.said];

@@ -153,7 +153,7 @@ const hitIn: Record<Exclude<keyof RelayLimits, OwnPace>, readonly [file: string,
   ],
   yjsDeadAfterMs: [yjs, "nothing, not even a heartbeat, is disconnected"],
   yjsTokenWithinMs: [hocuspocus, "a socket that sends no token gets no data and is closed"],
-  yjsDocumentsPerSocketMax: [hocuspocus, "a refused document leaves the others"],
+  yjsDocumentsPerSocketMax: [hocuspocus, "when one document is refused for exceeding a limit"],
   yjsDeniedMs: [
     "test/conformance/documents/yjs-rooms.test.ts",
     "admits clients with the token, and denies permission to others",

@@ -115,7 +115,7 @@ it("a conversation over the quota reports the error, and is sent when the quota 
   await untilSays(await untilHas(ana.tab, direct), ["Hello"]);
 });
 
-it("after the relay loses its data, members reconnect automatically once the user with the relay's token is back online", async () => {
+it("after a private relay is wiped, a member is refused until someone with its access token reconnects, then syncs again", async () => {
   const ben = await invited("Ben");
   const direct = await directMessage(ben, ana, "Hello");
   await untilAt(direct, relay);

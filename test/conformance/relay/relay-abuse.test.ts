@@ -249,7 +249,7 @@ describe("a relay", () => {
     expect(most).toBeLessThanOrEqual(64);
   });
 
-  it("forwards a log under at most four short ids, even if its author names a different encryption key in every entry", async () => {
+  it("forwards entries that each name a different encryption key, while allocating at most four ids for their log", async () => {
     const relay = newRelay();
     const space = await newSpace(suite, env.random);
     const pair = await suite.newSigningPair();

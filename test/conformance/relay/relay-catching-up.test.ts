@@ -136,7 +136,7 @@ describe("a relay whose cluster bus lost messages", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("catches up on devices' latest signed values (registers)", async () => {
+  it("delivers the status records of a device on another relay once the loss is reported", async () => {
     const { world, hub, right, at, ana } = await fleet();
     hub.loses = () => true;
     const carl = await at(right);

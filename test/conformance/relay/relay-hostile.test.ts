@@ -128,7 +128,7 @@ describe("invalid input", () => {
   });
 });
 
-test("the sync core receives plain byte arrays, whose slices are copies", async () => {
+test("incoming WebSocket data is never passed on as a Node Buffer, whose slices would share memory", async () => {
   const received = vi.spyOn(Connection.prototype, "receive");
   const client = await greeted();
   client.send({ type: "ping", token: 1 });

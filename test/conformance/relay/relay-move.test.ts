@@ -90,7 +90,7 @@ it("devices stay on the old relay and report it while the new one is unreachable
   await untilAt(ben.space, old);
 });
 
-it("members switch to a new relay by hand when the old relay is gone, despite an earlier announcement of a wrong address", async () => {
+it("members can enter a new relay's address by hand when the old relay is gone, even after the owner announced a wrong one", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await (await ana.space.relay()).announce("typo.test");
   await untilKept(ben.space, ana.space);
@@ -118,7 +118,7 @@ it("recovery words restore a space after the relay's data has moved to a new add
   expect((await space.relay()).previousAddress()).toBe(old.origin);
 });
 
-it("a device that is asking whether a space has moved switches relays once the user confirms on another device", async () => {
+it("confirming on one device that a space has moved to a new relay also switches the user's other device that was asking", async () => {
   const [ana] = await talking(world, "Ana");
   await ana.channel.post("Before");
   const witness = await recoverAt(world, ana.tab, old);
@@ -215,7 +215,7 @@ it.each([undefined, token])(
   },
 );
 
-it("a space restored at a new relay stays on its temporarily down old relay if the new relay lists that relay as allowed", async () => {
+it("restoring a backup at another relay does not move the space there if that relay allows the original, which is briefly down", async () => {
   const [ana] = await talking(world, "Ana");
   next.otherRelays = [old.origin];
   old.stop();

@@ -101,7 +101,7 @@ describe("relay startup", () => {
     expect([code, words]).toEqual([1, expect.stringMatching(/is not a folder .*SKEIN_DATA/)]);
   });
 
-  test("reports a non-local listen address, and suggests a fix", async () => {
+  test("exits with 1 and says so if SKEIN_HOST is not an address of this machine", async () => {
     const [code, words] = await fails({ SKEIN_HOST: "192.0.2.1", SKEIN_PORT: "0" });
     expect([code, words]).toEqual([1, expect.stringMatching(/is not an address of this machine/)]);
   });

@@ -8,7 +8,7 @@ import { MovableClock, startRelay } from "../../support/relay.ts";
 const space = spaceTag(new Uint8Array(16).fill(0xa0));
 const limits = { sweepFirstMs: 1, sweepEveryMs: 1, sweepPauseMs: 1, sweepBlobsMax: 2 };
 
-test("sweeps expired blobs in batches from a store without reclaimBlobs", async () => {
+test("the relay deletes expired files in batches, even if its storage backend lacks the optional reclaimBlobs method", async () => {
   const clock = new MovableClock();
   const store = new MemoryRelayStore();
   Object.assign(store, { reclaimBlobs: undefined });
@@ -31,7 +31,7 @@ test("sweeps expired blobs in batches from a store without reclaimBlobs", async 
   await relay.close();
 });
 
-test("reports a failed blob sweep and retries it", async () => {
+test("the relay's periodic cleanup of expired files keeps running after a failure, and stops when the relay closes", async () => {
   const store = new MemoryRelayStore();
   const asked = vi.spyOn(store, "reclaimBlobs").mockRejectedValueOnce(new Error("no disk"));
   const relay = await startRelay({ store, limits });

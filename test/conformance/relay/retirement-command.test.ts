@@ -56,7 +56,7 @@ it("stops treating a device as retired if it is connected to any relay, or conne
   await expect.poll(retiredCount).toBe(0);
 });
 
-it("an empty relay takes over 3,100 pruned logs of retired devices, and accepts new logs only up to the total limit", async () => {
+it("an empty relay accepts the records of 3,100 former devices, and refuses a new device once a space's lifetime limit is reached", async () => {
   const { store, world, relay, owner, tag, seeds, send, retire } = await begin();
   const { suite } = world;
   const { logsEverMax } = limits;

@@ -252,7 +252,7 @@ describe("tabs of one device", () => {
     expect(personal.get("name").get()).toBe("Anna");
   });
 
-  it("show the user's new name before it is published", async () => {
+  it("show the user's new name in the member list as soon as the user changes it", async () => {
     const [ana] = await talking(world, "Ana");
     const name = () => ana.space.members.get()[0]?.name;
     // Rebuilds the list whenever it may have changed, as a view does.
@@ -303,7 +303,7 @@ describe("tabs of one device", () => {
     await untilMembers(here, 2);
   });
 
-  it("act as a separate device under another profile name", async () => {
+  it("act as separate users with their own connections when opened under different profile names", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const b = await ana.browser.tab({ replica: "b" });

@@ -3,7 +3,7 @@ import { schedulerOf } from "@skein/client/runtime/core/engine-device.ts";
 import { together } from "../../support/app-people.ts";
 import { AppWorld } from "../../support/app-world.ts";
 
-it("closing a tab ends its waits, and leaves other tabs' timers running", async () => {
+it("closing a tab cancels its pending sleep timer, while another device's timers still run", async () => {
   const world = new AppWorld();
   onTestFinished(() => world.end());
   world.relay();

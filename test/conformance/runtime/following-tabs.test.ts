@@ -171,7 +171,7 @@ it("a read mark takes effect even if the leader tab dies while handling it", asy
   await vi.waitFor(() => expect(receipt.get().level).toBe("read"), eventually);
 });
 
-it("in a large space a new tab knows what was read on another device", async () => {
+it("in a space with many devices, a new tab's unread count leaves out messages read on the user's other device", async () => {
   // Effectively never, so anything shown within seconds came by ephemeral message.
   world.registers = { smallSpaceLogs: 1, renewMs: 3_600_000 };
   const [ana, ben] = await talking(world, "Ana", "Ben");

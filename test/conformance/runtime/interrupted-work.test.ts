@@ -78,7 +78,7 @@ it("reloads the settings after a storage failure", async () => {
   expect(load).toHaveResolved();
 });
 
-it("ends the warnings of a space that is removed from the device", async () => {
+it("leaving a space clears its storage warnings", async () => {
   const { device, tag } = ben.space.core;
   device.troubles.storage(`any service ${tag}`, failure);
   await ben.tab.app.leave(tag);
@@ -125,7 +125,7 @@ it("retries applying postponed changes after a storage failure, and clears the w
   expect(replay).toHaveResolvedWith("applied");
 });
 
-it("keeps the private notes if the departure from their space cannot be stored", async () => {
+it("if leaving a space fails with a storage error, neither the space nor the user's private notes are marked as left", async () => {
   const { app } = ben.tab;
   await app.onlyMe(ben.space.tag);
   await untilIdle(ben.browser);

@@ -62,7 +62,7 @@ describe("the sync lab", () => {
   ];
 
   it.each([...presets, ...others])(
-    "shows how $name diverges and converges",
+    "shows devices differing at first and agreeing 30 seconds after the last step of the scenario $name",
     async ({ scenario }) => {
       const { at } = await begin(scenario);
       const healsAtMs = scenario.steps.at(-1)?.atMs ?? 0;
@@ -115,7 +115,7 @@ describe("the sync lab", () => {
     },
   );
 
-  it("gives separate logs to two copies of a profile that both wrote", async () => {
+  it("shows an extra branch of a device's log in the scenario where its browser profile is copied", async () => {
     const scenario = presets.find(({ name }) => name === "A copied profile")?.scenario ?? standard;
     const { at } = await begin(scenario);
     const { logs } = await at(60_000);

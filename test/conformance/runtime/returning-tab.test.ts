@@ -118,7 +118,7 @@ it.each([
   ["a lock", 0, [{ kind: "begin anew" }]],
   ["a long sleep", 60_000, []],
 ])(
-  "the lock screen stays locked if another tab's keys were sent before %s",
+  "a locked tab ignores unlock keys from another tab if %s came between their sending and their use",
   async (_, sleptMs, after) => {
     const posts = vi.spyOn(BroadcastChannel.prototype, "postMessage");
     onTestFinished(() => posts.mockRestore());

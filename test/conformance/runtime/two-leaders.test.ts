@@ -97,7 +97,7 @@ describe("a new leader tab", () => {
     }, patience);
   });
 
-  it("publishes a new read position even if the device used the same version number before being restored from a backup", async () => {
+  it("publishes how far the user has read even if the device, before a restore from backup, had already used that version number", async () => {
     const leader = tabOf(pair, disk);
     const replica = await leader.lead(topics);
     const author = leader.replicaId;

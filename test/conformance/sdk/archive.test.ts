@@ -96,7 +96,7 @@ it("recovers conversations that a member was added to while away, for that membe
   expect(records.map(({ key }) => key)).not.toContain(plans.tag);
 });
 
-it("stores a removed member's snapshot while it is the only copy of pruned entries", async () => {
+it("account recovery still gets old messages whose only copy is a snapshot made by a member who was later removed", async () => {
   const world = await ArchiveWorld.start(newStore());
   world.snapshots = onlyConfirming;
   const [ana] = await talking(world, "Ana");
@@ -142,7 +142,7 @@ it.each([1, 0])(
   },
 );
 
-it("a device frees no relay files while it is behind or cannot read an entry, and keeps the files of entries not yet applied", async () => {
+it("a device skips cleaning up the relay's unused files while it is out of date, and spares files of messages not yet processed", async () => {
   const world = await ArchiveWorld.start(newStore());
   const [ana, away] = await talking(world, "Ana", "Ben");
   await away.tab.app.setOffline(true);

@@ -28,20 +28,23 @@ function skein(folder: string, args: string[], environment: NodeJS.ProcessEnv = 
 test.each([
   ["exported settings", `export ${token}\nexport SKEIN_DATA=file`, "", "file"],
   [".env without a relay.env", /^SetCredential=relay.env:(.+)/m.exec(unit)?.[1], token, "unit"],
-])("the systemd unit's command applies %s", async (_, relayEnv, dotEnv, data) => {
-  const folder = tempFolder();
-  if (relayEnv !== undefined) writeFileSync(join(folder, "relay.env"), relayEnv);
-  writeFileSync(join(folder, ".env"), dotEnv);
-  const args = /^ExecStart=\S+\/skein (.*)/m.exec(unit)?.[1] ?? "";
-  const relay = skein(folder, args.replace("${CREDENTIALS_DIRECTORY}", ".").split(" "), {
-    SKEIN_PORT: "0",
-    SKEIN_DATA: "unit",
-  });
-  expect(await relay.printed(/relay is \w+/)).toBe("relay is private");
-  expect(readdirSync(folder)).toContain(data);
-});
+])(
+  "a relay started with the systemd unit's command takes its settings from %s",
+  async (_, relayEnv, dotEnv, data) => {
+    const folder = tempFolder();
+    if (relayEnv !== undefined) writeFileSync(join(folder, "relay.env"), relayEnv);
+    writeFileSync(join(folder, ".env"), dotEnv);
+    const args = /^ExecStart=\S+\/skein (.*)/m.exec(unit)?.[1] ?? "";
+    const relay = skein(folder, args.replace("${CREDENTIALS_DIRECTORY}", ".").split(" "), {
+      SKEIN_PORT: "0",
+      SKEIN_DATA: "unit",
+    });
+    expect(await relay.printed(/relay is \w+/)).toBe("relay is private");
+    expect(readdirSync(folder)).toContain(data);
+  },
+);
 
-test("admin reports a misspelt setting", async () => {
+test("skein admin suggests the right name for a misspelt environment variable", async () => {
   const admin = skein(tempFolder(), ["admin", "spaces"], { SKEIN_DATABSE_URL: "x" });
   await admin.closed;
   expect(admin.stderr).toContain("did you mean SKEIN_DATABASE_URL?");

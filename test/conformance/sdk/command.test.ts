@@ -23,7 +23,7 @@ function skein(words: string, environment = {}) {
   return command;
 }
 
-test("flags beat the environment, which beats .env", async () => {
+test("command-line flags override environment variables, which override the .env file", async () => {
   const file = "SKEIN_SPACE_TOKEN=0123456789abcdef\nSKEIN_DATA=file\nSKEIN_ORIGIN=http://file.test";
   writeFileSync(join(folder, ".env"), file);
   const relay = skein("serve --port 0 --data flag", {

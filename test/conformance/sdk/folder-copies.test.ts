@@ -84,7 +84,7 @@ it("twenty copies of a device's data folder that run at the same time all delive
   expect(await arrived()).toEqual(numbered(20));
 });
 
-it("a copy whose first connections are dropped still catches up", async () => {
+it("a stale copy of a device's data folder sends without creating a conflicting history, even if its first three connections drop", async () => {
   const { inCopy, branches } = await setUp();
   await inCopy(send("first"));
   let drops = 3;
@@ -120,7 +120,7 @@ it("copies of a device's data folder, used in turn, each build on the previous c
   expect(await branches()).toBe(0);
 });
 
-it("copies of a device's data folder that write offline fork its log and still deliver, until the limit on forks refuses them", async () => {
+it("messages written offline in copies of one device's data folder arrive, until there are too many conflicting histories", async () => {
   const { inCopy, arrived, branches } = await setUp();
   // Each fork takes seconds to heal. shared/src/sync/forks.test.ts reaches the real limit.
   const { branchesMax } = limits;

@@ -10,7 +10,7 @@ import { startRelay } from "../../support/relay.ts";
 const main = join(import.meta.dirname, "../../../scripts/cli/main.ts");
 const patience = { timeout: 60_000 };
 
-it("send, tail and note work on one folder, online and offline", async () => {
+it("the send, tail and note commands work from one data folder, and send exits with 3 when the relay is down", async () => {
   const cwd = mkdtempSync(join(tmpdir(), "skein commands "));
   const relay = await startRelay();
   const device = await openSkein({

@@ -164,7 +164,7 @@ it("a program with its own data folder can post offline to a private channel tha
   await expect.poll(() => sortedTexts(ana, "builds"), patience).toEqual(["offline"]);
 });
 
-it("a job started with a day-old credential writes nothing to the log of its account's settings", async () => {
+it("a bot run with a day-old credential uploads no changes to its account's settings", async () => {
   const world = await sdkPair();
   const { kv, env } = runtimeOf(world.bot).space.core.device;
   const personal = (await spaceRecords(kv).all()).filter(({ value }) => value.kind === "personal");

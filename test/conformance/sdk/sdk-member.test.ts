@@ -87,7 +87,7 @@ it("renames, moves, trashes and restores notes", async () => {
   ).toEqual(["note-renamed", "note-moved", "note-trashed", "note-restored"]);
 });
 
-it("refuses to start a conversation that a block would hide", async () => {
+it("refuses to start a conversation with a member whom the user has blocked", async () => {
   const { ana, bot } = await sdkPair();
   await (await runtimeOf(bot).space.moderation()).setBlocked(runtimeOf(ana).space.core.me, true);
   await expect(bot.startConversation(["Ana"])).rejects.toMatchObject({ code: "invalid-input" });

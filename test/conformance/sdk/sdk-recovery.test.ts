@@ -45,7 +45,7 @@ describe.each(runtimes)("%s", (runtime) => {
   });
 
   it.each(["editor", "reader"] as const)(
-    "recovers as %s after the keys changed meanwhile",
+    "recovery words let a space's %s read text written after another member's removal changed the keys",
     async (role) => {
       const { space } = await person();
       const ben = await sdk.open({ name: "Ben" });
@@ -88,7 +88,7 @@ describe.each(runtimes)("%s", (runtime) => {
     expect(await (await sdk.open()).recover(words)).toEqual([]);
   });
 
-  it("rejects the calls that need a stopped relay, and still finds a stored space", async () => {
+  it("with the relay down, recovery and looking up an unknown space fail as 'unreachable', but a locally stored space is found", async () => {
     const { ana, space, words } = await person();
     relay.stop();
     const [fresh, ben] = [await sdk.open(), await sdk.open()];
@@ -179,7 +179,7 @@ describe.each(runtimes)("%s", (runtime) => {
     expect(await ana.recoveryWords()).toBe(words);
   });
 
-  it("creates one space for concurrent calls in two tabs, offline", async () => {
+  it("findOrCreateSpace creates only one space when two offline tabs call it at the same time", async () => {
     relay.stop();
     const first = await sdk.open();
     const second = await sdk.open({}, first.browser);

@@ -5,7 +5,7 @@ import { patience, sdkPair } from "../../support/sdk-world.ts";
 
 vi.setConfig({ testTimeout: 90_000 });
 
-it("a removal revokes earlier links, and a new link readmits the device with its document still connected", async () => {
+it("a member removed with endInvites cannot use an old invite, but rejoins with a new one, and their open document syncs again", async () => {
   const { ana, bot, botDevice, open } = await sdkPair();
   const [anas, bots] = [new Y.Doc(), new Y.Doc()];
   ana.connect("plan", anas);

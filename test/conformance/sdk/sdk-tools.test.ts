@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { sdkPair } from "../../support/sdk-world.ts";
 
-it("erases only the device from its folder, and recovers it there", async () => {
+it("erase() leaves unrelated files in the data folder, and the recovery words restore the account into that folder", async () => {
   const { folder, open, ana, anaDevice } = await sdkPair();
   const words = await anaDevice.recoveryWords();
   const { id } = await ana.addFile(new Blob(["picture"]));

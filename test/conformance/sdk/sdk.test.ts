@@ -65,7 +65,7 @@ it.each([
   [{}, "owner"],
   [{ ranked: true }, "editor"],
 ])(
-  "in a space created with %o, a second owner's owner link admits an %s",
+  "in a space created with options %o, someone invited as owner by an owner other than the founder becomes an %s",
   async (options, role) => {
     const device = await open("Owner", { relay: relay.address });
     const first = await device.createSpace("Workshop", options);
@@ -156,24 +156,27 @@ it.each([
     "reworded",
     "Now Paint red\n\n# Buy oak and nails\n\n> Then Sand twice\n\nSaw\n\nWait\n\nRest\n",
   ],
-])("concurrent edits follow converted and moved blocks with %s text", async (_, after) => {
-  const { owner, bot } = await pair();
-  const before = "Buy oak and glue\n\nSand twice\n\n- Saw\n\nWait\n\nRest\n\nPaint red\n";
-  const edit = (text: string) =>
-    text
-      .replace("oak", "elm")
-      .replace(" twice", "")
-      .replace("Saw", "**Saw**")
-      .replace("red", "pink");
-  await owner.createNote("Plan", before);
-  await expect.poll(() => bot.readNote("Plan"), patience).toBe(before);
-  await relay.close();
-  await owner.updateNote("Plan", after);
-  await bot.updateNote("Plan", edit);
-  relay = await startRelay({ config: { port: relay.port } });
-  for (const space of [owner, bot])
-    await expect.poll(() => space.readNote("Plan"), patience).toBe(edit(after));
-});
+])(
+  "one member's word edits survive while another reorders a note's paragraphs and changes their types, with %s text",
+  async (_, after) => {
+    const { owner, bot } = await pair();
+    const before = "Buy oak and glue\n\nSand twice\n\n- Saw\n\nWait\n\nRest\n\nPaint red\n";
+    const edit = (text: string) =>
+      text
+        .replace("oak", "elm")
+        .replace(" twice", "")
+        .replace("Saw", "**Saw**")
+        .replace("red", "pink");
+    await owner.createNote("Plan", before);
+    await expect.poll(() => bot.readNote("Plan"), patience).toBe(before);
+    await relay.close();
+    await owner.updateNote("Plan", after);
+    await bot.updateNote("Plan", edit);
+    relay = await startRelay({ config: { port: relay.port } });
+    for (const space of [owner, bot])
+      await expect.poll(() => space.readNote("Plan"), patience).toBe(edit(after));
+  },
+);
 
 it("a note reads back exactly as written after updates that reorder its blocks and change their types", async () => {
   const { owner } = await founded();

@@ -29,7 +29,7 @@ async function compact({ core, catalog }: LiveSpace) {
   return compactLongTails(options, () => false);
 }
 
-it("compacts long update lists into snapshots without changing the content", async () => {
+it("hundreds of stored edits to a note and to the note list are merged into snapshots without changing the content", async () => {
   const browser = world.browser("Ana");
   const tab = await browser.tab();
   await tab.app.introduce("Ana");

@@ -294,7 +294,7 @@ it("shows a note as pending until it is downloaded, and then opens it", async ()
   await expect.poll(search, eventually).toMatchObject({ partial: [], texts: { length: 10 } });
 }, 270_000);
 
-it("searches a partly downloaded channel without caching an index that would hide the rest", async () => {
+it("searching a partly downloaded channel reports partial results, and finds the older messages once they arrive", async () => {
   const ana = await world.browser("Ana").tab();
   await ana.app.introduce("Ana");
   const space = spaceOf(ana, await ana.app.createSpace("Garden"));
@@ -616,7 +616,7 @@ it("updates old pinned and quoted messages in an open channel from a snapshot", 
   await expect.poll(shown, eventually).toEqual(["At seven", ""]);
 }, 270_000);
 
-it("removes disappearing messages that were deleted meanwhile from an open channel and thread", async () => {
+it("a disappearing message deleted while a device was offline leaves its open channel and thread when it catches up", async () => {
   const { space, ben, general, publish, comeBack } = await withBen();
   await general.post("The code?");
   const question = await nameOf(general, "The code?");

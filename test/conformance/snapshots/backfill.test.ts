@@ -224,7 +224,7 @@ it("the relay prunes a disappearing message's entry only after the message has e
   expect(await atRelay(message)).toBe("pruned");
 });
 
-it("resumes fetching disappearing messages after a restart, and does not let the relay prune them", async () => {
+it("a recovered device resumes downloading disappearing messages after a restart, and does not let the relay delete them early", async () => {
   const { world, ana, tag, publish, recover, hurry, reopen } = await setUp();
   const { log, seq } = await post(ana, "brief");
   await publish();
@@ -345,7 +345,7 @@ it("after pruning, recovers the disappearing messages written by both a device a
   expect((await briefTexts(space)).toSorted()).toEqual(["brief, copy", "brief, original"]);
 });
 
-it("fetches missing disappearing messages once a relay has them, and does not let that relay prune them", async () => {
+it("a recovered device downloads missing disappearing messages once a relay has them, and does not let it delete them early", async () => {
   const { world, ana, tag, publish, recover, spare, hurry } = await setUp();
   const { log, seq } = await post(ana, "brief");
   await publish();
@@ -378,7 +378,7 @@ it.each([
   { fault: "cannot be fetched", result: undefined },
   { fault: "lacks a key", result: { entries: [], lacksKeys: true, first: 1 } },
 ])(
-  "hides a member's disappearing messages while the log of their other device, which may hold edits, $fault",
+  "hides a member's disappearing message until edits from their other device can be read (that device's log $fault)",
   async ({ result }) => {
     const { world, ana, ben, tag, publish, recover, hurry } = await setUp();
     const phone = await world.browser("Ben's phone").tab();
@@ -412,7 +412,7 @@ it.each([
   },
 );
 
-it("discards a prune command if the connection changed while it was being signed", async () => {
+it("a command to delete old history at the relay is not sent if the device reconnected while signing it", async () => {
   const { world, ana, tag, hurry } = await setUp();
   await setLifetime(ana, 0);
   ana.tab.close();

@@ -124,7 +124,7 @@ it("deleting a message on the author's other device erases it everywhere, includ
   expect(await shownBy(ana)).toMatchObject([{ isDeleted: true }]);
 });
 
-it("erases a disappearing message before it expires", async () => {
+it("deleting a disappearing message erases its text without waiting for it to expire", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.space.setStays(ana.channel.id, 7);
   await ana.channel.post("swordfish");

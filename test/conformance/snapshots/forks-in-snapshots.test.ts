@@ -86,7 +86,7 @@ describe("a snapshot of a log that has forked", () => {
     }
   });
 
-  it("is followed by a newer one that others verify, when both copies of the device keep writing", async () => {
+  it("is followed by a newer verified snapshot when a device and its clone, which caused the fork, both keep writing", async () => {
     const snapshots = await beginWithSnapshots();
     const { world } = snapshots;
     const { one, two, owner } = await forked(snapshots);
@@ -99,7 +99,7 @@ describe("a snapshot of a log that has forked", () => {
     await expectConfirmed(snapshots);
   });
 
-  it("has the same digest when built on a snapshot from before the fork", async () => {
+  it("is verified by other devices even if it builds on a snapshot made before a device and its clone diverged", async () => {
     const snapshots = await beginWithSnapshots();
     const { world, relay, device } = snapshots;
     const owner = await device({ witnesses: 0 });
@@ -123,7 +123,7 @@ describe("a snapshot of a log that has forked", () => {
     await expectConfirmed(snapshots);
   });
 
-  it("lets the relay prune the fork, and both copies of the device keep syncing, even through an empty relay", async () => {
+  it("lets the relay delete old history, after which a device and its clone both keep syncing, even through an empty relay", async () => {
     const snapshots = await beginWithSnapshots();
     const { world, relay, store, device } = snapshots;
     const { one, two, owner } = await forked(snapshots);

@@ -127,7 +127,7 @@ it(
 );
 
 it(
-  "copies of a data folder send its unsent message only once, and refuse to sync when pruning hides whether it was sent",
+  "copies of a data folder send its unsent message only once, and fail as 'too old to merge' once the relay deletes old history",
   { tags: "real-time", timeout: 120_000 },
   async () => {
     const { world, ana, ben, cached, network, arrived } = await outdatedFolder();
@@ -500,7 +500,7 @@ it("a restored device sends its unsent message even if an earlier restore had al
   await expectRebase(world, ana, restored, before, await write(restored, 1));
 }, 120_000);
 
-it("a device cloned while running warns the user if its unsent entries conflict with the original's pruned ones", async () => {
+it("a clone of a running device warns the user if its unsent message conflicts with history that the relay has since deleted", async () => {
   const { world, ana, ben } = await start();
   const before = await restoreAfterPruning(world, ana, ben);
   const restored = await another(ben);
@@ -536,7 +536,7 @@ it("a restored device's stale edit and pin do not override the edits and unpin m
   expect([(await allTexts(hers.space))[0], hers.channel.pinned.get()]).toEqual(["e", []]);
 }, 120_000);
 
-it("a restored device deletes a message even if catching up moves it in the log during the undo period", async () => {
+it("a device restored from a backup still deletes an unsent message if it catches up while the deletion can be undone", async () => {
   const { world, ana, ben } = await start();
   const before = await restoreAfterPruning(world, ana, ben);
   const restored = await another(ben);

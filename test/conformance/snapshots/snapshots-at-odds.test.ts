@@ -346,7 +346,7 @@ describe("a device", () => {
     expect(author.replica.unapplied).toBe(1);
   });
 
-  it("retries loading the document engines after a failure", async () => {
+  it("still publishes a snapshot after its first attempt to load the document libraries fails", async () => {
     const { world, relay, device, engines } = await beginWithSnapshots();
     let asked = 0;
     const author = await device({}, false, {

@@ -215,7 +215,7 @@ describe("a snapshot", () => {
 });
 
 describe("an owner whose snapshot was confirmed", () => {
-  it("has relays prune the entries, and every device can still catch up", async () => {
+  it("has the relay delete the history that it covers, and new and long-offline devices still get every message", async () => {
     const { world, relay, store, device } = await beginWithSnapshots();
     const owner = await device({ witnesses: 0 }, true);
     const witness = await device({ publishEntries: never });

@@ -158,7 +158,7 @@ describe.each([
     expect(world.bugs).toEqual([]);
   });
 
-  it("restores an erased entry only for an owner, and only with its own body", async () => {
+  it("can put an erased entry's content back only if an owner signed it and the content matches the original", async () => {
     const { world, store, seeds, author, send } = await begin();
     const { suite, space } = world;
     const log = author.tab.replicaId;
@@ -218,7 +218,7 @@ describe.each([
     expect(await froms()).toEqual([1]);
   });
 
-  it("for a fork that the relay does not know of yet deletes no entries of the original log until the fork is known", async () => {
+  it("that names an unknown branch of a log leaves the log's entries alone until the relay learns of that branch", async () => {
     const { store, world, relay, author, send, froms } = await begin();
     const { tag } = world.space;
     const branch = await firstEntryOf(store, world, author);
@@ -235,7 +235,7 @@ describe.each([
     expect(world.bugs).toEqual([]);
   });
 
-  it("changes nothing if a fork has since moved its entries to a separate log", async () => {
+  it("deletes nothing if a conflict has since moved the entries that it names to a separate log", async () => {
     const { store, world, relay, author, base, send } = await begin();
     const { tag } = world.space;
     await send(await world.order(1, [base]));
@@ -266,7 +266,7 @@ describe.each([
     expect(await froms()).toEqual([5]);
   });
 
-  it("tells a wiped relay where pruned logs start", async () => {
+  it("tells an empty relay which old entries are gone for good, without deleting stored entries early", async () => {
     const { world, base } = await begin();
     const empty = await open();
     stores.push(empty);

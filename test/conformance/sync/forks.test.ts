@@ -110,7 +110,7 @@ describe("a log that forked because two copies of a device wrote different entri
     }
   });
 
-  it("has an entry reported as sent only when the relay stores that entry, not the other copy's", async () => {
+  it("does not make one copy report its message as sent when the relay has only stored the other copy's", async () => {
     for (let round = 0; round < 4; round++) {
       const world = await DeviceWorld.begin();
       const store = new MemoryRelayStore();
@@ -146,7 +146,7 @@ describe("a log that forked because two copies of a device wrote different entri
     }
   });
 
-  it("is split, and the copy that moved to a new log keeps writing there after a restart", async () => {
+  it("gives one of the copies a new log, which that copy still writes to after a restart", async () => {
     const world = await DeviceWorld.begin();
     const relay = world.relay(new MemoryRelayStore());
     const { one, two, replica } = await twins(world, ["a"]);

@@ -884,7 +884,7 @@ async function comingOfInsider(home: TestSpace, mode: Mode, awaited: Outcome, de
   return comingOf(insider.client, awaited, () => deed(insider));
 }
 
-test("the tables contain at least a hundred attacks", () => {
+test("this file's lists of hostile inputs contain at least a hundred distinct cases", () => {
   const rows = [bytes, speech, byHello, ofReaders, ofWriters, ofNeighbours, requests, doors].flat();
   expect(new Set(rows.map(([what]) => what)).size).toBeGreaterThanOrEqual(100);
 });

@@ -108,7 +108,7 @@ describe("a device with received entries that it cannot apply yet", () => {
     expect(replica.applied.vector.get(author.replicaId)).toBe(count);
   });
 
-  it("still scans all of them for membership changes while an entry that they depend on is missing", async () => {
+  it("checks all 120 of them for membership changes, without keeping them all in memory", async () => {
     const examined = new Set<number>();
     const { author, replica, hand } = await two({
       examine: async (entries) => entries.forEach(({ seq }) => examined.add(seq)),

@@ -98,7 +98,7 @@ it("threads, pins and message lifetimes survive export and import", async () => 
   }, eventually);
 });
 
-it("records the lifetime of imported messages whose channel no longer has one", async () => {
+it("importing a 90-day disappearing message records that lifetime for the space, without turning on expiry in its channel", async () => {
   const [{ tab, space }] = await talking(world, "Ana");
   const at = new Date(world.env.clock.now()).toISOString();
   const messages = [{ at, author: "Ana", text: "Brief", disappearsAfterDays: 90 }];

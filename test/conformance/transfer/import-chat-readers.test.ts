@@ -244,7 +244,7 @@ it.each([
   },
 );
 
-it("does not attach a zipped chat to notes", async () => {
+it("a zipped chat export inside an archive of notes is skipped with a warning, not imported as an attachment", async () => {
   const zip = await downloadZip([
     caseFile("whatsapp-spare-files.zip"),
     new File(["x"], "a.md"),

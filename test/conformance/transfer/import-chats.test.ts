@@ -47,28 +47,31 @@ it.each([
   ["1/31/24, 12:05\u202FAM - ", "1/31/24, 1:05\u202FPM - ", "a.jpg (file attached)"],
   ["[31.01.24, 00:05:00] ", "\u200E[31.01.24, 13:05:00] ", "\u200E<Anhang: a.jpg>"],
   ["[2024-01-31, 12:05:00 a. m.] ", "[2024-01-31, 1:05:00 p. m.] ", "<attached: a.jpg>"],
-])("reads WhatsApp's %j in every encoding", async (first, second, media) => {
-  const text = `${first}Ana: Café: one\ntwo\n${second}Ben: ${media}\n`;
-  for (const saved of [
-    text,
-    text.replaceAll("\n", "\r"),
-    Buffer.from(`\uFEFF${text.replaceAll("\n", "\r\n")}`, "utf16le"),
-  ]) {
-    const [chat] = (await found({ "_chat.txt": saved, "a.jpg": "x" })).chats;
-    expect([chat?.isPrivate, chat?.ambiguousDate]).toEqual([true, undefined]);
-    expect(chat?.messages("day first")).toMatchObject([
-      { at: new Date(2024, 0, 31, 0, 5).toJSON(), author: "Ana", text: "Café: one\ntwo" },
-      {
-        at: new Date(2024, 0, 31, 13, 5).toJSON(),
-        author: "Ben",
-        text: "",
-        files: [{ path: "a.jpg" }],
-      },
-    ]);
-  }
-});
+])(
+  "parses a WhatsApp chat with timestamps like %j, in UTF-8 or UTF-16 and with any line ending",
+  async (first, second, media) => {
+    const text = `${first}Ana: Café: one\ntwo\n${second}Ben: ${media}\n`;
+    for (const saved of [
+      text,
+      text.replaceAll("\n", "\r"),
+      Buffer.from(`\uFEFF${text.replaceAll("\n", "\r\n")}`, "utf16le"),
+    ]) {
+      const [chat] = (await found({ "_chat.txt": saved, "a.jpg": "x" })).chats;
+      expect([chat?.isPrivate, chat?.ambiguousDate]).toEqual([true, undefined]);
+      expect(chat?.messages("day first")).toMatchObject([
+        { at: new Date(2024, 0, 31, 0, 5).toJSON(), author: "Ana", text: "Café: one\ntwo" },
+        {
+          at: new Date(2024, 0, 31, 13, 5).toJSON(),
+          author: "Ben",
+          text: "",
+          files: [{ path: "a.jpg" }],
+        },
+      ]);
+    }
+  },
+);
 
-it("leaves an ambiguous date to the user", async () => {
+it("flags the chat date 03/04/24 as ambiguous, and can read it as either day first or month first", async () => {
   const [chat] = (await found({ "_chat.txt": "03/04/24, 10:00 - Ana: hi" })).chats;
   expect(chat?.ambiguousDate).toBe("03/04/24");
   expect(chat?.messages("day first")[0]?.at).toBe(new Date(2024, 3, 3, 10).toJSON());
@@ -416,7 +419,7 @@ it("deleting one imported message keeps the others, and importing the chat again
   expect(await texts()).toEqual([["Dig", "Sow"]]);
 });
 
-it("erases an imported file's message from the log", async () => {
+it("deleting an imported message with an attachment erases its caption from the device, and keeps the messages around it", async () => {
   const { bring, erase, first } = await importer();
   await bring(
     ["10:00 - A: Dig deep", "10:01 - A: a.pdf (file attached)\nswordfish", "10:02 - A: Sow peas"],

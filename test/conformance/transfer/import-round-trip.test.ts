@@ -216,7 +216,7 @@ it("a note's current title and tags survive export and import, even if its front
   expect(parseFrontMatter(frontMatterOf(head, yaml)).front).toMatchObject({ ...head, yaml });
 });
 
-it("exports scripts in source text as code", () => {
+it("Markdown export wraps a formula or hidden comment in backticks if it contains a script", () => {
   const source = (text: string) => ({
     type: "paragraph",
     content: [{ type: "text", text, marks: [{ type: "source" }] }],

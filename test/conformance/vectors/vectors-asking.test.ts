@@ -86,7 +86,7 @@ it("a join request decrypts only with the request key, and identifies its sender
   expect(await openRequest(suite, desk, asAnother, stolen ?? padded)).toBeUndefined();
 });
 
-it("the requester can decrypt a response, which only a reader of the request can write", async () => {
+it("someone who asked to join can decrypt an approval or refusal, but not an answer forged without their request's secret", async () => {
   expect(await answerSecretOf(suite, { seed: fromHex(vector.asker.seed) })).toEqual(answerSecret);
   const letIn = await openAnswer(suite, place, answerSecret, bytesOf(vector.letIn));
   expect(letIn).toMatchObject({ kind: "let in", keys: { seeds: { role: "editor" } } });

@@ -282,19 +282,22 @@ describe.each(suites)("our cipher suite in %s", (_, open) => {
     }
   });
 
-  it.each(named(peers))("derives %s", async (_name, vector) => {
-    const { suite } = await open();
-    const seed = peerSeed(
-      suite,
-      replicaId(fieldOf(vector.input, "replicaId")),
-      documentId(fieldOf(vector.input, "document")),
-      fieldOf(vector.input, "session nonce"),
-      vector.counter,
-    );
-    expect(toHex(seed)).toBe(vector.seed);
-    expect(yjsClientId(seed)).toBe(vector.yjsClientId);
-    expect(automergeActor(seed)).toBe(vector.automergeActor);
-  });
+  it.each(named(peers))(
+    "derives the expected Yjs client id and Automerge actor id: %s",
+    async (_name, vector) => {
+      const { suite } = await open();
+      const seed = peerSeed(
+        suite,
+        replicaId(fieldOf(vector.input, "replicaId")),
+        documentId(fieldOf(vector.input, "document")),
+        fieldOf(vector.input, "session nonce"),
+        vector.counter,
+      );
+      expect(toHex(seed)).toBe(vector.seed);
+      expect(yjsClientId(seed)).toBe(vector.yjsClientId);
+      expect(automergeActor(seed)).toBe(vector.automergeActor);
+    },
+  );
 
   it("creates the golden certificates, and verifies from them which member and device a log belongs to", async () => {
     const { suite, agreementPair } = await open();
@@ -404,31 +407,37 @@ describe.each(suites)("our cipher suite in %s", (_, open) => {
     },
   );
 
-  it.each(named(admissions))("signs the %s", async (_name, vector) => {
-    const { suite } = await open();
-    const { message, label } = vector;
-    const admission = {
-      space: spaceTag(fieldOf(message, "spaceTag")),
-      member: memberId(fieldOf(message, "memberId")),
-      replica: replicaId(fieldOf(message, "replicaId")),
-    };
-    const { publicKey, secret } = await suite.signingPairFromSeed(fromHex(vector.signer.seed));
-    const signature = await signAdmission(suite, secret, label, admission);
-    expect(toHex(signature)).toBe(vector.signature);
-    expect(await verifyAdmission(suite, publicKey, label, admission, signature)).toBe(true);
-  });
+  it.each(named(admissions))(
+    "creates and verifies the expected signature for joining a space: %s",
+    async (_name, vector) => {
+      const { suite } = await open();
+      const { message, label } = vector;
+      const admission = {
+        space: spaceTag(fieldOf(message, "spaceTag")),
+        member: memberId(fieldOf(message, "memberId")),
+        replica: replicaId(fieldOf(message, "replicaId")),
+      };
+      const { publicKey, secret } = await suite.signingPairFromSeed(fromHex(vector.signer.seed));
+      const signature = await signAdmission(suite, secret, label, admission);
+      expect(toHex(signature)).toBe(vector.signature);
+      expect(await verifyAdmission(suite, publicKey, label, admission, signature)).toBe(true);
+    },
+  );
 
-  it.each(named(foundings))("creates %s", async (_name, vector) => {
-    const { suite } = await open();
-    const { salt, readSeed, writeSeed, adminSeed, contentKey } = vector;
-    const dice = loaded(salt, readSeed, writeSeed, adminSeed, contentKey);
-    const space = await newSpace(suite, dice);
-    expect(toHex(space.certificate)).toBe(hexOf(vector.certificate));
-    expect(space.tag).toBe(vector.tag);
-    expect(toHex(space.contentKey)).toBe(contentKey);
-  });
+  it.each(named(foundings))(
+    "creates a space with the expected certificate, id and key: %s",
+    async (_name, vector) => {
+      const { suite } = await open();
+      const { salt, readSeed, writeSeed, adminSeed, contentKey } = vector;
+      const dice = loaded(salt, readSeed, writeSeed, adminSeed, contentKey);
+      const space = await newSpace(suite, dice);
+      expect(toHex(space.certificate)).toBe(hexOf(vector.certificate));
+      expect(space.tag).toBe(vector.tag);
+      expect(toHex(space.contentKey)).toBe(contentKey);
+    },
+  );
 
-  it.each(named(grants))("decrypts %s", async (_name, vector) => {
+  it.each(named(grants))("decrypts the space keys sent to a device: %s", async (_name, vector) => {
     const { suite, agreementPair } = await open();
     const recipient = await agreementPair(vector.recipient.secret);
     expect(toHex(recipient.publicKey)).toBe(vector.recipient.public);
@@ -442,38 +451,41 @@ describe.each(suites)("our cipher suite in %s", (_, open) => {
     });
   });
 
-  it.each(named(invites))("encrypts and decrypts %s", async (_name, vector) => {
-    const { suite } = await open();
-    const token = { code: fromHex(vector.code), secret: fromHex(vector.secret) };
-    const origin = "https://notes.example";
-    expect(formatInviteLink(origin, token)).toBe(vector.link);
-    expect(parseInviteLink(vector.link)).toEqual({ kind: "invite link", origin, ...token });
-    expect(toHex(inviteCodeHash(suite, token.code))).toBe(vector.codeHash);
+  it.each(named(invites))(
+    "encrypts an invite's preview and keys to the expected bytes, and decrypts them: %s",
+    async (_name, vector) => {
+      const { suite } = await open();
+      const token = { code: fromHex(vector.code), secret: fromHex(vector.secret) };
+      const origin = "https://notes.example";
+      expect(formatInviteLink(origin, token)).toBe(vector.link);
+      expect(parseInviteLink(vector.link)).toEqual({ kind: "invite link", origin, ...token });
+      expect(toHex(inviteCodeHash(suite, token.code))).toBe(vector.codeHash);
 
-    const seeds = seedsOf(vector.keys.plain);
-    const preview: InvitePreview = {
-      spaceName: "Gärten 🌱",
-      inviterName: "Ana",
-      role: seeds.role,
-      expiresMs: seeds.role === "owner" ? undefined : 1_798_761_600_000,
-    };
-    const sealedPreview = await sealPreview(suite, loaded(vector.preview.nonce), token, preview);
-    expect(toHex(sealedPreview)).toBe(vector.preview.bytes);
-    expect(await openPreview(suite, token, sealedPreview)).toEqual(preview);
+      const seeds = seedsOf(vector.keys.plain);
+      const preview: InvitePreview = {
+        spaceName: "Gärten 🌱",
+        inviterName: "Ana",
+        role: seeds.role,
+        expiresMs: seeds.role === "owner" ? undefined : 1_798_761_600_000,
+      };
+      const sealedPreview = await sealPreview(suite, loaded(vector.preview.nonce), token, preview);
+      expect(toHex(sealedPreview)).toBe(vector.preview.bytes);
+      expect(await openPreview(suite, token, sealedPreview)).toEqual(preview);
 
-    const keys: InviteKeys = {
-      seeds,
-      certificates: ["access certificate 0", "access certificate 1"].map((name) =>
-        bytesOf(certificate(name).bytes),
-      ),
-      contentKeys: [fromHex(logs[0]?.epochKey ?? ""), fieldOf(grants[0]?.plain ?? [], "K_e")],
-      inviteSeed: fieldOf(vector.keys.plain, "invite seed"),
-      addresses: [origin, "http://localhost:8787"],
-    };
-    const sealedKeys = await sealKeys(suite, loaded(vector.keys.nonce), token, keys);
-    expect(toHex(sealedKeys)).toBe(vector.keys.bytes);
-    expect(await openKeys(suite, token, sealedKeys)).toEqual(keys);
-  });
+      const keys: InviteKeys = {
+        seeds,
+        certificates: ["access certificate 0", "access certificate 1"].map((name) =>
+          bytesOf(certificate(name).bytes),
+        ),
+        contentKeys: [fromHex(logs[0]?.epochKey ?? ""), fieldOf(grants[0]?.plain ?? [], "K_e")],
+        inviteSeed: fieldOf(vector.keys.plain, "invite seed"),
+        addresses: [origin, "http://localhost:8787"],
+      };
+      const sealedKeys = await sealKeys(suite, loaded(vector.keys.nonce), token, keys);
+      expect(toHex(sealedKeys)).toBe(vector.keys.bytes);
+      expect(await openKeys(suite, token, sealedKeys)).toEqual(keys);
+    },
+  );
 });
 
 it.each(named(grants))(
@@ -497,16 +509,22 @@ it.each(named(grants))(
 const hex = (bytes: Uint8Array): string => toHex(bytes);
 
 describe("an independent OpenSSL implementation", () => {
-  it.each(named(ids))("reproduces the %s", (_name, { label, input, id }) => {
-    expect(hex(H(label, bytesOf(input)).subarray(0, id.length / 2))).toBe(id);
-  });
+  it.each(named(ids))(
+    "computes the same hash-based id as the test vector: %s",
+    (_name, { label, input, id }) => {
+      expect(hex(H(label, bytesOf(input)).subarray(0, id.length / 2))).toBe(id);
+    },
+  );
 
-  it.each(named(peers))("reproduces %s", (_name, vector) => {
-    const seed = H("skein/peer/1", bytesOf(vector.input));
-    expect(hex(seed)).toBe(vector.seed);
-    expect(Number(seed.readBigUInt64BE() >> 11n)).toBe(vector.yjsClientId);
-    expect(hex(seed.subarray(0, 16))).toBe(vector.automergeActor);
-  });
+  it.each(named(peers))(
+    "derives the expected Yjs client id and Automerge actor id: %s",
+    (_name, vector) => {
+      const seed = H("skein/peer/1", bytesOf(vector.input));
+      expect(hex(seed)).toBe(vector.seed);
+      expect(Number(seed.readBigUInt64BE() >> 11n)).toBe(vector.yjsClientId);
+      expect(hex(seed.subarray(0, 16))).toBe(vector.automergeActor);
+    },
+  );
 
   it.each(named(certificates))("reproduces the signature of %s", (_name, vector) => {
     const statement = bytesOf(vector.bytes.slice(0, -1));
@@ -515,7 +533,7 @@ describe("an independent OpenSSL implementation", () => {
     expect(hex(S(seed, vector.label, statement))).toBe(hex(fieldOf(vector.bytes, "signature")));
   });
 
-  it("reproduces the entries", () => {
+  it("reproduces the keys, ciphertexts, hashes and signatures of the test vectors' log entries", () => {
     for (const log of logs) {
       const replica = H("skein/replica", fromHex(log.replicaKey.public)).subarray(0, 16);
       const context = concatBytes(replica, fromHex(log.sessionNonce));
@@ -581,48 +599,57 @@ describe("an independent OpenSSL implementation", () => {
     expect(hex(S(seed, vector.label, bytesOf(vector.message)))).toBe(vector.signature);
   });
 
-  it.each(named(foundings))("reproduces %s", (_name, { certificate: fields, ...vector }) => {
-    for (const [name, seed] of [
-      ["readKey", vector.readSeed],
-      ["writeKey", vector.writeSeed],
-      ["adminKey", vector.adminSeed],
-    ] as const) {
-      expect(hex(fieldOf(fields, name))).toBe(hex(ed25519PublicKey(fromHex(seed))));
-    }
-    const statement = bytesOf(fields.slice(0, -1));
-    const signature = S(fromHex(vector.adminSeed), "skein/access-certificate", statement);
-    expect(hex(signature)).toBe(hex(fieldOf(fields, "signature")));
-    expect(hex(H("skein/space", statement).subarray(0, 16))).toBe(vector.tag);
-  });
+  it.each(named(foundings))(
+    "reproduces a new space's public keys, certificate signature and id: %s",
+    (_name, { certificate: fields, ...vector }) => {
+      for (const [name, seed] of [
+        ["readKey", vector.readSeed],
+        ["writeKey", vector.writeSeed],
+        ["adminKey", vector.adminSeed],
+      ] as const) {
+        expect(hex(fieldOf(fields, name))).toBe(hex(ed25519PublicKey(fromHex(seed))));
+      }
+      const statement = bytesOf(fields.slice(0, -1));
+      const signature = S(fromHex(vector.adminSeed), "skein/access-certificate", statement);
+      expect(hex(signature)).toBe(hex(fieldOf(fields, "signature")));
+      expect(hex(H("skein/space", statement).subarray(0, 16))).toBe(vector.tag);
+    },
+  );
 
-  it.each(named(grants))("reproduces %s", (_name, vector) => {
-    const { recipient, ephemeral } = vector;
-    expect(hex(x25519PublicKey(fromHex(recipient.secret)))).toBe(recipient.public);
-    expect(hex(x25519PublicKey(fromHex(ephemeral.secret)))).toBe(ephemeral.public);
-    const shared = X25519(fromHex(ephemeral.secret), fromHex(recipient.public));
-    expect(hex(shared)).toBe(vector.shared);
-    expect(hex(X25519(fromHex(recipient.secret), fromHex(ephemeral.public)))).toBe(vector.shared);
-    const key = KDF(shared, "skein/sealed/1", fromHex(ephemeral.public + recipient.public));
-    expect(hex(key)).toBe(vector.key);
-    const plain = bytesOf(vector.plain);
-    const sealed = AES256GCM(key, new Uint8Array(12), plain, fromHex(vector.space));
-    expect(hex(sealed)).toBe(vector.sealed);
-  });
+  it.each(named(grants))(
+    "reproduces the encryption of space keys sent to a device: %s",
+    (_name, vector) => {
+      const { recipient, ephemeral } = vector;
+      expect(hex(x25519PublicKey(fromHex(recipient.secret)))).toBe(recipient.public);
+      expect(hex(x25519PublicKey(fromHex(ephemeral.secret)))).toBe(ephemeral.public);
+      const shared = X25519(fromHex(ephemeral.secret), fromHex(recipient.public));
+      expect(hex(shared)).toBe(vector.shared);
+      expect(hex(X25519(fromHex(recipient.secret), fromHex(ephemeral.public)))).toBe(vector.shared);
+      const key = KDF(shared, "skein/sealed/1", fromHex(ephemeral.public + recipient.public));
+      expect(hex(key)).toBe(vector.key);
+      const plain = bytesOf(vector.plain);
+      const sealed = AES256GCM(key, new Uint8Array(12), plain, fromHex(vector.space));
+      expect(hex(sealed)).toBe(vector.sealed);
+    },
+  );
 
-  it.each(named(invites))("reproduces %s", (_name, vector) => {
-    const code = fromHex(vector.code);
-    expect(hex(H("skein/invite-code", code).subarray(0, 16))).toBe(vector.codeHash);
-    for (const [label, bundle] of [
-      ["skein/invite-preview/1", vector.preview],
-      ["skein/invite-keys/1", vector.keys],
-    ] as const) {
-      const key = KDF(fromHex(vector.secret), label, code);
-      expect(hex(key)).toBe(bundle.key);
-      const nonce = fromHex(bundle.nonce);
-      const sealed = AES256GCM(key, nonce, bytesOf(bundle.plain), new Uint8Array(0));
-      expect(bundle.nonce + hex(sealed)).toBe(bundle.bytes);
-    }
-    const text = `${Buffer.from(code).toString("base64url")}.`;
-    expect(vector.link).toContain(text + Buffer.from(vector.secret, "hex").toString("base64url"));
-  });
+  it.each(named(invites))(
+    "reproduces an invite's link, encrypted preview and encrypted keys: %s",
+    (_name, vector) => {
+      const code = fromHex(vector.code);
+      expect(hex(H("skein/invite-code", code).subarray(0, 16))).toBe(vector.codeHash);
+      for (const [label, bundle] of [
+        ["skein/invite-preview/1", vector.preview],
+        ["skein/invite-keys/1", vector.keys],
+      ] as const) {
+        const key = KDF(fromHex(vector.secret), label, code);
+        expect(hex(key)).toBe(bundle.key);
+        const nonce = fromHex(bundle.nonce);
+        const sealed = AES256GCM(key, nonce, bytesOf(bundle.plain), new Uint8Array(0));
+        expect(bundle.nonce + hex(sealed)).toBe(bundle.bytes);
+      }
+      const text = `${Buffer.from(code).toString("base64url")}.`;
+      expect(vector.link).toContain(text + Buffer.from(vector.secret, "hex").toString("base64url"));
+    },
+  );
 });

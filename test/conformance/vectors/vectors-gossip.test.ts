@@ -29,12 +29,12 @@ const revive = (_key: string, value: unknown): unknown => {
 describe.each(loadVectors<GossipVector>("gossip.json"))("$name", ({ value, present, bytes }) => {
   const content = JSON.parse(JSON.stringify(value), revive) as GossipContent;
 
-  it("decodes and encodes as in the golden vector", () => {
+  it("a message about who is online encodes to and decodes from the test vector's bytes", () => {
     expect(decodeWhisperContent(bytesOf(bytes))).toEqual(content);
     expect(toHex(encodeWhisperContent(content))).toBe(hexOf(bytes));
   });
 
-  it("contains the fingerprints of the online devices", () => {
+  it("the checksums in a message about who is online match those computed from the list of online devices", () => {
     const { prints } = content.gossip;
     const expected = Array.from({ length: prints.length }, () => 0);
     for (const [replica, incarnation, version] of present) {
@@ -56,7 +56,7 @@ interface ReceiptsVector {
 }
 
 describe.each(loadVectors<ReceiptsVector>("receipts.json"))("$name", ({ parts, bytes }) => {
-  it("decodes and encodes as in the golden vector", () => {
+  it("a message of delivery and read receipts encodes to and decodes from the test vector's bytes", () => {
     const content = {
       kind: "receipts" as const,
       parts: parts.map(({ document, rows }) => ({

@@ -59,24 +59,27 @@ const [linking] = loadVectors<LinkingVector>("linking.json");
 const ownSpaces = loadVectors<{ name: string; bytes: readonly Field[] }>("own-spaces.json");
 if (member === undefined || linking === undefined) throw new Error("no vectors");
 
-it.each(suites)("a seed derives a member and their personal space, in %s", async (_, open) => {
-  const suite = await open();
-  const seed = fromHex(member.seed);
-  const keys = publicKeysOf(await memberOfSeed(suite, seed));
-  expect([toHex(keys.signing), toHex(keys.agreement)]).toEqual([
-    ...[member.signingKey, member.agreementKey],
-  ]);
-  expect(memberIdOf(suite, keys)).toBe(member.member);
-  const { tag, certificate, contentKey, seeds } = await spaceOfSecret(
-    ...([suite, seed, memberLabels.personal] as const),
-  );
-  const { role: _role, ...secrets } = seeds;
-  const found = { certificate, contentKey, ...secrets };
-  const inHex = Object.entries(found).map(([name, bytes]) => [name, toHex(bytes)]);
-  expect({ ...Object.fromEntries(inHex), tag }).toEqual(member.personal);
-  expect(wordsOf(seed)).toBe(member.words);
-  expect(parseCarried(member.words)).toEqual({ kind: "recovery", seed });
-});
+it.each(suites)(
+  "a recovery seed yields the expected member keys, recovery words and keys for the user's synced settings, in %s",
+  async (_, open) => {
+    const suite = await open();
+    const seed = fromHex(member.seed);
+    const keys = publicKeysOf(await memberOfSeed(suite, seed));
+    expect([toHex(keys.signing), toHex(keys.agreement)]).toEqual([
+      ...[member.signingKey, member.agreementKey],
+    ]);
+    expect(memberIdOf(suite, keys)).toBe(member.member);
+    const { tag, certificate, contentKey, seeds } = await spaceOfSecret(
+      ...([suite, seed, memberLabels.personal] as const),
+    );
+    const { role: _role, ...secrets } = seeds;
+    const found = { certificate, contentKey, ...secrets };
+    const inHex = Object.entries(found).map(([name, bytes]) => [name, toHex(bytes)]);
+    expect({ ...Object.fromEntries(inHex), tag }).toEqual(member.personal);
+    expect(wordsOf(seed)).toBe(member.words);
+    expect(parseCarried(member.words)).toEqual({ kind: "recovery", seed });
+  },
+);
 
 it.each(suites)(
   "two linking devices derive the golden confirmation digits, in %s",

@@ -96,7 +96,7 @@ const operationOf = (name: string): RawOperation => {
 describe.each(operations.map((vector) => [vector.name, vector] as const))("%s", (_, vector) => {
   const raw = rawOf(vector);
 
-  it("decodes to the expected value", () => {
+  it("the test vector's operation decodes to the expected value, unless it is a removal or role change", () => {
     // These vectors predate the operations' meaning, which later vectors cover.
     if (["remove", "role"].includes(vector.name)) return;
     expect(meaningOf(raw)).toEqual(vector.value);
@@ -111,7 +111,7 @@ describe.each(operations.map((vector) => [vector.name, vector] as const))("%s", 
 describe.each(files.map((vector) => [vector.name, vector] as const))("%s", (_, vector) => {
   const raw = rawOf(vector);
 
-  it("decodes to the expected value", () => {
+  it("the test vector's file attachment decodes to the expected value", () => {
     expect(inHex(fileOf(raw))).toEqual(vector.value);
   });
 

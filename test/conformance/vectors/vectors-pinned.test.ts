@@ -28,7 +28,7 @@ it("no golden vector was changed or removed", () => {
   expect(pinned.filter((line) => !present.has(line))).toEqual([]);
 });
 
-it("every golden vector is pinned: append these lines to pins.txt", () => {
+it("every test vector is recorded in pins.txt (on failure, append the lines shown)", () => {
   expect(linesOfVectors().filter((line) => !pinned.includes(line))).toEqual([]);
 });
 

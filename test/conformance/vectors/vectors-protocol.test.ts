@@ -362,7 +362,7 @@ describe("the certificate", () => {
     },
   );
 
-  it("chain for access verifies from the first to the newest", async () => {
+  it("chain of a space's access keys verifies from first to newest, and yields the space's id", async () => {
     const chain = ofKind("access").map(({ bytes }) => bytesOf(bytes));
     const verdict = await verifyCertificateChain(openSsl, chain);
     const tag = ofKind("access")[0]?.space;
@@ -622,7 +622,7 @@ describe.each(load<AccessVector>("access.json"))("access: $name", (vector) => {
   const [read, write, replica] = vector.proofs;
   if (read === undefined || write === undefined || replica === undefined) throw new Error();
 
-  it("signs the golden proof messages", () => {
+  it("the messages that a client signs to prove read or write access, and their signatures, match the test vector", () => {
     const plain = hexOf(vector.transcript);
     expect(toHex(accessProofMessage(transcript, "read"))).toBe(`${plain}01`);
     expect(toHex(accessProofMessage(transcript, "write"))).toBe(`${plain}02`);
@@ -637,7 +637,7 @@ describe.each(load<AccessVector>("access.json"))("access: $name", (vector) => {
     }
   });
 
-  it("is granted for the golden proofs", async () => {
+  it("a handshake with the test vector's signatures is accepted for reading and for writing", async () => {
     const { origin, responderNonce, initiatorNonce, space } = transcript;
     for (const [mode, proof] of [
       ["read", read],

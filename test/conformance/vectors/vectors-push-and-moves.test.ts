@@ -94,13 +94,16 @@ it.each([
     parent: { lamport: 7, id: { replica, seq: 9, index: 2 } },
     tail: ["00", "01", "07", replica, "09", "02"],
   },
-])("encodes and decodes the erasure of a $name", ({ timeMs, parent, tail }) => {
-  const message = { lamport: 4_711, id: { replica, seq: 300, index: 1 } };
-  const erase = { kind: "erase", message, timeMs, parent } as const;
-  const expected = { kind: 0x3a, payload: bytes("e724", replica, "ac02", "01", ...tail) };
-  expect(encodeAmendment(erase)).toEqual(expected);
-  expect(amendmentOf(expected)).toEqual(erase);
-});
+])(
+  "the operation that erases a $name encodes to the expected bytes and back",
+  ({ timeMs, parent, tail }) => {
+    const message = { lamport: 4_711, id: { replica, seq: 300, index: 1 } };
+    const erase = { kind: "erase", message, timeMs, parent } as const;
+    const expected = { kind: 0x3a, payload: bytes("e724", replica, "ac02", "01", ...tail) };
+    expect(encodeAmendment(erase)).toEqual(expected);
+    expect(amendmentOf(expected)).toEqual(erase);
+  },
+);
 
 it("encodes and decodes an owner's announcement that a space has moved to another relay", async () => {
   const [first, second, to] = ["https://a.example", "https://b.example", "https://c.example"];

@@ -33,7 +33,7 @@ async function firstRun(...lamports: number[]) {
   return runs[0]!;
 }
 
-it("rewritten unsent entries get a nonce derived from the previous entry's hash, the key, time, snapshot and original entries", async () => {
+it("unsent changes that are re-encrypted on top of a snapshot get the nonce that OpenSSL derives from the same inputs", async () => {
   const input = [
     base.hash,
     bytesOfId(keyring.current),
@@ -46,6 +46,6 @@ it("rewritten unsent entries get a nonce derived from the previous entry's hash,
   expect((await firstRun(5)).entries[0]?.writer).toEqual({ kind: "opens", nonce });
 });
 
-it("a rewritten unsent entry has the same bytes and signature whether or not more entries follow it", async () => {
+it("an unsent change re-encrypted on top of a snapshot has the same bytes whether or not more changes follow it", async () => {
   expect(await firstRun(5, 99)).toEqual(await firstRun(5));
 });

@@ -64,7 +64,7 @@ describe.each(vectors)("key rotation: $name", (vector) => {
     expect(saltOf(suite, contentKey)).toEqual(fieldOf(vector.certificate, "salt"));
   });
 
-  it("is recorded in the log, and gives a device its keys", async () => {
+  it("has a log record that matches the test vector, from which a device decrypts its new keys", async () => {
     const epoch = decodeEpoch(bytesOf(vector.epoch));
     if (isMalformed(epoch)) throw epoch;
     expect(toHex(encodeEpoch(epoch.certificate, epoch.grants))).toBe(hexOf(vector.epoch));

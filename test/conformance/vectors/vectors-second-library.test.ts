@@ -172,7 +172,7 @@ it.each(all("linking.json"))(
   },
 );
 
-it("OpenSSL derives an approval link's space for join requests", () => {
+it("OpenSSL derives, from an invite link's secret, the id of the space where its join requests are posted", () => {
   const vector = first("asking.json");
   const { plain } = vector["preview"] as { readonly plain: readonly Field[] };
   const secret = fieldOf(plain, "anteroom secret");
@@ -312,7 +312,7 @@ it("an SDK document's id is a hash of its space and its Unicode-normalised name"
   expect(documentNamed(core as never, "cafe\u0301")).toBe(documentId(hash.subarray(0, 8)));
 });
 
-it("OpenSSL reproduces a key checkpoint's signature over a certificate hash and the attached certificates", async () => {
+it("the signed record that stands in for old key changes has the expected layout and the signature that OpenSSL computes", async () => {
   const [seed, hash] = [Buffer.alloc(32, 1), Buffer.alloc(32, 2)];
   const [bytes, bridge] = [Buffer.alloc(214, 3), Buffer.alloc(214, 4)];
   const signer = nobleSuite({ bytes: (length) => new Uint8Array(length), fraction: () => 0 });

@@ -32,7 +32,7 @@ const revive = (key: string, value: unknown): unknown =>
 describe.each(loadVectors<ShownVector>("shown-states.json"))("$name", ({ value, bytes }) => {
   const content = JSON.parse(JSON.stringify(value), revive) as ShownContent;
 
-  it("decodes and encodes as in the golden vector", () => {
+  it("a message for comparing devices' content encodes to and decodes from the test vector's bytes", () => {
     expect(decodeWhisperContent(bytesOf(bytes))).toEqual(content);
     expect(toHex(encodeWhisperContent(content))).toBe(hexOf(bytes));
   });
@@ -54,7 +54,7 @@ describe("the digests in a state report", () => {
   const text = (words: string) =>
     Buffer.from([...varint(Buffer.byteLength(words)), ...Buffer.from(words)]);
 
-  it("match the messages and notes that a device shows", async () => {
+  it("equal hashes computed separately from a channel's messages and a note's content", async () => {
     const world = new AppWorld();
     world.relay();
     const [ana] = await talking(world, "Ana");

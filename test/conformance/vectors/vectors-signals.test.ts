@@ -25,7 +25,7 @@ const revive = (_key: string, value: unknown): unknown =>
 describe.each(loadVectors<SignalVector>("signals.json"))("$name", ({ value, bytes }) => {
   const signal = JSON.parse(JSON.stringify(value), revive) as Signal;
 
-  it("decodes and encodes as in the golden vector", () => {
+  it("a message that sets up a direct connection encodes to and decodes from the test vector's bytes", () => {
     expect(decodeSignal(bytesOf(bytes))).toEqual(signal);
     expect(toHex(encodeSignal(signal))).toBe(hexOf(bytes));
   });
@@ -45,7 +45,7 @@ describe.each(
     whisper: fieldOf(bytes, "whisper"),
   };
 
-  it("matches the golden text, and is found within pasted text", () => {
+  it("a connection code is formatted as in the test vector, and is recognised inside pasted text with line breaks", () => {
     expect(formatHandCode(encodeHandCode(code))).toBe(text);
     expect(parseHandCode(text)).toEqual(code);
     const pasted = `My code is:\n> ${text.slice(0, 60)}\n> ${text.slice(60)}\n`;
@@ -70,7 +70,7 @@ describe.each(
     offer: fieldOf(bytes, "offer"),
   };
 
-  it("matches the golden text, and is not a link", () => {
+  it("an invite code for joining without a relay matches the test vector, and is told apart from links and connection codes", () => {
     expect(formatHandInvite(invite)).toBe(text);
     expect(parseHandInvite(` ${text.slice(0, 100)}\n${text.slice(100)}`)).toEqual(invite);
     expect(parseHandCode(text)).toBe("not a code");

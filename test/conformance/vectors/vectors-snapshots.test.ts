@@ -127,7 +127,7 @@ describe("a snapshot matches the golden vectors for", () => {
     expect(toHex(partDigest(suite, bytesOf(bytes)))).toBe(digest);
   });
 
-  it("operations stored verbatim", () => {
+  it("the encoding and hash of a list of operations", () => {
     const { value, bytes, digest } = named<ContentVector<OperationVector>>("operations");
     const operations = value.map(({ kind, payload, hash, deps, timeMs, ...stamp }) => ({
       ...stampOf(stamp),
