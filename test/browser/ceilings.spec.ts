@@ -12,7 +12,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => relay.remove());
 
-test("a new member waits for a busy relay, and an owner copies a space that has reached its device limit", async ({
+test("joining waits while the relay is busy, and an owner can continue a space that has 3,000 devices in a new copy", async ({
   browser,
 }) => {
   const { tab: ana } = await arrive(browser, relay, "Ana");

@@ -22,7 +22,7 @@ test.afterEach(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-test("a headless peer forwards changes made during a relay outage after their author disconnects", async ({
+test("a message sent while the relay is down reaches a new member through a command-line client, after its author has gone offline", async ({
   browser,
 }) => {
   test.slow();

@@ -5,7 +5,7 @@ import { decodeFrame } from "@skein/shared/protocol/codec.ts";
 import { arrive } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
-test("a private channel that is not loaded at startup can still be opened, pinned, or have its rename dialog opened", async ({
+test("after a reload, private channels whose content is not loaded yet can be opened, pinned, and show their rename dialog", async ({
   browser,
   relay,
 }) => {

@@ -66,7 +66,7 @@ test("devices in the sync demo diverge when disconnected and converge when recon
   await expect(page.getByRole("slider", { name: "Latency" })).not.toHaveValue("1200");
 });
 
-test("real tabs in the sync demo converge after losing the leader tab", async ({
+test("the sync demo opens four browser tabs, closes the one that does the syncing, and reports that the other three agree", async ({
   browser,
   relay,
 }) => {

@@ -254,7 +254,7 @@ for (const { release, relayVersion, ownerVersion } of pairings) {
 }
 
 for (const [release, commit] of Object.entries(releaseCommits)) {
-  test(`a ${release} peer and relay sync an SDK document and confirm its snapshot`, async () => {
+  test(`a ${release} command-line client and relay sync a document made with the current SDK, and confirm a snapshot of it`, async () => {
     // The first release is built here.
     test.slow();
     const checkout = await buildRelease(checkouts.current, commit);
@@ -286,7 +286,7 @@ test("0.4.0 and current programs edit the same Yjs and Automerge documents", asy
   });
 });
 
-test("when two members each start the same direct chat, a 0.2.0 app writes in both copies and the current app shows one chat", async ({
+test("when two members start a direct chat with each other at once, a 0.2.0 app shows two chats and the current app merges them", async ({
   browser,
 }) => {
   await using relay = await startRelayOf(checkouts["0.2.0"]);
@@ -372,7 +372,7 @@ test("a 0.2.0 device can be linked, handles a device revocation and signs out", 
   });
 });
 
-test("revoking a phone stays pending until another member's 0.2.0 app is shut out, and that app catches up after updating", async ({
+test("revoking a phone waits on a member's 0.2.0 app until the owner excludes old apps, and that app catches up once updated", async ({
   browser,
 }) => {
   await using relay = await startRelayOf(checkouts["0.2.0"]);
@@ -419,7 +419,7 @@ test("revoking a phone stays pending until another member's 0.2.0 app is shut ou
   await expect(phone.message("After")).toHaveCount(0);
 });
 
-test("an offline edit from a 0.2.0 app can be added to a note made private meanwhile, and a guest on 0.2.0 can edit the note", async ({
+test("a note made private can take in an edit that a 0.2.0 app made offline, and a guest on 0.2.0 can edit it", async ({
   browser,
 }) => {
   await using relay = await startRelayOf(checkouts["0.2.0"]);
@@ -460,7 +460,7 @@ async function exchange(first: DeviceTab, second: DeviceTab, text: string): Prom
   await expect(first.message(`${text}!`)).toBeVisible();
 }
 
-test("a 0.2.0 device keeps syncing and confirms a snapshot after an owner deletes its message and restricts the channel", async ({
+test("a 0.2.0 app keeps receiving messages after an owner deletes one of its messages and makes the channel announcement-only", async ({
   browser,
 }) => {
   await using relay = await startRelayOf(checkouts.current);

@@ -273,7 +273,7 @@ test("on each Node version, a timeout inside AbortSignal.any still fires after g
   }
 });
 
-test("on each Node, the relay's own entry point says that it ignores .env", async () => {
+test("starting the relay directly from server/src/main.js warns that .env is ignored, on each supported Node version", async () => {
   const cwd = mkdtempSync(join(base, "env"));
   writeFileSync(join(cwd, ".env"), "SKEIN_SPACE_TOKEN=0123456789abcdef");
   const words = ["node", join(folder, "node_modules/skein/dist/server/src/main.js")];

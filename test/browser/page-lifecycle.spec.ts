@@ -14,7 +14,7 @@ const candidates = (page: Page) =>
     return [...held, ...pending].filter(({ name }) => name === "skein/leader").length;
   });
 
-test("another tab takes over syncing from a frozen tab, and a silently dropped connection is replaced when that tab resumes", async ({
+test("a second tab takes over syncing from a frozen tab, and a dead connection is replaced when the frozen tab wakes", async ({
   browser,
   relay,
 }) => {

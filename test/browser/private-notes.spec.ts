@@ -273,7 +273,7 @@ test("only the devices of a note's readers store its title, text and keys", asyn
   expect(await readFile(await (await saving).path(), "utf8")).toContain("says Gus twice");
 });
 
-test("making a note private warns that its original is still visible, and the note stays private through export and import", async ({
+test("making a note private warns that a copy in the trash stays visible to all, and the note stays private after export and import", async ({
   browser,
   relay,
 }, info) => {

@@ -347,7 +347,7 @@ test("an update downloads the user's language, and no other, before it is offere
   }
 });
 
-test("a service worker refuses to install with another app version's HTML and installs with its own, without the addRoutes API", async ({
+test("the service worker refuses to install while the server's index.html is from another app version, and installs once it matches", async ({
   browser,
 }) => {
   const built = process.env["SKEIN_APP"] ?? join(import.meta.dirname, "../../client/dist");

@@ -196,7 +196,7 @@ for (const release of releases) {
       await expectWhole(await open(browser, "postgres-member"), await fixture("postgres-export"));
     });
 
-    test("opens a headless peer's data folder and exports the expected content, a check that fails if a message is deleted", async () => {
+    test("opens a command-line client's data folder and exports the expected content", async () => {
       writeFiles(join(folder, "peer"), await fixture("peer"));
       await serve();
       const peer = skein(["peer"]);
@@ -229,7 +229,7 @@ for (const release of releases) {
 
     if (release === firstRelease) return;
 
-    test("restores a relay backup, which erases a deleted message on a device that still shows it", async ({
+    test("restores a relay backup, after which a device that had missed a message's deletion stops showing the message", async ({
       browser,
     }) => {
       const empty = skein(["serve", `--port=${port}`, "--data=empty"]);
@@ -251,7 +251,7 @@ for (const release of releases) {
     });
 
     for (const kind of ["sqlite", "postgres"]) {
-      test(`loads a snapshot from ${kind} after the relay has pruned the entries`, async ({
+      test(`shows a member the whole space from a snapshot after the ${kind} relay has deleted its old log entries`, async ({
         browser,
       }) => {
         await prune(await serveStore(kind));
@@ -365,7 +365,9 @@ for (const release of releases) {
       expect(readFileSync(join(folder, "notes/Shed/Tools.md"), "utf8")).toBe(typedNote);
     });
 
-    test("opens SDK documents with a page's unsent and unsaved edits", async ({ context }) => {
+    test("opens documents that a web page stored with the SDK, including edits not yet sent or fully saved", async ({
+      context,
+    }) => {
       const site = await startSdkSite({ withLazyChunks: true });
       cleanups.push(() => site.close());
       await context.addInitScript(setClock);

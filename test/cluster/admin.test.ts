@@ -103,7 +103,7 @@ describe("admin/tables.ts", () => {
   const unlisted = (columns: string[]) =>
     columns.filter((each) => !listed.includes(each)).toSorted();
 
-  test("lists every PostgreSQL table and column, and per-space tables reject a blocked space", async () => {
+  test("lists all PostgreSQL columns except known internal ones, and its per-space tables have a trigger that refuses blocked spaces", async () => {
     await filledPostgres();
     const columns = await server.sql(
       `SELECT relname || '.' || attname FROM pg_class JOIN pg_attribute ON attrelid = oid
@@ -143,7 +143,7 @@ describe.each([
   { name: "SQLite", empty: emptySqlite, filled: filledSqlite },
   { name: "PostgreSQL", empty: emptyPostgres, filled: filledPostgres },
 ])("on $name", ({ name, empty, filled }) => {
-  test("the spaces command lists each space's size, last activity and blocked state, and the space that vouched for it", async () => {
+  test("the spaces command lists each space's size, last activity, when it was blocked, and which space it was created from", async () => {
     const settings = await filled();
     const size = {
       entries: 5,
@@ -317,7 +317,7 @@ describe("stored formats", () => {
     return settings;
   }
 
-  test("the fixtures of SQLite 9, PostgreSQL 4 and backup 1 open with the same content", async () => {
+  test("sample SQLite (schema 9) and PostgreSQL (schema 4) databases open with equal content, and a format 1 backup restores", async () => {
     const fixture = (name: string) =>
       readFileSync(join(import.meta.dirname, "../../server/src/store/fixtures", name), "utf8");
     const folder = tempFolder();

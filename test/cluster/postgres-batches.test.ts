@@ -92,7 +92,7 @@ test("when two relays append conflicting entries to the same logs, exactly one s
   expect(server.output).not.toContain("deadlock");
 });
 
-test("the released functions wavesToContinue and continueLogs still append entries", async () => {
+test("wavesToContinue and continueLogs, which earlier releases exported, still append entries to a log", async () => {
   const log = await storedLog();
   const rows = [log.run(1), log.run(2)].map(viewRun);
   const runs = rows.map((row) => ({ space: spaceA, replica: log.replica, row }));

@@ -88,7 +88,7 @@ describe("restoring a database that a relay is using", () => {
       await restoreInto(url);
     });
 
-    test("is refused if the relay only polls the database, as 0.2.0 does", async () => {
+    test("is refused even if the relay shows itself only by a query every five seconds, as version 0.2.0 does", async () => {
       const url = await route((await filledDatabase()).url);
       const registry = postgresRegistry(connect(url));
       await registry.blockedSpaces();

@@ -68,7 +68,7 @@ describe("relays on one database", () => {
     expect(server.output).not.toContain("deadlock");
   });
 
-  test("keep exactly one of three conflicting appends to a log, and the newest version of a device's signed value", async () => {
+  test("accept exactly one of three conflicting writes to a log, and keep the newest of three versions of a status record", async () => {
     const url = await newDatabase();
     const relays = await Promise.all([1, 2, 3].map(() => openStore({ url })));
     for (let round = 0; round < 10; round++) {

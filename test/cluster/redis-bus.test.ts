@@ -255,7 +255,7 @@ describe.each(topologies)("a bus whose $name fails", (topology) => {
     expect(heard).toEqual({ numbers: [2], losses: 1 });
   });
 
-  test("reports a loss once when a counter gap and a resubscription arrive together", async () => {
+  test("reports a message lost in a connection reset only once, even when Redis replies arrive in bursts", async () => {
     const counting = { busTickMs: 5, busRepeatsMax: 10_000, busSilentTicksMax: 10_000 };
     const [speaker, { proxy, bus: hearer }] = [await relay(counting), await proxied()];
     const heard = await listen(hearer);

@@ -26,7 +26,7 @@ function open(options: Pick<RedisBusOptions, "url" | "cluster">) {
   return { bus, lines };
 }
 
-test("a node that refuses CLIENT INFO is pinged instead, and keeps its subscriptions", async () => {
+test("when Redis forbids CLIENT INFO, the relay logs it once, uses PING instead and keeps receiving messages", async () => {
   const node = cluster.ownerOf(0);
   expect(await node.ask("ACL SETUSER hosted on >password ~* &* +@all -client|info")).toBe("+OK");
   const options = { url: node.url.replace("//", "//hosted:password@"), cluster: {} };

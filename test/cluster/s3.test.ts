@@ -86,7 +86,7 @@ async function filledS3Relay() {
   return { sqlite, original: await contentOf(sqlite) };
 }
 
-test("an interrupted migration can be resumed, and the old database keeps the S3 bucket until its rows are copied", async () => {
+test("an interrupted SQLite to PostgreSQL migration can be resumed, after which the SQLite database cannot use the files in S3", async () => {
   await postgres.sql("DROP SCHEMA IF EXISTS skein CASCADE");
   const { sqlite, original } = await filledS3Relay();
   const migrated = { ...sqlite, SKEIN_DATABASE_URL: postgres.url };
@@ -106,7 +106,7 @@ test("an interrupted migration can be resumed, and the old database keeps the S3
   expect(await contentOf(migrated)).toEqual(original);
 });
 
-test("restoring a copied data folder gives the S3 bucket to the new database, and locks out the previous database", async () => {
+test("after a restore from a copied data folder, the new database can use the files in S3 and the previous database cannot", async () => {
   const { sqlite, original } = await filledS3Relay();
   const copy = tempFolder();
   cpSync(sqlite.SKEIN_DATA, copy, { recursive: true });

@@ -34,7 +34,7 @@ it("skein/browser needs no worker, asset or ICU formatter", () => {
   expect(allCode.match(/new Worker|import\.meta|\{\w+, (plural|select|number).*/g)).toBeNull();
 });
 
-it("skein/browser includes every database query that its code calls, except the channel list", () => {
+it("every database query that the skein/browser bundle calls is implemented in it, except the one that lists channels", () => {
   const called = new Set(allCode.match(/(?<=\bmodels\.)\w+/g));
   expect([...called].filter((name) => !(name in DocumentReads.prototype))).toEqual(["channels"]);
 });

@@ -90,7 +90,7 @@ describe("an import is refused", () => {
     expect(planted(path, code)).toHaveLength(1);
   });
 
-  it("server → crypto through an intermediate module", () => {
+  it("when the server reaches encryption code through another module", () => {
     const between = { "shared/src/sync/a.ts": 'import { open } from "../crypto/seal.ts";' };
     const found = planted("server/src/main.ts", 'import "@skein/shared/sync/a.ts";', between);
     expect(found).toHaveLength(1);
@@ -122,7 +122,7 @@ describe("an import is allowed", () => {
     expect(planted(path, code)).toEqual([]);
   });
 
-  it("server → crypto types through an intermediate module, since types are erased", () => {
+  it("when the server reaches only the types of encryption code through another module", () => {
     const between = { "shared/src/sync/a.ts": 'import type { Seal } from "../crypto/seal.ts";' };
     expect(planted("server/src/main.ts", 'import "@skein/shared/sync/a.ts";', between)).toEqual([]);
   });

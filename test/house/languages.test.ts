@@ -21,16 +21,19 @@ const messagesOf = (entries: typeof source) =>
     .map(({ message, context = "" }) => `${message} ${context}`)
     .sort();
 
-it("no interface text is outside the catalog", () => {
+it("all interface text in the source is marked for translation", () => {
   expect(untranslated(readSources(root))).toEqual([]);
 }, 120_000);
 
-it.each(languages)("the catalog of %s is up to date, with matching placeholders", (language) => {
-  const entries = readEntries(language);
-  expect(messagesOf(entries), "run npm run messages").toEqual(messagesOf(source));
-  expect(() => compileCatalog(language, entries)).not.toThrow();
-  expect(readFileSync(catalogPath(language), "utf8")).toContain(`Language: ${language}`);
-});
+it.each(languages)(
+  "the translation file for %s lists exactly the source's current texts, and compiles",
+  (language) => {
+    const entries = readEntries(language);
+    expect(messagesOf(entries), "run npm run messages").toEqual(messagesOf(source));
+    expect(() => compileCatalog(language, entries)).not.toThrow();
+    expect(readFileSync(catalogPath(language), "utf8")).toContain(`Language: ${language}`);
+  },
+);
 
 it.each([
   ["<p>saved</p>", "saved"],

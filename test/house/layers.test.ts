@@ -35,9 +35,12 @@ it.each([
   ["client/src/runtime/core/a.ts", 'import { a } from "../api/chat.ts";', "the engine"],
   ["client/src/runtime/core/a.ts", 'import "../../model/note/a.ts";', "the engine"],
   ["client/src/platform/a.ts", 'import "react";', "the engine"],
-])("%s may not contain `%s`", (path, code, reason) => {
-  expect(layerViolations(new Map([[path, code]]))).toEqual([expect.stringContaining(reason)]);
-});
+])(
+  "the check of imports between layers rejects a file %s that contains `%s`",
+  (path, code, reason) => {
+    expect(layerViolations(new Map([[path, code]]))).toEqual([expect.stringContaining(reason)]);
+  },
+);
 
 it("no files import each other in a cycle", () => {
   expect(importCycles(sources)).toEqual([]);

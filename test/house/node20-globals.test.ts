@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { adaptToOlderNode } from "../../scripts/package/older-node.ts";
 
-test("on Node 20, Skein has locks and the host program gets no navigator", () => {
+test("on Node 20, Skein's code can use navigator.locks without adding a global navigator to the program that imports it", () => {
   const globals = new URL("../../scripts/node20/globals.ts", import.meta.url).href;
   const skein = adaptToOlderNode(
     "client/src/node/node-platform.ts",

@@ -14,9 +14,12 @@ function classesIn(sheet: string): string[] {
   return rules.match(/\.[a-z][\w-]*/gu) ?? [];
 }
 
-it.each(apart)("every class in %s also exists in a component's stylesheet", (sheet) => {
-  const own = globSync("**/*.css", { cwd: source }).filter((file) => !apart.includes(file));
-  const known = new Set(own.flatMap(classesIn));
-  expect(classesIn(sheet)).not.toEqual([]);
-  expect(classesIn(sheet).filter((name) => !known.has(name))).toEqual([]);
-});
+it.each(apart)(
+  "every CSS class that %s overrides is also used in a component's own stylesheet",
+  (sheet) => {
+    const own = globSync("**/*.css", { cwd: source }).filter((file) => !apart.includes(file));
+    const known = new Set(own.flatMap(classesIn));
+    expect(classesIn(sheet)).not.toEqual([]);
+    expect(classesIn(sheet).filter((name) => !known.has(name))).toEqual([]);
+  },
+);

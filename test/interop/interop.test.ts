@@ -132,7 +132,7 @@ test("a member keeps reading and writing across two key rotations", async () => 
   expect(client.channel("general"), "without the newest key").toEqual(expected.slice(0, -2));
 });
 
-test("Skein and an independent client both accept a member whose join has an earlier logical time than the invite", async () => {
+test("a message that an independently written client posts right after joining, before syncing, shows in both it and Skein", async () => {
   const client = new Client(await redeemInvite(await newLink()));
   onTestFinished(() => client.connection.close());
   await client.join("Ben"); // Written before any log arrives, so at Lamport time 1.

@@ -10,7 +10,7 @@ test.each([
   ["an equal digest", zeros(16)],
   ["a different digest", Buffer.alloc(16, 1)],
 ])(
-  "the client answers the relay's list of logs with its own list only once per comparison, after %s",
+  "the independently written client sends its list of logs exactly once per sync round, after the relay sends %s",
   (_name, digest) => {
     const [tag, seed] = [zeros(16), zeros(32)];
     const replica = { tag, seed, own: new Log(tag, publicKey(seed)), logs: new Map<string, Log>() };

@@ -47,7 +47,7 @@ it.each([2, 40])(
 );
 
 it.each([4, 100])(
-  "%i devices that are away probe about once a minute, and detect a crashed device",
+  "%i devices whose users are away average under 60 KB an hour each, and notice a crashed device within five minutes",
   (count) => {
     const crowd = new Crowd({ seed: 1, count, loss: 0 });
     for (const { gossiper } of crowd.members)
@@ -66,7 +66,7 @@ it.each([4, 100])(
 );
 
 it.each([1, 4])(
-  "devices that are away return to idle traffic soon after many restart, seed %i",
+  "after 15 of 40 idle devices restart, online-status traffic soon falls below 60 KB an hour per device (seed %i)",
   (seed) => {
     const crowd = new Crowd({ seed, count: 40, loss: 0 });
     const away = { status: "away", where: undefined, typing: false } as const;

@@ -33,14 +33,14 @@ describe.each([1, 2, 3])("seed %i", (seed) => {
     return { world, ana, ben, cleo, dan, eve, overrule, key: ben.keys.current };
   }
 
-  it("a member whose removal is overruled learns that someone left while the member was locked out", async () => {
+  it("a member who is removed and then reinstated learns that someone left in the meantime", async () => {
     const { ben, eve, overrule } = await afterRemoval();
     await ben.keys.leave();
     await overrule();
     expect([isGone(eve, eve), isGone(eve, ben)]).toEqual([false, true]);
   });
 
-  it("two members whose removals are overruled both learn that their remover has since left", async () => {
+  it("two members who are removed and then reinstated both learn that the owner who removed them has left", async () => {
     const { ana, ben, eve, overrule } = await afterRemoval();
     await remove(ben, ana);
     await ben.keys.leave();
@@ -48,7 +48,7 @@ describe.each([1, 2, 3])("seed %i", (seed) => {
     expect([isGone(ana, ben), isGone(eve, ben)]).toEqual([true, true]);
   });
 
-  it("a member whose removal is overruled sees someone who joined while the member was locked out", async () => {
+  it("a member who is removed and then reinstated sees someone who joined in the meantime", async () => {
     const { world, ben, cleo, eve, overrule } = await afterRemoval();
     await ben.invite("editor");
     await world.join(await world.newPerson(false), ben, world.links.at(-1));
@@ -66,7 +66,7 @@ describe.each([1, 2, 3])("seed %i", (seed) => {
     expect([isGone(ana, eve), eve.keys.opens(key)]).toEqual([true, false]);
   });
 
-  it("a member whose removal is overruled and later upheld cannot obtain the key that the others now write with", async () => {
+  it("a member whose removal is cancelled and then takes effect after all cannot get the others' current encryption key", async () => {
     const { world, ana, ben, cleo, dan, eve, overrule, key } = await afterRemoval();
     await ben.invite("editor");
     // Ana is offline, and her demotion of Cleo will invalidate Cleo's demotion of Ben.

@@ -4,7 +4,7 @@ import { Prng } from "@skein/shared/simulated/prng.ts";
 import { forgerSeed, runMembership, World } from "./membership.ts";
 import { milestones } from "./membership-ageing.ts";
 
-it("converges on the same members and entries after concurrent membership changes", async () => {
+it("simulated devices agree on members and content after random simultaneous changes of membership", async () => {
   for (const seed of [...Array.from({ length: 100 }, (_, at) => at + 1), 3092, 4148]) {
     expect(await runMembership(seed, { withoutKeys: true }), `seed ${seed}`).toBeUndefined();
   }
@@ -20,20 +20,20 @@ it("gives the keys to all members and to no removed member", async () => {
   }
 }, 180_000);
 
-it("converges when an attacker forges Lamport times and membership operations", async () => {
+it("simulated devices agree on the members when an attacker forges membership changes and their timestamps", async () => {
   for (const seed of [...Array.from({ length: 60 }, (_, at) => at + 1), 30391, 101037, 101473]) {
     const found = await runMembership(seed, { withoutKeys: true, forges: true });
     expect(found, `seed ${seed}`).toBeUndefined();
   }
 }, 180_000);
 
-it("neither rotates endlessly for forged keys nor admits anyone through a forged key request", async () => {
+it("forged keys do not cause endless key changes, and a forged request for keys lets nobody into the space", async () => {
   for (const seed of [11, 27, 35, 93, 115, 132, 180, 197, 209, 231]) {
     expect(await runMembership(seed, { forges: true }), `seed ${seed}`).toBeUndefined();
   }
 }, 180_000);
 
-it("devices never encrypt with a key that an editor made up, or put new keys in a removed member's invite link", async () => {
+it("devices never encrypt with a key forged by a non-owner, and never make new keys available through a removed member's invite", async () => {
   for (const seed of [9, 23]) {
     expect(await runMembership(seed, { tricks: true }), `seed ${seed}`).toBeUndefined();
   }
@@ -51,7 +51,7 @@ it.each([
   180_000,
 );
 
-it("restores every member's access when devices sync only through the relay", async () => {
+it("every member still gets access after random membership changes when devices can sync only through the relay", async () => {
   for (const seed of [
     3, 12, 37, 40, 99, 103, 118, 210, 228, 278, 291, 310, 336, 512, 698, 1052, 1546, 10019, 10030,
     10202, 20036, 40167, 40303,
@@ -62,7 +62,7 @@ it("restores every member's access when devices sync only through the relay", as
 }, 180_000);
 
 it.each([{}, { forges: true }, { steals: true }, { steals: true, forges: true }])(
-  "membership invariants hold in spaces with a primary owner, under the attacks %o",
+  "random membership changes break no rule in a space where one owner outranks the others (attacks: %o)",
   async (attack) => {
     for (let seed = 17; seed <= 32; seed++) {
       const found = await runMembership(seed, { ...attack, ranks: true, withoutKeys: seed > 18 });
@@ -87,7 +87,7 @@ it.each([
   180_000,
 );
 
-it("all members stay in sync while a long-lived space outgrows the limits on its history", async () => {
+it("all members stay in sync in a simulated space that is used until its history exceeds the size limits", async () => {
   const reached = new Set<string>();
   for (const seed of [1, 2]) {
     const fault = { ages: true, onlyAtRelay: true };
@@ -101,12 +101,12 @@ it("any owner can remove an editor whose attempt to become an owner through an i
   expect(await runMembership(708100, fault)).toBeUndefined();
 });
 
-it("a former primary owner's invite links stay closed when a removal pretends to predate the transfer of ownership", async () => {
+it("a backdated removal does not reopen the invite links of an owner who has handed the space over to someone else", async () => {
   const fault = { withoutKeys: true, ranks: true, steals: true, forges: true };
   expect(await runMembership(810311, fault)).toBeUndefined();
 });
 
-it("does not apply a removed member's late entry as a dependency of an entry with a forged time", async () => {
+it("a change written by a removed member stays ignored when a change with a forged timestamp depends on it", async () => {
   const fault = { withoutKeys: true, ranks: true, steals: true, forges: true };
   expect(await runMembership(901421, fault)).toBeUndefined();
 });
@@ -127,7 +127,7 @@ it.each([
   [2043000317, "an attacker locked the others out of the relay while it was an owner"],
   [2043000670, "a removed member fetches a link that the removal did not revoke"],
 ])(
-  "the simulation reports no failure for a documented limitation in seed %i, where %s",
+  "the membership simulation tolerates the documented weakness in seed %i, where %s",
   async (seed) => {
     expect(await runMembership(seed, { ranks: true, steals: true, forges: true })).toBeUndefined();
   },
@@ -139,18 +139,18 @@ it("members receive an owner's new keys even though the previous key rotation ne
   expect(await runMembership(2040000413, fault)).toBeUndefined();
 }, 180_000);
 
-it("replaces a revoked device's key in time while former owners stay connected", async () => {
+it("the encryption key that a revoked device knows is replaced even while former owners stay connected", async () => {
   const fault = { ranks: true, steals: true, forges: true };
   expect(await runMembership(2042000050, fault)).toBeUndefined();
 }, 180_000);
 
-it("replaces a revoked device's key when the relay's keys come from a removed owner", async () => {
+it("the encryption key that a revoked device knows is replaced even if a since-removed owner set the relay's current keys", async () => {
   const fault = { ranks: true, steals: true, forges: true };
   expect(await runMembership(912345069, fault)).toBeUndefined();
 }, 180_000);
 
 it.each([101107, 101221, 101903, 101941, 107791, 109151, 109275, 109471, 109725])(
-  "membership invariants hold despite forged times in seed %i, with and without a primary owner",
+  "forged timestamps break no membership rule, whether or not one owner outranks the others (seed %i)",
   async (seed) => {
     for (const ranks of [false, true])
       expect(await runMembership(seed, { withoutKeys: true, forges: true, ranks })).toBeUndefined();
@@ -162,7 +162,7 @@ it.each([
   [106402, false, "a non-owner's ruling counts"],
   [102951, true, "a role change has no effect"],
 ])(
-  "devices agree on the members in seed %i, which hits a known flaw of spaces without a primary owner",
+  "devices still agree on the members when seed %i triggers a known flaw of spaces whose owners all have equal rank",
   async (seed, forges, limit) => {
     const fault = { withoutKeys: true, forges };
     const world = await World.begin(new Prng(seed), fault, new Prng(seed + forgerSeed));

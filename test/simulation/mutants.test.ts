@@ -17,7 +17,7 @@ describe("planted bugs", () => {
 });
 
 describe("a failing seed", () => {
-  it("shrinks to minimal options that violate the same invariant", async () => {
+  it("is reduced to a smaller, repeatable simulation that fails the same check", async () => {
     const mutant = mutants.find(({ name }) => name === "relaxed own commits");
     const found = mutant && (await hunt(mutant, 2, 60));
     if (found === undefined) throw new Error("nothing to shrink");
@@ -32,7 +32,7 @@ describe("a failing seed", () => {
     expect(again.traceHash).toBe(outcome.traceHash);
   }, 180_000);
 
-  it("is classified by its invariant, ignoring device names and numbers", () => {
+  it("counts as the same failure as another if their messages differ only in ids and numbers", () => {
     const told = promiseOf({ violations: ["device 2 lost 1f3a:7 with its power"] });
     expect(promiseOf({ violations: ["device 0 lost beef:12 with its power", "more"] })).toBe(told);
     expect(promiseOf({ violations: ["device 0 lost m4"] })).not.toBe(told);

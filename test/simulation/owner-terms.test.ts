@@ -24,7 +24,7 @@ async function areOwners(...stamps: Stamp[]): Promise<boolean[]> {
   return stamps.map((stamp) => terms.isByOwner(membership, stamp));
 }
 
-it("an owner's device loses owner rights from the point where another of that owner's devices revoked it", async () => {
+it("after an owner revokes their phone from their laptop, only the phone's earlier changes count as an owner's", async () => {
   const laptop = await space.found(true);
   const phone = await space.introduce({ identity: laptop.identity });
   const accomplice = await space.admit(laptop, "editor");
@@ -40,7 +40,7 @@ it("an owner's device loses owner rights from the point where another of that ow
   expect(await areOwners(before, after, act(laptop))).toEqual([true, false, false]);
 });
 
-it("an editor who inherits a space when its only owner leaves has owner rights from then until being demoted", async () => {
+it("an editor who becomes owner because the only owner left has owner rights from that moment until being demoted", async () => {
   const ana = await space.found(false);
   const ben = await space.admit(ana, "editor");
   const [founders, before] = [act(ana), act(ben)];

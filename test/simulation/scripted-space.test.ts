@@ -32,7 +32,7 @@ describe("in a space with a primary owner", () => {
     expect(await space.roles(ana, ben, cleo, dan, eve)).toBe("primary owner owner editor editor");
   });
 
-  it("an ordinary owner's removal of another owner works only if made after that owner's demotion", async () => {
+  it("an ordinary owner cannot remove another owner, but can once the primary owner has demoted that person to editor", async () => {
     const { space, ana, ben, cleo } = await garden();
     await space.remove(ben, cleo);
     await space.setRole(ana, cleo, "editor");
@@ -45,7 +45,7 @@ describe("in a space with a primary owner", () => {
     [false, "out"],
     [true, "owner"],
   ])(
-    "one owner's backdated removal of another fails, though it succeeds among equal owners (primary owner: %s)",
+    "an offline owner cannot remove a fellow owner, which works only if all owners are equal (has primary owner: %s)",
     async (isRanked, role) => {
       const { space, ben, cleo, dan } = await garden(isRanked);
       space.disconnect(ben);
@@ -55,7 +55,7 @@ describe("in a space with a primary owner", () => {
     },
   );
 
-  it("a promotion to owner beats a concurrent removal, and version 0.2.0 agrees once the promotion is repeated", async () => {
+  it("a member promoted to owner and removed at the same time stays, though a 0.2.0 app sees that only after a second promotion", async () => {
     const { space, ana, ben, dan } = await garden();
     space.disconnect(ben);
     await space.setRole(ana, dan, "owner");
@@ -82,7 +82,7 @@ describe("in a space with a primary owner", () => {
     expect(await space.roles(ana, ben, cleo, dan, puppet)).toBe("out owner primary editor out");
   });
 
-  it("a transfer of ownership needs the primary owner's member key, and a second, conflicting transfer is flagged", async () => {
+  it("ownership cannot be transferred with a mere device key, and transfers to two different people are marked as contested", async () => {
     const { space, ana, ben, cleo } = await garden();
     const charter = await space.propose(ben, ben);
     const { signing } = ana.identity;
@@ -101,7 +101,7 @@ describe("in a space with a primary owner", () => {
 });
 
 describe("choosing a primary owner among equal owners", () => {
-  it("needs every owner's signature, keeps earlier role changes, and is not undone by backdated removals", async () => {
+  it("takes effect only when every owner has signed, and a removed owner cannot undo it with backdated removals", async () => {
     const { space, ana, ben, cleo, dan, ownerLink } = await garden(false);
     await space.setRole(ben, dan, "owner");
     const hidden = await space.introduce(ana);
@@ -174,7 +174,7 @@ describe("a change of primary owner", () => {
   });
 
   it.each([false, true])(
-    "gives way to a competing choice that all owners signed, unless that would undo a removal (removal: %s)",
+    "is replaced by a rival choice that all owners also signed, unless the first winner has removed someone (has removed: %s)",
     async (removes) => {
       const { space, ana, ben, cleo } = await garden(false);
       const [anas, bens] = [await space.propose(ana, ana), await space.propose(ben, ben)];
@@ -191,7 +191,7 @@ describe("a change of primary owner", () => {
   );
 
   it.each([true, false])(
-    "keeps the members whom the creator invited when the creator backdates leaving (creator was primary owner: %s)",
+    "keeps everyone else's role when the creator claims to have left before inviting them (creator was primary owner: %s)",
     async (isRanked) => {
       const { space, ana, ben, cleo, dan } = await garden(isRanked);
       const charter = await space.propose(isRanked ? ana : cleo, cleo);
@@ -204,7 +204,7 @@ describe("a change of primary owner", () => {
     },
   );
 
-  it("keeps out a second person who claims to have created the space, even if the space's id names no creator", async () => {
+  it("does not let in a stranger who then claims to have created the space", async () => {
     const { space, ana, ben, cleo } = await garden(false);
     const charter = await space.propose(ana, ana);
     for (const owner of [ben, cleo]) await space.sign(owner, charter);
@@ -249,7 +249,7 @@ describe.each([true, false])(
 );
 
 describe("a revoked device", () => {
-  it("keeps its earlier changes, but can no longer make its user leave, remove members or change roles, even from a new log", async () => {
+  it("cannot make its user leave, remove members or change roles, even under a new device id, but its earlier changes stay valid", async () => {
     const { space, ana, ben, dan } = await garden();
     const laptop = await space.introduce({ identity: ana.identity });
     await space.remove(ana, ana);
@@ -285,7 +285,7 @@ describe("a revoked device", () => {
     expect(await space.roles(ben)).toBe("owner");
   });
 
-  it("is revoked only by its own user's signature, and another member who forwards that cannot cancel its earlier changes", async () => {
+  it("counts as revoked only if its own user signed that, and a member who passes the revocation on cannot undo the device's past changes", async () => {
     const { space, ana, ben, dan } = await garden();
     await space.revoke(ben, ana, { signer: ben });
     expect(isRevokedLog(await space.membership(), ana.replica)).toBe(false);
@@ -294,7 +294,7 @@ describe("a revoked device", () => {
     expect(await space.roles(ben, dan)).toBe("owner editor");
   });
 
-  it("still has its removal of a member upheld when its user, a removed owner, tries to cancel the device's past changes", async () => {
+  it("that had removed a member does not bring them back when its user, since removed too, tries to cancel its past changes", async () => {
     const { space, ana, ben, dan } = await garden();
     await space.remove(ben, dan);
     await space.remove(ana, ben);
@@ -306,7 +306,7 @@ describe("a revoked device", () => {
 });
 
 it.each([4, 8])(
-  "a device that stores 8 entries and has applied %i accepts a removal with the highest allowed logical time",
+  "a member's removal with the highest timestamp allowed for 8 stored changes is accepted when %i of them are applied",
   async (applied) => {
     const { space, ben, dan } = await garden();
     space.write(ben, [{ kind: "remove", member: dan.member, cut: [] }], lamportLimitAfter(7));
@@ -318,7 +318,7 @@ it.each([4, 8])(
   },
 );
 
-it("a removed member's late entry is not applied while the entry that depends on it has an implausibly high logical time", async () => {
+it("a removed member's late change is held back while the only change that depends on it has an implausibly high timestamp", async () => {
   const { space, ana, ben, dan } = await garden();
   await space.remove(ana, dan);
   const gate = await space.gate();

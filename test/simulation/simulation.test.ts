@@ -107,7 +107,7 @@ describe("devices, tabs and relays under faults", () => {
   const firsts = Array.from({ length: 8 }, (_, index) => 1_000_000 + index * chunk);
 
   it.each(firsts)(
-    `keep every invariant in ${chunk} seeds starting at %i`,
+    `pass every correctness check in ${chunk} random simulations, starting at seed %i`,
     async (first) => {
       for (let seed = first; seed < first + chunk; seed++) await expectGreen(seed);
     },
@@ -131,7 +131,7 @@ describe("devices, tabs and relays under faults", () => {
     ["where former members exceed the log limit", { aged: 1 }],
     ["where messages disappear", { disappearing: 1, amendments: 0 }],
   ])(
-    "keep every invariant in 40 seeds %s",
+    "pass every correctness check in 40 random simulations %s",
     async (_, mix) => {
       for (let seed = 1_200_000; seed < 1_200_040; seed++) {
         await expectGreen(seed, { ...usualMix, ...mix });
@@ -145,7 +145,7 @@ describe("devices, tabs and relays under faults", () => {
     for (let seed = 1_300_000; seed < 1_300_020; seed++) await expectGreen(seed, mix);
   }, 360_000);
 
-  it("keep notes and catalogs equal in 12 seeds with real documents", async () => {
+  it("end with the same note contents and the same list of notes and channels in 12 random simulations", async () => {
     for (let seed = 1_100_000; seed < 1_100_012; seed++) {
       await expectGreen(seed, { ...usualMix, documents: 1 });
     }

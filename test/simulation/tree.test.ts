@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { runTree, treeMutants } from "./tree.ts";
 
-it("converges on a tree with every note once after concurrent changes", async () => {
+it("after random simultaneous changes to the folder tree, all devices show the same tree with each note exactly once", async () => {
   for (let seed = 1; seed <= 20; seed++) {
     expect(await runTree(seed), `seed ${seed}`).toBeUndefined();
   }

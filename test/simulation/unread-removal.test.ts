@@ -47,7 +47,7 @@ describe.each(["demotes", "removes"] as const)(
       return { ...scene, bensKey, key };
     }
 
-    it("a device that has seen both key changes encrypts with a key that no removed member can derive", async () => {
+    it("a device that learns of both owners' actions encrypts with a key that no removed member can work out", async () => {
       const { world, ana, cleo, dan, eve, known, key } = await afterBoth();
       expect(await known(eve)).not.toContain(key);
       expect((await known(dan)).has(key ?? "")).toBe(action === "demotes");
@@ -55,14 +55,14 @@ describe.each(["demotes", "removes"] as const)(
       expect(ana.shown).toBe(cleo.shown);
     });
 
-    it("a device encrypts with the newest key instead of combining both new keys while a member's app is outdated", async () => {
+    it("while a member's app is outdated, a device encrypts with one owner's new key instead of combining both owners' new keys", async () => {
       const { bensKey, key } = await afterBoth(["revocation"]);
       expect(key).toBe(bensKey);
     });
   },
 );
 
-it("the simulation treats a key sent to a removed member as leaked, unless an attacker deliberately passed it on", async () => {
+it("the simulation counts a key as leaked when an honest owner sends it to a removed member, but not when an attacker does", async () => {
   const { world, ana, ben, dan, eve, known } = await afterRemoval();
   const { suite, space, stage, logs, membership: document } = world;
   const { certificates, contentKeys, seeds } = ana.keys.held;

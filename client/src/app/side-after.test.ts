@@ -11,7 +11,7 @@ it.each([
   [{ kind: "files", channel: "c" }, ["note", "channel"]],
   [{ kind: "members" }, ["note", "channel", "space"]],
 ])(
-  "side panel %j stays open only on navigation to %j, and always closes when shown as a phone's overlay",
+  "the side panel %j stays open only when the user goes to one of the pages %j, and on a phone it always closes",
   (side, kinds) => {
     const kept = (isSheet: boolean) =>
       places.filter((to) => sideAfter(side as Side, to, isSheet)).map(({ kind }) => kind);

@@ -15,6 +15,9 @@ test.each([
   [["--export", "a"], undefined],
   [["--relay-only"], true],
   [["--no-relay-only"], false],
-])("changes the relay-only setting only when a flag specifies it: %j", (args, is) => {
-  expect(readOptions(args)).toMatchObject({ relayOnly: is });
-});
+])(
+  "the arguments %j turn the relay-only option on or off only if they include --relay-only or --no-relay-only",
+  (args, is) => {
+    expect(readOptions(args)).toMatchObject({ relayOnly: is });
+  },
+);

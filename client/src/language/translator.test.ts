@@ -40,7 +40,7 @@ it("distinguishes identical source strings by their context", () => {
   expect([translate("Open"), translate("Open", { context: "task" })]).toEqual(["Öffnen", "Offen"]);
 });
 
-it("names in interface text get Unicode direction isolates if the name or page is right-to-left, but not outside a page", () => {
+it("a name in interface text is wrapped in Unicode direction marks only in a web page, if the name or page is right-to-left", () => {
   expect(inPage("en")("{name} left", { name: "Ana" })).toBe("Ana left");
   expect(inPage("en")("{name} left", { name: "ليلى" })).toBe("\u2068ليلى\u2069 left");
   expect(inPage("ar")("{name} left", { name: "Ana" })).toBe("\u2068Ana\u2069 left");

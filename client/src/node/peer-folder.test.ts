@@ -109,7 +109,7 @@ test("a data folder from an older version is readable once its peer has migrated
   await readFolder(path).close();
 });
 
-test("a data folder uses the same schema version as the app's database", () => {
+test("the command-line client's data folder has the same schema version as the browser app's database", () => {
   // A migration that changes rows must also be added to peer-folder.ts.
   expect(rowsVersion).toBe(migrations.at(-1)?.version);
 });

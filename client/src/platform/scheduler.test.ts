@@ -36,7 +36,7 @@ it("sets its timers through the injected timer interface", () => {
   expect([delays, vi.getTimerCount()]).toEqual([[1, 2, 3], 0]);
 });
 
-it("a restarted timer fires once, and is listed as pending work until then", async () => {
+it("a timer that is restarted before it fires runs once, at the later time, and counts as pending until then", async () => {
   const timer = scheduler.timer("draft");
   timer.start(10, record);
   await pass(5);
@@ -77,7 +77,7 @@ it("repeated requests for a task are combined, it never runs twice at once, and 
   expect([runs, Date.now()]).toEqual([[10, 120], 220]);
 });
 
-it("a failing task is retried at growing intervals that reset after a success, and is not listed as pending in between", async () => {
+it("a failing task is retried after 1, 2 and 4 seconds, and a success resets the delay to 1 second", async () => {
   const task = scheduler.retrying(async () => {
     record();
     if (runs.length === 2) throw new Error("failed");

@@ -62,7 +62,7 @@ it.each([
   [table("a,b,c", "1,2,3", "x,y,z"), table("a,b", "1,2", "4,5")],
   [table("a,b,c", "1,9,3"), table("a,b", "1,8")],
 ])(
-  "submitting the table edit %j twice has the same result as once, when someone else changed the table to %j",
+  "saving the table %j a second time changes nothing, after it was merged with someone else's version %j",
   (mine, theirs) => {
     const { update } = device(1);
     update(theirs);
@@ -144,7 +144,7 @@ it("words never run together when two offline devices each replace, add or delet
 });
 
 it.each(["N", table("a,b", "x,N")])(
-  "keeps text that one device adds beside a number while another replaces the number (N in %j)",
+  "offline edits of “100” to “200” and to “100 euros” merge to “200 euros” (at N in %j)",
   (line) => {
     const text = (value: string) => line.replace("N", value);
     expect(offline(text("100"), text("200"), text("100 euros"))).toMatch(/200 +euros/);

@@ -69,13 +69,16 @@ it("a write aborted on a healthy database connection fails without a retry, and 
 it.each([
   ["erased", (name: string) => deleteDB(name)],
   ["outdated", async (name: string) => (await openDB(name, 1_000)).close()],
-])("writes nothing to a database that is %s when reopened", async (end, change) => {
-  const { name, append, connection, events } = await setUp();
-  connection.close();
-  await change(name);
-  await expect(append("b")).rejects.toMatchObject({ kind: "closed" });
-  expect(events).toEqual(["lost", end]);
-});
+])(
+  "after a lost connection, a write fails if the database turns out to be %s",
+  async (end, change) => {
+    const { name, append, connection, events } = await setUp();
+    connection.close();
+    await change(name);
+    await expect(append("b")).rejects.toMatchObject({ kind: "closed" });
+    expect(events).toEqual(["lost", end]);
+  },
+);
 
 it("a database that the app closed on purpose rejects writes and is not reopened", async () => {
   const { kv, append, open } = await setUp();

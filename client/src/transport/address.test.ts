@@ -30,7 +30,7 @@ it("derives the socket and invite URLs from the relay origin", () => {
   expect([relayName(plain), relayName(secure)]).toEqual(["a:1", "b"]);
 });
 
-it("gives the load balancer only a short prefix of the device's lowest space id as a routing hint", () => {
+it("the socket URL carries only the first four characters of the device's lowest space id, for the load balancer", () => {
   const relay = relayOrigin("https://b");
   if (relay === undefined) throw new Error("a relay");
   const [one, two, three] = ["ab", "cd", "ef"].map((byte) => spaceTag(fromHex(byte.repeat(16))));

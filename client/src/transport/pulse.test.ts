@@ -91,7 +91,7 @@ describe("the relay heartbeat monitor", () => {
     expect(pass(60_000)).toBe(0);
   });
 
-  it("prompts attempts to reach another relay in bursts of three, until heartbeats resume", () => {
+  it("raises three alarms in the first two seconds of silence, then fewer and fewer, and none once a heartbeat arrives", () => {
     const { pulse, pass } = newPulse();
     pulse.said(entry());
     expect(pass(2_000)).toBe(3);
@@ -128,7 +128,7 @@ describe("the relay heartbeat monitor", () => {
     expect(pass(openingMs + 2 * limits.beatAfterMs)).toBe(1);
   });
 
-  it("keeps watching through hundreds of small writes that the relay confirms, instead of pausing as for a large upload", () => {
+  it("keeps its silence timer running through 500 small writes that the relay confirms", () => {
     const { pulse, pass } = newPulse();
     for (let each = 0; each < 500; each++) {
       const onRead = pulse.said(entry());

@@ -6,7 +6,7 @@ test.each([
   ["turning it off", 0, 3],
   ["another limit", 900, 3],
 ])(
-  "the countdown to deleting idle spaces starts over only if the limit was changed: %s",
+  "the countdown to deleting unused spaces restarts only if the configured number of days changed (case: %s)",
   async (_, between, sinceMs) => {
     const rows = new Map<string, string>();
     const registry = {

@@ -78,7 +78,7 @@ test.each([
   ["SKEIN_DATA=a\\b", "ab", 1],
   ["SKEIN_DATA=replaced by a second EnvironmentFile", "ab", 1],
 ])(
-  "resolves the file content %j to the intended value when systemd has already set the variable to %j",
+  "an env file containing %j yields the intended data folder when systemd has already set SKEIN_DATA to %j",
   (content, SKEIN_DATA, warningCount) => {
     const { warnings, ...result } = loadWithWarnings(content, { SKEIN_DATA }, true);
     expect(result).toEqual({ problems: [], environment: { SKEIN_DATA: "ab" } });

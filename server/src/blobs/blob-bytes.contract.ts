@@ -48,7 +48,7 @@ export function blobBytesContract(name: string, open: () => Promise<BytesUnderTe
       expect(found.map(plain)).toEqual(names.map((_, index) => filled(100, index)));
     });
 
-    test("keeps one copy of a blob when another copy is deleted", async () => {
+    test("keeps a blob when a second upload of the same content is deleted", async () => {
       const { bytes } = await fresh();
       const [one, other] = [named(1), named(1)];
       for (const each of [one, other]) await bytes.put(each, filled(9, 1));

@@ -70,7 +70,7 @@ describe("packet loss detection", () => {
     expect(all([repeated], new GapDetector(5_000), 10_000)).toEqual([false]);
   });
 
-  test("believes a sender's report of dropped messages, unless they were dropped long before listening began", () => {
+  test("reports a loss when the sender says that it dropped messages, unless that was long before the receiver started", () => {
     const telling = new PacketCounter(1);
     telling.dropped(0);
     expect(telling.owes).toBe(true);
@@ -83,7 +83,7 @@ describe("packet loss detection", () => {
     expect(telling.packet([], 10_000).isAfterLoss).toBe(true);
   });
 
-  test("reports no loss when a relay resets its counter", () => {
+  test("reports no loss when a sender starts numbering its packets from the beginning again", () => {
     const hearing = new GapDetector(0);
     const [old, young] = [new PacketCounter(1), new PacketCounter(1)];
     const packets = [old, old, young, young].map((telling) => telling.packet([message], 0));

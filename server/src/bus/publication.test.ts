@@ -15,7 +15,7 @@ const head = (byte: number, from: number, to: number): LogHead => ({
   hash: new Uint8Array(32).fill(byte + 2),
 });
 
-test("round-trips a bus message that says where several pruned logs now start", () => {
+test("a message telling other relays where logs start after old entries were deleted decodes as it was encoded", () => {
   const heads = [head(0x10, 5, 4), head(0x20, 300, 1_000)];
   const bytes = encodePublication({ kind: "began", heads });
   expect(decodePublication(space, bytes)).toEqual({ kind: "began", heads });
@@ -35,14 +35,14 @@ test("rejects a bus message with too many logs or truncated rows", () => {
   expect(isMalformed(decodePublication(space, tooMany))).toBe(true);
 });
 
-test("rejects the obsolete single-log message format", () => {
+test("a message between relays in the obsolete format, which described only one log, is rejected as malformed", () => {
   const { replica, publicKey, from, to, hash } = head(0x10, 5, 4);
   const old = new Writer().u8(1).u8(4).raw(Buffer.from(replica, "hex")).raw(publicKey);
   const bytes = old.varint(from).varint(to).raw(hash).finish();
   expect(isMalformed(decodePublication(space, bytes))).toBe(true);
 });
 
-test("round-trips the two digests of a relay's store contents", () => {
+test("a message between relays with two hashes that summarise a space's stored data decodes as it was encoded", () => {
   const opened = {
     kind: "opened",
     logs: new Uint8Array(16).fill(3),

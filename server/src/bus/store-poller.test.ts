@@ -96,7 +96,7 @@ describe("polling the store", () => {
     expect(failures).toEqual([]);
   });
 
-  test("loads logs and registers (devices' latest signed values) that the relay did not know yet", async () => {
+  test("loads device logs and device status records that are in the store but not yet in the relay's memory", async () => {
     const store = new MemoryRelayStore();
     const { exchange, look } = await room(store);
     const log = new TestLog(ana);
@@ -110,7 +110,7 @@ describe("polling the store", () => {
     expect(exchange.holdings.register(ben, kept.name)).toEqual(kept);
   });
 
-  test("forwards at most 16 batches of a log's new entries, but still learns where the log ends", async () => {
+  test("passes on only 16 of 20 large new log entries, but still records the log's true end", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
     await store.append(spaceA, [log.run(1)]);
@@ -182,7 +182,7 @@ describe("polling the store", () => {
     expect(exchange.holdings.to(ana)).toBe(2);
   });
 
-  test("keeps the cache equal to the store when a forked log is split in two during the poll", async () => {
+  test("leaves the relay's cached logs matching the store when a log with conflicting versions is split in two mid-poll", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
     await store.append(spaceA, [log.run(4)]);
@@ -199,7 +199,7 @@ describe("polling the store", () => {
     expect(catchingUp.isBehind).toBe(true);
   });
 
-  test("keeps the cache equal to the store when a forked log is split in two while its entries are being read", async () => {
+  test("leaves the relay's cached logs matching the store when a log with conflicting versions is split in two mid-read", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
     await store.append(spaceA, [log.run(1)]);

@@ -250,7 +250,7 @@ describe("invite routes", () => {
     expect((await get(path)).status).toBe(410);
   });
 
-  test("use up a single-use invite on no method other than POST", async () => {
+  test("do not use up a single-use invite on GET, HEAD, OPTIONS, PUT or DELETE", async () => {
     const { get, send, store } = await start();
     const invite = newInvite(1, { uses: 1 });
     await store.putInvite(space, invite, Date.now());

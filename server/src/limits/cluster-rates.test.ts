@@ -34,14 +34,14 @@ async function takeAll(...rates: readonly Rate[]): Promise<number> {
   }
 }
 
-test("relays share one rate limit, and each exceeds it by at most a fiftieth", async () => {
+test("three relays that share a rate limit of 1,000 through Redis admit between 1,000 and 1,060 in total", async () => {
   const redis = new CountingRedis();
   const taken = await takeAll(...[1, 2, 3].map(() => relayOn(redis, 1_000)));
   expect(taken).toBeGreaterThanOrEqual(1_000);
   expect(taken).toBeLessThanOrEqual(1_000 + 3 * 20);
 });
 
-test("light use makes no Redis call, and heavy use makes one per fiftieth of the limit", async () => {
+test("a client far below the shared rate limit causes no Redis call, and a busy one causes about one per 20 requests", async () => {
   const redis = new CountingRedis();
   const rate = relayOn(redis, 1_000);
   for (let each = 0; each < 200; each++) await rate.take(`person ${each}`, 20);

@@ -19,7 +19,7 @@ test("refills tokens at the configured rate, up to the burst size", () => {
   expect(bucket.take(1, 60_000)).toBe(100);
 });
 
-test("repays overdrawn tokens before new ones become available", () => {
+test("after more tokens are taken than the bucket holds, callers wait until the excess has been refilled", () => {
   const bucket = new TokenBucket(rate, 0);
   bucket.take(40, 0);
   expect(bucket.take(0, 1_000)).toBe(1_000);

@@ -19,7 +19,7 @@ function begin() {
   };
 }
 
-test("the delay rises to its limit under saturation and returns to zero", () => {
+test("the delay for batching outgoing messages rises to 20 ms while the relay is fully busy, and returns to zero afterwards", () => {
   const load = begin();
   expect(load(1_000, 0.5)).toBe(0);
   expect(load(300, 1)).toBe(20);

@@ -38,7 +38,7 @@ describe("heartbeats", () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it("go to at most 1,000 connections at a time, and to another once those are idle", () => {
+  it("go to at most 1,000 connections at once, and the 1,001st gets them only after the others fall idle", () => {
     const beats = new HeartbeatSender();
     const crowd = Array.from({ length: 1_001 }, newListener);
     const last = crowd.at(-1);
@@ -54,7 +54,7 @@ describe("heartbeats", () => {
     expect(last?.beatsAtMs).not.toEqual([]);
   });
 
-  it("fill every silence on an active connection, and only the first may come early", () => {
+  it("keep every silence on an active connection within the heartbeat interval, and after the first are not sent early", () => {
     const beats = new HeartbeatSender();
     const startMs = performance.now();
     const lines = [10, 40, 70, 230].map((entryEveryMs) => {

@@ -70,7 +70,7 @@ test("rejects pages from other origins, but accepts non-browser clients", () => 
   expect(origins.admits(undefined, now)).toBe(true);
 });
 
-test("the displayed URL is reachable from where it is displayed", () => {
+test("the relay displays its configured URL or bound address, and localhost when it listens on all interfaces", () => {
   expect(own().shown(now)).toBe("http://localhost:8787");
   expect(own({ host: "0.0.0.0" }).shown(now)).toBe("http://localhost:8787");
   expect(own({ host: "192.0.2.7" }).shown(now)).toBe("http://192.0.2.7:8787");

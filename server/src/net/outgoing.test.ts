@@ -70,7 +70,7 @@ test("messages of any length arrive separately", async () => {
   expect(reader?.heard.map((each) => new Uint8Array(each))).toEqual(sent);
 });
 
-test("messages from one tick share one write, and identical writes share one buffer", async () => {
+test("messages queued together go out in one socket write per client, and clients that get the same bytes share one buffer", async () => {
   const readers = await open(3);
   for (const message of [bytes(10), bytes(20)]) {
     for (const { outlet } of readers) outlet.send(message, paces.news);
@@ -144,7 +144,7 @@ test("a reply is sent immediately, together with the queued messages", async () 
   expect(lengths()).toEqual([3, 6, 3]);
 });
 
-test("droppable messages are delayed longer, and are flushed with reliable ones", async () => {
+test("a busy relay holds back low-priority messages longer, but sends them along with the next normal message", async () => {
   const { send, lengths } = await afterSecondOf(10_000);
   await send(1, "lossy");
   await send(2, "lossy");

@@ -76,7 +76,7 @@ describe("through a trusted proxy", () => {
     });
   });
 
-  test("the proxy's request id is reused unless it could contain other data", async () => {
+  test("the X-Request-Id header is kept if it is a plain id, and replaced if it is malformed or may contain an address", async () => {
     const id = "4f8e21c09ab34e0c8a33f2b9d1c0ffee";
     expect((await seen({ "x-request-id": id })).id).toBe(id);
     // HAProxy's default format contains the client's address.

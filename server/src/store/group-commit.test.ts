@@ -13,7 +13,7 @@ describe("group commit", () => {
     expect(transactions).toEqual(["ab", "cde"]);
   });
 
-  test("starts a burst of transactions at once, spaces out the rest, and allows a new burst after a quiet period", async () => {
+  test("starts the first three transactions at once and later ones 10 ms apart, and does so again after a quiet period", async () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const group = new GroupCommit<number, number>({

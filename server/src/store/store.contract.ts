@@ -65,7 +65,7 @@ export function relayStoreContract(
       await expect(store.ping()).resolves.toBeUndefined();
     });
 
-    test("returns signed values addressed to an inbox only when asked by inbox or sender, and charges them a quarter of the quota cost", async ({
+    test("returns a status record with a recipient only when queried by recipient or sender, and counts a quarter of it toward the quota", async ({
       skip,
     }) => {
       const cost = registerCost(register(ana, clock, 1).bytes.length);
@@ -97,7 +97,7 @@ export function relayStoreContract(
       ["other broadcast", [1, 3, 4]],
       ["all other", [1, 4]],
     ] as const)(
-      "deletes a former device's %s registers (latest signed values), and frees their quota",
+      "deletes a device's status records in the scope “%s”, keeps the rest, and frees the storage",
       async ([scope, numbers], { skip }) => {
         const store = await freshStore();
         if (store.dropRegisters === undefined) skip();
@@ -141,7 +141,7 @@ export function relayStoreContract(
         expect(plain(await store.certificate(spaceA))).toEqual(plain(two));
       });
 
-      test("that share a sequence number are decided by the smaller hash, whichever arrives first", async () => {
+      test("with the same sequence number resolve to the one with the smaller hash, in either order of arrival", async () => {
         const store = await freshStore();
         const [smaller, greater] = [certificate(1, 0x0f), certificate(1, 0xf0)];
         await store.putCertificate(spaceA, greater);
@@ -156,7 +156,7 @@ export function relayStoreContract(
       });
     });
 
-    test("replaces a space's certificate only if the stored certificate is the one that the caller expects", async () => {
+    test("replaces a space's access certificate only if the caller gives the hash of the one currently stored", async () => {
       const store = await freshStore();
       const [zero, one, other] = [certificate(0, 9), certificate(1, 1), certificate(5, 5)];
       await store.putCertificate(spaceA, zero);
@@ -179,7 +179,7 @@ export function relayStoreContract(
       const after = async (store: RelayStore, previous: number, space = spaceA) =>
         (await store.rotations(space, filled(32, previous))).map((bytes) => [...bytes.slice(0, 3)]);
 
-      test("are looked up by the certificate that they replace, and returned in arrival order", async () => {
+      test("are found by the access certificate that they replace, oldest first, separately for each space", async () => {
         const { store, reopen } = await fresh();
         expect(await after(store, 1)).toEqual([]);
         await put(store, spaceA, rotation(1, 2, filled(3, 7)));
@@ -195,7 +195,7 @@ export function relayStoreContract(
         expect(await after(again, 2)).toEqual([[8, 8, 8]]);
       });
 
-      test("are stored once, and replaced by a rotation to a different certificate", async () => {
+      test("are not duplicated when stored twice, and are overwritten by one from the same old certificate to a different new one", async () => {
         const store = await freshStore();
         await put(store, spaceA, rotation(1, 2, filled(3, 7)));
         await put(store, spaceA, rotation(1, 2, filled(3, 7)));
@@ -219,7 +219,7 @@ export function relayStoreContract(
         expect(await after(store, 1, spaceB)).toEqual([[1, 1, 1]]);
       });
 
-      test("do not evict the records of earlier accepted certificates, which are stored once per space", async () => {
+      test("that exceed the size limit do not push out the markers by which the relay recognises a space's old certificates", async () => {
         const { store, reopen } = await fresh();
         await store.putMarkers?.(spaceA, [filled(32, 8)]);
         await store.putMarkers?.(spaceA, [filled(32, 8), filled(32, 9)]);
@@ -232,7 +232,7 @@ export function relayStoreContract(
         expect(await after(again, 8, spaceB)).toEqual([]);
       });
 
-      test("are stored atomically with their certificate, and the first of two concurrent ones wins", async () => {
+      test("update the space's access certificate when stored, and only the first of several simultaneous ones is accepted", async () => {
         const store = await freshStore();
         const zero = await store.putCertificate(spaceA, certificate(0, 9));
         const change = (to: number) => ({
@@ -316,7 +316,7 @@ export function relayStoreContract(
         expect(await store.usage(spaceB)).toMatchObject({ bytes: entryCost(2, 20), entries: 2 });
       });
 
-      test("includes only the current version of a register (a device's latest signed value)", async () => {
+      test("counts only the newest version of a device's status record", async () => {
         const store = await freshStore();
         const first = register(ana, clock, 1);
         const longer = { ...register(ana, clock, 2), bytes: new Uint8Array(1_000) };
@@ -369,7 +369,7 @@ export function relayStoreContract(
         }
       });
 
-      test("limit registers (devices' latest signed values) separately, and allow replacing a register within the limit", async () => {
+      test("reject a new or larger device status record at the limit, but accept a replacement that is no larger", async () => {
         const size = register(ana, clock, 1).bytes.length;
         const store = await freshStore({ registerBytesMax: 2 * registerCost(size) });
         await store.putRegisters(spaceA, [register(ana, clock, 1), register(ben, clock, 1)]);
@@ -438,7 +438,7 @@ export function relayStoreContract(
         expect((await store.usage(spaceA)).blobBytes).toBe(blobCost(100));
       });
 
-      test("are purged by the relay-wide cleanup only once expired, and only if they or their space were deleted", async ({
+      test("of a deleted space, and records of deleted blobs, are purged by the relay's cleanup only once they have expired", async ({
         skip,
       }) => {
         const store = await freshStore();
@@ -599,7 +599,7 @@ export function relayStoreContract(
         );
       };
 
-      test("leave their headers in place anywhere in the log, and free their quota", async () => {
+      test("no longer count as used storage, while the log keeps its length and its entries' hashes", async () => {
         const { store, reopen } = await fresh();
         const log = new TestLog(ana);
         const runs = [3, 1, 2].map((count) => log.run(count, { bodyBytes: 40 }));
@@ -617,7 +617,7 @@ export function relayStoreContract(
         expect(await read(again)).toEqual([...left, 40]);
       });
 
-      test("can be restored, once and only under their entry's hash", async () => {
+      test("can be put back only with the matching entry hash, and count as storage once even if put back twice", async () => {
         const { store, reopen } = await fresh();
         if (store.restoreBodies === undefined) return;
         const log = new TestLog(ana);
@@ -670,7 +670,7 @@ export function relayStoreContract(
     });
 
     describe("scheduled relay commands", () => {
-      test("are replaced only after execution, and only by a command with a higher number", async () => {
+      test("are kept one per space, and replaced only by a higher-numbered command after the stored one has run", async () => {
         const store = await freshStore();
         expect(await store.order(spaceA)).toBeUndefined();
         expect(plainOrder(await store.putOrder(spaceA, order(3)))).toEqual(order(3));
@@ -708,7 +708,7 @@ export function relayStoreContract(
         expect(await store.dueOrders(now + 99, 9)).toHaveLength(4);
       });
 
-      test("that are due can be paged from any command, even one executed since", async () => {
+      test("that are due can be listed page by page, even if the last command of the previous page has run since", async () => {
         const store = await freshStore();
         const spaces = [0xa4, 0xa1, 0xa3, 0xa2, 0xa5].map((byte) => spaceTag(filled(16, byte)));
         // Three are due at once.
@@ -752,7 +752,7 @@ export function relayStoreContract(
         expect(await store.usage(spaceA)).toEqual(nothing);
       });
 
-      test("let an owner delete blobs immediately, which frees their quota", async () => {
+      test("can delete a space's uploaded files at once, which frees their storage and leaves other spaces' copies", async () => {
         const store = await freshStore({ blobBytesMax: blobCost(400) });
         const [gone, next] = [blob(1, 400), blob(2, 200)];
         await store.putBlob(spaceA, gone.id, gone.bytes, now + 9);
@@ -790,7 +790,7 @@ export function relayStoreContract(
       });
     });
 
-    test("a space can vouch for a limited number of new spaces, but for none while another space vouches for it", async () => {
+    test("members of one space may create a limited number of further spaces, which cannot be used to create more in turn", async () => {
       const store = await freshStore();
       await store.putCertificate(spaceA, certificate(0));
       const sponsor = async (space: typeof spaceA, by = spaceA) =>
@@ -808,7 +808,7 @@ export function relayStoreContract(
       ]);
     });
 
-    test("an idle space frees its place in the quota of the space that vouched for it, if the store records activity", async () => {
+    test("an unused space stops counting toward the limit on spaces created from another space, if the store tracks activity", async () => {
       const store: RelayStore & { registry?: Registry } = await freshStore();
       for (const space of [spaceA, spaceB]) await store.putCertificate(space, certificate(0));
       await store.sponsorSpace?.(spaceB, spaceA, 1);
@@ -833,7 +833,7 @@ export function relayStoreContract(
         expect(await put(1)).toBe("revoked");
       });
 
-      test("count a use when the keys are fetched, but not the preview", async () => {
+      test("are used up by fetching the space's keys, but not by viewing the invite's preview", async () => {
         const store = await freshStore();
         const once = invite(1, { uses: 1 });
         expect(await store.putInvite(spaceA, once, now)).toBe("kept");

@@ -91,7 +91,7 @@ export function yjsStoreContract(name: string, open: () => Promise<YjsStoreUnder
       expect(await store.append([{ room: a, updates: [bytes(4)] }], bytesMax)).toEqual([4]);
     });
 
-    test("accepts a snapshot only if it is based on the current one", async () => {
+    test("rejects a snapshot of a room if another snapshot was stored since the caller read the room", async () => {
       const a = newRoom();
       await store.append([{ room: a, updates: [bytes(1), bytes(2)] }], bytesMax);
       expect(await store.compact(a, { last: 1, bytes: bytes(11) }, 0)).toBe(true);
@@ -113,7 +113,7 @@ export function yjsStoreContract(name: string, open: () => Promise<YjsStoreUnder
       expect((await store.read(a, 0)).bytes).toBe(30);
     });
 
-    test("sums the sizes of all rooms, plus an overhead for each", async () => {
+    test("reports total storage as the bytes of all rooms plus a fixed amount per room", async () => {
       const before = await store.total();
       const a = newRoom();
       await store.append([{ room: a, updates: [new Uint8Array(300), bytes(1)] }], bytesMax);

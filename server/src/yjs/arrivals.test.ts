@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { Arrivals } from "./arrivals.ts";
 
 describe("updates of a room", () => {
-  it("count as received once all earlier ones have arrived, in any order", () => {
+  it("that arrive out of order count as received only up to the first missing one", () => {
     const arrivals = new Arrivals();
     arrivals.add(1, 2);
     arrivals.add(6, 6);
@@ -21,7 +21,7 @@ describe("updates of a room", () => {
     expect([arrivals.through, arrivals.hasGap]).toEqual([9, false]);
   });
 
-  it("that arrive with 50,000 gaps are reported as incomplete until all have been read from the store", () => {
+  it("are reported as incomplete when every second one of 100,000 is missing, until all are read from the store", () => {
     const arrivals = new Arrivals();
     for (let number = 2; number < 100_000; number += 2) arrivals.add(number, number);
     expect([arrivals.through, arrivals.hasGap]).toEqual([0, true]);

@@ -57,7 +57,7 @@ describe("a compacted document", () => {
     expect(contentOf(doc)).toEqual(contentOf(documentOf([first ?? new Uint8Array(), ...later])));
   });
 
-  it("deletes no formatting mark that its updates have not deleted", async () => {
+  it("gains no extra deletions when two clients have made the same text bold", async () => {
     // Yjs would: each replica deletes the marks that look redundant to it, although others depend
     // on them.
     const base = plainDocument();

@@ -31,7 +31,7 @@ test("a room without new updates keeps its snapshot", async () => {
   expect(troubles).toEqual([]);
 });
 
-test("compaction merges a room without Yjs if Yjs times out, and continues with the next room", async () => {
+test("when Yjs takes too long to compact a document, a snapshot is still produced, and the next document is compacted", async () => {
   const { store, compactor, troubles } = stage(1_500);
   // Many inserts at one position: to place each, Yjs scans all of the other client's.
   const count = 15_000;
@@ -57,7 +57,7 @@ test("compaction merges a room without Yjs if Yjs times out, and continues with 
   expect(next).toBeDefined();
 }, 30_000);
 
-test("compaction merges a room without Yjs if Yjs uses too much memory", async () => {
+test("when Yjs runs out of memory compacting a document, the error is reported and a snapshot is still produced", async () => {
   const { store, compactor, troubles } = stage(60_000, 32);
   const count = 400_000;
   const long = new Writer(count * 16).varint(1).varint(count).varint(1).varint(0);

@@ -45,7 +45,7 @@ test("a delete set contains exactly the added ranges, in any order", () => {
   }
 });
 
-test("a range counts as covered only if the delete sets together contain all of it", () => {
+test("a range of Yjs items counts as deleted only if the known deletions together cover all of it", () => {
   const sets = [set(0, 4, 10, 12), set(4, 7)];
   expect(coveredBy(sets, { client: 1, ranges: [1, 7] })).toBe(true);
   expect(coveredBy(sets, { client: 1, ranges: [1, 7, 10, 12] })).toBe(true);

@@ -25,7 +25,7 @@ describe("a sequence of Yjs structs", () => {
     }
   });
 
-  it("keeps a usable seek index in its second part when it is long and is split", () => {
+  it("that is long and is cut in two gives the same bytes from an indexed position in its second part as before the cut", () => {
     const doc = plainDocument();
     for (let line = 0; line < 3_000; line++) doc.getText("text").insert(0, `line ${line}\n`);
     const [run] = runsOf(Y.encodeStateAsUpdate(doc));
@@ -51,7 +51,7 @@ describe("a sequence of Yjs structs", () => {
     expect(halves(structs[0] ?? run)).toHaveLength(1);
   });
 
-  it("leaves other clients' inserts in place when its content is removed", () => {
+  it("can have its content blanked without losing text that another client inserted in the middle of it", () => {
     const [mallory, ana] = [plainDocument(), plainDocument()];
     mallory.getText("text").insert(0, "badbad");
     mallory.getMap("map").set("key", "bad");

@@ -45,7 +45,7 @@ describe("merged updates", () => {
     expect(contentOf(doc)).toEqual(contentOf(documentOf(updates)));
   });
 
-  it("fill a gap in one update from another", () => {
+  it("give the whole text when one update lacks a middle word that another update contains", () => {
     const typed: Uint8Array[] = [];
     const doc = new Y.Doc();
     doc.on("update", (update: Uint8Array) => typed.push(update));

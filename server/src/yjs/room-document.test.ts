@@ -117,7 +117,7 @@ describe("a room's document", () => {
     expect(contentOf(early)).toEqual(contentOf(doc));
   });
 
-  it("bounds its reply cache by its own size, however many state vectors a client sends", () => {
+  it("of 100 KB caches under 300 KB of replies to 1,000 different sync requests", () => {
     const cache = new CacheBudget(1);
     const document = new RoomDocument({ cache, readSnapshot: async () => undefined });
     const doc = new Y.Doc();
@@ -159,7 +159,7 @@ describe("a room's document", () => {
     expect(contentOf(doc)).toEqual(contentOf(documentOf(updates)));
   });
 
-  it("does not replace a newer snapshot with an older one that was still loading", async () => {
+  it("sends a client the full content when a new snapshot is made while the previous one is still loading", async () => {
     const updates = randomUpdates(9, 2, 60);
     const half = updates.length >>> 1;
     const [older, newer] = [

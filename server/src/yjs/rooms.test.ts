@@ -106,7 +106,7 @@ describe("a Yjs room", () => {
     expect(ana.closedWith).toBeUndefined();
   });
 
-  it("does not forward text that overlaps deleted content, which would make Yjs throw", async () => {
+  it("keeps working for all clients after one sends text that reuses the ids of deleted content", async () => {
     const rooms = relay();
     const [ana, mallory] = [await enter(rooms), await enter(rooms)];
     const says = (update: readonly number[]): void =>
@@ -391,7 +391,7 @@ describe("when the store", () => {
     expect((await enter(rooms)).text).toBe("not lost");
   });
 
-  it("returns a write to a read before acknowledging that write, the writing client stays connected", async () => {
+  it("makes a write readable before confirming it, the client that wrote it stays connected", async () => {
     const store = new FailingStore();
     const bus = new DeafBus(new MemoryBusHub().connect());
     const rooms = relay({ store, bus });

@@ -44,7 +44,7 @@ describe("a Yjs update", () => {
     expect(update.deletions).toHaveLength(1);
   });
 
-  it("is parsed into two sequences if its clocks have a gap", () => {
+  it("that skips one of a client's edits is parsed as two ranges, before and after the gap", () => {
     const doc = new Y.Doc();
     const updates: Uint8Array[] = [];
     doc.on("update", (each: Uint8Array) => updates.push(each));

@@ -140,11 +140,11 @@ const hitIn: Record<Exclude<keyof RelayLimits, OwnPace>, readonly [file: string,
   ],
   yjsCompactWithinMs: [
     compactor,
-    "compaction merges a room without Yjs if Yjs times out, and continues with the next room",
+    "when Yjs takes too long to compact a document, a snapshot is still produced, and the next document is compacted",
   ],
   yjsCompactHeapMegabytes: [
     compactor,
-    "compaction merges a room without Yjs if Yjs uses too much memory",
+    "when Yjs runs out of memory compacting a document, the error is reported and a snapshot is still produced",
   ],
   yjsSilenceMs: [yjsRooms, "gets a keepalive every 15 s, is pinged, and is closed after a minute"],
   yjsPingAfterMs: [

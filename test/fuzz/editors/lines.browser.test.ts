@@ -240,7 +240,7 @@ it.each([
   ["Ana", 0, 1],
   ["Ben", 1, 0],
 ])(
-  "%s can undo typed text that another editor moved while its author appeared offline",
+  "%s can undo their typing after someone who saw them as offline split the line and so moved the text",
   async (_, who, other) => {
     await begin();
     const [writer, cutter] = [people[who], people[other]];
@@ -274,7 +274,7 @@ it("a line that two users split concurrently appears once when the note is opene
   expect(linesOf(ana.editor).join("")).toBe("first linebees sleeplast line");
 });
 
-it("a word that two editors concurrently move to the next line keeps its character order", async () => {
+it("a word keeps its letters in order when someone splits the line while it is being typed and two devices both move it", async () => {
   const [ana, ben] = await begin();
   const [, , cleo] = people;
   if (cleo === undefined) throw new Error("nobody");
@@ -294,7 +294,7 @@ it("a word that two editors concurrently move to the next line keeps its charact
   expect(linesOf(ben.editor)).toEqual(["first line", "bees", " sleep well", "last line"]);
 });
 
-it("a concurrently split line appears once in an editor that is locked during a long paste", async () => {
+it("a line that two users split at the same place is not doubled while their editors are temporarily read-only", async () => {
   const [ana, ben] = await begin();
   for (const person of [ana, ben]) {
     caretIn(person.editor.editor, "bees", 4);
@@ -305,7 +305,7 @@ it("a concurrently split line appears once in an editor that is locked during a 
   expect(linesOf(ana.editor).join("")).toBe("first linebees sleeplast line");
 });
 
-it("a note opens even if its line split records claim a huge number of characters", async () => {
+it("a note opens with its text intact when forged data claims that line splits moved millions of characters", async () => {
   const [ana, ben] = await begin();
   const { doc } = ben.session;
   doc.transact(() => {
@@ -319,7 +319,7 @@ it("a note opens even if its line split records claim a huge number of character
   }
 });
 
-it("text stays in place if a forged record marks a block as a copy of the preceding character", async () => {
+it("a note's text stays in place when forged data claims that a line split turned a deleted character into a paragraph", async () => {
   const [ana, ben] = await begin();
   const { doc } = ben.session;
   const [first, second] = noteContent(doc).toArray() as Y.XmlElement[];
@@ -337,7 +337,7 @@ it("text stays in place if a forged record marks a block as a copy of the preced
   expect(linesOf(ana.editor)).toEqual(["first line", "ees sleep", "last line"]);
 });
 
-it("a line that is drag-copied twice as the same node appears three times for other users", async () => {
+it("a line that one user duplicates twice appears three times for another user", async () => {
   const [ana, ben] = await begin();
   const { view } = ana.editor.editor;
   const { $from } = view.state.selection;
@@ -385,7 +385,7 @@ const cellsOf = ({ editor: { editor } }: Person): readonly (readonly string[])[]
     .flatMap((block) => (block.type.name === "table" ? block.children : []))
     .map((row) => row.children.map(({ textContent }) => textContent));
 
-it("a table row that is fully merged into the row above is kept, also after undoing a cell split", async () => {
+it("merging all cells of two table rows keeps the emptied second row for other users, also after a split is undone", async () => {
   const [ana, ben] = await beginTable();
   const { editor } = ana.editor;
   const cellOf = (words: string) => {

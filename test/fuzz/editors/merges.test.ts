@@ -119,7 +119,7 @@ describe("a deleted table column that another user's concurrent edit brought bac
   });
 });
 
-it("keeps both users' text when they type in the cell where a concurrently added row and column cross", () => {
+it("when one user adds a column and another adds a row, text that both type in the cell where they cross is kept", () => {
   const [ana, ben] = merged("add Shop", "add Tape");
   for (const writer of [ana, ben]) writer.after("Tape").press("Tab");
   ben.type("B");
@@ -236,7 +236,7 @@ describe("content written without an editor", () => {
     ["N|Qty / a|1", "N|Price / a|25", "N|Qty / a|17", "N|Price|Qty / a|25|17"],
     ["N|Qty / fig|7", "N|Qty / kiwi|9", "N|Qty / fig|7 old", "N|Qty / kiwi|9 / fig|7 old"],
   ])(
-    "keeps a concurrently edited row or column beside its replacement: %s becomes %s",
+    "keeps both the old and the new row or column when someone edits the old one while the table %s is rewritten as %s",
     (base, mine, theirs, result) => {
       const read = (text: string) =>
         live(new Writer(1).start(table(...text.split(" / ").map((row) => row.split("|"))))).content;

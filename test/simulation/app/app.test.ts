@@ -35,9 +35,12 @@ it.each(Object.keys(plantedBugs))("finds the planted bug: %s", async (name) => {
   expect(found && failureOf(found)).toMatch(summary);
 });
 
-it.each([8, 14, 39])("passes every check in seed %i", async (seed) => {
-  expect((await thread.run({ seed })).violations).toEqual([]);
-});
+it.each([8, 14, 39])(
+  "a simulation of random user actions in the app finds no fault (seed %i)",
+  async (seed) => {
+    expect((await thread.run({ seed })).violations).toEqual([]);
+  },
+);
 
 it("replays a seed exactly from its printed options", async () => {
   const first = await thread.run({ seed: 10 });

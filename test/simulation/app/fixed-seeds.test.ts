@@ -8,12 +8,15 @@ const thread = new AppThread(false);
 const tallies: Tally[] = [];
 afterAll(() => thread.close());
 
-it.each(seeds)("passes every check in seed %i", async (seed) => {
-  const { violations, lines, tally } = await thread.run({ seed });
-  tallies.push(tally);
-  // A failure shows the steps that led to it.
-  expect(violations.length > 0 ? [...lines, ...violations] : violations).toEqual([]);
-});
+it.each(seeds)(
+  "a simulation of random user actions in the app finds no fault (fixed seed %i)",
+  async (seed) => {
+    const { violations, lines, tally } = await thread.run({ seed });
+    tallies.push(tally);
+    // A failure shows the steps that led to it.
+    expect(violations.length > 0 ? [...lines, ...violations] : violations).toEqual([]);
+  },
+);
 
 it("exercises every action at least once across the fixed seeds", () => {
   const total = sumOf(tallies);

@@ -176,7 +176,7 @@ it("returning to a channel restores the scroll position, unless it was at the bo
   expect(below()).toBeLessThanOrEqual(2);
 });
 
-it("a message deletion can be undone from another view", async () => {
+it("Undo still restores a deleted message after the user leaves the channel and comes back", async () => {
   await say("Plums");
   await pressAt("Plums", "{Delete}");
   await show(undefined);
@@ -221,7 +221,7 @@ it("deleting a message ends its edit and restores the earlier draft", async () =
   await expect.poll(onDisk, eventually).toBe("half a sen");
 });
 
-it("a message stays marked as disappearing after disappearing messages are turned off, and read-only members see the setting", async () => {
+it("a message keeps its “disappears” label after disappearing messages are turned off, and read-only members see the time limit", async () => {
   await say("Quinces");
   await space.setStays(general, 7);
   await expect.element(page.getByText(/Disappears after 7 days/), eventually).toBeVisible();
@@ -292,7 +292,7 @@ it("removing an attachment focuses the composer, and sending clears an attachmen
   await expect.element(page.getByRole("alert")).not.toBeInTheDocument();
 });
 
-it("a caption added to a sent file is marked as unsent, and can be removed", async () => {
+it("a caption added to an already sent file shows “waiting to be sent”, and a second edit can remove the caption", async () => {
   (await chooseSlowFile())();
   await composer.click();
   await userEvent.keyboard("{Enter}");
@@ -341,7 +341,7 @@ it("text typed while a message waits for its attachment starts a new message", a
 });
 
 it.each(["r", "e"])(
-  "an unfinished edit can be resumed after the shortcut key %s on another message interrupts it",
+  "“Resume editing” restores an unfinished edit after the user presses %s (reply or edit) on another message",
   async (key) => {
     await say("Plums");
     await say("Pears");
@@ -527,7 +527,7 @@ it("files pasted or dropped while editing a message are kept for the next messag
   await expect.element(page.getByText("pasted.bin")).toBeVisible();
 });
 
-it("a folder of size zero is not mistaken for an empty file", async () => {
+it("attaching a folder shows “could not be read”, while an empty file is attached normally", async () => {
   const folder = new File([], "Holiday");
   // Simulates Chromium, where reading a slice of a folder succeeds.
   vi.spyOn(folder, "arrayBuffer").mockRejectedValue(new DOMException("", "NotFoundError"));
@@ -590,7 +590,7 @@ it("a file is saved once it has downloaded, even after the user navigates away",
     .toMatchObject([{ download: "letter.txt" }]);
 });
 
-it("an edit started in another tab shows its message's text", async () => {
+it("when another tab starts editing a message, this tab's edit field shows that message's text", async () => {
   await say("Plums");
   const other = await space.openChannel(general);
   const message = other.nameOf(other.messages.get()[0]?.key ?? "") ?? "";

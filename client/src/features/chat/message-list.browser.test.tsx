@@ -341,7 +341,7 @@ describe("the message list", () => {
     expect(left.length).toBeLessThanOrEqual(150);
   });
 
-  it("keeps a visible message's element when older messages load or unload just after a scroll", async () => {
+  it("does not recreate a visible message's DOM element when older messages are added or dropped just after a scroll", async () => {
     const channel = new FakeChannel(2_000);
     channel.loadOlder = () => Promise.resolve();
     channel.show(1_800, 2_000);
@@ -405,7 +405,7 @@ describe("the message list", () => {
     await expect.poll(() => frame.querySelector(".log-jump button")).toBeNull();
   });
 
-  it("scrolls to new messages while the user is not looking, once they have scrolled past the unread ones", async () => {
+  it("scrolls to a new message while the user is away, if they had scrolled to the bottom before leaving", async () => {
     attention.set(true);
     const channel = new FakeChannel(200, 160);
     show(channel);
@@ -481,7 +481,7 @@ describe("the message list", () => {
     await expect.poll(below).toBeLessThanOrEqual(2);
   });
 
-  it("stays at the newest message when late older messages overflow the list a second time while it reloads", async () => {
+  it("ends at the newest message when thousands of older messages arrive, even if its first jump to the end falls short", async () => {
     attention.set(true);
     const channel = new FakeChannel(20);
     show(channel);
@@ -498,7 +498,7 @@ describe("the message list", () => {
     await expect.poll(below).toBeLessThanOrEqual(2);
   });
 
-  it("stays at the bottom when it is resized before its own scroll event arrives", async () => {
+  it("stays at the bottom when it is resized twice in quick succession", async () => {
     const frame = show(new FakeChannel(100));
     await still();
     // The list scrolls at the end of one frame, and receives the scroll event in the next.
@@ -509,7 +509,7 @@ describe("the message list", () => {
     await expect.poll(below).toBeLessThanOrEqual(2);
   });
 
-  it("stays at the bottom after sending, with the rows above the viewport still mounted", async () => {
+  it("stays at the bottom after the user sends a message, and keeps the rows just above the visible area rendered", async () => {
     attention.set(true);
     const channel = new FakeChannel(50);
     show(channel);

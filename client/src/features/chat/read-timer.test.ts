@@ -45,7 +45,7 @@ describe("the read timer", () => {
     expect(timer.take(11_000)).toEqual(["a"]);
   });
 
-  it("keeps running when the user is reported as active twice", () => {
+  it("does not restart its one-second count when told again that the user is looking", () => {
     const timer = new ReadTimer(true);
     timer.appear("a", 0);
     timer.look(true, 800);

@@ -81,7 +81,7 @@ describe("the rows of a channel", () => {
     expect(drawn(rowsOf(messages, "elsewhere"))).toBe("|Ab");
   });
 
-  it("show a change of the disappearing-messages setting at its time, if that falls within the loaded messages", () => {
+  it("show a notice of a changed disappearing-messages setting in time order, unless it belongs among unloaded messages", () => {
     const messages = ["a", "b", "c"].map((key, at) => message(key, "ana", noon + at * minute));
     const rows = (atMs: number, more = {}) =>
       drawn(rowsOf(messages, "c", { atMs, hasOlder: false, hasNewer: false, ...more }));

@@ -15,7 +15,7 @@ const resolved = (text: string) => ({
   messages: [{ key: text, text, authorName: "Ben", atMs: 0, earlier: [] }],
 });
 
-it("an unread resolved comment is shown, and stays visible after it is read", async () => {
+it("a resolved comment is shown if it is unread, and does not vanish when it becomes read", async () => {
   const news = new Cell([{ note, first: "Twice?", mentions: [{ message: "Once, @Ana" }] }]);
   const comments = {
     note,

@@ -27,7 +27,7 @@ it("does not save the reading position after Mark as unread, but saves it on the
   expect(placeIn(channel.id)).toMatchObject({ message: "name of m" });
 });
 
-it("the saved reading position expires", () => {
+it("the saved reading position in a channel is forgotten an hour later", () => {
   shown()();
   vi.spyOn(Date, "now").mockReturnValue(Date.now() + 3_600_000);
   expect(placeIn(channel.id)).toBeUndefined();

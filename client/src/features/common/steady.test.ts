@@ -46,7 +46,7 @@ describe("a debounced status", () => {
     expect(state.shown).toEqual(sun());
   });
 
-  it("updates its numbers immediately when nothing else about the status changes", () => {
+  it("shows a changed count without delay if the kind of status stays the same", () => {
     expect(play([0, sun(1)], [10, sun(2)]).shown).toEqual(sun(2));
   });
 

@@ -48,7 +48,7 @@ describe("a message's delivery status", () => {
     );
   });
 
-  it("keeps its icon during an unsent edit, and says that the edit is unsent", () => {
+  it("keeps its sent or read icon while an edit of the message is unsent, and adds “Your change has not been sent yet”", () => {
     const read = receipt("read", 5, 5);
     expect(tickOf({ ...read, waitsFor: "change" })).toEqual({
       ...tickOf(read),

@@ -63,7 +63,7 @@ it.each([
   ["Chromium", false],
   ["WebKit", true],
 ])(
-  "reports the second service worker install as an update but not the first, with the events of %s",
+  "with the event order of %s, the first service worker install is not announced as an app update, but the second is",
   async (_, early) => {
     await workers.install(early);
     workers.takeOver();

@@ -6,7 +6,7 @@ const secret = new Uint8Array(16).fill(0x93);
 const code = oneTimeCode(wordsOf(secret));
 const recoveryWords = wordsOf(new Uint8Array(16).fill(0x13));
 
-it("a one-time code has a distinct format and contains the device linking secret", () => {
+it("the one-time code for linking a device is twelve hyphenated upper-case words, and parses back to its secret", () => {
   expect(code).toMatch(/^[A-Z]+(-[A-Z]+){11}$/);
   expect(parseCarried(code)).toMatchObject({ kind: "linking", secret });
 });

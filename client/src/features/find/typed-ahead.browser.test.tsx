@@ -6,7 +6,7 @@ import { TypedAhead } from "./typed-ahead.tsx";
 
 const nothing = () => {};
 
-it("the field that catches typing while Find loads does not fight an open dialog for the focus", async () => {
+it("a field that collects keystrokes while search loads takes the focus from an open dialog once, not in an endless loop", async () => {
   const place = document.body.appendChild(document.createElement("div"));
   const root = createRoot(place);
   const draw = (isFinding: boolean) =>

@@ -22,7 +22,7 @@ it.each([
   ["expired", { expiresMs: now }],
   ["used up", { usesMade: 10 }],
   ["used up", { usesMade: 12 }],
-])("an invite is %s when %j", (state, changes) => {
+])("an invite's status is “%s” when its fields include %j", (state, changes) => {
   expect(inviteState(invite(changes), now)).toBe(state);
 });
 
@@ -45,12 +45,15 @@ it.each<Partial<InviteRow>>([
   { revoked: true },
   { expiresMs: now + 3_600_000 },
   { predatesRemoval: true },
-])("reuses the newest suitable invite link, skipping a newer invite that has %o", (changes) => {
-  const rows = [{}, { id: "newest suitable" }, changes].map((each) =>
-    invite({ ...lasting, ...each }),
-  );
-  expect(reusableInvite(rows, now)?.id).toBe("newest suitable");
-});
+])(
+  "picks an older invite link for reuse when the newest one is unsuitable because it has %o",
+  (changes) => {
+    const rows = [{}, { id: "newest suitable" }, changes].map((each) =>
+      invite({ ...lasting, ...each }),
+    );
+    expect(reusableInvite(rows, now)?.id).toBe("newest suitable");
+  },
+);
 
 it.each<[string, Partial<InviteRow>]>([
   ["can join as an editor (8 uses left, expires in 3 days).", { usesMade: 2 }],

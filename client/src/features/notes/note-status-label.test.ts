@@ -20,7 +20,7 @@ it.each<[NoteLevel["level"], number, MemberId[], string | undefined]>([
   ["read", 2, [ana, ben], "Seen by Ana and Ben"],
   ["read", 2, [gone], "Seen by a former member"],
 ])(
-  "a note's edit with status “%s” (on %i other devices, seen by %j) is labelled %s",
+  "a note whose last edit is “%s”, has reached %i other devices and was seen by %j shows the label %s",
   (level, otherDevices, seenBy, words) => {
     expect(noteStatusLabel({ level, otherDevices, seenBy }, nameOf)?.words).toBe(words);
   },

@@ -39,13 +39,13 @@ const space = {
   audiences: { get: (): unknown => [{ kind: "space", name: "Garden", space }] },
 } as unknown as Space;
 
-it("an app in another language suggests the “To do” note created in English as the place for a new task", async () => {
+it("after a switch from English to another language, the existing “To do” note is still suggested first for a new task", async () => {
   const { taskTargets } = await import("../tasks/message-task.ts");
   const [first] = await taskTargets({} as App, space);
   expect(first).toMatchObject({ note: list, label: "«To do»" });
 });
 
-it("location labels that tell same-titled notes apart, such as “(top level)”, are translated, but links use the English ones", async () => {
+it("a note label such as “Budget (top level)” is translated for display, while a link with the English label still works", async () => {
   const { noteLabel } = await import("../../model/note/note-labels.ts");
   const { byTitle } = await import("./source/named-links.ts");
   expect(noteLabel(tree, outer)).toBe("Budget («top level»)");

@@ -20,7 +20,7 @@ it.each([
   expect(presenceText(member, now)).toBe(words);
 });
 
-it("names the member who last heard from a device", () => {
+it("an offline device shows “Last seen 2 min ago via Ana” when Ana saw it last, and an online one shows just “Online”", () => {
   expect(devicePresenceText({ presence: "offline", lastSeen: seen("Ana") }, now)).toBe(
     "Last seen 2 min ago via Ana",
   );

@@ -48,7 +48,7 @@ describe("a problem message", () => {
 });
 
 describe("the warning that a device's log has split into two conflicting versions", () => {
-  it("is mild once both versions are synced, and otherwise advises copying changes over", () => {
+  it("is mild if changes from both versions were kept, and otherwise is serious and tells the user to copy their changes over", () => {
     const words = (author: string | undefined, healed: boolean) =>
       troubleWords({ kind: "fork", atMs: 0, space, replica, author, healed }, "Garden");
     expect(words(undefined, true)).toMatchObject({ weight: "calm" });

@@ -27,7 +27,7 @@ it("groups unsent items by conversation and note, oldest first", () => {
   ]);
 });
 
-it("an unsent item's caption names its type for a message edit, but not for a message or a change to the note list", () => {
+it("in the list of unsent items, an edit is captioned “Message edit”, while messages and note list changes get no type caption", () => {
   expect(asideOf(item("amendment", "general", "👍"), 0)).toMatch(/^Message edit, /);
   expect(asideOf(item("message", "general", "one"), 0)).not.toMatch(/essage/);
   expect(asideOf(item("structure", "catalog"), 0)).not.toMatch(/hange/);

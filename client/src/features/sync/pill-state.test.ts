@@ -70,7 +70,7 @@ describe("the sync indicator", () => {
     expect(words({ devicesOnline: 2 }, options)).toBe("Up to date with 2 devices");
   });
 
-  it("shows the sync status of directly connected peers", () => {
+  it("shows “Up to date” or “Syncing” while the relay is unreachable but other devices are connected directly", () => {
     const direct = { network: retrying, devicesOnline: 3, devicesDirect: 2 };
     expect(words(direct)).toBe("Up to date with 3 devices");
     expect(words(direct, { online: false })).toBe("Up to date with 3 devices");
@@ -154,7 +154,7 @@ it.each<[string, Partial<SyncState>, Partial<SyncState>, string]>([
   ],
   ["a write happens with nobody else online", {}, { waiting: 1 }, "Connected, nobody else online"],
 ])(
-  "the sync indicator is immediately right about whether anyone else is online when %s",
+  "the sync indicator shows or drops “nobody else online” correctly and without delay when %s",
   (_, before, after, expected) => {
     const [was, is] = [before, after].map((sync) => pillState({ ...still, ...sync }, [], true));
     const shown = steady(steady(undefined, was!, now, pillRules), is!, now + 1, pillRules);
@@ -162,7 +162,7 @@ it.each<[string, Partial<SyncState>, Partial<SyncState>, string]>([
   },
 );
 
-it("keeps showing Syncing when the backlog is empty only briefly, even after the count changed", () => {
+it("the sync indicator does not switch from “Syncing” to “Up to date” the instant that the last change has synced", () => {
   const syncing = (left: number): PillState => ({ kind: "syncing", left, devices: 1 });
   let state = steady(undefined, syncing(5), now, pillRules);
   state = steady(state, syncing(3), now + 1, pillRules);

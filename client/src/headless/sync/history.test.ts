@@ -90,12 +90,12 @@ it.for([
   },
 );
 
-it("a file that git reverts is matched to the old version with that text, ignoring the user's saves since then", () => {
+it("a synced file that git reverts to old text is recognised as that old version, not as an edit of a later one", () => {
   for (const saved of ["a\n- [ ] b", "a\n- [x] b"])
     expect(baseOfSave("a", historyOf(["a", ">a\n- [ ] b", saved]), true)?.text).toBe("a");
 });
 
-it("a file saved by an auto-reloading editor is taken as an edit of the newest version that the editor had time to load", () => {
+it("a file saved by a text editor counts as an edit of the note version that was on disk when the editor last reloaded it", () => {
   const history = historyOf(["a", ">a\nb", ">a\nb\nc"]);
   const earlier = history.earlier?.map((each, at) => ({ ...each, atMs: 200 - at * 100 }));
   const baseAt = (loadedMs: number, isByGit = false) =>
@@ -104,7 +104,7 @@ it("a file saved by an auto-reloading editor is taken as an edit of the newest v
   expect(baseAt(250, true)).toBe("a");
 });
 
-it("a saved file is never taken as an edit of a newer version than it came from, even after old versions are dropped", () => {
+it("an edited copy of any of a synced file's 24 past versions is never mistaken for an edit of a later version", () => {
   const texts = Array.from({ length: 24 }, (_, count) =>
     ["Top", ...Array.from({ length: count }, (__, at) => bed(at))].join("\n"),
   );
@@ -115,7 +115,7 @@ it("a saved file is never taken as an edit of a newer version than it came from,
   }
 });
 
-it("a synced file's history is trimmed to 16 versions, including the first, the last saved, recent and long-lived ones", () => {
+it("of 100 versions of a synced file, 16 are kept, including the first, the newest and the last one that the user saved", () => {
   let earlier: Earlier[] = [];
   for (let at = 0; at < 100; at++) {
     const atMs = at < 40 ? at : at + 60_000;

@@ -72,7 +72,7 @@ it("a message with mentions is shown exactly as typed as long as nobody is renam
   );
 });
 
-it("the invisible member ids appended for mentions do not change how an outdated app reads the message", () => {
+it("the invisible member ids stored with @mentions change neither a message's plain text nor the names found in it", () => {
   for (const typed of [
     "Hi @Ben",
     "@Ben **now**",
@@ -88,7 +88,7 @@ it("the invisible member ids appended for mentions do not change how an outdated
   }
 });
 
-it("mentions use names instead of ids for a member with an outdated app, at the size limit, and after an outdated app's edit", () => {
+it("an @mention is matched by name, not member id, if the member's app is old, the message is full or an old app edited it", () => {
   const all = people("Ben", "Ana");
   expect(bindMentions("@Ben ping", new Roster(all), () => true)).toBe("@Ben ping");
   const full = "@Ben ".padEnd(16_384, "x");
@@ -112,7 +112,7 @@ it("a long message stays within the size limit when a member that it mentions ta
   expect(editableText(show(stored, later), new Roster(later))).not.toContain("@Ben");
 });
 
-it("the invisible member ids of mentions are stripped from text that an outdated app has copied or appended to", () => {
+it("the invisible member ids stored with @mentions are dropped from display even when they end up in the middle of a message", () => {
   const all = people("Ben", "Ana");
   const stored = bind("@Ben go", all);
   expect(show(`${stored} today`, all).text).toBe("@Ben go today");

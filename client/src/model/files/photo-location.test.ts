@@ -40,7 +40,7 @@ describe.each([
   });
 });
 
-it("removes XMP coordinates from photos, and from no other file", async () => {
+it("removes GPS coordinates from the XMP metadata of JPEG and PNG files, but leaves a plain XMP file unchanged", async () => {
   const xmp = join(
     '<x exif:GPSLatitude="48,51N" a="6"><exif:GPSLongitude>2,17E</exif:GPSLongitude></x>',
   );

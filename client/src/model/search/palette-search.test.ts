@@ -37,7 +37,7 @@ it("finds an item by a keyword that is not in its label, such as “dark” for 
   expect(found("dark")).toEqual(["Open settings"]);
 });
 
-it("matches on scattered letters are listed apart from close matches, and use only labels, not keywords", () => {
+it("items that match only scattered letters of their label are listed separately, and keywords never match that way", () => {
   expect(found("teak")).toEqual([]);
   const { close, loose } = foundApart(entries, "pan");
   expect([close.length, loose.length]).toEqual([0, 3]);

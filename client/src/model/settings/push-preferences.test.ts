@@ -9,7 +9,7 @@ it("applies quiet hours in the recipient's time zone, with daylight saving time"
   expect(isQuiet("No/Zone", "2026-01-01T23:00Z")).toBe(false);
 });
 
-it("decodes push preferences that are padded with zero bytes, and ignores invalid preferences", () => {
+it("push notification settings decode despite trailing zero bytes, and are ignored if a field is invalid", () => {
   const valid = { version: 3, muted: ["a"], mentionsOnly: [], quiet: "", signedOut: [] };
   expect(decodePreferences(Uint8Array.of(...encodePreferences(valid), 0, 0))).toEqual(valid);
   for (const change of [{ format: 2 }, { muted: 1 }, { target: null }, { target: { id: "x" } }]) {

@@ -56,7 +56,7 @@ it("editing a message shows note links with their current titles", () => {
   expect(toTypedNoteLinks(second, notes)).toBe(second);
 });
 
-it("note links can be reduced to their text, or remapped to moved notes", () => {
+it("links to notes in a message can be replaced by their plain text, or pointed at new note ids", () => {
   const text = "[A](note:1111111111111111), [B](note:2222222222222222)";
   expect(withoutNoteLinks(text)).toBe("A, B");
   const ids = new Map([["1".repeat(16), "3".repeat(16) as DocumentId]]);
@@ -107,7 +107,7 @@ it.each([
   },
 );
 
-it("a link typed with a folder, as [[Budget (Shed)]], still resolves when only one note has that title", () => {
+it("the link [[Budget (Shed)]] finds the note Budget in the folder Shed, even when no other note is called Budget", () => {
   expect(toStoredNoteLinks("[[Budget (Shed)]]", ...catalog("Shed/Budget"))).toBe(
     "[Budget](note:0000000000000001)",
   );

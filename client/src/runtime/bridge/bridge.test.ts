@@ -224,7 +224,7 @@ describe("unsupported content in a note's published copy for external editors", 
     ]);
   });
 
-  it("does not remove text from the note when it is wrapped around that text", () => {
+  it("such as an unknown block wrapped around a paragraph does not remove that paragraph from the note", () => {
     const list = (...items: Element[]) =>
       block("bulletList", {}, ...items.map((item) => block("listItem", {}, item)));
     const { inNote, inRoom, bridge } = pair(p("one"), p("two"), list(p("milk"), p("bread")));
@@ -251,7 +251,7 @@ describe("unsupported content in a note's published copy for external editors", 
     expect(inNote.content).toEqual([link({ href })]);
   });
 
-  it("stays in the note after an external edit, if the note already had it", () => {
+  it("is not deleted from the note by an external edit elsewhere, if it came from the note in the first place", () => {
     const newer = block("whiteboard", { form: 2 });
     const { inNote, inRoom, bridge } = pair(p("one"), newer, block("bulletList", {}));
     inRoom.put([p("one, changed"), ...inRoom.content.slice(1)], "typed");
@@ -370,7 +370,7 @@ describe("a large deletion by an external editor in a published note", () => {
     expect(bridge.join()).toBe("joined");
   });
 
-  it("still needs confirmation after another device takes over syncing", () => {
+  it("is still held back from the note after syncing with the external editor is restarted", () => {
     const { note, room, inRoom, inNote, bridge } = pair(p("today"), tasks);
     inRoom.put([p("today")], "typed");
     bridge.join();

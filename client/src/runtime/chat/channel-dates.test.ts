@@ -9,7 +9,7 @@ import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { messageSince } from "./channel-dates.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 
-it("jumping to a time finds the right message among a thousand that share one logical clock value", async () => {
+it("jumping to a time finds the right message among thousands that four authors wrote while disconnected", async () => {
   const [tag, channel] = ["00" as SpaceTag, "01" as DocumentId];
   const beginMs = Date.UTC(2024, 0, 1);
   // Four disconnected authors, each with three entries of 250 messages.
@@ -81,7 +81,7 @@ it.each([
 );
 
 it.each([4_000, 8_000, 10_000])(
-  "jumping to a date finds the right message when the last message is dated 1970 (its logical clock is %i)",
+  "jumping to a date finds the right message even if the channel's last message, at sort position %i, is dated 1970",
   async (lamport) => {
     const [tag, channel, beginMs] = ["00" as SpaceTag, "01" as DocumentId, Date.UTC(2024, 0, 1)];
     const messages = Array.from({ length: 2_000 }, (_, at) => {

@@ -51,7 +51,7 @@ it.each([
   },
 );
 
-it("removing a message while a page loads does not hide a replacement with the same id, or affect later loads", async () => {
+it("a message that is replaced while older messages load shows its new text, and is not hidden from later loads", async () => {
   let isFirst = true;
   const { pages, texts } = paging((window, reads) => {
     if (!isFirst) return;

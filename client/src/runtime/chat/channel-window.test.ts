@@ -20,7 +20,7 @@ const page = (first: number, last: number, hasMore: boolean) => ({
 const texts = (window: ChannelWindow) => window.rows.map(({ text }) => text);
 
 describe("the part of a channel held in memory", () => {
-  it("contains each message once, however it arrived (invariant 1)", () => {
+  it("contains a message only once when it both arrives live and is loaded from storage (invariant 1)", () => {
     const window = new ChannelWindow();
     window.add(message(3));
     window.prepend(page(2, 3, true));
@@ -30,7 +30,7 @@ describe("the part of a channel held in memory", () => {
     expect(texts(window)).toEqual(["m1", "m2", "m3", "m4"]);
   });
 
-  it("drops the messages that follow a stretch of messages found to be missing (invariant 2)", () => {
+  it("drops its newest messages when messages before them turn out to be missing, so that it has no gap (invariant 2)", () => {
     const after = (newest: ReturnType<typeof page>, holeTo?: OrderKey) => {
       const window = new ChannelWindow();
       window.prepend(page(1, 2, false));
@@ -46,7 +46,7 @@ describe("the part of a channel held in memory", () => {
     expect(after(page(2, 9, true))).toEqual([false, "m1", "m2", "m9"]);
   });
 
-  it("leaves out an arriving old message until that part of the history is loaded (invariant 2)", () => {
+  it("ignores a late-arriving message that is older than those loaded, until older history is loaded (invariant 2)", () => {
     const window = new ChannelWindow();
     window.prepend(page(5, 6, true));
     expect(window.add(message(2))).toBe(false);
@@ -67,7 +67,7 @@ describe("the part of a channel held in memory", () => {
     expect(window.hasNewer).toBe(true);
   });
 
-  it("shows the user's unsaved messages immediately, in order, at the end (invariant 5)", () => {
+  it("shows messages that the user has just written at the end, in order, before they are saved (invariant 5)", () => {
     const window = new ChannelWindow();
     window.prepend(page(1, 1, false));
     window.write("x", "one", 10);
@@ -82,7 +82,7 @@ describe("the part of a channel held in memory", () => {
     ["reported before it is applied", ["commit", "add"]],
     ["applied before it is reported", ["add", "commit"]],
   ])(
-    "shows the user's new message once, under the same row key, when its save is %s (invariants 1, 3)",
+    "shows the user's new message in one unchanged row when its save is %s (invariants 1, 3)",
     (_, order) => {
       const window = new ChannelWindow();
       window.prepend(page(1, 1, false));
@@ -98,7 +98,7 @@ describe("the part of a channel held in memory", () => {
     },
   );
 
-  it("drops all but unsaved messages when the channel is rebuilt from the logs (invariant 4)", () => {
+  it("keeps only the user's unsaved messages when it is reset for a reload (invariant 4)", () => {
     const window = new ChannelWindow();
     window.prepend(page(1, 3, true));
     window.write("x", "mine", 10);
@@ -113,7 +113,7 @@ describe("the part of a channel held in memory", () => {
     expect(window.hasOlder).toBe(false);
   });
 
-  it("includes the user's unsaved messages when deciding whether a message is among the newest few (invariant 5)", () => {
+  it("counts the user's unsaved messages when deciding whether a message is among the newest three (invariant 5)", () => {
     const window = new ChannelWindow();
     window.prepend(page(1, 5, false));
     const amongThree = () => [3, 4, 5].filter((time) => window.isAmongNewest(message(time), 3));
@@ -124,7 +124,7 @@ describe("the part of a channel held in memory", () => {
     expect(amongThree()).toEqual([]);
   });
 
-  it("keeps the newest messages when a long channel is rebuilt from the logs", () => {
+  it("keeps at most 2,000 messages, including the newest, when it is reset and 2,500 are added", () => {
     const window = new ChannelWindow();
     window.beginAnew();
     for (let seq = 1; seq <= 2_500; seq++) window.add(message(seq));

@@ -3,7 +3,7 @@ import { type DocumentId, documentId, type ReplicaId } from "@skein/shared/id/id
 import type { ShownContent } from "@skein/shared/gossip/whisper-content.ts";
 import { StateComparison } from "./state-comparison.ts";
 
-it("a tab that takes over an unfinished content comparison between devices asks the other device again", () => {
+it("a tab told to continue a check that devices have the same content, which it did not start, asks the other device", () => {
   const asked: ReplicaId[] = [];
   const ben = "ben" as ReplicaId;
   const comparison = new StateComparison({
@@ -20,7 +20,7 @@ it("a tab that takes over an unfinished content comparison between devices asks 
   expect(comparison.facts?.isOver).toBe(false);
 });
 
-it("a device's stale answer, processed alongside its current one, does not make identical content appear different", async () => {
+it("two devices' content is reported as the same when an outdated answer and a current one arrive together", async () => {
   const ben = "ben" as ReplicaId;
   const document: DocumentId = documentId(new Uint8Array(8).fill(7));
   const digest = new Uint8Array(16).fill(9);
@@ -82,7 +82,7 @@ describe("comparing content between devices in a large space", () => {
     }
   });
 
-  it("sends a requesting device the hashes of all documents, then rate-limits its repeated requests", async () => {
+  it("sends the hash of every document to a device that asks, but answers few of 100 repeated requests", async () => {
     const comparison = begin();
     const [ben] = replicas as [ReplicaId];
     let heard = 0;

@@ -56,7 +56,7 @@ it("two database writes keep their order when the browser freezes and resumes th
   expect(await stored()).toBe("last");
 });
 
-it("a page in the back/forward cache is blank, and holds no transaction or lock even after it returns", async () => {
+it("a page put in the browser's back/forward cache hides its content, releases its locks and stores nothing, even on return", async () => {
   const { platform, name, append, stored } = await setUp();
   await new Promise((held) => void platform.locks.request(name, () => new Promise(() => held(0))));
   void platform.locks.request(name, () => new Promise(() => {}));

@@ -23,7 +23,7 @@ async function over(...promises: readonly (Promise<void> | undefined)[]) {
   return done;
 }
 
-it("marking a message as read waits until it is stored, and sending waits until all displayed messages are stored", async () => {
+it("when incoming messages are shown before being saved, marking one as read waits for its save, and sending waits for all", async () => {
   const arrivals = new Arrivals(() => {});
   expect(arrivals.untilSeen()).toBeUndefined();
   arrivals.came(entry(ana, 5));
@@ -47,7 +47,7 @@ it("marking a message as read waits until it is stored, and sending waits until 
   expect(await over(...waiting)).toEqual([true, true, true]);
 });
 
-it("sending waits at most a second for displayed messages to be stored, but marking one as read keeps waiting", async () => {
+it("when incoming messages are slow to save, sending goes ahead after a second, but marking one as read keeps waiting", async () => {
   let late = 0;
   const arrivals = new Arrivals(() => late++);
   arrivals.came(entry(ana, 5));
@@ -67,7 +67,7 @@ it("sending waits at most a second for displayed messages to be stored, but mark
   expect(arrivals.untilSeen()).toBeUndefined();
 });
 
-it("entries displayed before they were stored are reported for removal if they turn out to be replaced or invalid", () => {
+it("an incoming change shown before being saved is withdrawn if it is rejected or a different one is saved in its place", () => {
   const arrivals = new Arrivals(() => {});
   const [shown, other] = [entry(ana, 5, 1), entry(ana, 5, 2)];
   arrivals.came(shown);

@@ -29,7 +29,7 @@ const coming = (value: number) => ({
 const values = (all: readonly Uint8Array[]) => all.map(([value]) => value);
 
 describe("rotated keys that the relay has not accepted yet", () => {
-  it("are not used to authenticate to the relay, even after a second rotation", () => {
+  it("are not used to log in to the relay, even after the keys change a second time", () => {
     const one = withKeysAhead(founded, coming(1), true);
     const two = withKeysAhead(one, coming(2), false);
     for (const record of [one, two]) {
@@ -39,7 +39,7 @@ describe("rotated keys that the relay has not accepted yet", () => {
     expect(shownKeys({ ...two, ahead: undefined }).seeds).toEqual(seeds(2));
   });
 
-  it("are used to authenticate once delivered to the relay, while those of a later rotation keep waiting", () => {
+  it("are used to log in once the relay has them, even if still newer keys are waiting to be sent", () => {
     const one = withKeysAhead(founded, coming(1), true);
     expect(withDelivered(one, 2, seeds(1))).toMatchObject({ ahead: undefined });
     // A second rotation happens while the first is in flight.
@@ -50,7 +50,7 @@ describe("rotated keys that the relay has not accepted yet", () => {
     expect(told.undelivered).toBe(1);
   });
 
-  it("give way to different new keys that the relay has accepted, but are kept for decryption", () => {
+  it("are replaced when the relay accepts someone else's new keys, but are kept for decrypting", () => {
     const one = withKeysAhead(founded, coming(1), true);
     const other = withKeysOfRelay(one, 0, coming(5));
     expect(values(other.certificates)).toEqual([10, 15]);
@@ -60,13 +60,13 @@ describe("rotated keys that the relay has not accepted yet", () => {
   });
 });
 
-it("adding an already known encryption key moves it to the end of the key list, unless it is the space's original key", () => {
+it("an encryption key that is added a second time becomes the newest in the list, unless it is the space's first key", () => {
   const many = withContentKeys(founded, [bytes(1), bytes(2)]);
   expect(values(withContentKeys(many, [bytes(1)]).contentKeys)).toEqual([0, 2, 1]);
   expect(values(withContentKeys(many, [bytes(0), bytes(2)]).contentKeys)).toEqual([0, 1, 2]);
 });
 
-it("adding decryption-only keys does not change which key encrypts, even if that is the space's original key", () => {
+it("adding keys meant only for reading old content does not change which key encrypts new content", () => {
   const reading = withKeysToRead(withKeysToRead(founded, [bytes(7)]), [bytes(8), bytes(0)]);
   expect(values(keysToHand(reading).contentKeys)).toEqual([0, 7, 8, 0]);
   const changed = withContentKeys(reading, [bytes(1)]);

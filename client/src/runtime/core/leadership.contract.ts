@@ -153,7 +153,7 @@ export function leadershipContract(): void {
       closeAll();
     });
 
-    it("waits for a failing database, and reports the error", async () => {
+    it("is taken once a failing database works again, and the database error is reported meanwhile", async () => {
       vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
       const { tab, log, closeAll } = device();
       let full = true;

@@ -53,7 +53,7 @@ it("after a full-disk error, changes are shown as unsaved until every component 
   expect(kinds()).toEqual([]);
 });
 
-it("a corruption report shows the current damage and the time of first detection", () => {
+it("a repeated warning about corrupted data updates the number of damaged changes, but keeps the time of the first warning", () => {
   const { troubles } = setUp();
   const replica = "cc".repeat(16) as ReplicaId;
   const damaged = {

@@ -46,7 +46,7 @@ function desk(kept: DeviceSettings = { offline: false }) {
   return { world, tokens: new SpaceTokens(options as unknown as SpaceTokensOptions) };
 }
 
-it("a relay's demand for an access token is shown only after finding that no token is stored", async () => {
+it("when a relay demands an access token, the status stays “connecting” until the device finds that it has none saved", async () => {
   const { world, tokens } = desk();
   expect(tokens.seen(garden, refused)).toEqual({ kind: "connecting", relay: "relay.example" });
   await vi.waitFor(() => expect(world.changes).toBe(1));
@@ -80,7 +80,7 @@ it("an entered access token is not stored if the relay rejects it or is unavaila
   expect([world.settings.spaceTokens, world.connects]).toEqual([undefined, 0]);
 });
 
-it("a relay's refusal is shown when the stored access token cannot be sent, and a later retry uses that token", async () => {
+it("if sending a saved access token to the relay fails, the status is “refused”, and trying again reconnects", async () => {
   const { world, tokens } = desk({ offline: false, spaceTokens: { [relay]: "tea" } });
   world.status = 0;
   tokens.seen(garden, refused);
@@ -92,7 +92,7 @@ it("a relay's refusal is shown when the stored access token cannot be sent, and 
   await vi.waitFor(() => expect(world.connects).toBe(1));
 });
 
-it("connection states unrelated to access tokens, such as connected or over quota, are reported unchanged", () => {
+it("access token handling leaves the connection states “connected” and “over quota” unchanged", () => {
   const { tokens } = desk();
   const full = { ...refused, code: codes.quota };
   expect(tokens.seen(garden, full)).toBe(full);

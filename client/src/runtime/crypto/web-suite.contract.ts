@@ -36,7 +36,7 @@ export function webSuiteContract(platformName: string): void {
         expect(await suite.agree(key, ben.publicKey)).toEqual(shared);
       });
 
-      test("reports accurately whether its private keys are non-extractable", async () => {
+      test("says that its private keys cannot be exported only if the browser supports both Ed25519 and X25519", async () => {
         const suite = await open();
         expect(suite.keepsSecrets).toBe(missing.length === 0);
         const signing = suite.storable((await suite.newSigningPair()).secret);

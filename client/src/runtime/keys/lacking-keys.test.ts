@@ -108,7 +108,7 @@ async function givenOfAside(
   return { keys, before: before.contentKey, aside: aside.contentKey };
 }
 
-it("a member who asks for missing keys is not given the key created by an owner's unapplied removal of that member", async () => {
+it("a member who asks for missing keys is not given the key that an owner made to remove them, though that removal was ignored", async () => {
   for (const [hadByRelays, isLevel] of [
     [false, true],
     [true, false],
@@ -118,7 +118,7 @@ it("a member who asks for missing keys is not given the key created by an owner'
   }
 });
 
-it("a fully synced device shares the key from an unapplied removal, if it removes someone else or was not made by an owner", async () => {
+it("once synced, a device shares the key from an ignored member removal if it targeted someone else or came from a non-owner", async () => {
   for (const removal of [
     { by: "owner", of: cleos },
     { by: "editor", of: dans },
@@ -130,12 +130,12 @@ it("a fully synced device shares the key from an unapplied removal, if it remove
   }
 });
 
-it("a fully synced device shares the key from an unapplied removal, if the relay had accepted that key change", async () => {
+it("once synced, a device shares the key from an ignored member removal if the relay had already switched to that key", async () => {
   const { keys, before, aside } = await givenOfAside(true, true);
   expect(keys).toEqual(concatBytes(before, aside));
 });
 
-it("waits at most a minute for missing keys, even if every entry uses a different key", async () => {
+it("a device stops waiting for missing decryption keys after a minute, even if a different key is missing every second", async () => {
   let nowMs = 0;
   const record = { get: () => ({ certificates: [], contentKeys: [] }) };
   const env = { clock: { now: () => nowMs }, random: dice };
@@ -152,7 +152,7 @@ it("waits at most a minute for missing keys, even if every entry uses a differen
   expect(lacking.isOver).toBe(true);
 });
 
-it("a device still waits for a newly missing decryption key after giving up on another log's key", async () => {
+it("a device that gave up waiting for the key to one device's changes still waits for the key to another's", async () => {
   let nowMs = 0;
   const record = { get: () => ({ certificates: [], contentKeys: [] }) };
   const core = {
@@ -202,7 +202,7 @@ it("a device that cannot decrypt 150 logs requests the keys of all of them, at m
   expect(asked.size).toBe(150);
 });
 
-it("receiving a missing key for another device's entry does not change the key that this device encrypts with", async () => {
+it("a device stores a key that it was missing to read someone's changes, but keeps encrypting with its current key", async () => {
   const agreement = await suite.newAgreementPair();
   const own = dice.bytes(32);
   let record = { contentKeys: [space.contentKey] } as unknown as SpaceRecord;
@@ -250,7 +250,7 @@ it("a device finds the real key sent to it among 5,000 bogus keys from another m
   expect(await opened).toEqual([keys.contentKey]);
 });
 
-it("a device computes a missing key that is a combination of two keys it already has, without asking anyone", async () => {
+it("a device derives a missing decryption key from keys that it already holds, without asking other devices", async () => {
   const one = await changed();
   const two = await newKeys(
     suite,

@@ -4,7 +4,7 @@ import type { MembershipEvent } from "@skein/shared/space/membership-events.ts";
 import type { Member } from "@skein/shared/space/membership.ts";
 import { recentlyGone } from "./recently-gone.ts";
 
-it("lists the 256 latest departures, however early those members joined", () => {
+it("the list of recently departed members holds the last 256 to leave, regardless of when they joined", () => {
   const ids = Array.from({ length: 4_000 }, (_, at) => `member ${at}` as MemberId);
   const members = new Map(ids.map((id, at) => [id, { id, hasLeft: at > 0 } as Member]));
   const departed = ids.slice(1).reverse();

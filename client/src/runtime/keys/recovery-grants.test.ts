@@ -8,7 +8,7 @@ it.each([
   { role: "editor", granted: undefined, hasLeft: false, expected: [] },
   { role: "editor", granted: "editor", hasLeft: true, expected: [] },
 ])(
-  "new keys are made recoverable by recovery words only for a current member whose device got keys for their role: %o",
+  "a member's recovery words get access to new keys only if the member has not left and their device got those keys: %o",
   ({ role, granted, hasLeft, expected }) => {
     const member = { id: "ana", keys: {}, role, hasLeft, replicas: [{ device: "phone" }] };
     const recipients = recoveryRecipients(

@@ -6,7 +6,7 @@ vi.mock("./key-requests.ts", () => ({
   encryptKeyRequest: () => Promise.resolve(Uint8Array.of(1)),
 }));
 
-it("a device that is waiting to retry after the relay refused its keys acts at once when its newer keys are refused too", async () => {
+it("when the relay refuses a device's old keys and then its newer keys, the device handles the second refusal without delay", async () => {
   const refusal = { kind: "refused", relay: "", code: codes.unproven, reason: "keys have changed" };
   let now = 0;
   const onAccess = vi.fn<() => void>();

@@ -62,7 +62,7 @@ async function isReleased({
   return releasedKeys(core, new Epochs(suite), eve, [withheld.contentKey]).length > 0;
 }
 
-it("a member whose removal did not take effect gets the key it created, if needed to read a later membership change", async () => {
+it("a member whose removal was overruled is given the key made to exclude them, to read a later change of members", async () => {
   expect(await isReleased({})).toBe(true);
 });
 
@@ -73,7 +73,7 @@ it.each([
   ["no other rotation has replaced it", { rival: "none" }],
   ["the other rotation has not reached the relay", { rival: "undelivered" }],
 ])(
-  "the key created by an unapplied removal is withheld from the member it would remove when %s",
+  "a member whose removal did not take effect is still denied the key made to exclude them when %s",
   async (_, options) => {
     expect(await isReleased(options)).toBe(false);
   },

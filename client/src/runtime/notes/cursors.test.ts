@@ -5,7 +5,7 @@ import { Cursors } from "./cursors.ts";
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it("sends a cursor position only after the text before it is saved", () => {
+it("the user's cursor position is not sent to others until the user's edits are saved", () => {
   let sent = 0;
   let isSaved = true;
   const cursors = new Cursors(

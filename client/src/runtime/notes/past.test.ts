@@ -292,7 +292,7 @@ it("rejects note history from another device if its content is malformed", async
   expect(await mergeSharedHistory(desk.core, { ...handed, versions }, by)).toBe(false);
 });
 
-it("note history from another device is rejected if it claims to cover future edits, and a fuller history replaces a shorter", async () => {
+it("a note's history from another device is rejected if it claims edits that do not exist, and is replaced by a fuller one", async () => {
   const desk = new Desk();
   const [ana, ben] = [await Writer.at(desk, 1), await Writer.at(desk, 2)];
   for (const words of ["Carrots", "Beans", "Kale"]) {
@@ -390,7 +390,7 @@ it.each(["before", "after"])(
 );
 
 it.each(["before", "after"])(
-  "another member supplies the old note versions that the user's other device lacks, when that device answers %s the member",
+  "gaps in a note's history from the user's own device are filled by another member (own device answers %s the member)",
   async (when) => {
     const { ben, own, handed, tell, toldBy } = await givenNote();
     const versions = handed.versions

@@ -31,7 +31,7 @@ it("a temporary network error is not a send failure", () => {
   }
 });
 
-it("a relay refusal is a send failure, as are a corrupted unsent entry and all entries after it", () => {
+it("sending counts as failed when the relay refuses, or from the first of this device's unsent changes that is corrupted", () => {
   const refusal: Network = { kind: "refused", relay, code: 4403, reason: "" };
   expect(faultsWith(refusal).refused).toEqual({ kind: "refused", code: 4403, relay });
   const hole = { first: 7, last: 8, applied: true };

@@ -13,7 +13,7 @@ const branches = [log, { ...log, replica: branch, branch: left }];
 const forked = () => true;
 const healed = () => false;
 
-test("conflicting versions of a log are reported at once if resolved, and after two minutes if not", () => {
+test("two conflicting histories from one device are reported after two minutes, or as soon as the conflict is repaired", () => {
   const watch = new ForkWatch();
   watch.saw(ana, 1_000);
   expect(watch.facts([log], forked, 1_000)).toEqual([]);
@@ -32,7 +32,7 @@ test("losing the connection does not postpone the warning about conflicting vers
   expect(watch.facts([log], forked, 121_000)).toEqual([{ replica: ana, healed: false }]);
 });
 
-test("when a log splits into conflicting versions again after a repair, the warning waits the full two minutes again", () => {
+test("when a device's history has a second conflict after the first was repaired, the warning again waits two minutes", () => {
   const watch = new ForkWatch();
   watch.saw(ana, 1_000);
   expect(watch.facts(branches, healed, 2_000)).toEqual([{ replica: ana, healed: true }]);
@@ -43,14 +43,14 @@ test("when a log splits into conflicting versions again after a repair, the warn
   expect(watch.facts(branches, forked, 620_000)).toEqual([{ replica: ana, healed: false }]);
 });
 
-test("a log's second split into conflicting versions is reported as unresolved, even though the first was resolved", () => {
+test("a new conflict in a device's history is reported as unrepaired, even though an earlier one was repaired", () => {
   const watch = new ForkWatch();
   watch.saw(ana, 1_000);
   expect(watch.facts(branches, forked, 2_000)).toEqual([]);
   expect(watch.facts(branches, forked, 200_000)).toEqual([{ replica: ana, healed: false }]);
 });
 
-test("gives no warning about conflicting versions of a log if the conflict was never confirmed or was resolved before startup", () => {
+test("a conflict in a device's history is not reported if it was only suspected, or was repaired before the app started", () => {
   const watch = new ForkWatch();
   watch.saw(ana, 1_000);
   expect(watch.facts([log], healed, 9_000_000)).toEqual([]);

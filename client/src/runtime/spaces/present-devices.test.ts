@@ -10,7 +10,7 @@ it.each([
   ["an owner's revoked device", 0, { isRevoked: true }],
   ["an offline owner", 0, { presence: "offline" }],
 ])(
-  "with %s as the only other participant, this device lets %i others try to rotate the keys first",
+  "when the only other participant is %s, this device gives %i others the first chance to replace the encryption keys",
   (_name, turns, change) => {
     const owner = { role: "owner", hasLeft: false, isRevoked: false, presence: "online" };
     const { role, hasLeft, isRevoked, presence } = { ...owner, ...change };

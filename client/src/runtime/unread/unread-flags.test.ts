@@ -19,7 +19,7 @@ function open() {
 }
 
 describe("the “Mark as unread” flag of a message", () => {
-  it("is stored as a setting in the protocol's format, and can be cleared", async () => {
+  it("is saved under the expected setting name and value, and can be cleared", async () => {
     const { setSetting, onChange, flags } = open();
     expect(flags.of(channel)).toBeUndefined();
     await flags.set(channel, message);

@@ -6,7 +6,7 @@ const range = fc.record({ client: fc.nat(1), clock: fc.nat(30), len: fc.nat(8) }
 const clocksOf = ({ client, clock, len }: ClockRange) =>
   Array.from({ length: len }, (_, at) => `${client}:${clock + at}`);
 
-it("a set of Yjs clock ranges reports as missing exactly the values that were never added", () => {
+it("a set of integer ranges reports as missing exactly the numbers that were never added", () => {
   fc.assert(
     fc.property(fc.array(range), range, (added, wanted) => {
       const set = new ClockSet();

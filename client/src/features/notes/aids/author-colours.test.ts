@@ -39,7 +39,7 @@ it("finds each author's text ranges across formatting marks and non-text nodes",
   ]);
 });
 
-it("colours no text by author while the authorship data and the editor's text differ in length", () => {
+it("text is not coloured by author while the record of who wrote what is longer or shorter than the text", () => {
   expect(passagesOf(doc, [[21, ana]])).toBeUndefined();
   expect(passagesOf(doc, [[23, ana]])).toBeUndefined();
 });

@@ -27,11 +27,14 @@ it.each([
   ["Linux", "かいぎ"],
   ["Linux", "huiyi"],
   ["Android", "かいぎ"],
-])("on %s, defers remote changes through any pause while composing %s", (userAgent, data) => {
-  vi.stubGlobal("navigator", { userAgent });
-  const { after } = bench();
-  expect([after("update", 3_600_000, data), after("end", 50)]).toEqual([true, false]);
-});
+])(
+  "on %s, other people's edits wait until the user finishes composing %s with an IME, even for an hour",
+  (userAgent, data) => {
+    vi.stubGlobal("navigator", { userAgent });
+    const { after } = bench();
+    expect([after("update", 3_600_000, data), after("end", 50)]).toEqual([true, false]);
+  },
+);
 
 it("on Android, applies others' edits when the user pauses in mid-word, and defers them again when typing resumes", () => {
   vi.stubGlobal("navigator", { userAgent: "Android" });

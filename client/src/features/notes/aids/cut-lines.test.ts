@@ -211,7 +211,7 @@ it("undoing and redoing a line split keeps another writer's later split", async 
   expect(await atRest(all)).toEqual(["aa ", "bb ", "cc "]);
 });
 
-it("two identical line splits duplicate no text, even when a third device writes a malformed record of a split", async () => {
+it("no text is doubled when two people split a line at the same place while a third device writes malformed data", async () => {
   const all = three("aa bb cc ");
   const [p, q, r] = all;
   p.cut(0, 3);
@@ -229,7 +229,7 @@ it("two identical line splits duplicate no text, even when a third device writes
   expect((await atRest(all)).join("")).toBe("aa bb cc ");
 });
 
-it("a forged record of a line split cannot get someone else's text deleted as a duplicate", async () => {
+it("text is not deleted as a duplicate when another device falsely claims that splitting a line copied it", async () => {
   const all = three("aa bb cc ");
   const [p, q] = all;
   p.type(0, 0, "aa bb cc ");

@@ -6,7 +6,7 @@ const piece = (from: number, clock: number, to: number, copy: number, length = 3
   copy: { client: to, clock: copy },
 });
 
-it("records of the text that a line split copied survive encoding and decoding, and malformed records are ignored", () => {
+it("the record of which characters moved when a line was split decodes as it was encoded, and is ignored if malformed", () => {
   const cut = [piece(1, 10, 7, 0), piece(2, 5, 7, 3, 1)];
   const many = Array.from({ length: 2_500 }, (_, at) =>
     piece(1, 20 * at, 7, 30 * at, 1 + (at % 29)),
@@ -26,7 +26,7 @@ it("records of the text that a line split copied survive encoding and decoding, 
   }
 });
 
-it("finds every copy that line splits made of a character, and terminates on circular or very many records", () => {
+it("traces a character through repeated line splits, and does not hang on a circular or very long history of splits", () => {
   const copies = new Copies();
   copies.learn([piece(1, 10, 7, 0), piece(7, 0, 8, 20), piece(1, 11, 9, 0)]);
   copies.begin();

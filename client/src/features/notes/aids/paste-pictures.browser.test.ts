@@ -170,7 +170,7 @@ it("text that only resembles an image's data URL is treated as text", async () =
   expect(blocks.map(({ content }) => content?.[0]?.text)).toEqual(["words"]);
 });
 
-it("a delayed paste does not replace text typed there meanwhile", async () => {
+it("text typed while a paste waits for its images is not overwritten by the paste", async () => {
   const { editor } = await pasted('<p>new<img alt="🐝"></p>', "paste", {
     before: (made) =>
       made.chain().setContent("<p>the old</p>").setTextSelection({ from: 5, to: 8 }).run(),

@@ -120,13 +120,13 @@ it.each([
   ["{Enter}Dig @Ben{Backspace}", []],
   ["{Enter}{Enter}Thanks @Benno", []],
 ])(
-  "typing %j after a task reports as assigned only the members newly mentioned in a task",
+  "typing %j at the end of a task assigns work only to members who are newly @mentioned inside a task",
   async (keys, expected) => {
     expect(await assignedBy(() => userEvent.keyboard(keys))).toEqual(expected);
   },
 );
 
-it("reports no assignment for a moved task, a pasted document or a remote edit", async () => {
+it("an @mention in a task is not a new assignment if the task was moved, pasted in bulk or edited by someone else", async () => {
   const reported = await assignedBy(({ editor, doc }) => {
     const list = editor.state.doc.firstChild!;
     editor.commands.clearContent();

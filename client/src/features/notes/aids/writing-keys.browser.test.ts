@@ -84,7 +84,7 @@ it("Enter in a collapsible block's summary moves to the empty line below it", as
   expect(content?.children.map(({ textContent }) => textContent)).toEqual(["leeks"]);
 });
 
-it("the caret moves up to the title only from the first line", async () => {
+it("the Up arrow leaves a note's text for its title only when the caret is on the first line", async () => {
   const { at, ups } = open("<p>one</p><p>two</p>");
   at("two");
   await userEvent.keyboard("{ArrowUp}");

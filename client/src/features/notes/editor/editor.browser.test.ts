@@ -304,7 +304,7 @@ it.each([
   ["a quote", () => node("blockquote", {}, paragraph("one"))],
   ["a rule", () => node("horizontalRule", {})],
 ])(
-  "in a note that begins with %s, Delete as the first key removes one character",
+  "pressing Delete right after opening a note that begins with %s removes only the first character",
   async (_, first) => {
     const at = bench((content) => content.push([first(), paragraph("two")]));
     const before = prose(at).textContent;
@@ -382,7 +382,7 @@ describe("typing", () => {
     expect(prose(at).textContent).toBe("theirslater theirs");
   });
 
-  it("next to a hidden empty list leaves the list in the document", async () => {
+  it("in a paragraph does not delete an invisible empty list that follows it", async () => {
     const at = bench((content) => {
       content.push([paragraph("words"), node("bulletList", {}), paragraph("more")]);
     });
@@ -487,7 +487,7 @@ describe("blocks", () => {
     expect(at.written()).toEqual([]);
   });
 
-  it("do not take the focus back if it moves elsewhere just after they are expanded", async () => {
+  it("that are collapsible do not steal the focus from a field that is focused just after they are expanded", async () => {
     const at = bench((content) => {
       const summary = node("detailsSummary", {}, text("Last year"));
       content.push([node("details", {}, summary, node("detailsContent", {}, paragraph("Leeks")))]);
@@ -816,7 +816,7 @@ describe("remote edits", () => {
     expect(doc().child(1)).toBe(second);
   });
 
-  it("keep the local caret in place without broadcasting its position again", async () => {
+  it("leave the user's caret where it is, and do not cause its position to be sent to others again", async () => {
     const at = bench(beds);
     await userEvent.click(prose(at).querySelector("p + p")!);
     await userEvent.keyboard("{End}");
@@ -887,7 +887,7 @@ describe("a large paste", () => {
     ["a rule", "---", "HR"],
     ["a list", "- peas", "UL"],
   ])(
-    "does not nest later paragraphs in an earlier block when one of its chunks ends with %s",
+    "keeps a long paragraph that follows %s as a separate top-level paragraph",
     async (_, block, tag) => {
       const at = bench();
       const line = "bees ".repeat(3_000);
@@ -986,7 +986,7 @@ describe("a large paste", () => {
     expect(prose(at).textContent).toHaveLength(290_000);
   });
 
-  it("keeps the lines of extremely deeply nested content", () => {
+  it("turns text inside 300 nested quotes into ordinary paragraphs", () => {
     const at = bench();
     const html = `<h2>Beds</h2>${"<blockquote>".repeat(300)}<p>Peas</p><p>Leeks</p>`;
     paste(at, { "text/html": html, "text/plain": "Peas" });

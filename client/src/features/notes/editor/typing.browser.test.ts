@@ -235,7 +235,7 @@ describe("pasting plain text", () => {
     },
   );
 
-  it("that gets formatted as Markdown can be switched back to unformatted text until the user's next edit", async () => {
+  it("that is formatted as Markdown offers a switch to the unformatted text, until the user types again", async () => {
     const note = open();
     const offer = () => (note.news.at(-1) as { asPlainText?: () => void } | undefined)?.asPlainText;
     note.type("a old z");
@@ -329,7 +329,7 @@ describe.each(["", "an "])(
       ["oak", " plank", `${undo}{Control>}y{/Control}`, "oak planks"],
       ["oak plank", "{Enter}x", undo, "oak planks"],
     ])(
-      "put the caret back at the edit (text %s, edit %s, then keys %s)",
+      "put the caret back where the user edited (after typing %s, editing with %s and pressing %s)",
       async (first, change, keys, text) => {
         const note = open();
         note.type(first);
