@@ -8,6 +8,7 @@ import { documents } from "./actions/documents.ts";
 import { exporting } from "./actions/export.ts";
 import { files } from "./actions/files.ts";
 import { guests } from "./actions/guests.ts";
+import { logLimit } from "./actions/log-limit.ts";
 import { endingLinks, invites, roles } from "./actions/members.ts";
 import { blocking, moderation } from "./actions/moderation.ts";
 import { notes } from "./actions/notes.ts";
@@ -45,5 +46,5 @@ export const longFeatures: readonly Feature[] = [turnover, ageing, documents];
 export const isLong = (seed: number): boolean => seed > baseSeedMax && seed % 10 === 0;
 
 export const actions: Feature = Object.fromEntries(
-  [...allFeatures, ...longFeatures].flatMap(Object.entries),
+  [...allFeatures, ...longFeatures, logLimit].flatMap(Object.entries),
 );

@@ -25,6 +25,8 @@ export interface AppOptions {
   readonly peers?: boolean;
   /** Lowers the limit above which the relay deletes a space's oldest key rotations. */
   readonly rotationBytesMax?: number;
+  /** Spaces count as large from three logs on, so they throttle receipts and retire former members. */
+  readonly isLargeSpace?: boolean;
   readonly steps: readonly Step[];
   /** The name of a bug in planted.ts. */
   readonly planted?: string | undefined;
@@ -56,7 +58,7 @@ export function optionsOf(seed: number): AppOptions {
   };
   if (seed <= baseSeedMax) return options;
   if (!isLong(seed)) return { ...options, steps: withNeeds(options.steps) };
-  return {
+  const long = {
     ...options,
     people: random.pick([3, 4, 4, 5, 6, 8]),
     snapshots: random.chance(0.8),
@@ -64,6 +66,10 @@ export function optionsOf(seed: number): AppOptions {
     peers: random.chance(0.3),
     steps: withNeeds(Array.from({ length: random.between(40, 60) }, step)),
   };
+  if (!random.chance(1 / 3)) return long;
+  const added: Step = ["exceedLogLimit", random.between(0, 9_999), 0];
+  const steps = long.steps.toSpliced(random.between(0, long.steps.length), 0, added);
+  return { ...long, isLargeSpace: true, steps };
 }
 
 /** An added step shares the seed of the one that needs it, so the same device usually takes both. */

@@ -51,7 +51,7 @@ export class Simulation {
 
   constructor(
     kernel: Kernel,
-    { people, diskMsMax, snapshots, peers, rotationBytesMax }: AppOptions,
+    { people, diskMsMax, snapshots, peers, rotationBytesMax, isLargeSpace }: AppOptions,
   ) {
     this.devicesMax = Math.max(7, people + 4);
     this.kernel = kernel;
@@ -63,6 +63,7 @@ export class Simulation {
       this.relay.store = new MemoryRelayStore(noBounds, rotationBytesMax);
       this.relay.start();
     }
+    if (isLargeSpace === true) this.world.registers = { smallSpaceLogs: 2, renewMs: 1_000 };
     if (peers === true) this.world.peers = new PeerHub();
     if (snapshots === true) {
       // Only an owner's own snapshot leads to pruning, so the founder's first tab publishes sooner.

@@ -43,6 +43,8 @@ export function skipUnless(condition: boolean): asserts condition {
 
 export const members = (device: Device): boolean => !device.person.isGuest;
 
+export const founder = ({ person }: Device, { people }: Model): boolean => person === people[0];
+
 /** Owners, and sometimes others, whose attempts must have no effect. */
 export const mostlyOwners = (device: Device, model: Model, random: Prng): boolean =>
   members(device) &&

@@ -35,7 +35,7 @@ export async function join(
   joiner?: string,
 ): Promise<void> {
   const { sim, model, random } = inviter;
-  const number = model.people.filter(({ isGuest }) => !isGuest).length;
+  const number = model.people.filter((person) => names.includes(person.name)).length;
   const turn = new Turn(
     sim,
     await sim.addPerson(joiner ?? inviter.pick(names.slice(number, number + 1))),
@@ -133,10 +133,6 @@ export const invites: Feature = {
       skipUnless(turn.sim.isConnected(turn.device));
       await turn.sim.sync();
       await turn.prepareRuling();
-      // A fault of the membership rules: a removal also revokes its target's later invites.
-      const isReadmitted = turn.model.readmitted.has(turn.person);
-      if (isReadmitted) turn.sim.excuse("a readmitted member's invites admit nobody");
-      skipUnless(!isReadmitted);
       const role = turn.pick(["editor", "reader"] as const);
       await join(turn, await invite(turn, role), role);
     },

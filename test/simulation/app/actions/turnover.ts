@@ -2,10 +2,9 @@
 import type { Role } from "@skein/client/runtime/api/members.ts";
 import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import type { Device } from "../device.ts";
-import type { Model, Person } from "../model/model.ts";
+import type { Person } from "../model/model.ts";
 import { hasRole } from "../model/rules.ts";
-import { type Feature, Refused, skipUnless, Turn } from "../turn.ts";
+import { type Feature, founder, Refused, skipUnless, Turn } from "../turn.ts";
 import { changeRole, rule } from "./members.ts";
 
 /** Of concurrent rulings on one member, the first in this list wins. */
@@ -13,22 +12,21 @@ const outcomes: readonly (Role | undefined)[] = [undefined, "reader", "editor"];
 
 const missedRotations = 12;
 
-const founder = ({ person }: Device, { people }: Model): boolean => person === people[0];
-
 async function readmit(turn: Turn): Promise<void> {
   const { model, sim } = turn;
   skipUnless(sim.isConnected(turn.device));
   await turn.prepareRuling();
   const { removedMembers } = turn.space(model.workspace);
-  if (removedMembers.get().length === 0) await changeRole(turn, undefined);
+  const withDevices = (): readonly { readonly id: string }[] =>
+    removedMembers.get().filter(({ id }) => sim.inUse.some(({ person }) => person.id === id));
+  if (withDevices().length === 0) await changeRole(turn, undefined);
   await turn.prepareRuling();
-  const { id } = turn.pick(removedMembers.get());
+  const { id } = turn.pick(withDevices());
   const person = turn.pick(model.people.filter((each) => each.id === id));
   const devices = sim.inUse.filter((device) => device.person === person);
   skipUnless(devices.every((device) => sim.isConnected(device)));
   const act = await rule(turn, person, "editor", "yes");
   model.rule(act, model.workspace, person, "editor");
-  model.readmitted.add(person);
   // A group conversation drops a removed member once one of its other members has synced.
   for (const audience of model.audiences) {
     const size = model.people.filter((each) => audience.roleOf(each).ever.some(Boolean)).length;

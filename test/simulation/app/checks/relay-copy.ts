@@ -14,10 +14,8 @@ import { checkRoles } from "./roles.ts";
 
 /** This check comes last, because it switches every device off. */
 export async function checkRelayCopy(sim: Simulation, survey: Survey, random: Prng): Promise<void> {
-  const { people, workspace, readmitted } = sim.model;
-  const owner = sim.inUse.find(
-    ({ person }) => hasRole(workspace, person, "owner") === "yes" && !readmitted.has(person),
-  );
+  const { people, workspace } = sim.model;
+  const owner = sim.inUse.find(({ person }) => hasRole(workspace, person, "owner") === "yes");
   if (owner === undefined) return sim.excuse("no owner is left to invite a final reader");
   const person = random.pick(people.filter((each) => hasRole(workspace, each, "reader") === "yes"));
   const before = comparable(sim, survey);

@@ -127,7 +127,6 @@ export class Model {
   readonly photos = new Map<Person, Register<string | undefined>>();
   readonly history = new History();
   readonly people: Person[] = [];
-  readonly readmitted = new Set<Person>();
   /** The workspace is first. */
   readonly audiences: Audience[] = [];
   readonly channels: Channel[] = [];
