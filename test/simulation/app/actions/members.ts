@@ -55,7 +55,9 @@ export async function leave(turn: Turn, audience: Audience): Promise<void> {
   const left = conversations.filter(
     ({ space }) => audience === model.workspace || space === audience.tag,
   );
-  skipUnless(left.every(({ awaited }) => awaited.length === 0));
+  const isWarned = left.some(({ awaited }) => awaited.length > 0);
+  if (isWarned) turn.sim.excuse("a member stays because another has not received a conversation");
+  skipUnless(!isWarned);
   device.savedKeys = (await copyKeys(turn.sim, device)).spaces;
   await turn.attempt(turn.app.leave(audience.tag), turn.is("reader", audience));
   model.rule(turn.did(`leaves ${audience.name}`), audience, turn.person, undefined);

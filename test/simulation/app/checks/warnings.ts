@@ -45,10 +45,13 @@ export async function checkWarnings(sim: Simulation, survey: Survey): Promise<vo
 }
 
 /** A user who becomes a reader while typing is offered the text that was not saved. */
-const hasUnsentLine = ({ model }: Simulation, device: Device, text = ""): boolean =>
-  model.lines.some(
+function hasUnsentLine(sim: Simulation, device: Device, text = ""): boolean {
+  const isUnsent = sim.model.lines.some(
     ({ token, act, wasSent }) => act.device === device && !wasSent && text.includes(token),
   );
+  if (isUnsent) sim.excuse("a warning offers text that was never sent");
+  return isUnsent;
+}
 
 function hasAccess({ model }: Simulation, { person }: Device, tag: string): boolean {
   const audience = model.audiences.find((each) => each.tag === tag);
