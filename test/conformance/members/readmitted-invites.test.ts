@@ -82,7 +82,7 @@ it("refuses to create a readmitted member's link until the owners have updated",
   const options = { role: "editor", expiresMs: undefined, uses: undefined } as const;
   expect(await ben.space.createInvite(options)).toEqual({
     kind: "failed",
-    detail: expect.stringContaining("only after all owners update the app"),
+    detail: expect.stringContaining("only after all owners update the app") as string,
     isExplained: true,
   });
 
