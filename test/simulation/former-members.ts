@@ -19,7 +19,7 @@ import { idBytes, registerName, type ReplicaId } from "@skein/shared/id/id.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
-import { RetiredReplicas } from "@skein/shared/log/retirement.ts";
+import { RetiredReplicas } from "@skein/shared/protocol/retirement.ts";
 import type { LogStore, StoredRegister, VerifiedRun } from "@skein/shared/log/store.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { newKeys } from "@skein/shared/space/rotation.ts";
