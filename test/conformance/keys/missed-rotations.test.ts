@@ -20,7 +20,6 @@ import {
   untilNewKeys,
 } from "../../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
-import { untilSays } from "../../support/hosting.ts";
 import { untilIdle } from "../../support/idle.ts";
 import { rotate } from "../../support/turnover.ts";
 
@@ -136,7 +135,7 @@ it("an owner's long-absent device downloads the full history even though a verif
 it("a long-absent device downloads the full history if the snapshot's messages cannot be fetched", async () => {
   const { ana, ben, cleo } = await benIsAway();
   await confirm(cleo, ana);
-  const { manifest } = SnapshotSource.prototype;
+  const manifest = Reflect.get(SnapshotSource.prototype, "manifest");
   vi.spyOn(SnapshotSource.prototype, "manifest").mockImplementation(async function (
     this: SnapshotSource,
     offer,
@@ -165,5 +164,5 @@ it("a member can read a message that the owner wrote after changing the keys 130
   await core.untilSent(core.head.get());
   ana.tab.close();
   await ben.tab.app.setOffline(false);
-  await untilSays(ben.space, ["Meanwhile"]);
+  await expect.poll(() => textsIn(ben.channel), eventually).toEqual(["Meanwhile"]);
 });
