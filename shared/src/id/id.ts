@@ -42,7 +42,7 @@ export const idBytes = {
 
 const parse = (bytes: Uint8Array, length: number): string => {
   if (bytes.length !== length) throw new Malformed(`id of ${bytes.length} bytes, not ${length}`);
-  const slot = ((bytes[0] ?? 0) + 4 * (bytes[1] ?? 0) + length) % seenMax;
+  const slot = ((bytes[0] ?? 0) + 256 * (bytes[1] ?? 0) + length) % seenBySlot.length;
   const seen = seenBySlot[slot];
   if (seen !== undefined && equalBytes(seen.bytes, bytes)) return seen.text;
   const text = toHex(bytes);
@@ -51,8 +51,7 @@ const parse = (bytes: Uint8Array, length: number): string => {
 };
 
 /** Entries repeat the same few ids. Sharing one string is faster than converting each again. */
-const seenBySlot: { readonly bytes: Uint8Array; readonly text: string }[] = [];
-const seenMax = 1_024;
+const seenBySlot = Array.from<{ bytes: Uint8Array; text: string } | undefined>({ length: 8_192 });
 
 export const spaceTag = (bytes: Uint8Array) => parse(bytes, idBytes.space) as SpaceTag;
 export const replicaId = (bytes: Uint8Array) => parse(bytes, idBytes.replica) as ReplicaId;

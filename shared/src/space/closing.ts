@@ -63,12 +63,13 @@ export function closingOf(
     event.kind === "joined" ? event.invite : undefined,
   );
   const closing = new Set<InviteId>();
-  let members: ReadonlySet<MemberId> = new Set();
+  const members = new Set<MemberId>();
   for (const { invite } of invites.filter((each) => !each.closed && isDue(each))) {
-    const all = new Set([...members, ...(joins.get(invite) ?? []).map(({ member }) => member)]);
-    if (closing.size === invitesMax || all.size > membersMax) continue;
+    const joiners = (joins.get(invite) ?? []).map(({ member }) => member);
+    const added = new Set(joiners.filter((member) => !members.has(member)));
+    if (closing.size === invitesMax || members.size + added.size > membersMax) continue;
     closing.add(invite);
-    members = all;
+    for (const member of added) members.add(member);
   }
   return closing.size === 0
     ? undefined

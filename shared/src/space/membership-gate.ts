@@ -7,8 +7,10 @@ import { toHex } from "../bytes/bytes.ts";
 import type { Memo } from "../bytes/memo.ts";
 import type { Stamp } from "../crdt/crdt.ts";
 import { type DocumentId, prefixOf, type ReplicaId } from "../id/id.ts";
+import { signatureBytes } from "../log/entry.ts";
 import { knownDocument } from "../log/known-document.ts";
 import { lamportLimitAfter, membershipLamportLimitAfter, type Plain } from "../log/plain.ts";
+import { accessCertificateBytes } from "../protocol/access-certificate.ts";
 import {
   type MembershipClaim,
   type MembershipContext,
@@ -18,6 +20,7 @@ import {
   type Unfounded,
   verifyMembershipEntry,
 } from "./membership-fact.ts";
+import { membershipKinds } from "./membership-operation.ts";
 import { MembershipRecord } from "./membership-record.ts";
 import type { KeptTerm } from "./membership-terms.ts";
 import type { Membership } from "./membership.ts";
@@ -50,11 +53,17 @@ const unheardClaims: ReadonlySet<MembershipClaim["kind"]> = new Set([
 /** The number of rejected operations to remember for diagnostics. */
 const rejectedMax = 100;
 
+/** A certificate without its signature. An `epoch` operation begins with its certificate. */
+const statementOf = (bytes: Uint8Array): string =>
+  toHex(bytes.subarray(0, accessCertificateBytes - signatureBytes));
+
 export class MembershipGate {
   readonly #context: MembershipContext;
   readonly #document: DocumentId;
   readonly #record = new MembershipRecord();
   readonly #rejected: Unfounded[] = [];
+  /** The certificates in restored `epoch` operations, by `statementOf`. */
+  readonly #certificates = new Set<string>();
   #storedCount = 0;
   /** The entries of the newest batch, until it starts. */
   readonly #waiting: MembershipEntry[] = [];
@@ -73,6 +82,11 @@ export class MembershipGate {
   /** The most recently rejected operations, oldest first. */
   get unfounded(): readonly Unfounded[] {
     return this.#rejected;
+  }
+
+  /** False if no applied operation has this certificate, which saves reading them all. */
+  mayHaveLogged(certificate: Uint8Array): boolean {
+    return this.#certificates.has(statementOf(certificate));
   }
 
   /** Whether any entry of the replica's log counts. */
@@ -203,6 +217,9 @@ export class MembershipGate {
     as: "kept" | "claimed" = "kept",
     memo?: Memo,
   ): Promise<void> {
+    for (const { kind, payload } of kept) {
+      if (kind === membershipKinds.epoch) this.#certificates.add(statementOf(payload));
+    }
     const byEntry = Map.groupBy(kept, ({ id }) => `${id.replica}:${id.seq}`);
     const checking = [...byEntry].flatMap(([place, operations]) => {
       const [first] = operations;

@@ -374,6 +374,11 @@ export class EngineCore<
     return this.#members.memberOf(replica);
   }
 
+  /** False if no applied entry has this certificate. Valid once the space is `ready`. */
+  mayHaveLogged(certificate: Uint8Array | undefined): boolean {
+    return certificate !== undefined && this.#members.rules.mayHaveLogged(certificate);
+  }
+
   /** The mapping between members and replicas that receipts need. */
   get roster(): Roster {
     return this.#members.roster;

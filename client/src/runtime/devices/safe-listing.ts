@@ -36,6 +36,10 @@ export async function mayListKeys(listing: Listing): Promise<boolean> {
   // Rotated keys can arrive before the revocation that caused them.
   const { certificates } = shownKeys(record);
   if (isUpdate && certificates.length > 1) {
+    const core = cores.find((each) => each.tag === tag);
+    // An empty member list means that the space is still loading.
+    if (core?.membership.get().members.size && !core.mayHaveLogged(certificates.at(-1)))
+      return false;
     const { device } = personal;
     const documents = { membership: knownDocument(device.suite, tag, "membership") };
     const epochs = await loggedEpochs({ device, tag, documents });

@@ -185,6 +185,7 @@ export class KeyArchive implements LeaderService {
     const certificate = certificates.at(-1);
     const newest = certificate && contentKeyOf(suite, certificate, contentKeys);
     if (newest === undefined || epochIdOf(suite, newest) !== core.keyring.current) return;
+    if (!core.mayHaveLogged(certificate)) return;
     const epochs = await readEpochs(core);
     if (epochs.get(hashOf(suite, certificate)) === undefined) return;
     const aside = keysAside(core, epochs, true);

@@ -282,6 +282,8 @@ class Step {
         const last = seqOf(target, replica);
         const isNext = delivery.waiting(replica) === 0 && delivery.appliedTo(replica) < last;
         if (isNext && (await this.#load(replica, heads, last))) progress = true;
+        // `take` visits every waiting log. Without new entries, once per round is enough.
+        else if (replica !== replicas.at(-1)) continue;
         const now = delivery.take(entriesMax - delivered.length);
         if (now.length > 0) progress = true;
         delivered.push(...now);
