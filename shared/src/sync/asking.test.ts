@@ -3,17 +3,13 @@ import { expect, it } from "vitest";
 import { limits } from "../protocol/limits.ts";
 import { Author, newEnv, ownAppend, settle, TestParty } from "./parties.contract.ts";
 
-it("a relay that reaches its limit of open requests fetches a device's remaining log later", async () => {
+it("a relay that reaches its limit of open requests fetches a device's remaining logs without a pause", async () => {
   const env = newEnv();
   const [device, relay] = [new TestParty("device", env), new TestParty("relay", env)];
-  for (let count = 0; count <= limits.wantsMax; count++) {
+  for (let count = 0; count <= 2 * limits.wantsMax; count++) {
     await ownAppend(device, await (await Author.make()).write(1));
   }
-  const { theirs } = device.connect(relay);
+  device.connect(relay);
   await settle();
-  expect(relay.exchange.holdings.logs.size).toBe(limits.wantsMax);
-  env.advance(10_000);
-  theirs.tick();
-  await settle();
-  expect(relay.exchange.holdings.logs.size).toBe(limits.wantsMax + 1);
+  expect(relay.exchange.holdings.logs.size).toBe(2 * limits.wantsMax + 1);
 });

@@ -637,7 +637,10 @@ export class Exchange implements SessionOwner, IntakeHost {
 
   onBatchHeld(): void {
     const now = this.#options.env.clock.now();
-    for (const session of this.sessions) session.confirmIfDue(now);
+    for (const session of this.sessions) {
+      session.confirmIfDue(now);
+      this.#requests.askPostponed(session);
+    }
   }
 
   onStoreFailed(error: unknown): void {
