@@ -14,6 +14,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
 import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
 import { parseKeyCheckpoint } from "@skein/shared/space/key-checkpoint.ts";
+import { closingBy } from "@skein/shared/space/membership-closing.ts";
 import { freePort } from "../../support/free-port.ts";
 import { spaceOf } from "../chat/history.ts";
 import { withRelay } from "../newcomer/space.ts";
@@ -75,17 +76,20 @@ export async function buildClub(
       await year.admit();
     }
     await store.append(tag, year.runs);
-    await store.putRegisters(tag, await year.registers());
+    await store.putRegisters(tag, await year.profiles());
     await spaceRecords(kv).update(tag, () => year.record);
     await deliverRotations(folder, tag, year.rotations);
 
     core = await online(async () => {
       const space = await founder.open(tag);
+      // This only shortens the build: the members are evaluated once, not after every removal.
+      await space.core.gate.examine(year.entries);
       const entries = entriesWithin(applied.vector) + year.runs.length;
       await until(() => entriesWithin(space.core.vector.get()) >= entries);
       await untilCaughtUp(space);
-      if (size.departures > 0) await untilCheckpoint(space.core, applied.lamport);
-      const needed = size.departures > 0 ? entriesWithin(space.core.vector.get()) : entries;
+      await until(() => closingBy(space.core.membership.get(), core.me, Date.now()) === undefined);
+      const needed =
+        size.departures > 0 ? await entriesAtCheckpoint(space.core, applied.lamport) : entries;
       await until(() => (ownOffer(space.core)?.entries ?? 0) >= needed);
       if (number === Math.floor(size.years / 2)) {
         await using away = new ClubDevice(folder, "away", port);
@@ -96,6 +100,7 @@ export async function buildClub(
       return space.core;
     });
     await store.putRegisters(tag, await year.confirm(required(ownOffer(core)).digest, number));
+    if (number === size.years) await store.putRegisters(tag, await year.clocks());
   }
 
   const link = await online(async () => {
@@ -111,13 +116,15 @@ export async function buildClub(
 
 export const ownOffer = ({ board, replica }: SpaceCore) => board.notices.get(replica)?.published;
 
-async function untilCheckpoint(core: SpaceCore, afterLamport: number): Promise<void> {
+/** Waits for a new key checkpoint, and counts the entries up to it. Only this device is writing. */
+async function entriesAtCheckpoint(core: SpaceCore, afterLamport: number): Promise<number> {
   const { device, tag, documents } = core;
   for (;;) {
     const seen = core.vector.get();
     const operations = await device.models.operations(tag, documents.membership);
     const newest = operations.findLast((each) => parseKeyCheckpoint(device.suite, each));
-    if (newest !== undefined && newest.lamport > afterLamport) return;
+    if (newest !== undefined && newest.lamport > afterLamport)
+      return entriesWithin(new Map(seen).set(core.log, newest.id.seq));
     await until(() => core.vector.get() !== seen);
   }
 }

@@ -13,6 +13,7 @@ import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { layouts } from "@skein/shared/protocol/frames.ts";
+import { prefixed } from "../../support/app-browser.ts";
 import { spaceOf } from "../chat/history.ts";
 import { required } from "./club-history.ts";
 
@@ -83,6 +84,8 @@ export class ClubDevice implements AsyncDisposable {
     return {
       ...platform,
       replica: this.#name,
+      // A browser would release the locks of a closed tab.
+      locks: prefixed(platform.locks, crypto.randomUUID()),
       // Only the waits are shorter.
       snapshots: { ...snapshotPolicy, spreadMs: 0, idleAfterMs: 1_000 },
       newSocket: (address) => {

@@ -3,6 +3,7 @@
  * secretary, invites and removes them. Signatures and keys are real. Only the grants to generated
  * devices are random bytes, of the real size.
  */
+import { randomBytes } from "node:crypto";
 import type { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
 import { advertiseFeatures } from "@skein/client/runtime/core/features.ts";
 import { withKeysOfRelay } from "@skein/client/runtime/core/key-record.ts";
@@ -14,6 +15,7 @@ import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import * as identity from "@skein/shared/crypto/identity.ts";
 import { type EntrySealer, sealEntry } from "@skein/shared/crypto/seal.ts";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
+import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import { noNotice } from "@skein/shared/device/snapshot/notice.ts";
 import { type DeviceId, type DocumentId, type MemberId, prefixOf } from "@skein/shared/id/id.ts";
@@ -56,6 +58,8 @@ const grantBytes = { editor: 113, owner: 145 };
 
 export class ClubYear {
   readonly runs: VerifiedRun[] = [];
+  /** The same entries, decrypted. */
+  readonly entries: OpenedEntry[] = [];
   /** The commands for the relay, in order. */
   readonly rotations: Uint8Array[] = [];
   record: SpaceRecord;
@@ -143,32 +147,40 @@ export class ClubYear {
     await this.#append(author, this.#core.documents.general, [draft.operation]);
   }
 
-  /** Each device that joined this year publishes its name, features and delivery clock. */
-  async registers(): Promise<StoredRegister[]> {
+  /** Each device that joined this year publishes its name and features. */
+  profiles(): Promise<StoredRegister[]> {
+    return this.#publish(this.#joined, (own, { name }) => {
+      own.setProfile(name);
+      advertiseFeatures(own);
+    });
+  }
+
+  /** Each current device publishes its whole delivery clock, as it does after an absence. */
+  clocks(): Promise<StoredRegister[]> {
     const logs = this.#people.current.flatMap(({ devices }) => devices);
     const clock = new Map(logs.map(({ replica, hashes }) => [replica, hashes.length]));
-    const registers: StoredRegister[] = [];
-    for (const { name, devices } of this.#joined) {
-      for (const device of devices) {
-        const own = this.#registersOf(device);
-        own.setProfile(name);
-        advertiseFeatures(own);
-        own.clockMoved(clock);
-        registers.push(...(await own.takeDue()));
-      }
-    }
-    return registers;
+    return this.#publish(this.#people.current, (own) => own.clockMoved(clock));
   }
 
   /** The nth newest member confirms a snapshot, without replaying it. Each can do so once. */
-  confirm(digest: Uint8Array, nth: number): Promise<readonly StoredRegister[]> {
-    const own = this.#registersOf(required(this.#people.current.at(-nth)?.devices[0]));
-    own.setNotice({ ...noNotice, verdicts: [{ digest, agrees: true }] });
-    return own.takeDue();
+  confirm(digest: Uint8Array, nth: number): Promise<StoredRegister[]> {
+    const notice = { ...noNotice, verdicts: [{ digest, agrees: true }] };
+    return this.#publish([required(this.#people.current.at(-nth))], (own) => own.setNotice(notice));
   }
 
-  #registersOf(device: Device): OwnRegisterStore {
-    return new OwnRegisterStore(this.#core.device.env, { ...device, keyring: this.#core.keyring });
+  async #publish(
+    people: readonly Person[],
+    write: (own: OwnRegisterStore, person: Person) => void,
+  ): Promise<StoredRegister[]> {
+    const { device, keyring } = this.#core;
+    const sealing = people.flatMap((person) =>
+      person.devices.map((each) => {
+        const own = new OwnRegisterStore(device.env, { ...each, keyring });
+        write(own, person);
+        return own.takeDue();
+      }),
+    );
+    return (await Promise.all(sealing)).flat();
   }
 
   get #secretary(): Device {
@@ -202,7 +214,7 @@ export class ClubYear {
     const forRecovery = this.#randomGrants(({ id }) => [id as string as DeviceId]);
     const box = {
       grants: [...grants, ...forRecovery],
-      gone: former.map(({ id }) => id),
+      gone: former.slice(-256).map(({ id }) => id),
       older: [],
     };
     const before = required(contentKeyOf(suite, certificate, contentKeys));
@@ -218,9 +230,11 @@ export class ClubYear {
   }
 
   #randomGrants(recipientsOf: (person: Person) => DeviceId[]): Grant[] {
+    const noise = randomBytes(2 * this.#people.current.length * (32 + grantBytes.owner));
+    let offset = 0;
     return this.#people.current.flatMap((person, at) =>
       recipientsOf(person).map((recipient) => {
-        const bytes = this.#core.device.env.random.bytes(32 + grantBytes[at ? "editor" : "owner"]);
+        const bytes = noise.subarray(offset, (offset += 32 + grantBytes[at ? "editor" : "owner"]));
         return { recipient, ephemeral: bytes.subarray(0, 32), sealed: bytes.subarray(32) };
       }),
     );
@@ -240,15 +254,17 @@ export class ClubYear {
     const nonce = publicKey.slice(0, 16);
     const clock = { kind: clockKind, payload: new Writer().varint(Date.now()).finish() };
     const deps = this.#last.replica === prefixOf(replica) ? [] : [this.#last];
+    const plain = { deps, lamport: ++this.#lamport, document, operations: [clock, ...content] };
     const { entry, hash, signature } = await sealEntry(
       { ...device, keyring: this.#core.keyring },
       {
         ...{ seq, previous, nonce },
         writer: seq === 1 ? { kind: "opens", nonce } : { kind: "continues", distance: seq - 1 },
-        plain: { deps, lamport: ++this.#lamport, document, operations: [clock, ...content] },
+        plain,
       },
     );
     hashes.push(hash);
+    this.entries.push({ replica, seq, hash, plain, nonces: new Map(), openedAt: 1 });
     this.#last = { replica: prefixOf(replica), seq };
     const signed = { entries: [entry], signature, previous, hashes: [hash] };
     this.runs.push({ replica, publicKey, first: seq, ...signed });
