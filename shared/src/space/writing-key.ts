@@ -182,9 +182,15 @@ function againstWhoKnows(
   // member has, preferably one created after the removals.
   const candidates = known
     .toSorted((a, b) => b.epoch.n - a.epoch.n)
-    .filter(({ epoch }) => epoch.held.size > 0 && holdingOf(membership, epoch).gone.length === 0);
-  const substitute =
-    candidates.find(({ epoch }) => isAfterRemovals(membership, epoch)) ?? candidates[0];
+    .filter(({ epoch }) => epoch.held.size > 0);
+  const isClean = ({ epoch }: EpochKey): boolean => holdingOf(membership, epoch).gone.length === 0;
+  // The cheap test comes first: a device that is catching up has hundreds of exposed keys.
+  const former = [...membership.members.values()].filter(({ hasLeft }) => hasLeft);
+  const devices = former.flatMap(({ replicas }) => replicas.map(({ device }) => device));
+  const clean = candidates.filter(
+    (each) => !devices.some((device) => each.epoch.held.has(device)) && isClean(each),
+  );
+  const substitute = clean.find(({ epoch }) => isAfterRemovals(membership, epoch)) ?? clean[0];
   return substitute === undefined ? against : [...against, substitute];
 }
 

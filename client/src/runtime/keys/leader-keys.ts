@@ -243,14 +243,21 @@ export class LeaderKeys {
     return Math.min(
       this.#reentry.wakeAtMs(),
       this.#shortcut.wakeAtMs(),
+      // A run in progress reports the next time when it ends. Until then this would be overdue.
+      this.#running ? never : this.#runAtMs,
+      this.#lacking.wakeAtMs(),
+      this.#goneOutside.wakeAtMs(),
+      this.revocations?.wakeAtMs() ?? never,
+    );
+  }
+
+  get #runAtMs(): number {
+    return Math.min(
       this.#delivery.wakeAtMs(),
       this.#actAtMs,
       this.#wereKeysOrphaned ? never : this.#unexplainedSinceMs + explainedWithinMs,
       this.#tryAgainAtMs,
       this.#isAtRelay ? this.#closeAtMs : never,
-      this.#lacking.wakeAtMs(),
-      this.#goneOutside.wakeAtMs(),
-      this.revocations?.wakeAtMs() ?? never,
     );
   }
 
