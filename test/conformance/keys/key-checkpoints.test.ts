@@ -8,6 +8,8 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { changeMember, readEpochs } from "@skein/client/runtime/keys/key-change.ts";
 import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
+import { entriesWithin } from "@skein/shared/clock/version-vector.ts";
+import { Leases } from "@skein/shared/device/snapshot/leases.ts";
 import { offersOf } from "@skein/shared/device/snapshot/notice.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { isRetired } from "@skein/shared/space/epoch-operation.ts";
@@ -137,4 +139,19 @@ it("a returning member gets a key that the owner created offline, even after the
   ana.tab.close();
   await cleo.tab.app.setOffline(false);
   await expect.poll(() => cleo.space.core.keyring.has(between), slowly).toBe(true);
+});
+
+it("an owner publishes another snapshot if more old keys are dropped while the first is uploading", async () => {
+  const [{ space }] = await talking(world, "Ana");
+  const uploaded = Promise.withResolvers<boolean>();
+  const upload = vi.spyOn(Leases.prototype, "bring").mockReturnValueOnce(uploaded.promise);
+  await rotate(space, 14);
+  await expect.poll(() => upload.mock.calls, slowly).toHaveLength(1);
+  await rotate(space, 10);
+  await expect.poll(() => granted(space), slowly).toEqual([22, 23, 24]);
+  uploaded.resolve(true);
+  const { board, replica, vector } = space.core;
+  await expect
+    .poll(() => board.notices.get(replica)?.published?.entries, slowly)
+    .toBe(entriesWithin(vector.get()));
 });

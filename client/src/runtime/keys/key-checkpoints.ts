@@ -21,7 +21,7 @@ import { wholeChain } from "../core/whole-chain.ts";
 import { hasVoidRecipient, revocationPlan } from "./revocation-plan.ts";
 
 /** Each checkpoint causes a snapshot, so it must retire this many operations. */
-const retiredMin = 8;
+const retiredMin = 4;
 const abandonedAfterMs = 90 * 86_400_000;
 
 /**

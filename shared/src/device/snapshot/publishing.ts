@@ -5,7 +5,7 @@
  * has all its chunks before the notice that offers it is sent.
  */
 import { isMalformed } from "../../bytes/malformed.ts";
-import { covers, entriesWithin } from "../../clock/version-vector.ts";
+import { covers, entriesWithin, type VersionVector } from "../../clock/version-vector.ts";
 import type { OpId } from "../../crdt/crdt.ts";
 import { objectKeyBytes, sealObject } from "../../crypto/sealed-object.ts";
 import type { DocumentHistory } from "./document-history.ts";
@@ -38,8 +38,8 @@ interface PublishingOptions extends SnapshotMaintenanceOptions {
 
 export class Publishing {
   readonly #options: PublishingOptions;
-  /** A snapshot is due whatever the number of new entries. */
-  #isRequired = false;
+  /** A snapshot is due until one covers this operation, whatever the number of new entries. */
+  #required: OpId | undefined;
   #publishedAtMs = Number.NEGATIVE_INFINITY;
   #publishedEntries = 0;
 
@@ -50,7 +50,7 @@ export class Publishing {
   isDue(nowMs: number): boolean {
     const { history, host, policy } = this.#options;
     return (
-      this.#isRequired ||
+      this.#required !== undefined ||
       history.isLong ||
       entriesWithin(host.applied) - this.#options.coveredEntries() >= policy.publishEntries ||
       this.#isAskedForMore(nowMs)
@@ -58,12 +58,17 @@ export class Publishing {
   }
 
   /** Makes a snapshot due, unless the one that this device holds covers the operation. */
-  async require({ replica, seq }: OpId): Promise<void> {
+  async require(id: OpId): Promise<void> {
     const { shelf, suite, space } = this.#options;
     const held = await shelf.held();
     const manifest = held && decodeManifest(suite, space, held.manifest);
-    this.#isRequired =
-      !manifest || isMalformed(manifest) || !covers(vectorOf(manifest), replica, seq);
+    this.#required = id;
+    if (manifest !== undefined && !isMalformed(manifest)) this.#noteCovered(vectorOf(manifest));
+  }
+
+  #noteCovered(vector: VersionVector): void {
+    const required = this.#required;
+    if (required && covers(vector, required.replica, required.seq)) this.#required = undefined;
   }
 
   /** Whether a member asks for a snapshot, and a new one would cover more than our last. */
@@ -81,7 +86,8 @@ export class Publishing {
     const { env, suite, desk, shelf, host, policy } = this.#options;
     const { checkpoints, history, leases, witnessing } = this.#options;
     const base = await checkpoints.base();
-    const made = await checkpoints.replay(base, host.applied);
+    const target = host.applied;
+    const made = await checkpoints.replay(base, target);
     if (made === undefined || this.#options.isClosed()) return false;
     const vector = vectorOf(made);
     const left = entriesWithin(host.applied) - entriesWithin(vector);
@@ -110,7 +116,8 @@ export class Publishing {
     witnessing.withdrawSuperseded();
     history.onOffersChanged();
     this.#publishedEntries = published.entries;
-    this.#isRequired = false;
+    // The operation may have been written during the replay. One that cannot be replayed is given up.
+    this.#noteCovered(target);
     this.#publishedAtMs = env.clock.now();
     host.onKept("published");
     host.onChanged();
