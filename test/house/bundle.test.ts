@@ -126,7 +126,7 @@ describe("when the first note opens", () => {
 });
 
 describe("in the whole build", () => {
-  it("no file loads a third-party URL", () => {
+  it("index.html, theme.js and the stylesheets load no third-party URL", () => {
     const texts = globSync("{index.html,theme.js,assets/*.css}", { cwd: dist }).map((file) =>
       readFileSync(join(dist, file), "utf8"),
     );

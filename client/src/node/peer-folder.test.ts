@@ -96,7 +96,7 @@ test("a data folder from another program or a newer version is left untouched", 
   expect(refusalOf(() => openFolder(newer))).toMatch(/was written by a newer Skein/);
 });
 
-test("a data folder from an older version is readable once its peer has migrated it", async () => {
+test("an older data folder can be opened read-only once a writable open has migrated it", async () => {
   const path = newFolder();
   await openFolder(path).close();
   const older = new DatabaseSync(join(path, "peer.db"));

@@ -275,7 +275,7 @@ test("docs/configuration.md has the same table as --help", () => {
   expect(told.map((row) => row.slice(1))).toEqual(printed.map((row) => row.slice(1)));
 });
 
-test("--help lists every setting with its default", () => {
+test("--help shows the names of settings, and the default port", () => {
   const text = help();
   for (const name of ["SKEIN_PORT", "SKEIN_TLS_KEY", "SKEIN_SPACE_BYTES"]) {
     expect(text).toContain(name);

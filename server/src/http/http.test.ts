@@ -368,7 +368,7 @@ describe("HTTP request validation", () => {
     expect((await get(`/${"x".repeat(2_048)}`)).status).toBe(414);
   });
 
-  test("rejects a request with too many headers", async () => {
+  test("rejects a request with oversized headers", async () => {
     const { get } = await start();
     expect((await get("/healthz", { "x-long": "x".repeat(9_000) })).status).toBe(431);
   });

@@ -94,7 +94,7 @@ it("posts, deletions and pins made right after a reload are not written until th
   expect(ana.channel.messages.get()[2]?.mentions).toMatchObject([{ members: [ana.space.core.me] }]);
 });
 
-it("loads the members first if an owner has deleted a message", async () => {
+it("a reloaded page loads the member list before showing messages if an owner has deleted a message", async () => {
   await say(ben, "Win a cruise");
   await (await ana.space.moderation()).deleteMessagesOf(ben.space.core.me);
   const { channel } = await reload();
@@ -107,7 +107,7 @@ it("an announcement-only channel is marked as such immediately after a reload", 
   expect(space.channels.get()).toMatchObject([{ isAnnouncementOnly: true }]);
 });
 
-it("loads the members first if the cached member summary lacks an author", async () => {
+it("a reloaded page loads the member list before showing messages if the cached member summary lacks an author", async () => {
   await say(ana, "Hello");
   const key = outlineKey(ben.space.tag);
   await ben.space.core.device.kv.write([stores.receipts], "strict", async (tx) => {

@@ -78,7 +78,7 @@ const hitIn: Record<Exclude<keyof RelayLimits, OwnPace>, readonly [file: string,
   ],
 
   fragmentsMax: [sockets, "is closed when a message has too many fragments"],
-  headerBytesMax: [http, "rejects a request with too many headers"],
+  headerBytesMax: [http, "rejects a request with oversized headers"],
   urlLengthMax: [http, "rejects a URL that is too long"],
   headersWithinMs: [http, "closes a connection that never finishes its headers"],
   requestWithinMs: [http, "closes a connection whose request body never arrives"],

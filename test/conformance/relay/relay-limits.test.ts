@@ -106,7 +106,7 @@ describe("a WebSocket upgrade", () => {
     expect(retryAfter(tooOften)).toBeLessThanOrEqual(60);
   });
 
-  test("is not counted if the client has already disconnected", async () => {
+  test("does not count towards the rate limit if the client has already disconnected", async () => {
     const { connect, running } = await relay({ limits: { upgradesPerMinute: 1 } });
     const asked = [
       ...["GET /sync HTTP/1.1", `Host: 127.0.0.1:${running.port}`, "Connection: Upgrade"],

@@ -71,7 +71,7 @@ it("a filter with an unknown name matches no member", () => {
   expect(query("from:zoe")).toEqual({ ...nothing, from: [] });
 });
 
-it("date filters accept a day, month or year in local time", () => {
+it("date filters accept a day or year in local time", () => {
   expect(query("before:2026-12-24").beforeMs).toBe(new Date(2026, 11, 24).getTime());
   expect(query("before:2026").beforeMs).toBe(new Date(2026, 0, 1).getTime());
 });

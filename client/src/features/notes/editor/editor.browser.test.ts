@@ -714,7 +714,7 @@ it("Tab just after the caret left the last table cell adds no row", async () => 
 });
 
 describe("the link at the caret", () => {
-  it("shows its URL, and can be opened, edited and removed", async () => {
+  it("shows its URL, and can be opened and removed", async () => {
     const at = bench((content) => {
       const words = text("see the bees now");
       content.push([node("paragraph", {}, words)]);
@@ -830,7 +830,7 @@ describe("remote edits", () => {
   });
 });
 
-describe("a large paste", () => {
+describe("pasting large or small content", () => {
   function paste(at: Bench, data: Record<string, string>): void {
     const clipboardData = new DataTransfer();
     for (const [type, value] of Object.entries(data)) clipboardData.setData(type, value);
