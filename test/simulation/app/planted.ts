@@ -31,7 +31,7 @@ export const plantedBugs: Readonly<Record<string, readonly Reversal[]>> = {
   ],
   "a closed guest link is offered": [
     {
-      file: "/invite-words.ts",
+      file: "/invite-text.ts",
       fixed: `inviteState(invite, nowMs) === "open"`,
       // The list of ordinary invites, which have no expiry here, was right.
       reverted: `invite.expiresMs !== undefined || inviteState(invite, nowMs) === "open"`,
