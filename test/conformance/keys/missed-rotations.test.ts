@@ -3,9 +3,11 @@
  *
  * @module-tag slow
  */
+import { setTimeout as pause } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { Delivery } from "@skein/shared/device/delivery.ts";
 import { SnapshotSource } from "@skein/shared/device/snapshot/source.ts";
 import { offersOf } from "@skein/shared/device/snapshot/notice.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
@@ -165,4 +167,26 @@ it("a member can read a message that the owner wrote after changing the keys 130
   ana.tab.close();
   await ben.tab.app.setOffline(false);
   await expect.poll(() => textsIn(ben.channel), eventually).toEqual(["Meanwhile"]);
+});
+
+it("a returning owner's slow device does not change the keys while it is still reading the missed changes", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.space.setRole(ben.space.core.me, "owner");
+  await untilIdle(ana.browser, ben.browser);
+  await ben.tab.app.setOffline(true);
+  await rotate(ana.space, 10);
+  await ana.channel.post("Newest");
+  await untilIdle(ana.browser);
+  ana.tab.close();
+  const take = Reflect.get(Delivery.prototype, "take");
+  vi.spyOn(Delivery.prototype, "take").mockImplementation(function (this: Delivery) {
+    return take.call(this, 1);
+  });
+  const { store } = ben.space.core.device;
+  const apply = store.apply.bind(store);
+  vi.spyOn(store, "apply").mockImplementation((...all) => pause(5_000).then(() => apply(...all)));
+  await ben.tab.app.setOffline(false);
+  await pause(90_000);
+  expect(textsIn(ben.channel)).toEqual(["Newest"]);
+  expect(await relay.store.certificate(ben.space.tag)).toMatchObject({ n: 10 });
 });

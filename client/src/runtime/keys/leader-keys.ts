@@ -101,7 +101,9 @@ export class LeaderKeys {
   readonly #withdrawn = new Set<string>();
   /** Since when the relay's keys have been missing from the log. */
   #unexplainedSinceMs = never;
-  /** Whether that had timed out at the last check, so that no further wake-up is needed. */
+  /** The greatest certificate number that the log had reached on its way to those keys. */
+  #readTo = 0;
+  /** Whether the wait for them had timed out at the last check, so that no further wake-up is needed. */
   #wereKeysOrphaned = false;
   /** Since when an owner action has been due. */
   #dueSinceMs = never;
@@ -292,6 +294,17 @@ export class LeaderKeys {
     return this.#now >= this.#unexplainedSinceMs + explainedWithinMs;
   }
 
+  /**
+   * Whether this device has read further through rotations long before certificate `n`. It does not
+   * know the members yet then. Each number counts once, so forged rotations cannot prolong this.
+   */
+  #hasComeCloser(epochs: Epochs, n: number): boolean {
+    const before = this.#readTo;
+    this.#readTo = Math.max(before, epochs.all.findLast((each) => each.n < n)?.n ?? 0);
+    // One rotation has up to two certificates.
+    return this.#readTo > before && this.#readTo < n - 2;
+  }
+
   get #isRevoked(): boolean {
     const { membership, replica } = this.#options.core;
     return isRevokedLog(membership.get(), replica);
@@ -473,6 +486,7 @@ export class LeaderKeys {
     const isNewest = this.#isAtRelay && ahead === undefined;
     const told = isNewest ? await this.#signed.among(epochs, this.#isAtRelay) : [];
     const isKeySplit = isNewest && isSplit(core.membership.get(), told, { n, hash: toHex(hash) });
+    if (isUnexplained && this.#hasComeCloser(epochs, n)) this.#unexplainedSinceMs = never;
     if (!isUnexplained || !this.#isAtRelay) this.#unexplainedSinceMs = never;
     else this.#unexplainedSinceMs = Math.min(this.#unexplainedSinceMs, this.#now);
     const areKeysOrphaned = this.#areKeysOrphaned;
