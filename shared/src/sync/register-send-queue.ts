@@ -10,6 +10,8 @@ import { limits } from "../protocol/limits.ts";
 
 /** Sending pauses once this many bytes are unread. The last register may exceed the limit. */
 const bytesOutMax = limits.windowBytes / 4;
+/** Queued registers up to this size go first. A snapshot notice always fits. */
+const smallBytesMax = 2_048;
 
 export interface RegisterSendQueueOptions {
   readonly send: (register: StoredRegister) => void;
@@ -24,7 +26,10 @@ export class RegisterSendQueue {
   #bytesOut = 0;
   #cancelWait = (): void => {};
   /** The queued registers. Each appears once, however often it changes. */
-  readonly #due = new SparseMap<string, Pick<StoredRegister, "replica" | "name">>();
+  readonly #due = new SparseMap<
+    string,
+    Pick<StoredRegister, "replica" | "name"> & { size: number }
+  >();
 
   constructor(options: RegisterSendQueueOptions) {
     this.#options = options;
@@ -33,7 +38,7 @@ export class RegisterSendQueue {
   offer(register: StoredRegister): void {
     if (this.#bytesOut >= bytesOutMax) {
       const { replica, name } = register;
-      this.#due.set(`${replica}/${name}`, { replica, name });
+      this.#due.set(`${replica}/${name}`, { replica, name, size: register.bytes.length });
       return;
     }
     this.#bytesOut += register.bytes.length;
@@ -49,8 +54,15 @@ export class RegisterSendQueue {
 
   #onRead(): void {
     this.#bytesOut = 0;
-    for (const [key, { replica, name }] of this.#due.rows) {
+    // A new device waits for snapshot notices, and a large space has megabytes of receipts.
+    this.#sendDue(smallBytesMax);
+    this.#sendDue(Infinity);
+  }
+
+  #sendDue(bytesMax: number): void {
+    for (const [key, { replica, name, size }] of this.#due.rows) {
       if (this.#bytesOut >= bytesOutMax) return;
+      if (size > bytesMax) continue;
       this.#due.delete(key);
       const newest = this.#options.newest(replica, name);
       if (newest !== undefined) this.offer(newest);

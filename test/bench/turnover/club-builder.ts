@@ -12,6 +12,7 @@ import { takeRotation } from "@skein/server/sync/rotations.ts";
 import { entriesWithin } from "@skein/shared/clock/version-vector.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
+import type { StoredRegister } from "@skein/shared/log/store.ts";
 import { KvDeviceStore } from "@skein/shared/read-models/device-store.ts";
 import { parseKeyCheckpoint } from "@skein/shared/space/key-checkpoint.ts";
 import { closingBy } from "@skein/shared/space/membership-closing.ts";
@@ -78,7 +79,7 @@ export async function buildClub(
     await store.append(tag, year.runs);
     await store.putRegisters(tag, await year.profiles());
     await spaceRecords(kv).update(tag, () => year.record);
-    await deliverRotations(folder, tag, year.rotations);
+    await deliver(folder, tag, year.rotations);
 
     core = await online(async () => {
       const space = await founder.open(tag);
@@ -99,8 +100,10 @@ export async function buildClub(
       await untilCaughtUp(space);
       return space.core;
     });
-    await store.putRegisters(tag, await year.confirm(required(ownOffer(core)).digest, number));
-    if (number === size.years) await store.putRegisters(tag, await year.clocks());
+    const registers = await year.confirm(required(ownOffer(core)).digest, number);
+    if (number === size.years) registers.push(...(await year.clocks()));
+    await store.putRegisters(tag, registers);
+    await deliver(folder, tag, [], registers);
   }
 
   const link = await online(async () => {
@@ -130,15 +133,17 @@ async function entriesAtCheckpoint(core: SpaceCore, afterLamport: number): Promi
 }
 
 /** The relay is stopped, so its own handler writes to its database from here. */
-async function deliverRotations(
+async function deliver(
   folder: string,
   tag: SpaceTag,
   commands: readonly Uint8Array[],
+  registers: readonly StoredRegister[] = [],
 ): Promise<void> {
   const store = await SqliteStore.open({ folder: join(folder, "relay"), onDied: () => {} });
   for (const command of commands) {
     const outcome = await takeRotation({ store, suite: relaySuite() }, tag, command);
     if (isRefusal(outcome)) throw new Error(outcome.words);
   }
+  await store.putRegisters(tag, registers);
   await store.close();
 }

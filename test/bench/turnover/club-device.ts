@@ -17,10 +17,13 @@ import { prefixed } from "../../support/app-browser.ts";
 import { spaceOf } from "../chat/history.ts";
 import { required } from "./club-history.ts";
 
+const [quietBytes, quietMs] = [2_000, 8_000];
+
 export class ClubDevice implements AsyncDisposable {
   readonly disk: SqliteDisk;
   bytes = 0;
   registerBytes = 0;
+  #sentBytes = 0;
   readonly #name: string;
   readonly #port: number;
   #app: LiveApp | undefined;
@@ -63,6 +66,14 @@ export class ClubDevice implements AsyncDisposable {
     return space;
   }
 
+  /** Registers and snapshots may still be on their way when the logs are in sync. */
+  async untilQuiet(): Promise<void> {
+    for (let before = -Infinity; this.bytes + this.#sentBytes > before + quietBytes;) {
+      before = this.bytes + this.#sentBytes;
+      await sleep(quietMs);
+    }
+  }
+
   async goOffline(): Promise<void> {
     await this.#app?.setOffline(true);
   }
@@ -95,9 +106,15 @@ export class ClubDevice implements AsyncDisposable {
           this.bytes += frame.length;
           if (frame[0] === layouts.register.number) this.registerBytes += frame.length;
         });
+        const send = socket.send.bind(socket);
+        socket.send = (frame: Uint8Array<ArrayBuffer>) => {
+          this.#sentBytes += frame.length;
+          send(frame);
+        };
         return socket;
       },
       fetch: async (address, init) => {
+        if (init.body instanceof Uint8Array) this.#sentBytes += init.body.length;
         const response = await platform.fetch(address, init);
         const { byteLength } = await response.clone().arrayBuffer();
         this.bytes += byteLength;

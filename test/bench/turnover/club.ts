@@ -56,7 +56,7 @@ function newcomerCosts({ folder, port, link, tag }: Club): Promise<NewcomerCosts
     await using device = new ClubDevice(folder, "newcomer", port);
     const before = process.cpuUsage();
     await untilShown(await device.join(link), newestText);
-    await sleep(settleMs);
+    await device.untilQuiet();
     const { user, system } = process.cpuUsage(before);
     const { bytes, registerBytes } = device;
     let openMs = Infinity;
@@ -94,6 +94,7 @@ async function returningBytes({ folder, port, tag }: Club): Promise<number> {
     await post(space, "I am back.");
     await untilShown(founders, "I am back.");
     await assertSameMessages(founders, space);
+    await away.untilQuiet();
     return away.bytes;
   });
 }
@@ -104,12 +105,13 @@ function bytesAfterRefill({ folder, port, tag }: Club): Promise<number> {
     await using founder = new ClubDevice(folder, "founder", port);
     const founders = await founder.open(tag);
     const link = await invite(founders, "editor");
-    await sleep(settleMs);
+    await founder.untilQuiet();
     await founder.goOffline();
     await using device = new ClubDevice(folder, "latecomer", port);
     const space = await device.join(link);
     await untilShown(space, newestText);
     await assertSameMessages(founders, space);
+    await device.untilQuiet();
     return device.bytes;
   });
 }

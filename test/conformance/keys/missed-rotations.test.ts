@@ -188,5 +188,5 @@ it("a returning owner's slow device does not change the keys while it is still r
   await ben.tab.app.setOffline(false);
   await pause(90_000);
   expect(textsIn(ben.channel)).toEqual(["Newest"]);
-  expect(await relay.store.certificate(ben.space.tag)).toMatchObject({ n: 10 });
+  expect(ben.space.core.record.get().certificates).toHaveLength(1 + 10);
 });

@@ -24,7 +24,7 @@ import { dominates, seqOf, type VersionVector } from "../../clock/version-vector
 import type { Env } from "../../env.ts";
 import type { MemberId, RegisterName, ReplicaId } from "../../id/id.ts";
 import type { Branch } from "../../log/branch.ts";
-import type { LogHead } from "../../log/store.ts";
+import type { LogHead, StoredRegister } from "../../log/store.ts";
 import { limits } from "../../protocol/limits.ts";
 import type { Listed } from "../../sync/comparison.ts";
 import type { Session } from "../../sync/session.ts";
@@ -41,6 +41,8 @@ import { replacesUnsent } from "./unsent.ts";
 import { getOrInsert } from "../../bytes/maps.ts";
 
 export interface SnapshotBootstrapHost {
+  /** The stored registers, whether or not they can be decrypted. */
+  readonly registers?: Iterable<StoredRegister>;
   readonly applied: VersionVector;
   readonly heads: Iterable<LogHead>;
   readonly memberOf: MemberOf;
@@ -101,6 +103,9 @@ export interface SnapshotBootstrapOptions {
 
 /** How long to wait for other devices' heads. A device that is not new lists them immediately. */
 const newcomersWaitMs = 1_000;
+/** The wait for notices is extended while this many registers arrive in it, but not for ever. */
+const arrivingRegistersMin = 32;
+const extensionsMax = 24;
 
 type Phase = "deciding" | "loading" | "filling" | "settled";
 
@@ -126,6 +131,8 @@ export class SnapshotBootstrap {
   readonly #tried = new Set<string>();
   /** Set until the next round of deciding ends. */
   #absence: Absence | undefined;
+  readonly #seenRegisters = new WeakSet<StoredRegister>();
+  #extensions = 0;
   #phase: Phase;
   #isPartial: boolean;
   #closed = false;
@@ -281,6 +288,8 @@ export class SnapshotBootstrap {
       this.#options.host.wantSnapshot(false);
       return this.#finishDeciding();
     }
+    if (!hasAllNotices && now >= this.#deadlineMs && this.#areNoticesComing(expected))
+      this.#deadlineMs = now + policy.decideWithinMs;
     if (!hasAllNotices && now < this.#deadlineMs) return;
     // Treat unknown authors as members for now, since the snapshot's record may include them.
     const offer = this.#best(
@@ -299,6 +308,21 @@ export class SnapshotBootstrap {
     // No snapshot is usable, so fetch whatever entries peers still have.
     this.#options.host.wantSnapshot(needsSnapshot || this.#isPartial);
     this.#finishDeciding();
+  }
+
+  /** Whether a listed notice may be queued behind the many registers that are still arriving. */
+  #areNoticesComing(expected: readonly (readonly [ReplicaId, number])[]): boolean {
+    const { host, noticeName } = this.#options;
+    const registers = [...(host.registers ?? [])];
+    const arrived = registers.filter((each) => !this.#seenRegisters.has(each));
+    for (const each of arrived) this.#seenRegisters.add(each);
+    const notices = registers.filter(({ name }) => name === noticeName);
+    const held = new Map(notices.map(({ replica, number }) => [replica, number]));
+    return (
+      arrived.length >= arrivingRegistersMin &&
+      expected.some(([replica, number]) => (held.get(replica) ?? 0) < number) &&
+      this.#extensions++ < extensionsMax
+    );
   }
 
   /** Whether a new device should expect large entries. Heads do not state sizes, so notices do. */

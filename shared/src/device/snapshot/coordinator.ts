@@ -12,7 +12,7 @@ import type { Env } from "../../env.ts";
 import type { DocumentId, RegisterName, ReplicaId } from "../../id/id.ts";
 import { DamagedEntries } from "../../log/damage.ts";
 import { knownDocument } from "../../log/known-document.ts";
-import type { LogHead, Split } from "../../log/store.ts";
+import type { LogHead, Split, StoredRegister } from "../../log/store.ts";
 import type { TruncationRow } from "../../log/truncation.ts";
 import { codes } from "../../protocol/codes.ts";
 import type { BlobShelf } from "../../sync/blob-requests.ts";
@@ -272,6 +272,10 @@ export class SnapshotCoordinator implements SnapshotBootstrapHost, SnapshotMaint
 
   get heads(): Iterable<LogHead> {
     return this.#options.replica.exchange.holdings.logs.values();
+  }
+
+  get registers(): Iterable<StoredRegister> {
+    return this.#options.replica.exchange.holdings.registers;
   }
 
   get sessions(): Iterable<Session> {
