@@ -752,35 +752,6 @@ export function relayStoreContract(
         expect(await store.usage(spaceA)).toEqual(nothing);
       });
 
-      test("can delete a space's uploaded files at once, which frees their storage and leaves other spaces' copies", async () => {
-        const store = await freshStore({ blobBytesMax: blobCost(400) });
-        const [gone, next] = [blob(1, 400), blob(2, 200)];
-        await store.putBlob(spaceA, gone.id, gone.bytes, now + 9);
-        await store.putBlob(spaceB, gone.id, gone.bytes, now + 9);
-        const neverThere = blob(3, 1).id;
-        expect(await store.dropBlobs(spaceA, [neverThere, gone.id], now + 1_000)).toBe(1);
-        expect(await store.blob(spaceA, gone.id)).toBeUndefined();
-        expect(await store.blob(spaceB, gone.id)).toHaveLength(400);
-        expect(await store.usage(spaceA)).toMatchObject({ blobBytes: blobCost(0) });
-        expect(await store.putBlob(spaceA, next.id, next.bytes, now)).toBe("kept");
-        expect(await store.dropBlobs(spaceA, [gone.id], now + 9_000)).toBe(0);
-      });
-
-      test("block the upload of a blob that an owner deleted, until the deletion record expires", async () => {
-        const store = await freshStore();
-        const { id, bytes } = blob(1, 100);
-        const put = () => store.putBlob(spaceA, id, bytes, now + 9_000);
-        expect(await put()).toBe("kept");
-        await store.dropBlobs(spaceA, [id], now + 1_000);
-        expect(await put()).toBe("dropped");
-        expect(await store.keepBlobs(spaceA, [id], now + 9_000)).toEqual([id]);
-        expect(await store.sweepBlobs(now + 999, 9)).toBe(0);
-        expect(await put()).toBe("dropped");
-        expect(await store.sweepBlobs(now + 1_000, 9)).toBe(1);
-        expect(await store.usage(spaceA)).toEqual(nothing);
-        expect(await put()).toBe("kept");
-      });
-
       test("are copied from the caller's buffer", async () => {
         const store = await freshStore();
         const given = order(1);

@@ -93,13 +93,21 @@ const operationOf = (name: string): RawOperation => {
   return rawOf(found);
 };
 
+/** These vectors record no value, because they predate their operations' meaning. */
+const laterValues: Readonly<Record<string, OperationVector["value"]>> = {
+  remove: {
+    kind: "remove",
+    member: "f525bec627ad35c04e98c0ee66ad8801",
+    cut: [{ replica: "b60fab3373f9239d265ebdfbd18f79a7", seq: 300 }],
+  },
+  role: { kind: "role", member: "f525bec627ad35c04e98c0ee66ad8801", role: "reader" },
+};
+
 describe.each(operations.map((vector) => [vector.name, vector] as const))("%s", (_, vector) => {
   const raw = rawOf(vector);
 
-  it("the test vector's operation decodes to the expected value, unless it is a removal or role change", () => {
-    // These vectors predate the operations' meaning, which later vectors cover.
-    if (["remove", "role"].includes(vector.name)) return;
-    expect(meaningOf(raw)).toEqual(vector.value);
+  it("the test vector's operation decodes to the expected value", () => {
+    expect(meaningOf(raw)).toEqual(laterValues[vector.name] ?? vector.value);
   });
 
   it("encodes to the golden bytes", () => {
