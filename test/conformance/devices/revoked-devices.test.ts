@@ -13,7 +13,7 @@ import { SpaceCore } from "@skein/client/runtime/app-core/space-core.ts";
 import { newReplica } from "@skein/client/runtime/core/space-records.ts";
 import { readEpochs } from "@skein/client/runtime/keys/key-change.ts";
 import { LackingKeys } from "@skein/client/runtime/keys/lacking-keys.ts";
-import { answerKeyRequest } from "@skein/client/runtime/keys/key-requests.ts";
+import { answerKeyRequest } from "@skein/client/runtime/keys/key-replies.ts";
 import { RevocationDelivery } from "@skein/client/runtime/keys/revocation-delivery.ts";
 import { revocationPlan } from "@skein/client/runtime/keys/revocation-plan.ts";
 import { RevocationWatch } from "@skein/client/runtime/keys/revocation-state.ts";

@@ -25,7 +25,6 @@ import { changeMember, handBack, readEpochs } from "./key-change.ts";
 import { hashOf, knownCertificate, shownKeys } from "../core/key-record.ts";
 import { keysAside } from "../core/keys-aside.ts";
 import { LackingKeys } from "./lacking-keys.ts";
-import { answerKeyRequest } from "./key-requests.ts";
 import {
   renewInvites,
   withdrawInvites,
@@ -194,11 +193,15 @@ export class LeaderKeys {
 
   /** Handles another device's key request, if this device is able to. */
   answer(from: ReplicaId, plea: Plea): void {
+    if (this.#options.core.record.get().seeds.role !== "owner") return;
     const answered = async (): Promise<void> => {
+      // Load first, since the checks below must be current. An unanswered device asks again.
+      const loaded = await import("./key-replies.ts").catch(() => undefined);
+      if (loaded === undefined || this.#closed) return;
       const epochs = await this.#epochs;
       if (epochs === undefined || !this.#isAtRelay || !this.#hasReadAll) return;
       if (this.#isExplained(epochs) || this.#areKeysOrphaned) {
-        await answerKeyRequest(this.#options, epochs, from, plea);
+        await loaded.answerKeyRequest(this.#options, epochs, from, plea);
       }
     };
     answered().catch((error: unknown) => this.#failed(error));

@@ -13,7 +13,6 @@ import type { PendingPartQueue } from "./pending-part-queue.ts";
 import type { Installation } from "./installation.ts";
 import { type Manifest, vectorOf } from "./manifest.ts";
 import { type Offer, offerKey } from "./notice.ts";
-import { planRebase } from "./rebase.ts";
 import { ambiguousLogs } from "./ambiguous-logs.ts";
 import { type OwnLogState, replacesUnsent } from "./unsent.ts";
 import type { PartLoader } from "./part-loader.ts";
@@ -72,6 +71,9 @@ export class OfferInstaller {
   ): Promise<Application | "unusable" | "unneeded" | "unsafe"> {
     const { sealer, store, rules } = this.#options;
     if (sealer === undefined) return "unneeded";
+    // Few devices ever rebase. If the code fails to load, the offer is tried again later.
+    const rebasing = await import("./rebase.ts").catch(() => undefined);
+    if (rebasing === undefined) return "unusable";
     const loaded = await this.#load(offer, manifest, best);
     if (loaded === "unusable") return loaded;
     for (let tries = 0; tries < rebaseTriesMax && this.isOwnPruned; tries++) {
@@ -79,7 +81,7 @@ export class OfferInstaller {
       for (const { replica, branch } of this.#keeper.heads)
         if (branch) branches.push([replica, branch]);
       const options = { ...this.#own, sealer, store, rules, branches, prunedTo: this.#prunedTo };
-      const rebase = await planRebase(options, loaded.installation, (parts) =>
+      const rebase = await rebasing.planRebase(options, loaded.installation, (parts) =>
         this.#parts.fetch(parts),
       );
       if (typeof rebase === "string") return rebase;
