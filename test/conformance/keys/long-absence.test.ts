@@ -26,6 +26,7 @@ import {
   untilMembers,
 } from "../../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+import { failNextImport } from "../../support/failed-import.ts";
 import { recoverAt, restart, untilAt, untilHas, untilSays, wipe } from "../../support/hosting.ts";
 import { untilIdle } from "../../support/idle.ts";
 import { rotate } from "../../support/turnover.ts";
@@ -89,6 +90,14 @@ it("a device that missed many key rotations shows that it is waiting for an owne
       .poll(() => textsIn(channel).toSorted(), patiently)
       .toEqual(["Meanwhile", "Unsent"]);
   }
+});
+
+it("a returning member syncs again although the owner's code for key replies fails to load once", async () => {
+  const { ana, ben } = await benGoesAway();
+  await rotate(ana.space, 16);
+  const hasFailed = failNextImport("./key-replies.ts");
+  await expectReturn(ben, ana);
+  expect(hasFailed()).toBe(true);
 });
 
 it("a returning member syncs again even if an outdated relay kept no trace of the key rotations they missed", async () => {

@@ -39,6 +39,7 @@ import {
   untilSpace,
 } from "../../support/archive-world.ts";
 import { dropConnections } from "../../support/dropped-connections.ts";
+import { failNextImport } from "../../support/failed-import.ts";
 import { untilIdle } from "../../support/idle.ts";
 import { PeerHub } from "../../support/peer-hub.ts";
 
@@ -297,6 +298,15 @@ it.each([1, 3, 8])(
   },
   120_000,
 );
+
+it("a restored device sends its unsent message although the code for rebasing fails to load once", async () => {
+  const { world, ana, ben } = await start();
+  const before = await restoreAfterPruning(world, ana, ben);
+  const restored = await another(ben);
+  const hasFailed = failNextImport("./rebase.ts");
+  await expectRebase(world, ana, restored, before, await write(restored, 1));
+  expect(hasFailed()).toBe(true);
+}, 120_000);
 
 it("a restored device sends the notes, files, replies and edits made in a second tab, whose open note keeps syncing", async () => {
   const { world, ana, ben } = await start();
