@@ -155,6 +155,10 @@ class Transaction implements Writing {
     return this.#table(store).range(range);
   }
 
+  async keys(store: string, from: Key, before: Key): Promise<readonly Key[]> {
+    return this.#table(store).keys(from, before);
+  }
+
   put(store: string, key: Key, value: unknown): void {
     this.#writable(store).put(key, value);
   }
@@ -185,6 +189,7 @@ class Table {
   readonly #get: StatementSync;
   readonly #up: StatementSync;
   readonly #down: StatementSync;
+  readonly #keys: StatementSync;
   readonly #put: StatementSync;
   readonly #delete: StatementSync;
   readonly #deleteRange: StatementSync;
@@ -196,6 +201,7 @@ class Table {
     // With a bare parameter as its limit, SQLite compiles the statement again on every call.
     this.#up = database.prepare(`${range} LIMIT ? + 0`);
     this.#down = database.prepare(`${range} DESC LIMIT ? + 0`);
+    this.#keys = database.prepare(`SELECT key FROM "${store}" WHERE ${between} ORDER BY key`);
     this.#put = database.prepare(
       `INSERT INTO "${store}" VALUES (?, ?) ON CONFLICT (key) DO UPDATE SET value = excluded.value`,
     );
@@ -217,6 +223,11 @@ class Table {
       key: keyOfBytes(key as Uint8Array),
       value: valueOfBytes(value as Uint8Array),
     }));
+  }
+
+  keys(from: Key, before: Key): Key[] {
+    const rows = this.#keys.all(bytesOfKey(from), bytesOfKey(before));
+    return rows.map(({ key }) => keyOfBytes(key as Uint8Array));
   }
 
   put(key: Key, value: unknown): void {

@@ -5,7 +5,7 @@ import { DatabaseSync } from "node:sqlite";
 import { setTimeout as sleep } from "node:timers/promises";
 import { nodePlatform } from "@skein/client/node/node-platform.ts";
 import { createTables, SqliteDisk } from "@skein/client/node/sqlite-kv.ts";
-import { type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
+import { type AppOptions, type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import type { Platform } from "@skein/client/runtime/core/engine-device.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
@@ -38,16 +38,17 @@ export class ClubDevice implements AsyncDisposable {
     this.#port = port;
   }
 
-  /** Resolves when every space has loaded. */
-  async start(): Promise<LiveApp> {
+  /** Resolves when every space has loaded, unless one is to be shown first. */
+  async start(first?: AppOptions["first"]): Promise<LiveApp> {
     const app = await openApp({
       platform: this.#platform(),
+      ...(first && { first }),
       onBug: (error) => {
         throw error;
       },
     });
     this.#app = app;
-    await until(() => app.isWhole.get());
+    if (first === undefined) await until(() => app.isWhole.get());
     return app;
   }
 

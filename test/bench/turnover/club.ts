@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import { spaceOf } from "../chat/history.ts";
 import type { Figure } from "../figure.ts";
 import { withRelay } from "../newcomer/space.ts";
 import { buildClub, type Club, type ClubSize, newestText } from "./club-builder.ts";
@@ -13,7 +14,8 @@ interface NewcomerCosts {
   readonly megabytes: number;
   readonly megabytesWithoutRegisters: number;
   readonly cpuSeconds: number;
-  readonly openMs: number;
+  readonly shownMs: number;
+  readonly loadedMs: number;
 }
 
 const openings = 3;
@@ -41,7 +43,8 @@ export async function measureClub(size: ClubSize, say: (text: string) => void): 
       compared("megabytes", "a newcomer downloads", "MB"),
       { ...compared("megabytesWithoutRegisters", "without registers", "MB"), goal: null },
       compared("cpuSeconds", "a newcomer's CPU", "s"),
-      compared("openMs", "opening the space", "ms"),
+      compared("shownMs", "opening, until messages show", "ms"),
+      compared("loadedMs", "opening, until members are loaded", "ms"),
       beside("the returning member downloads", await returningBytes(aged)),
       beside("a newcomer at a refilled relay", await bytesAfterRefill(aged)),
     ];
@@ -59,14 +62,17 @@ function newcomerCosts({ folder, port, link, tag }: Club): Promise<NewcomerCosts
     await device.untilQuiet();
     const { user, system } = process.cpuUsage(before);
     const { bytes, registerBytes } = device;
-    let openMs = Infinity;
+    let [shownMs, loadedMs] = [Infinity, Infinity];
     for (let count = 0; count < openings; count++) {
       device.stop();
       const startMs = performance.now();
-      const space = await device.open(tag);
-      await space.core.ready;
+      const { promise: shown, resolve: onShown } = Promise.withResolvers<void>();
+      const space = spaceOf(await device.start({ space: tag, isChannel: true, shown }), tag);
       await untilShown(space, newestText);
-      openMs = Math.min(openMs, performance.now() - startMs);
+      shownMs = Math.min(shownMs, performance.now() - startMs);
+      onShown();
+      await space.core.ready;
+      loadedMs = Math.min(loadedMs, performance.now() - startMs);
       await untilCaughtUp(space);
       await sleep(settleMs);
     }
@@ -74,7 +80,8 @@ function newcomerCosts({ folder, port, link, tag }: Club): Promise<NewcomerCosts
       megabytes: bytes / 1e6,
       megabytesWithoutRegisters: (bytes - registerBytes) / 1e6,
       cpuSeconds: (user + system) / 1e6,
-      openMs,
+      shownMs,
+      loadedMs,
     };
   });
 }
