@@ -96,7 +96,7 @@ export default defineConfig({
             },
             // Code that a first session needs within seconds, in one file per task. The overhead of
             // a hundred small files would exceed the cost of their code.
-            { name: "first-minute", test: /app[\\/]first-minute\.tsx$/ },
+            { name: "first-minute", test: /app[\\/]onboarding\.tsx$/ },
             { name: "news", test: /unread[\\/](?:channel-news|far-messages)\.ts$/ },
             {
               name: "catalog",
@@ -105,7 +105,7 @@ export default defineConfig({
             { name: "note", test: /runtime[\\/]notes[\\/]note\.ts$|spaces[\\/]welcome-note\.ts$/ },
             {
               name: "leading",
-              test: /runtime[\\/](?:\w+[\\/])?(?:leader|notifier|browser-notifications|invites|beginnings|outbox)\.ts$/,
+              test: /runtime[\\/](?:\w+[\\/])?(?:leader|notifier|browser-notifications|invites|first-setup|outbox)\.ts$/,
             },
             {
               name: "panels",
