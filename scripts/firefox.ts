@@ -24,6 +24,9 @@ export function firefoxLaunchOptions() {
     firefoxUserPrefs: {
       "ui.primaryPointerCapabilities": mouse,
       "ui.allPointerCapabilities": mouse,
+      // A mock camera and microphone, which need no permission.
+      "media.navigator.streams.fake": true,
+      "media.navigator.permission.disabled": true,
     },
   };
 }

@@ -110,6 +110,13 @@ export const suites: readonly Suite[] = [
     run: playwright("test/browser/webkit.config.ts"),
   },
   {
+    name: "firefox-journey",
+    needs: ["firefox", "pulseaudio", "chromium"],
+    prefers: ["headlessShell"],
+    limitMinutes: 8,
+    run: playwright("test/browser/firefox-journey.config.ts"),
+  },
+  {
     name: "firefox",
     needs: ["firefox"],
     limitMinutes: 30,

@@ -25,6 +25,7 @@ const tools = {
   headlessShell: { find: findHeadlessShell, apt: ["chromium-headless-shell"] },
   firefox: { find: findFirefox, apt: ["firefox-esr"] },
   webkit: { find: findWebKit, apt: webkitPackages },
+  pulseaudio: { find: () => findProgram("pulseaudio"), apt: ["pulseaudio"] },
   postgres: { find: () => findProgram("postgres"), apt: ["postgresql"] },
   redis: {
     find: () => findProgram("redis-server"),

@@ -1,12 +1,11 @@
 import { readFileSync } from "node:fs";
 import { expect } from "@playwright/test";
 import { openTab } from "./harness/device.ts";
-import { headlessShell } from "./harness/launch.ts";
+import { fakeMediaDevices, headlessShell } from "./harness/launch.ts";
 import { arrive, keepsApp, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
-const fakeDevices = ["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream"];
-test.use({ launchOptions: headlessShell(...fakeDevices) });
+test.use({ launchOptions: headlessShell(...fakeMediaDevices) });
 
 test("a voice message recorded offline on a phone plays and seeks on another device", async ({
   browser,

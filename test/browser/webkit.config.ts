@@ -1,9 +1,7 @@
 /** The WebKitGTK tests. Playwright runs them and drives their Chromium members. */
 import { defineConfig } from "@playwright/test";
+import { fakeMediaDevices, headlessShell } from "./harness/launch.ts";
 import chromium from "./playwright.config.ts";
-
-const launch = chromium.use?.launchOptions;
-const fakeDevices = ["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream"];
 
 export default defineConfig({
   ...chromium,
@@ -13,6 +11,6 @@ export default defineConfig({
   use: {
     ...chromium.use,
     actionTimeout: 40_000,
-    launchOptions: { ...launch, args: [...(launch?.args ?? []), ...fakeDevices] },
+    launchOptions: headlessShell(...fakeMediaDevices),
   },
 });

@@ -38,6 +38,12 @@ const disabledByPlaywright = [
   "Translate",
 ];
 
+/** A mock camera and microphone, which need no permission. */
+export const fakeMediaDevices: readonly string[] = [
+  "--use-fake-device-for-media-stream",
+  "--use-fake-ui-for-media-stream",
+];
+
 export function headlessShell(...args: string[]): LaunchOptions {
   return withArgs(headlessLaunchOptions(), args);
 }

@@ -1,7 +1,6 @@
 /** A private X display and sound server for one browser. */
-import { existsSync } from "node:fs";
-import { join } from "node:path";
 import { LocalServer } from "../../support/local-server.ts";
+import { startSoundServer } from "../harness/sound.ts";
 
 export interface Desktop extends AsyncDisposable {
   /** The environment of programs that use it. */
@@ -9,14 +8,9 @@ export interface Desktop extends AsyncDisposable {
 }
 
 export async function startDesktop(folder: string): Promise<Desktop> {
-  const socket = join(folder, "sound");
+  const sound = await startSoundServer(folder);
   const env = {
-    ...process.env,
-    HOME: folder,
-    XDG_RUNTIME_DIR: folder,
-    PULSE_SERVER: `unix:${socket}`,
-    DBUS_SESSION_BUS_ADDRESS: "disabled:",
-    DBUS_SYSTEM_BUS_ADDRESS: "disabled:",
+    ...sound.env,
     GDK_BACKEND: "x11",
     // Reports a network even on a machine that has only loopback.
     GIO_USE_NETWORK_MONITOR: "base",
@@ -30,22 +24,11 @@ export async function startDesktop(folder: string): Promise<Desktop> {
     args: ["-displayfd", "1", "-screen", "0", "1280x800x24", "-nolisten", "tcp", "-noreset", "-r"],
     isReady: async () => display() !== undefined,
   });
-  const sound = new LocalServer({
-    command: "pulseaudio",
-    args: [
-      "-n",
-      "--exit-idle-time=-1",
-      "--load=module-null-sink norewinds=1",
-      `--load=module-native-protocol-unix socket=${socket}`,
-    ],
-    env,
-    isReady: async () => existsSync(socket),
-  });
-  await Promise.all([screen.start(), sound.start()]);
+  await screen.start();
   return {
     env: { ...env, DISPLAY: `:${display()}` },
     async [Symbol.asyncDispose]() {
-      await Promise.all([screen.stop(), sound.stop()]);
+      await Promise.all([screen.stop(), sound[Symbol.asyncDispose]()]);
     },
   };
 }
