@@ -4,8 +4,8 @@
  * disk without an error handler: a missing file or `Range: bytes=4-2` ends the process.)
  */
 import { createHash } from "node:crypto";
-import { existsSync, statSync } from "node:fs";
-import { readdir, readFile } from "node:fs/promises";
+import { existsSync, readFileSync, statSync } from "node:fs";
+import { readdir } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { extname, join, relative, sep } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -25,7 +25,8 @@ interface AppFile {
 /** One encoding of a file. */
 interface EncodedFile {
   readonly bytes: Buffer;
-  readonly etag: string;
+  /** Computed at the first request, because most encodings are never requested. */
+  etag?: string;
 }
 
 /** From the smallest to the largest. */
@@ -145,7 +146,8 @@ async function readFolder(folder: string): Promise<Map<string, Buffer>> {
   let bytes = 0;
   for await (const file of filesIn(folder)) {
     const path = `/${relative(folder, file).split(sep).join("/")}`;
-    const content = await readFile(file);
+    // The relay is not listening yet, and each asynchronous read takes four trips to a thread.
+    const content = readFileSync(file);
     found.set(path, content);
     bytes += content.length;
     if (found.size > filesMax || bytes > bytesMax) {
@@ -161,7 +163,7 @@ function appFile(path: string, bytes: Buffer, all: ReadonlyMap<string, Buffer>):
   const forms = new Map<Coding, EncodedFile>();
   for (const coding of codings) {
     const encoded = coding === "identity" ? bytes : all.get(path + suffixes[coding]);
-    if (encoded !== undefined) forms.set(coding, { bytes: encoded, etag: etagOf(encoded) });
+    if (encoded !== undefined) forms.set(coding, { bytes: encoded });
   }
   return {
     type: types[extname(path)] ?? "application/octet-stream",
@@ -182,6 +184,7 @@ function send(file: AppFile, request: IncomingMessage, response: ServerResponse)
     response.writeHead(406).end();
     return;
   }
+  form.etag ??= etagOf(form.bytes);
   response.setHeader("ETag", form.etag);
   if (isFresh(request, form.etag)) {
     response.writeHead(304).end();

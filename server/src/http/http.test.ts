@@ -134,7 +134,11 @@ describe("the web app", () => {
     for (const version of ["one", "two"]) {
       const folder = join(parent, version);
       mkdirSync(folder);
-      for (let file = 0; file < 60; file++) writeFileSync(join(folder, `${file}.txt`), version);
+      // A swap in this process can interrupt the relay only while it lists a folder.
+      for (let file = 0; file < 60; file++) {
+        mkdirSync(join(folder, String(file)));
+        writeFileSync(join(folder, `${file}/a.txt`), version);
+      }
       writeFileSync(join(folder, "index.html"), version);
     }
     renameSync(join(parent, "one"), place);
@@ -158,7 +162,7 @@ describe("the web app", () => {
         swaps = 3;
         const { get } = await start({ app: await readAppFiles(place) });
         const version = (await get("/")).body.toString();
-        for (const path of ["/0.txt", "/31.txt", "/59.txt"]) {
+        for (const path of ["/0/a.txt", "/31/a.txt", "/59/a.txt"]) {
           expect((await get(path)).body.toString()).toBe(version);
         }
       }
