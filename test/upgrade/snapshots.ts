@@ -16,8 +16,8 @@ export async function exposeSnapshotPolicy(
   context: BrowserContext,
   checkout: string,
 ): Promise<void> {
-  const found = Object.entries(readFiles(join(checkout, "client/dist/assets"))).find(
-    ([name, bytes]) => name.endsWith(".js") && policyInBundle.test(String(bytes)),
+  const found = Object.entries(readFiles(join(checkout, "client/dist/assets"), ["*.js"])).find(
+    ([, bytes]) => policyInBundle.test(String(bytes)),
   );
   if (found === undefined) throw new Error(`The build of ${checkout} has no snapshot policy.`);
   const body = String(found[1]).replace(policyInBundle, "globalThis.snapshotPolicy=");

@@ -1,11 +1,10 @@
 /** A relay and devices that each run the code of a chosen checkout. */
-import { mkdtempSync, rmSync } from "node:fs";
+import { globSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, BrowserContext } from "@playwright/test";
 import { UserCommand } from "../../support/command.ts";
 import { freePort } from "../../support/free-port.ts";
-import { readFiles } from "../../upgrade/fixture.ts";
 import { exposeSnapshotPolicy, frequentSweeps } from "../../upgrade/snapshots.ts";
 import { type DeviceTab, keepToRelays, openTab } from "./device.ts";
 
@@ -52,7 +51,7 @@ export async function openDeviceOf(
 /** A later call takes precedence, so the next reload updates the device. */
 export async function serveApp(context: BrowserContext, checkout: string): Promise<void> {
   const dist = join(checkout, "client/dist");
-  const files = new Set(Object.keys(readFiles(dist)));
+  const files = new Set(globSync("**/*.*", { cwd: dist }));
   const fileOf = ({ pathname }: URL): string => pathname.slice(1) || "index.html";
   await context.route(
     (url) => files.has(fileOf(url)),
