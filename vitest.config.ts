@@ -7,6 +7,7 @@ import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { headlessLaunchOptions } from "./scripts/chromium.ts";
 import { firefoxLaunchOptions } from "./scripts/firefox.ts";
+import { cores } from "./scripts/test/cores.ts";
 import { virtualTests } from "./scripts/test/virtual-tests.ts";
 
 const setupFiles = ["./test/support/property-seed.ts"];
@@ -31,20 +32,24 @@ const browserTests = [
  * The slowest files start first, so that all workers finish together. The rest are ordered by size.
  */
 const long = [
-  ...["fleet", "balancing"],
+  ...["fleet", "balancing", "fixed-seeds"],
   ...["fuzz", "headless-peer", "app-peers", "removal", "forks-in-snapshots", "snapshots-at-odds"],
   ...["folder-copies", "offline-chat", "restored-after-pruning", "backfill"],
-  ...["fixed-seeds", "membership", "mutants", "revoked-devices"],
+  ...["sdk/archive", "folder-sync-crashes", "folder-sync", "sdk-documents"],
+  ...["app/app", "membership", "mutants", "revoked-devices"],
 ].map((name) => `/${name}.test.ts`);
+
+function startRank({ moduleId }: TestSpecification): number {
+  // This file mostly waits for the disk, so it costs little beside other files.
+  if (moduleId.endsWith("/store/sqlite/store.test.ts")) return 0;
+  const rank = long.findIndex((name) => moduleId.endsWith(name));
+  return rank >= 0 && moduleId.includes("/test/") ? rank : long.length;
+}
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
-    const isLong = ({ moduleId }: TestSpecification) =>
-      // Mostly waits for the disk, so it costs little beside other files.
-      moduleId.endsWith("/store/sqlite/store.test.ts") ||
-      (/[\\/]test[\\/]/.test(moduleId) && long.some((name) => moduleId.endsWith(name)));
-    return [...sorted.filter(isLong), ...sorted.filter((file) => !isLong(file))];
+    return sorted.toSorted((a, b) => startRank(a) - startRank(b));
   }
 }
 
@@ -118,7 +123,7 @@ export default defineConfig({
   test: {
     silent: "passed-only",
     // One more than the number of CPU cores, because many tests wait for a timer or the disk.
-    maxWorkers: 3,
+    maxWorkers: cores + 1,
     sequence: { sequencer: LongestFirst },
     tags: [
       { name: "real-time", description: "Uses real sockets, processes or files" },

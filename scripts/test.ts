@@ -12,6 +12,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { watchCores } from "./test/cores.ts";
 import { keepFileTimes } from "./test/file-times.ts";
 import { endLeftovers, runFolder } from "./test/processes.ts";
 import { failure, nothing, report, type Result, say, sayName } from "./test/report.ts";
@@ -69,6 +70,7 @@ async function main(): Promise<number> {
 async function runSuite(step: Step, isBackground: boolean): Promise<Result> {
   const { name } = step;
   const startMs = performance.now();
+  const busyShare = watchCores();
   if (!isBackground) sayName(name);
   const missing = (step.needs ?? []).filter((tool) => !provide(tool));
   if (missing.length > 0) {
@@ -83,7 +85,7 @@ async function runSuite(step: Step, isBackground: boolean): Promise<Result> {
     totalMsMax - earlier.ms,
   );
   const outcome = await step.run({ ...step, deadlineMs }, isBackground);
-  return { name, ms: performance.now() - startMs, outcome, note: "" };
+  return { name, ms: performance.now() - startMs, busyShare: busyShare(), outcome, note: "" };
 }
 
 function readQuickRun(): { ms: number; results: Result[] } {

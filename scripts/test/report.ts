@@ -4,6 +4,8 @@ import { stripVTControlCharacters } from "node:util";
 export interface Result {
   readonly name: string;
   readonly ms: number;
+  /** How busy the machine's cores were during the suite, from 0 to 1. */
+  readonly busyShare?: number;
   readonly outcome: Outcome;
   readonly note: string;
 }
@@ -38,13 +40,16 @@ export function report(results: readonly Result[], totalMs: number): number {
   let passed = 0;
   let failed = 0;
   say(`\n── summary ${"─".repeat(53)}`);
-  for (const { name, ms, outcome, note } of results) {
+  for (const { name, ms, busyShare, outcome, note } of results) {
     passed += outcome.passed;
     failed += outcome.failed;
     const skipped = outcome.skipped > 0 ? `, ${outcome.skipped} skipped` : "";
     const figures = note || `${outcome.passed} passed, ${outcome.failed} failed${skipped}`;
     const time = ms > 0 ? seconds(ms).padStart(8) : "".padStart(8);
-    say(`${outcome.failed > 0 ? "✗" : " "} ${name.padEnd(12)}${time}   ${figures}`);
+    const busy = busyShare === undefined ? "" : `${Math.round(busyShare * 100)}% CPU`;
+    say(
+      `${outcome.failed > 0 ? "✗" : " "} ${name.padEnd(20)}${time}${busy.padStart(10)}   ${figures}`,
+    );
   }
   const failures = results.flatMap(({ outcome }) => outcome.failures);
   if (failures.length > 0) say(`\nFailed:\n${failures.map((line) => `  ✗ ${line}`).join("\n")}`);

@@ -118,7 +118,7 @@ interface VitestReport {
   }[];
 }
 
-/** `workers` overrides vitest.config.ts, for suites that mostly wait for timers and disks. */
+/** `workers` overrides the number in vitest.config.ts. */
 export function vitest(projects: readonly string[], workers?: number): Runner {
   return async (suite, isAside) => {
     const file = join(runFolder, `${suite.name}.json`);

@@ -1,6 +1,7 @@
 /** The test suites, in the order in which they run. */
 import { globSync } from "node:fs";
 import { root } from "../workspace.ts";
+import { cores } from "./cores.ts";
 import { check, playwright, type Runner, types, vitest } from "./runners.ts";
 import type { ToolName } from "./tools.ts";
 import { quickVirtualTests, virtualTests } from "./virtual-tests.ts";
@@ -56,13 +57,25 @@ export const suites: readonly Suite[] = [
     run: check("oxfmt", "--check", "."),
   },
   { name: "knip", limitMinutes: 9, beside: "lint", run: check("knip", "--no-progress") },
-  { name: "unit", quick: "all", limitMinutes: 24, run: vitest(["shared", "server", "client"]) },
-  { name: "house", quick: "all", limitMinutes: 18, beside: "conformance", run: vitest(["house"]) },
+  {
+    name: "unit",
+    quick: "all",
+    limitMinutes: 24,
+    run: vitest(["shared", "server", "client"], cores),
+  },
+  {
+    name: "house",
+    quick: "all",
+    limitMinutes: 18,
+    beside: "unit",
+    run: vitest(["house"], Math.ceil(cores / 2)),
+  },
   {
     name: "conformance",
     quick: quickRealTimeTests,
     limitMinutes: 36,
-    run: vitest(["conformance"], 5),
+    // These tests often wait for timers, disks and other processes.
+    run: vitest(["conformance"], 2 * cores),
   },
   {
     name: "conformance-virtual",
@@ -70,7 +83,7 @@ export const suites: readonly Suite[] = [
     limitMinutes: 36,
     beside: "conformance",
     // These tests never wait, so more workers than processors would only load the app more often.
-    run: vitest(["conformance-virtual"], 2),
+    run: vitest(["conformance-virtual"], cores),
   },
   {
     name: "cluster",
@@ -92,7 +105,8 @@ export const suites: readonly Suite[] = [
     name: "simulation",
     quick: ["test/simulation/quick.test.ts"],
     limitMinutes: 24,
-    run: vitest(["simulation"]),
+    // A further worker would slow down the longest file, which would then finish alone.
+    run: vitest(["simulation"], cores),
   },
   {
     name: "browser",

@@ -5,6 +5,7 @@
 import { join } from "node:path";
 import { defineConfig } from "@playwright/test";
 import { scheduleAsBatch } from "../../scripts/batch-scheduling.ts";
+import { cores } from "../../scripts/test/cores.ts";
 import { headlessShell } from "./harness/launch.ts";
 
 scheduleAsBatch();
@@ -27,7 +28,7 @@ export default defineConfig({
   testDir: ".",
   outputDir: join(build, "browser"),
   // One more than the number of CPU cores, because tests spend much of their time waiting.
-  workers: 3,
+  workers: cores + 1,
   fullyParallel: true,
   projects: [
     { name: "long", testMatch: long },
