@@ -6,6 +6,7 @@ settings:
 
 patchedDependencies:
   '@tiptap/y-tiptap@3.0.9': a7d98b9fc34d6a49396cd6e5025e4e0adbc735b96bee935f905ed132d31b06d6
+  playwright-core@1.64.1: cc44314a71d7b04bd210ab3675575c670c5a9ec2d2b4794b4bce19919dd12176
   virtua@0.54.2: 2e4c805ff2d791ed1696080405058e4721dedcfe8d45d2c8271d22afb9330c1a
 
 importers:
@@ -7492,11 +7493,11 @@ snapshots:
       sonic-boom: 4.2.1
       thread-stream: 4.2.1
 
-  playwright-core@1.64.1: {}
+  playwright-core@1.64.1(patch_hash=cc44314a71d7b04bd210ab3675575c670c5a9ec2d2b4794b4bce19919dd12176): {}
 
   playwright@1.64.1:
     dependencies:
-      playwright-core: 1.64.1
+      playwright-core: 1.64.1(patch_hash=cc44314a71d7b04bd210ab3675575c670c5a9ec2d2b4794b4bce19919dd12176)
 
   pngjs@7.0.0: {}
 
