@@ -25,6 +25,7 @@ import {
   textsIn,
   untilMembers,
 } from "../../support/app-people.ts";
+import { RotationShortcut } from "@skein/client/runtime/keys/rotation-shortcut.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
 import { failNextImport } from "../../support/failed-import.ts";
 import { recoverAt, restart, untilAt, untilHas, untilSays, wipe } from "../../support/hosting.ts";
@@ -244,4 +245,14 @@ it("others can read a message from a long-absent device that had the newest keys
   await untilIdle(ben.browser);
   ben.tab.close();
   await untilSays((await another(ana)).space, ["Unsent", "Back"]);
+});
+
+it("a returning member syncs again although their request to skip key rotations is never answered", async () => {
+  const { ana, ben } = await benGoesAway();
+  await rotate(ana.space, 16);
+  using tick = vi.spyOn(RotationShortcut.prototype, "tick");
+  tick.mockImplementation(function (this: RotationShortcut) {
+    this.request = new Uint8Array(200);
+  });
+  await expectReturn(ben, ana);
 });

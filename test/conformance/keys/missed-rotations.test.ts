@@ -190,3 +190,14 @@ it("a returning owner's slow device does not change the keys while it is still r
   expect(textsIn(ben.channel)).toEqual(["Newest"]);
   expect(ben.space.core.record.get().certificates).toHaveLength(1 + 10);
 });
+
+it("a long-absent device downloads the full history if an owner was removed after the snapshot", async () => {
+  const { ana, ben, cleo } = await benIsAway();
+  await confirm(cleo, ana);
+  const dora = ana.space.members.get().find(({ name }) => name === "Dora")!.id;
+  await ana.space.setRole(dora, "owner");
+  await untilIdle(ana.browser);
+  await ana.space.removeMember(dora);
+  await untilNewKeys(ana.space, 1 + missed + 2);
+  expect(await comeBack(ben)).toMatchObject({ hasAllEntries: true });
+});

@@ -239,8 +239,8 @@ async function roleOf(
   if (offer === undefined || isKnownToRevoked(core.membership.get(), offer)) return undefined;
   if (!history.includes("removed")) return offer.role;
   // The log's rules decide whether the invite's author had seen the removal.
-  const admission = claims.filter(
-    ({ kind }) => kind === "joined" || (kind === "introduced" && !isKnown),
+  const admission = claims.filter((claim) =>
+    claim.kind === "joined" ? claim.invite === joined : claim.kind === "introduced" && !isKnown,
   );
   const readmitted = (await core.supposing(from, [], admission)).members.get(member);
   return readmitted?.hasLeft === false ? offer.role : undefined;

@@ -165,7 +165,8 @@ export class LeaderKeys {
 
   /** The key request to broadcast while the relay accepts none of this device's keys. */
   get plea(): Uint8Array | undefined {
-    return this.#shortcut.request ?? this.#reentry.plea;
+    // The ordinary request comes first, because not every owner or relay supports the shortcut.
+    return this.#reentry.plea ?? this.#shortcut.request;
   }
 
   /**

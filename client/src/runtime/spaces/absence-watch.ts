@@ -1,4 +1,7 @@
 /** Notices that a device has missed so many key rotations that a snapshot may be the smaller download. */
+import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { parseAccessCertificate } from "@skein/shared/protocol/access.ts";
 import type { Absence } from "@skein/shared/device/snapshot/absence.ts";
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { staying } from "@skein/shared/space/epochs.ts";
@@ -7,7 +10,7 @@ import { knownCertificate, shownKeys } from "../core/key-record.ts";
 
 /** The size of an editor's grant. */
 const grantBytes = 162;
-/** A key checkpoint drops no fewer. */
+/** Replaying fewer costs little. */
 const rotationsMin = 8;
 
 /** Reports new keys before they are presented to the relay. Returns a function that stops it. */
@@ -31,9 +34,24 @@ export function watchAbsence(
     const owners = [...membership.members.values()].flatMap(({ id, role, hasLeft }) =>
       role === "owner" && !hasLeft ? [id] : [],
     );
-    if (rotations * rotationBytes >= retireBytes)
-      onAbsence({ rotations, rotationBytes, owners: new Set(owners) });
+    if (rotations * rotationBytes < retireBytes) return;
+    const certificate = lastWithdrawal(shownKeys(record).certificates, numberOf(accepted));
+    onAbsence({ rotations, rotationBytes, owners: new Set(owners), certificate });
   };
   check();
   return core.record.subscribe(check);
 }
+
+/**
+ * The newest certificate above number `after` by which someone may have lost the admin key. That
+ * takes two certificates with one content key, which a gap in the chain could hide.
+ */
+const lastWithdrawal = (chain: readonly Uint8Array[], after: number): Uint8Array | undefined =>
+  chain.findLast((bytes, at) => {
+    const [own, parent] = [
+      parseAccessCertificate(bytes),
+      parseAccessCertificate(chain[at - 1] ?? bytes),
+    ];
+    if (isMalformed(own) || isMalformed(parent)) return true;
+    return own.n > after && (own.n > parent.n + 1 || equalBytes(own.salt, parent.salt));
+  });

@@ -14,6 +14,8 @@ export interface Absence {
   readonly rotationBytes: number;
   /** The owners according to this device's own data, before any snapshot could claim others. */
   readonly owners: ReadonlySet<MemberId>;
+  /** A certificate that the snapshot must have, because one of those owners may have gone before it. */
+  readonly certificate?: Uint8Array | undefined;
   /** Whether this device needs the entries even if it has a snapshot. */
   needsEntries(): Promise<boolean>;
 }

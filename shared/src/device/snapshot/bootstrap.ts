@@ -429,7 +429,10 @@ export class SnapshotBootstrap {
     const missing = Math.max(0, ...[...this.#lists.values()].map((each) => this.#toFetch(each)));
     if (!savesDownload(absence, manifest, this.#heldTo(), missing)) return false;
     if (await absence.needsEntries()) return false;
-    return (await this.#options.parts?.prefetch(author, manifest)) === true && !this.#closed;
+    return (
+      (await this.#options.parts?.prefetch(author, manifest, absence.certificate)) === true &&
+      !this.#closed
+    );
   }
 
   #replacesUnsent(manifest: Manifest): boolean {

@@ -2,6 +2,8 @@
 import { equalBytes } from "../../bytes/bytes.ts";
 import type { DocumentId, ReplicaId } from "../../id/id.ts";
 import { knownDocument } from "../../log/known-document.ts";
+import { isMalformed } from "../../bytes/malformed.ts";
+import { decodeOperations } from "./contents.ts";
 import { essentialsOf } from "./installation.ts";
 import { type Manifest, partDigest, type Stored } from "./manifest.ts";
 import type { PendingPart } from "./pending-rows.ts";
@@ -55,8 +57,13 @@ export class PartLoader {
   }
 
   /** Downloads, verifies and stores every part. False if one is missing or invalid. */
-  async prefetch(author: ReplicaId, manifest: Manifest): Promise<boolean> {
+  async prefetch(
+    author: ReplicaId,
+    manifest: Manifest,
+    certificate?: Uint8Array,
+  ): Promise<boolean> {
     await this.#options.host.decompress?.(author, manifest);
+    if (certificate && !(await this.#hasCertificate(manifest, certificate))) return false;
     const { suite } = this.#options.keyring;
     const all = manifest.parts.flatMap((part) =>
       (part.kind === "channel" ? part.segments : [part]).map((stored) => ({ part, stored })),
@@ -75,6 +82,18 @@ export class PartLoader {
       }
     }
     return true;
+  }
+
+  /** Whether an operation begins with the certificate, which shows that the snapshot is newer. */
+  async #hasCertificate({ parts, logs }: Manifest, certificate: Uint8Array): Promise<boolean> {
+    const given = await this.fetch(
+      parts.flatMap((part) => (part.kind === "operations" ? part : [])),
+    );
+    const replicas = logs.map(({ replica }) => replica);
+    return [...(given?.values() ?? [])]
+      .map((plain) => decodeOperations(plain, replicas))
+      .flatMap((operations) => (isMalformed(operations) ? [] : operations))
+      .some(({ payload }) => equalBytes(payload.subarray(0, certificate.length), certificate));
   }
 
   async fill(part: PendingPart): Promise<boolean> {
