@@ -25,6 +25,9 @@ import {
   textsIn,
   untilMembers,
 } from "../../support/app-people.ts";
+import { encryptShortcutRequest } from "@skein/client/runtime/keys/key-requests.ts";
+import { hashOf } from "@skein/client/runtime/core/key-record.ts";
+import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { RotationShortcut } from "@skein/client/runtime/keys/rotation-shortcut.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
 import { failNextImport } from "../../support/failed-import.ts";
@@ -250,9 +253,20 @@ it("others can read a message from a long-absent device that had the newest keys
 it("a returning member syncs again although their request to skip key rotations is never answered", async () => {
   const { ana, ben } = await benGoesAway();
   await rotate(ana.space, 16);
+  const request = await encryptShortcutRequest(ben.space.core);
+  // A relay of 0.4.0 stores only replies that follow a certificate, not those addressed to a device.
+  const { device, record } = ana.space.core;
+  const hashes = record.get().certificates.map((each) => hashOf(device.suite, each));
+  const put = relay.store.putRotation.bind(relay.store);
+  relay.store.putRotation = async (tag, change) =>
+    hashes.includes(toHex(change.previous)) && put(tag, change);
+  const asking = new Set<RotationShortcut>();
+  const end = Reflect.get(RotationShortcut.prototype, "tick");
   using tick = vi.spyOn(RotationShortcut.prototype, "tick");
-  tick.mockImplementation(function (this: RotationShortcut) {
-    this.request = new Uint8Array(200);
+  tick.mockImplementation(function (this: RotationShortcut, nowMs) {
+    if (!asking.has(this)) this.request = request;
+    asking.add(this);
+    end.call(this, nowMs);
   });
   await expectReturn(ben, ana);
 });
