@@ -4,8 +4,10 @@
  * @module-tag slow
  */
 import { setTimeout as pause } from "node:timers/promises";
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import type { InviteLink } from "@skein/client/runtime/api/invites.ts";
+import { troubleWords } from "@skein/client/runtime/api/problem-text.ts";
+import { Connection } from "@skein/shared/sync/connection.ts";
 import {
   another,
   arrive,
@@ -79,6 +81,38 @@ it("readmits a device that has not heard of its removal, with its unsent message
   await expect.poll(() => textsIn(ana.channel), eventually).toEqual(["Unsent"]);
   await idle(ana, ben);
   expect([ben.space.isRemoved.get(), follower.space.isRemoved.get()]).toEqual([false, false]);
+});
+
+it("a joiner whose link ended before the join was sent is told to ask for a new link, which delivers their unsent message", async () => {
+  const [ana, cat] = await talking(world, "Ana", "Cat");
+  const link = await inviteFrom(cat.space);
+  const device = await arrive(world, "Dan");
+  await idle(ana, cat, device);
+  const dropFrames = vi.spyOn(Connection.prototype, "send").mockReturnValue();
+  onTestFinished(() => dropFrames.mockRestore());
+  const space = await joined(device.tab, link);
+  device.tab.close();
+  dropFrames.mockRestore();
+  await remove(ana, cat);
+  await idle(ana);
+
+  const dan = await another({ ...device, space });
+  await dan.channel.post("Unsent");
+  // Long enough for the owner to receive several key requests.
+  await pause(30_000);
+  const { troubles } = dan.tab.app;
+  expect(troubles.get()).toMatchObject([{ why: "new keys" }]);
+  expect(troubleWords(troubles.get()[0]!, "Club").advice).toContain(
+    "your link may have ended: ask for a new one",
+  );
+  expect(textsIn(ana.channel)).toEqual([]);
+
+  await joined(dan.tab, await inviteFrom(ana.space));
+  await expect.poll(() => textsIn(ana.channel), eventually).toEqual(["Unsent"]);
+  await idle(ana, dan);
+  expect(ana.space.members.get().map(({ name }) => name)).toEqual(["Ana", "Dan"]);
+  expect(textsIn(dan.channel)).toEqual(["Unsent"]);
+  expect(troubles.get()).toEqual([]);
 });
 
 it("a removed member can ask to rejoin through an old link that needs approval, and is back once an owner approves", async () => {

@@ -155,7 +155,7 @@ export function troubleWords(
             t("{space} has new keys that this device has not received yet", { space }),
           ),
           advice: t(
-            "They arrive when an owner’s device is online. You can keep working; your changes will be sent then.",
+            "They arrive when an owner’s device is online. If not, and you just joined, your link may have ended: ask for a new one. You can keep working.",
           ),
           weight: "calm",
           action: openSync,
