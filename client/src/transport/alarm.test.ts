@@ -90,8 +90,8 @@ it("runs overdue work on an explicit check, even if the browser throttles timers
 it("a subscriber that reschedules the alarm from its own callback is asked for its next wake-up time only once", async () => {
   const alarm = new Alarm({ now: () => Date.now() });
   let atMs = Date.now() + 100;
-  const wakeAtMs = vi.fn(() => atMs);
-  const tick = vi.fn(() => {
+  const wakeAtMs = vi.fn<() => number>(() => atMs);
+  const tick = vi.fn<() => void>(() => {
     atMs += 100;
     wakeAtMs.mockClear();
     alarm.look();
