@@ -334,7 +334,7 @@ export const rotationBytesPerSpaceMax = 8 * 1_048_576;
 /** Invites per space that are neither revoked nor used up. Far more than normal use needs. */
 export const invitesPerSpaceMax = 256;
 /** Including the others, which are remembered until `inviteMemoryMs` after they expire. */
-export const rememberedInvitesMax = 2_048;
+const rememberedInvitesMax = 2_048;
 
 export const hasRoomForInvite = (unspent: number, remembered: number): boolean =>
   unspent < invitesPerSpaceMax && remembered < rememberedInvitesMax;

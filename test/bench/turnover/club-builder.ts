@@ -117,7 +117,7 @@ export async function buildClub(
   return { folder, port, tag, link };
 }
 
-export const ownOffer = ({ board, replica }: SpaceCore) => board.notices.get(replica)?.published;
+const ownOffer = ({ board, replica }: SpaceCore) => board.notices.get(replica)?.published;
 
 /** Waits for a new key checkpoint, and counts the entries up to it. Only this device is writing. */
 async function entriesAtCheckpoint(core: SpaceCore, afterLamport: number): Promise<number> {
@@ -140,6 +140,7 @@ async function deliver(
   registers: readonly StoredRegister[] = [],
 ): Promise<void> {
   const store = await SqliteStore.open({ folder: join(folder, "relay"), onDied: () => {} });
+  if (!(store instanceof SqliteStore)) throw new Error("the relay's database cannot be opened");
   for (const command of commands) {
     const outcome = await takeRotation({ store, suite: relaySuite() }, tag, command);
     if (isRefusal(outcome)) throw new Error(outcome.words);
