@@ -47,3 +47,11 @@ it("shows “Saving” immediately, and for as long as the user keeps typing", (
     ),
   ).toEqual(["read", "saving", "saving", "saving", "saving", "saving", "sent", "delivered"]);
 });
+
+it.each([
+  ["sent", "Only on this device"],
+  ["none", "Only on this device"],
+  ["saving", "Saving"],
+] as const)("the last copy of a private note at level “%s” shows “%s”", (level, words) => {
+  expect(noteStatusLabel({ level, otherDevices: 0, seenBy: [] }, nameOf, true)?.words).toBe(words);
+});

@@ -11,11 +11,17 @@ export interface NoteStatusLabel {
   readonly words: string;
 }
 
-/** Returns undefined if the user has not edited the note. */
+/**
+ * Returns undefined if the user has not edited the note.
+ * @param isLastCopy the note is private, and the user's other devices have left its space. The relay
+ * still accepts its changes, but no device fetches them.
+ */
 export function noteStatusLabel(
   { level, seenBy }: NoteLevel,
   nameOf: (member: MemberId) => string | undefined,
+  isLastCopy = false,
 ): NoteStatusLabel | undefined {
+  if (isLastCopy && level !== "saving") return { glyph: "alert", words: t("Only on this device") };
   switch (level) {
     case "none":
       return undefined;

@@ -364,6 +364,9 @@ function SyncStatusLine({
   const textLevel = useObservable(useMemo(() => heldSteady(note.level, noteStatusRules), [note]));
   const isTitleUnsaved = useObservable(unsavedTitle)?.note === note.id;
   const isAdding = useObservable(tasksIn(note)) > 0;
+  const space = useSpace();
+  const isPrivate = useObservable(space.kind) === "private notes";
+  const isLeft = useMaybeObservable(space.isLeftElsewhere) === true;
   const level: NoteLevel =
     isTitleUnsaved || isAdding ? { ...textLevel, level: "saving" } : textLevel;
   if (useHasLinkEnded()) return null;
@@ -376,7 +379,11 @@ function SyncStatusLine({
       </p>
     );
   }
-  const shown = noteStatusLabel(level, (member) => members.find(({ id }) => id === member)?.name);
+  const shown = noteStatusLabel(
+    level,
+    (member) => members.find(({ id }) => id === member)?.name,
+    isPrivate && isLeft,
+  );
   return (
     <output className="note-level" data-testid="note-level">
       {shown !== undefined && (
