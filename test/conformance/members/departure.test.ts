@@ -210,3 +210,21 @@ it("a message left unsent when the user left the space on another device is sent
   expect(textsIn(ana.channel)).toContain("Quinces");
   expect(phone.space.isLeftElsewhere.get()).toBe(false);
 }, 120_000);
+
+it("a rejoined space reports private notes that only this device kept, until they are deleted", async () => {
+  const { ana, ben, phone, leaveAndReconnect } = await withPhone();
+  const notes = await writePrivately(phone, "Quinces");
+  await leaveAndReconnect();
+  await joined(ben.tab, await inviteFrom(ana.space));
+  await writePrivately({ ...ben, space: spaceOf(ben.tab, ana.space.tag) }, "Plums");
+  await settle();
+  expect(await exported(ben.tab)).not.toContain("Quinces");
+  const { kind, isLeftElsewhere } = spaceOf(phone.tab, notes);
+  expect([kind.get(), isLeftElsewhere.get()]).toEqual(["private notes", true]);
+  expect(phone.space.sync.get().isLeftElsewhere).toBe(true);
+
+  await phone.tab.app.leave(notes);
+  await settle();
+  expect(phone.space.sync.get().isLeftElsewhere).toBe(false);
+  expect(await exported(phone.tab)).toContain("Plums");
+}, 120_000);

@@ -43,7 +43,9 @@ export function Outbox() {
   const { app } = useAppNavigation();
   const space = useSpace();
   const outbox = useObservable(space.outbox);
-  const { sendsFiles, filesStand, waiting, hasIgnoredChanges } = useObservable(space.sync);
+  const { sendsFiles, filesStand, waiting, hasIgnoredChanges, isLeftElsewhere } = useObservable(
+    space.sync,
+  );
   const isRemoved = useObservable(space.isRemoved);
   const storage = useObservable(app.storage);
   const caution = storageCaution(storage);
@@ -72,7 +74,7 @@ export function Outbox() {
         </p>
       )}
       {outbox.length === 0 ? (
-        <p className="panel-quiet" hidden={hasIgnoredChanges || isRemoved}>
+        <p className="panel-quiet" hidden={hasIgnoredChanges || isRemoved || isLeftElsewhere}>
           {sendsFiles
             ? t("All changes are sent. Some files are still waiting to upload.")
             : t("Nothing is waiting. All your changes have been sent.")}

@@ -48,6 +48,7 @@ describe("the sync indicator", () => {
     ["Offline, 1 change saved on this device", { network: { kind: "off" }, waiting: 1 }],
     ["Offline, nothing waiting", { network: { kind: "off" } }],
     ["Connected, nobody else online", {}],
+    ["Needs attention: changes cannot be sent", { isLeftElsewhere: true }],
     ["Needs attention: changes not accepted", { hasIgnoredChanges: true, devicesOnline: 1 }],
     ["Reconnecting, next try in 8\u00A0s", { network: retrying }],
     ["Connecting", { network: { kind: "connecting", relay } }],

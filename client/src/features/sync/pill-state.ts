@@ -23,7 +23,9 @@ export function pillState(
     SyncState,
     "network" | "waiting" | "missing" | "equal" | "devicesOnline" | "devicesDirect" | "coming"
   > &
-    Partial<Pick<SyncState, "filesStand" | "mayOnlyRead" | "hasIgnoredChanges">>,
+    Partial<
+      Pick<SyncState, "filesStand" | "mayOnlyRead" | "hasIgnoredChanges" | "isLeftElsewhere">
+    >,
   troubles: readonly Trouble[],
   /** The browser's `navigator.onLine` state. */
   online: boolean,
@@ -46,7 +48,8 @@ export function pillState(
     const retryAtMs = network.kind === "waiting" ? network.retryAtMs : undefined;
     return { kind: "retrying", retryAtMs, waiting };
   }
-  if (sync.mayOnlyRead === true) return { kind: "trouble", what: t("changes cannot be sent") };
+  if (sync.mayOnlyRead || sync.isLeftElsewhere)
+    return { kind: "trouble", what: t("changes cannot be sent") };
   if (sync.hasIgnoredChanges === true) return { kind: "trouble", what: t("changes not accepted") };
   // A stalled file is an error rather than "syncing", unless it only lacks a connection.
   if (sync.filesStand !== undefined && sync.filesStand !== "offline") {

@@ -89,6 +89,8 @@ export interface SyncState {
   readonly mayOnlyRead: boolean;
   /** Others ignore entries that were sent, because an owner concurrently made the user a reader. */
   readonly hasIgnoredChanges?: boolean;
+  /** Private notes or a conversation that the user left on another device have changes only here. */
+  readonly isLeftElsewhere?: boolean;
   /** The number of known entries that have not been received or applied yet. */
   readonly missing: number;
   /** The digests match those of the relay, or of every connected peer. */

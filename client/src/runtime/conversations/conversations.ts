@@ -149,15 +149,16 @@ export class Conversations {
    */
   sync(own: Observable<SyncState>): Observable<SyncState> {
     return derived(
-      [own, each(this.#all, syncOf)],
-      (state, all) => {
+      [own, each(this.#all, syncOf), each(this.#all, ({ core }) => core.record)],
+      (state, all, records) => {
         const inner = all.filter((one) => one !== undefined);
         const waiting = inner.reduce((sum, one) => sum + one.waiting, state.waiting);
         const missing = inner.reduce((sum, one) => sum + one.missing, state.missing);
         const sendsFiles = state.sendsFiles || inner.some((one) => one.sendsFiles);
         const filesStand = state.filesStand ?? inner.find((one) => one.filesStand)?.filesStand;
         const equal = state.equal && waiting === 0;
-        return { ...state, waiting, missing, sendsFiles, filesStand, equal };
+        const isLeftElsewhere = records.some((one) => one.isLeftElsewhere);
+        return { ...state, waiting, missing, sendsFiles, filesStand, equal, isLeftElsewhere };
       },
       sameValue,
     );
