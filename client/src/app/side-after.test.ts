@@ -11,7 +11,7 @@ it.each([
   [{ kind: "files", channel: "c" }, ["note", "channel"]],
   [{ kind: "members" }, ["note", "channel", "space"]],
 ])(
-  "the side panel %j stays open only when the user goes to one of the pages %j, and on a phone it always closes",
+  "the side panel %j stays open only on navigating to the pages %j, and always closes on a phone",
   (side, kinds) => {
     const kept = (isSheet: boolean) =>
       places.filter((to) => sideAfter(side as Side, to, isSheet)).map(({ kind }) => kind);

@@ -3,7 +3,7 @@ import { Prng } from "@skein/shared/simulated/prng.ts";
 import { crewTabs, TabCrew } from "./tab-crew.ts";
 import { type LabTabMessage, labChannelName } from "./tab-commands.ts";
 
-it("a sync demo tab that was still loading when the demo ended is told to close once it has loaded", async () => {
+it("a browser tab opened by the sync demo is told to close if it finishes loading after the demo has ended", async () => {
   const crew = new TabCrew({ dice: new Prng(1), now: () => 0, open: () => true });
   const tab = new BroadcastChannel(labChannelName);
   onTestFinished(() => {

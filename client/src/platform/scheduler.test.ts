@@ -66,7 +66,7 @@ it("polls until the condition holds or the limit is reached", async () => {
   expect([await met, await unmet, runs]).toEqual([true, false, [0, 10, 20, 30]]);
 });
 
-it("repeated requests for a task are combined, it never runs twice at once, and it is listed as pending until done", async () => {
+it("a debounced task merges repeated requests, never runs twice at once, and is pending until it finishes", async () => {
   const work = async () => (record(), void (await scheduler.sleep(100)));
   const task = scheduler.coalesce(10, work, "index");
   for (const _ of [0, 5, 10, 15]) {

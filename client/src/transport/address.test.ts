@@ -30,7 +30,7 @@ it("derives the socket and invite URLs from the relay origin", () => {
   expect([relayName(plain), relayName(secure)]).toEqual(["a:1", "b"]);
 });
 
-it("the socket URL carries only the first four characters of the device's lowest space id, for the load balancer", () => {
+it("the WebSocket URL carries a load-balancing hint of only four characters, taken from the device's lowest space id", () => {
   const relay = relayOrigin("https://b");
   if (relay === undefined) throw new Error("a relay");
   const [one, two, three] = ["ab", "cd", "ef"].map((byte) => spaceTag(fromHex(byte.repeat(16))));

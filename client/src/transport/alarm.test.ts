@@ -87,7 +87,7 @@ it("runs overdue work on an explicit check, even if the browser throttles timers
   alarm.close();
 });
 
-it("a subscriber that reschedules the alarm from its own callback is asked for its next wake-up time only once", async () => {
+it("rescheduling the alarm from a subscriber's callback reads that subscriber's next deadline only once", async () => {
   const alarm = new Alarm({ now: () => Date.now() });
   let atMs = Date.now() + 100;
   const wakeAtMs = vi.fn<() => number>(() => atMs);

@@ -91,7 +91,7 @@ describe("the relay heartbeat monitor", () => {
     expect(pass(60_000)).toBe(0);
   });
 
-  it("raises three alarms in the first two seconds of silence, then fewer and fewer, and none once a heartbeat arrives", () => {
+  it("raises three alarms in the first two seconds of silence, then backs off, and stops when a heartbeat arrives", () => {
     const { pulse, pass } = newPulse();
     pulse.said(entry());
     expect(pass(2_000)).toBe(3);
@@ -128,7 +128,7 @@ describe("the relay heartbeat monitor", () => {
     expect(pass(openingMs + 2 * limits.beatAfterMs)).toBe(1);
   });
 
-  it("keeps its silence timer running through 500 small writes that the relay confirms", () => {
+  it("keeps a timeout scheduled throughout 500 small writes that are each followed by a heartbeat", () => {
     const { pulse, pass } = newPulse();
     for (let each = 0; each < 500; each++) {
       const onRead = pulse.said(entry());

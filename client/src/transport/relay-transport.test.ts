@@ -279,7 +279,7 @@ describe("the relay transport", () => {
     transport.close();
   });
 
-  it("closes the socket when the relay refuses its only space, and retries that space once a second space opens a socket", async () => {
+  it("closes the socket when the relay refuses its only space, and retries that space when another space connects", async () => {
     const relays: Relays = new Map<string, Script>([["one.test", () => codes.unknownSpace]]);
     const { transport, sockets, open } = transportTo(relays);
     const [first, second] = [tagOf("aa"), tagOf("bb")];

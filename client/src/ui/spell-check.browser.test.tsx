@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { TextField } from "./field.tsx";
 import { setSpellCheck, watchSpellCheck } from "./spell-check.ts";
 
-it("switches spell checking for all text, and never checks secrets", async () => {
+it("the spell check setting applies to all text fields, except that secrets are never checked", async () => {
   const host = document.body.appendChild(document.createElement("div"));
   const root = createRoot(host);
   onTestFinished(() => root.unmount());

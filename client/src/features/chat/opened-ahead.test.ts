@@ -19,7 +19,7 @@ function newChannel() {
   return { close, channel: { id, close } as unknown as OpenChannel };
 }
 
-it("a channel loaded in advance at startup is handed out once, and never in place of another channel", async () => {
+it("a channel preloaded at startup is returned only to the first caller that asks for that channel", async () => {
   const { channel, close } = newChannel();
   await openAhead(appThatOpens(Promise.resolve(channel)), path);
   expect(takeAhead("00" as DocumentId)).toBeUndefined();

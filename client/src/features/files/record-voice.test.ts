@@ -49,7 +49,7 @@ it("keeps the screen on while recording, also after the page was hidden", async 
 it.each([
   ["missing", undefined],
   ["refused", () => Promise.reject(new DOMException("Low battery", "NotAllowedError"))],
-])("records when the wake lock is %s", async (_, request) => {
+])("voice recording works when the screen wake lock is %s", async (_, request) => {
   const finish = await record(request);
   expect(await (await finish())?.text()).toBe("sound");
 });

@@ -6,7 +6,7 @@ import { TypedAhead } from "./typed-ahead.tsx";
 
 const nothing = () => {};
 
-it("a field that collects keystrokes while search loads takes the focus from an open dialog once, not in an endless loop", async () => {
+it("opening search over a dialog moves the focus to the search placeholder field once, without a focus loop", async () => {
   const place = document.body.appendChild(document.createElement("div"));
   const root = createRoot(place);
   const draw = (isFinding: boolean) =>

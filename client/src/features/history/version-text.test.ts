@@ -22,7 +22,7 @@ it("formats a version's time range without repeating shared parts", () => {
   expect(versionTimeText(named, nowMs)).toBe(`Yesterday, ${clockTime(at(22, 9))}`);
 });
 
-it("a note version of unknown date that came from another device gets a label such as “As first synced to Ana’s device”", () => {
+it("an undated note version received from another device is labelled with that device, as in “As first synced to Ana’s device”", () => {
   const span = (toldBy: NoteVersion["toldBy"]) =>
     versionTimeText({ fromMs: undefined, toMs: nowMs, name: undefined, toldBy }, nowMs);
   expect(span("own")).toBe("As first synced to another device of yours");

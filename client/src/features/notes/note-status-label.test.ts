@@ -52,6 +52,11 @@ it.each([
   ["sent", "Only on this device"],
   ["none", "Only on this device"],
   ["saving", "Saving"],
-] as const)("the last copy of a private note at level “%s” shows “%s”", (level, words) => {
-  expect(noteStatusLabel({ level, otherDevices: 0, seenBy: [] }, nameOf, true)?.words).toBe(words);
-});
+] as const)(
+  "a private note that no other device syncs any more, with the save status “%s”, is labelled “%s”",
+  (level, words) => {
+    expect(noteStatusLabel({ level, otherDevices: 0, seenBy: [] }, nameOf, true)?.words).toBe(
+      words,
+    );
+  },
+);

@@ -101,7 +101,7 @@ it("the identity reset dialog says that the user is the only member only after t
   await expect.element(onlyMember).toBeVisible();
 });
 
-it("warns that messages have not reached someone while the member list is still empty, but not once it shows they have left", () => {
+it("the warning that messages have not reached a member shows before the member list loads, but not if the list lacks that member", () => {
   const [ana, ben] = ["ana" as MemberId, "ben" as MemberId];
   const conversations = [{ others: [{ id: ana, name: "Ana" }], awaited: [ana] }];
   expect(pendingMembersWarning(conversations, [])).toContain("not reached Ana");

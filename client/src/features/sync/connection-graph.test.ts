@@ -54,7 +54,7 @@ describe("the connection graph's edges", () => {
     ]);
   });
 
-  it("omit a connection that another device claims to have with this one, if this device does not see it", () => {
+  it("omit a connection to this device that only the other device reports", () => {
     expect(linesOf(people("Ana", "Ben"), [says(0), says(1, undefined, { 0: 5 })])).toEqual([]);
   });
 

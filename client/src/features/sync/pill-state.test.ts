@@ -154,14 +154,11 @@ it.each<[string, Partial<SyncState>, Partial<SyncState>, string]>([
     "Syncing, 1 left",
   ],
   ["a write happens with nobody else online", {}, { waiting: 1 }, "Connected, nobody else online"],
-])(
-  "the sync indicator shows or drops “nobody else online” correctly and without delay when %s",
-  (_, before, after, expected) => {
-    const [was, is] = [before, after].map((sync) => pillState({ ...still, ...sync }, [], true));
-    const shown = steady(steady(undefined, was!, now, pillRules), is!, now + 1, pillRules);
-    expect(pillText(shown.shown, now)).toBe(expected);
-  },
-);
+])("the sync indicator updates its text immediately when %s", (_, before, after, expected) => {
+  const [was, is] = [before, after].map((sync) => pillState({ ...still, ...sync }, [], true));
+  const shown = steady(steady(undefined, was!, now, pillRules), is!, now + 1, pillRules);
+  expect(pillText(shown.shown, now)).toBe(expected);
+});
 
 it("the sync indicator does not switch from “Syncing” to “Up to date” the instant that the last change has synced", () => {
   const syncing = (left: number): PillState => ({ kind: "syncing", left, devices: 1 });

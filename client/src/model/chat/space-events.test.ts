@@ -8,7 +8,7 @@ it.each([
   [false, ["first: 1", "after 3: 3,4", "after 7: 9"]],
   [true, ["first: 1", "after 3: 3,4"]],
 ])(
-  "notices about the space appear between messages, and after the last loaded one only if it is the newest (has newer: %s)",
+  "system notices are placed between messages, and after the last one only if no newer messages exist (newer exist: %s)",
   (hasNewer, expected) => {
     const placed = [...placeEvents(events, messages, hasNewer)];
     expect(

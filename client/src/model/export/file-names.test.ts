@@ -7,6 +7,6 @@ test.each([
   ["COM²", "COM²_"],
   ["Aux cable", "Aux cable"],
   [`${"x".repeat(53)}.. and more`, "x".repeat(53)],
-])("%s gets a name that is valid on Windows", (title, name) => {
+])("the note title %s is exported under a file name that is valid on Windows", (title, name) => {
   expect(fileNames()(title)).toBe(name);
 });

@@ -34,6 +34,6 @@ it("splits an editing session that lasts hours, or when a clock jumps back", () 
   expect(cut("A100 A101 A50 A51")).toBe("A100-101 A50-51");
 });
 
-it("a note's history starts a new version at the first edit that the user has not seen yet", () => {
+it("a note's version history starts a new version at the first edit that the user has not read", () => {
   expect(cut("A0 A1 A2! A3!")).toBe("A0-1 A2-3");
 });

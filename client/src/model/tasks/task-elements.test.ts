@@ -89,7 +89,7 @@ it.each([
   ["Sow [due:: 1/2/27]", "2027-04-01", "Sow [due:: 2027-04-01]"],
   ["Sow 📅 2027-03-05 early 📅 2027-03-06", undefined, "Sow early"],
 ])(
-  "setting the due date of the task %j to %s rewrites its text without raising the note's format version",
+  "setting the due date of the task %j to %s rewrites its text and keeps the note at schema version 1",
   (before, day, after) => {
     const { doc, setDue, markdown } = note(`- [ ] ${before}`);
     setDue(day);

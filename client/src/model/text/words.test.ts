@@ -6,12 +6,12 @@ describe("search tokens", () => {
     expect(termsOf("Café, CRÈME! 2nd")).toEqual(["cafe", "creme", "2nd"]);
   });
 
-  it("of ASCII text do not change when an accented word is added after it", () => {
+  it("are the same for ASCII text whether or not a non-ASCII word follows it", () => {
     const text = `It's #A_1, x-y ${"Long".repeat(20)}`;
     expect([...termsOf(text), "e"]).toEqual(termsOf(`${text} é`));
   });
 
-  it("indexed for hyphenated words and numbers do not change when an accented word is added before them", () => {
+  it("are the same for hyphenated words and numbers whether or not a non-ASCII word precedes them", () => {
     const text = `It's a-B--c 1,000.5, 2. x.y z- ${"Long-".repeat(20)}`;
     expect(["e", ...indexedTermsOf(text)]).toEqual(indexedTermsOf(`é ${text}`));
   });

@@ -37,7 +37,7 @@ it.each([
   ["[`](https://a.b) [[Old]] `", "[`](https://a.b) [Old](note:4444444444444444) `"],
   ["> *[[Old]] `[[Old]]`*", "> *[Old](note:4444444444444444) `[[Old]]`*"],
   ["[[Nothing]] and [[", "[[Nothing]] and [["],
-])("stores the note links in %j as %j", (text, said) => {
+])("the [[note links]] in the message %j are stored by note id, as %j", (text, said) => {
   expect(toStoredNoteLinks(text, notes)).toBe(said);
 });
 
@@ -63,7 +63,7 @@ it("links to notes in a message can be replaced by their plain text, or pointed 
   expect(remapNoteLinks(text, ids)).toBe("[A](note:3333333333333333), [B](note:2222222222222222)");
 });
 
-it("suggests each title once, and omits trashed notes", () => {
+it("link autocomplete suggests each note title once, and omits trashed notes", () => {
   expect(titlesOf(notes)).toEqual(["Plans", "Beds new"]);
 });
 

@@ -251,7 +251,7 @@ describe("unsupported content in a note's published copy for external editors", 
     expect(inNote.content).toEqual([link({ href })]);
   });
 
-  it("is not deleted from the note by an external edit elsewhere, if it came from the note in the first place", () => {
+  it("that the note itself contains stays in the note when an external editor changes another block", () => {
     const newer = block("whiteboard", { form: 2 });
     const { inNote, inRoom, bridge } = pair(p("one"), newer, block("bulletList", {}));
     inRoom.put([p("one, changed"), ...inRoom.content.slice(1)], "typed");

@@ -41,7 +41,7 @@ it.each([
   ["newer", ["m5", "m8"]],
   ["newest", ["m4"]],
 ] as const)(
-  "omits a message that was removed while %s messages were loading",
+  "a channel omits a message that was removed while %s messages were loading",
   async (way, left) => {
     const { pages, texts } = paging((_, reads) => {
       for (const time of [2, 6]) reads.remove(message(time).id);

@@ -30,7 +30,7 @@ describe("the part of a channel held in memory", () => {
     expect(texts(window)).toEqual(["m1", "m2", "m3", "m4"]);
   });
 
-  it("drops its newest messages when messages before them turn out to be missing, so that it has no gap (invariant 2)", () => {
+  it("drops the messages after a gap in the history, so that the loaded messages are consecutive (invariant 2)", () => {
     const after = (newest: ReturnType<typeof page>, holeTo?: OrderKey) => {
       const window = new ChannelWindow();
       window.prepend(page(1, 2, false));

@@ -3,7 +3,7 @@ import { type DocumentId, documentId, type ReplicaId } from "@skein/shared/id/id
 import type { ShownContent } from "@skein/shared/gossip/whisper-content.ts";
 import { StateComparison } from "./state-comparison.ts";
 
-it("a tab told to continue a check that devices have the same content, which it did not start, asks the other device", () => {
+it("resuming a content comparison between devices that this tab did not start sends a request to the other device", () => {
   const asked: ReplicaId[] = [];
   const ben = "ben" as ReplicaId;
   const comparison = new StateComparison({
@@ -20,7 +20,7 @@ it("a tab told to continue a check that devices have the same content, which it 
   expect(comparison.facts?.isOver).toBe(false);
 });
 
-it("two devices' content is reported as the same when an outdated answer and a current one arrive together", async () => {
+it("a content comparison reports a match when the other device's outdated and current responses arrive together", async () => {
   const ben = "ben" as ReplicaId;
   const document: DocumentId = documentId(new Uint8Array(8).fill(7));
   const digest = new Uint8Array(16).fill(9);

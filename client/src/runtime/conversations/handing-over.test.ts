@@ -52,7 +52,7 @@ function handing(cores: readonly SpaceCore[], agree: () => Promise<undefined>) {
   return new HandingOver(host);
 }
 
-it("when a member sends keys for a private conversation 300 times in a minute, fewer than 30 decryptions are tried", async () => {
+it("a device that is sent a conversation's keys 300 times in a minute attempts fewer than 30 decryptions", async () => {
   const { core, handOver } = space("01");
   const agree = vi.fn<() => Promise<undefined>>(async () => undefined);
   const over = handing([core], agree);

@@ -23,7 +23,7 @@ async function over(...promises: readonly (Promise<void> | undefined)[]) {
   return done;
 }
 
-it("when incoming messages are shown before being saved, marking one as read waits for its save, and sending waits for all", async () => {
+it("a read receipt waits until that incoming message is saved, and a new post waits until all incoming messages are saved", async () => {
   const arrivals = new Arrivals(() => {});
   expect(arrivals.untilSeen()).toBeUndefined();
   arrivals.came(entry(ana, 5));
@@ -47,7 +47,7 @@ it("when incoming messages are shown before being saved, marking one as read wai
   expect(await over(...waiting)).toEqual([true, true, true]);
 });
 
-it("when incoming messages are slow to save, sending goes ahead after a second, but marking one as read keeps waiting", async () => {
+it("a new post waits at most a second for incoming messages to be saved, but a read receipt keeps waiting", async () => {
   let late = 0;
   const arrivals = new Arrivals(() => late++);
   arrivals.came(entry(ana, 5));
@@ -67,7 +67,7 @@ it("when incoming messages are slow to save, sending goes ahead after a second, 
   expect(arrivals.untilSeen()).toBeUndefined();
 });
 
-it("an incoming change shown before being saved is withdrawn if it is rejected or a different one is saved in its place", () => {
+it("an incoming change that is displayed before it is saved is withdrawn if it is dropped or a conflicting one is saved", () => {
   const arrivals = new Arrivals(() => {});
   const [shown, other] = [entry(ana, 5, 1), entry(ana, 5, 2)];
   arrivals.came(shown);

@@ -60,7 +60,7 @@ describe("rotated keys that the relay has not accepted yet", () => {
   });
 });
 
-it("an encryption key that is added a second time becomes the newest in the list, unless it is the space's first key", () => {
+it("adding an encryption key again moves it to the end of the key list, except the space's initial key, which stays first", () => {
   const many = withContentKeys(founded, [bytes(1), bytes(2)]);
   expect(values(withContentKeys(many, [bytes(1)]).contentKeys)).toEqual([0, 2, 1]);
   expect(values(withContentKeys(many, [bytes(0), bytes(2)]).contentKeys)).toEqual([0, 1, 2]);

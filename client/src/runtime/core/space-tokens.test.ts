@@ -46,7 +46,7 @@ function desk(kept: DeviceSettings = { offline: false }) {
   return { world, tokens: new SpaceTokens(options as unknown as SpaceTokensOptions) };
 }
 
-it("when a relay demands an access token, the status stays “connecting” until the device finds that it has none saved", async () => {
+it("when a relay requires an access token, the status shows “connecting” until the lookup for a saved token has found none", async () => {
   const { world, tokens } = desk();
   expect(tokens.seen(garden, refused)).toEqual({ kind: "connecting", relay: "relay.example" });
   await vi.waitFor(() => expect(world.changes).toBe(1));
@@ -92,7 +92,7 @@ it("if sending a saved access token to the relay fails, the status is “refused
   await vi.waitFor(() => expect(world.connects).toBe(1));
 });
 
-it("access token handling leaves the connection states “connected” and “over quota” unchanged", () => {
+it("the statuses “connected” and “over quota” are not mistaken for a missing access token", () => {
   const { tokens } = desk();
   const full = { ...refused, code: codes.quota };
   expect(tokens.seen(garden, full)).toBe(full);

@@ -108,7 +108,7 @@ async function givenOfAside(
   return { keys, before: before.contentKey, aside: aside.contentKey };
 }
 
-it("a member who asks for missing keys is not given the key that an owner made to remove them, though that removal was ignored", async () => {
+it("a key created to exclude a member is not sent to that member on request, even if their removal was invalid", async () => {
   for (const [hadByRelays, isLevel] of [
     [false, true],
     [true, false],
@@ -118,7 +118,7 @@ it("a member who asks for missing keys is not given the key that an owner made t
   }
 });
 
-it("once synced, a device shares the key from an ignored member removal if it targeted someone else or came from a non-owner", async () => {
+it("once in sync, a device sends a member the key created for an invalid removal of someone else or by a non-owner", async () => {
   for (const removal of [
     { by: "owner", of: cleos },
     { by: "editor", of: dans },
@@ -130,7 +130,7 @@ it("once synced, a device shares the key from an ignored member removal if it ta
   }
 });
 
-it("once synced, a device shares the key from an ignored member removal if the relay had already switched to that key", async () => {
+it("once in sync, a device sends a member the key created for their invalid removal if the relay already uses that key", async () => {
   const { keys, before, aside } = await givenOfAside(true, true);
   expect(keys).toEqual(concatBytes(before, aside));
 });
@@ -152,7 +152,7 @@ it("a device stops waiting for missing decryption keys after a minute, even if a
   expect(lacking.isOver).toBe(true);
 });
 
-it("a device that gave up waiting for the key to one device's changes still waits for the key to another's", async () => {
+it("timing out on one missing decryption key does not stop a device from waiting for another", async () => {
   let nowMs = 0;
   const record = { get: () => ({ certificates: [], contentKeys: [] }) };
   const core = {
@@ -202,7 +202,7 @@ it("a device that cannot decrypt 150 logs requests the keys of all of them, at m
   expect(asked.size).toBe(150);
 });
 
-it("a device stores a key that it was missing to read someone's changes, but keeps encrypting with its current key", async () => {
+it("a device that receives a missing decryption key stores it, but keeps encrypting with its current key", async () => {
   const agreement = await suite.newAgreementPair();
   const own = dice.bytes(32);
   let record = { contentKeys: [space.contentKey] } as unknown as SpaceRecord;

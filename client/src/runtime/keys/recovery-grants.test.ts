@@ -8,7 +8,7 @@ it.each([
   { role: "editor", granted: undefined, hasLeft: false, expected: [] },
   { role: "editor", granted: "editor", hasLeft: true, expected: [] },
 ])(
-  "a member's recovery words get access to new keys only if the member has not left and their device got those keys: %o",
+  "new keys are encrypted for a member's account recovery only if they are still a member and their device got the keys: %o",
   ({ role, granted, hasLeft, expected }) => {
     const member = { id: "ana", keys: {}, role, hasLeft, replicas: [{ device: "phone" }] };
     const recipients = recoveryRecipients(

@@ -6,7 +6,7 @@ vi.mock("./key-requests.ts", () => ({
   encryptKeyRequest: () => Promise.resolve(Uint8Array.of(1)),
 }));
 
-it("when the relay refuses a device's old keys and then its newer keys, the device handles the second refusal without delay", async () => {
+it("a device handles a second authentication failure at the relay without delay if it has tried newer keys since the first", async () => {
   const refusal = { kind: "refused", relay: "", code: codes.unproven, reason: "keys have changed" };
   let now = 0;
   const onAccess = vi.fn<() => void>();

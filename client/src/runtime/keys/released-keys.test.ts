@@ -62,7 +62,7 @@ async function isReleased({
   return releasedKeys(core, new Epochs(suite), eve, [withheld.contentKey]).length > 0;
 }
 
-it("a member whose removal was overruled is given the key made to exclude them, to read a later change of members", async () => {
+it("a member whose removal was invalid gets the key created to exclude them if they need it to read a later membership change", async () => {
   expect(await isReleased({})).toBe(true);
 });
 
@@ -73,7 +73,7 @@ it.each([
   ["no other rotation has replaced it", { rival: "none" }],
   ["the other rotation has not reached the relay", { rival: "undelivered" }],
 ])(
-  "a member whose removal did not take effect is still denied the key made to exclude them when %s",
+  "a member whose removal was invalid does not get the key created to exclude them when %s",
   async (_, options) => {
     expect(await isReleased(options)).toBe(false);
   },

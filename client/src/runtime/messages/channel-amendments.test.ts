@@ -27,7 +27,7 @@ function filesOf(seq: number, count: number): PlacedFile[] {
   });
 }
 
-it("forgets the attachments of messages that are older than the loaded part of the channel", () => {
+it("a channel evicts from memory the attachments of messages older than those loaded", () => {
   const core = { ...unrestricted, signerOf: (log: ReplicaId) => log } as unknown as SpaceCore;
   const amendments = new ChannelAmendments(core, "00000000000000c1" as DocumentId);
   amendments.addFiles([...filesOf(1, 1), ...filesOf(9, 1)]);
@@ -45,7 +45,7 @@ it("a message that replaces a removed one with the same id does not inherit its 
   expect(amendments.filesOf({ id: idOf(1), lamport: 1 })).toHaveLength(2);
 });
 
-it("caps a received message's attachments at the sending limit", () => {
+it("a received message with too many attachments is truncated to ten", () => {
   const amendments = new ChannelAmendments({} as SpaceCore, "00000000000000c1" as DocumentId);
   amendments.addFiles(filesOf(1, 200));
   expect(amendments.filesOf({ id: idOf(1), lamport: 1 })).toHaveLength(10);

@@ -229,7 +229,7 @@ const forgetVersions = (desk: Desk): Promise<void> =>
     tx.deleteRange(stores.versions, [space], [`${space}\0`]);
   });
 
-it("receives a note's earlier versions and authors from another device", async () => {
+it("a note's history gains earlier versions and their authors when another device shares them", async () => {
   const desk = new Desk();
   const [ana, ben] = [await Writer.at(desk, 1), await Writer.at(desk, 2)];
   await ana.edit((content) => content.push([line("Carrots and beans")]));

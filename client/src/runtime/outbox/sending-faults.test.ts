@@ -31,7 +31,7 @@ it("a temporary network error is not a send failure", () => {
   }
 });
 
-it("sending counts as failed when the relay refuses, or from the first of this device's unsent changes that is corrupted", () => {
+it("sending is reported as failed if the relay refuses the device or one of the device's own unsent changes is corrupted", () => {
   const refusal: Network = { kind: "refused", relay, code: 4403, reason: "" };
   expect(faultsWith(refusal).refused).toEqual({ kind: "refused", code: 4403, relay });
   const hole = { first: 7, last: 8, applied: true };

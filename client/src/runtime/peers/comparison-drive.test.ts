@@ -14,7 +14,7 @@ const comparison = (atMs: number, isOver: boolean): Comparison => ({
   notAsked: 0,
 });
 
-it("a new check that devices have the same content is polled until it ends, even while the last check's result is shown", () => {
+it("a new content comparison between devices is polled until it finishes, even while the previous result is displayed", () => {
   const shown = new Cell<Comparison | undefined>(comparison(1, true));
   const asked: boolean[] = [];
   driveComparison(shown, true, (isNew) => asked.push(isNew));

@@ -82,7 +82,7 @@ it("tells each asking device about this device's connections at most once a seco
   expect(said).toHaveLength(3);
 });
 
-it("of 40 devices, eleven are asked who they are connected to: directly connected ones first, then others in id order", () => {
+it("a device asks only 11 of 40 devices for their connection lists, starting with those directly connected to it", () => {
   const all = Array.from({ length: 40 }, (_, at) => replica(at + 100));
   const asked = devicesToAsk(replica(130), all, new Set([replica(105), replica(138)]));
   const rest = [131, 132, 133, 134, 135, 136, 137, 139, 100];

@@ -14,7 +14,7 @@ const holes = new Map([
 ]);
 const applied = new Map([[ana, 8]]);
 
-test("gaps in a device's stored changes are reported once, after three seconds, saying whether the lost changes were applied", () => {
+test("lost log entries are reported once, after three seconds, along with whether they had already been applied", () => {
   const watch = new HoleWatch();
   watch.saw(ana, true, 1_000);
   watch.saw(ana, true, 2_000);

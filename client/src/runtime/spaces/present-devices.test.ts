@@ -10,7 +10,7 @@ it.each([
   ["an owner's revoked device", 0, { isRevoked: true }],
   ["an offline owner", 0, { presence: "offline" }],
 ])(
-  "when the only other participant is %s, this device gives %i others the first chance to replace the encryption keys",
+  "when the only other device belongs to %s, this device lets %i other devices try to rotate the keys before it does",
   (_name, turns, change) => {
     const owner = { role: "owner", hasLeft: false, isRevoked: false, presence: "online" };
     const { role, hasLeft, isRevoked, presence } = { ...owner, ...change };

@@ -39,7 +39,7 @@ it("finds each author's text ranges across formatting marks and non-text nodes",
   ]);
 });
 
-it("text is not coloured by author while the record of who wrote what is longer or shorter than the text", () => {
+it("author highlighting is skipped when the authorship data does not match the length of the text", () => {
   expect(passagesOf(doc, [[21, ana]])).toBeUndefined();
   expect(passagesOf(doc, [[23, ana]])).toBeUndefined();
 });

@@ -229,7 +229,7 @@ it("no text is doubled when two people split a line at the same place while a th
   expect((await atRest(all)).join("")).toBe("aa bb cc ");
 });
 
-it("text is not deleted as a duplicate when another device falsely claims that splitting a line copied it", async () => {
+it("a line's text is kept when another device falsely marks it as a duplicate left by a line split", async () => {
   const all = three("aa bb cc ");
   const [p, q] = all;
   p.type(0, 0, "aa bb cc ");

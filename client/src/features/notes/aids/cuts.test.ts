@@ -6,7 +6,7 @@ const piece = (from: number, clock: number, to: number, copy: number, length = 3
   copy: { client: to, clock: copy },
 });
 
-it("the record of which characters moved when a line was split decodes as it was encoded, and is ignored if malformed", () => {
+it("the list of characters moved by a line split round-trips through its encoding, and is ignored if malformed", () => {
   const cut = [piece(1, 10, 7, 0), piece(2, 5, 7, 3, 1)];
   const many = Array.from({ length: 2_500 }, (_, at) =>
     piece(1, 20 * at, 7, 30 * at, 1 + (at % 29)),

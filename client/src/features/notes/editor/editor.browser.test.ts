@@ -382,7 +382,7 @@ describe("typing", () => {
     expect(prose(at).textContent).toBe("theirslater theirs");
   });
 
-  it("in a paragraph does not delete an invisible empty list that follows it", async () => {
+  it("at the end of a paragraph does not delete a hidden empty list that follows the paragraph", async () => {
     const at = bench((content) => {
       content.push([paragraph("words"), node("bulletList", {}), paragraph("more")]);
     });
@@ -487,7 +487,7 @@ describe("blocks", () => {
     expect(at.written()).toEqual([]);
   });
 
-  it("that are collapsible do not steal the focus from a field that is focused just after they are expanded", async () => {
+  it("leave the focus in another field if it is focused just after a collapsible block is expanded", async () => {
     const at = bench((content) => {
       const summary = node("detailsSummary", {}, text("Last year"));
       content.push([node("details", {}, summary, node("detailsContent", {}, paragraph("Leeks")))]);
@@ -830,7 +830,7 @@ describe("remote edits", () => {
   });
 });
 
-describe("pasting large or small content", () => {
+describe("pasted content", () => {
   function paste(at: Bench, data: Record<string, string>): void {
     const clipboardData = new DataTransfer();
     for (const [type, value] of Object.entries(data)) clipboardData.setData(type, value);
