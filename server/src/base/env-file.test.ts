@@ -86,7 +86,7 @@ test.each([
   },
 );
 
-test("under systemd, a malformed line that sets the space token is still reported as an error", () => {
+test("under systemd, a malformed SKEIN_SPACE_TOKEN line in the env file is still reported as an error", () => {
   expect(loadWithWarnings("A=a\\\nb\nSKEIN_SPACE_TOKEN: secret", {}, true).problems).toEqual([
     `${file}, line 3: expected NAME=value.`,
   ]);

@@ -54,7 +54,7 @@ it.each([
 });
 
 it.each(["localhost:8443", "nas.local", "nas", "nas.home.arpa", "192.168.1.2", "[fd00::1]"])(
-  "prefers a public contact address for push services to the local host %s, and warns if there is none",
+  "the Web Push contact address prefers a public origin to the local host %s, with a warning if there is none",
   (host) => {
     const [local, contact] = [`https://${host}`, "https://skein.example"];
     const accepted = { config: { push: { contact } }, warnings: [] };

@@ -70,7 +70,7 @@ describe("packet loss detection", () => {
     expect(all([repeated], new GapDetector(5_000), 10_000)).toEqual([false]);
   });
 
-  test("reports a loss when the sender says that it dropped messages, unless that was long before the receiver started", () => {
+  test("reports a loss that the sender announces, unless it happened long before the receiver started", () => {
     const telling = new PacketCounter(1);
     telling.dropped(0);
     expect(telling.owes).toBe(true);

@@ -110,7 +110,7 @@ describe("polling the store", () => {
     expect(exchange.holdings.register(ben, kept.name)).toEqual(kept);
   });
 
-  test("passes on only 16 of 20 large new log entries, but still records the log's true end", async () => {
+  test("forwards at most 16 of 20 large new log entries to clients, but records the position of the last one", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
     await store.append(spaceA, [log.run(1)]);
@@ -182,7 +182,7 @@ describe("polling the store", () => {
     expect(exchange.holdings.to(ana)).toBe(2);
   });
 
-  test("leaves the relay's cached logs matching the store when a log with conflicting versions is split in two mid-poll", async () => {
+  test("keeps the relay's cache consistent with the store when a forked log is split in two during a poll", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
     await store.append(spaceA, [log.run(4)]);
@@ -199,7 +199,7 @@ describe("polling the store", () => {
     expect(catchingUp.isBehind).toBe(true);
   });
 
-  test("leaves the relay's cached logs matching the store when a log with conflicting versions is split in two mid-read", async () => {
+  test("keeps the relay's cache consistent with the store when a forked log is split in two while its hashes are being read", async () => {
     const store = new MemoryRelayStore();
     const log = new TestLog(ana);
     await store.append(spaceA, [log.run(1)]);

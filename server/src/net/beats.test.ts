@@ -54,7 +54,7 @@ describe("heartbeats", () => {
     expect(last?.beatsAtMs).not.toEqual([]);
   });
 
-  it("keep every silence on an active connection within the heartbeat interval, and after the first are not sent early", () => {
+  it("are sent when an active connection has been silent for the heartbeat interval, and are not repeated sooner", () => {
     const beats = new HeartbeatSender();
     const startMs = performance.now();
     const lines = [10, 40, 70, 230].map((entryEveryMs) => {

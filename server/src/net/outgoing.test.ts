@@ -128,7 +128,7 @@ test("a busy relay pauses after a flush, and batches new messages into one write
   expect(lengths()).toEqual([12, 36]);
 });
 
-test("a connection is marked as written to when a queued message is flushed, not when it is queued", async () => {
+test("a connection's hasWritten flag is set when a queued message is flushed, not when it is queued", async () => {
   const { send, outlet } = await afterSecondOf(10_000);
   await send(10, "news");
   outlet.hasWritten = false;

@@ -65,7 +65,7 @@ export function relayStoreContract(
       await expect(store.ping()).resolves.toBeUndefined();
     });
 
-    test("returns a status record with a recipient only when queried by recipient or sender, and counts a quarter of it toward the quota", async ({
+    test("returns a record addressed to one recipient only when queried by recipient or sender, and charges a quarter of its size to the quota", async ({
       skip,
     }) => {
       const cost = registerCost(register(ana, clock, 1).bytes.length);
@@ -156,7 +156,7 @@ export function relayStoreContract(
       });
     });
 
-    test("replaces a space's access certificate only if the caller gives the hash of the one currently stored", async () => {
+    test("replaces a space's access certificate by compare-and-swap on the stored certificate's hash", async () => {
       const store = await freshStore();
       const [zero, one, other] = [certificate(0, 9), certificate(1, 1), certificate(5, 5)];
       await store.putCertificate(spaceA, zero);
@@ -195,7 +195,7 @@ export function relayStoreContract(
         expect(await after(again, 2)).toEqual([[8, 8, 8]]);
       });
 
-      test("are not duplicated when stored twice, and are overwritten by one from the same old certificate to a different new one", async () => {
+      test("are stored once if repeated, and are overwritten by a different rotation from the same certificate", async () => {
         const store = await freshStore();
         await put(store, spaceA, rotation(1, 2, filled(3, 7)));
         await put(store, spaceA, rotation(1, 2, filled(3, 7)));
@@ -219,7 +219,7 @@ export function relayStoreContract(
         expect(await after(store, 1, spaceB)).toEqual([[1, 1, 1]]);
       });
 
-      test("that exceed the size limit do not push out the markers by which the relay recognises a space's old certificates", async () => {
+      test("over the size limit do not evict the stored hashes of a space's earlier access certificates", async () => {
         const { store, reopen } = await fresh();
         await store.putMarkers?.(spaceA, [filled(32, 8)]);
         await store.putMarkers?.(spaceA, [filled(32, 8), filled(32, 9)]);
@@ -232,7 +232,7 @@ export function relayStoreContract(
         expect(await after(again, 8, spaceB)).toEqual([]);
       });
 
-      test("update the space's access certificate when stored, and only the first of several simultaneous ones is accepted", async () => {
+      test("replace the space's access certificate, and only the first of several concurrent rotations is accepted", async () => {
         const store = await freshStore();
         const zero = await store.putCertificate(spaceA, certificate(0, 9));
         const change = (to: number) => ({
@@ -438,7 +438,7 @@ export function relayStoreContract(
         expect((await store.usage(spaceA)).blobBytes).toBe(blobCost(100));
       });
 
-      test("of a deleted space, and records of deleted blobs, are purged by the relay's cleanup only once they have expired", async ({
+      test("are garbage-collected after their space is deleted, and so are their tombstones, but only once they expire", async ({
         skip,
       }) => {
         const store = await freshStore();
@@ -669,8 +669,8 @@ export function relayStoreContract(
       });
     });
 
-    describe("scheduled relay commands", () => {
-      test("are kept one per space, and replaced only by a higher-numbered command after the stored one has run", async () => {
+    describe("scheduled commands to delete a space's history", () => {
+      test("are stored one per space, and can be replaced only after they have run, by a command with a higher number", async () => {
         const store = await freshStore();
         expect(await store.order(spaceA)).toBeUndefined();
         expect(plainOrder(await store.putOrder(spaceA, order(3)))).toEqual(order(3));
@@ -708,7 +708,7 @@ export function relayStoreContract(
         expect(await store.dueOrders(now + 99, 9)).toHaveLength(4);
       });
 
-      test("that are due can be listed page by page, even if the last command of the previous page has run since", async () => {
+      test("that are due can be paginated, even if the command used as the cursor has run since", async () => {
         const store = await freshStore();
         const spaces = [0xa4, 0xa1, 0xa3, 0xa2, 0xa5].map((byte) => spaceTag(filled(16, byte)));
         // Three are due at once.
@@ -761,7 +761,7 @@ export function relayStoreContract(
       });
     });
 
-    test("members of one space may create a limited number of further spaces, which cannot be used to create more in turn", async () => {
+    test("a space can authorise a limited number of new spaces on the relay, and those cannot authorise others", async () => {
       const store = await freshStore();
       await store.putCertificate(spaceA, certificate(0));
       const sponsor = async (space: typeof spaceA, by = spaceA) =>
@@ -779,7 +779,7 @@ export function relayStoreContract(
       ]);
     });
 
-    test("an unused space stops counting toward the limit on spaces created from another space, if the store tracks activity", async () => {
+    test("an inactive space frees its slot in the quota of the space that authorised it, if the store tracks activity", async () => {
       const store: RelayStore & { registry?: Registry } = await freshStore();
       for (const space of [spaceA, spaceB]) await store.putCertificate(space, certificate(0));
       await store.sponsorSpace?.(spaceB, spaceA, 1);

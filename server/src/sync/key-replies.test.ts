@@ -32,12 +32,12 @@ async function replyWith(key: "admin" | "write") {
   return { outcome, collect: (replica = to) => collectKeyReplies(context, tag, known, replica) };
 }
 
-it("the relay hands an owner's reply to a request for keys only to the device that it is addressed to, and only once", async () => {
+it("the relay delivers an owner's reply to a key request once, and only to the addressed device", async () => {
   const { collect } = await replyWith("admin");
   expect([await collect(other), await collect(), await collect()]).toEqual([[], [rotation], []]);
 });
 
-it("the relay rejects a reply to a request for keys that is signed with the space's write key instead of its admin key", async () => {
+it("the relay rejects a reply to a key request if it is signed with the write key instead of the admin key", async () => {
   const { outcome, collect } = await replyWith("write");
   expect(outcome).toMatchObject({ fault: "forged" });
   expect(await collect()).toEqual([]);

@@ -15,7 +15,7 @@ const random = {
 };
 const suite = nobleSuite(random);
 
-it("accepts one of two concurrent key rotations, and notifies the other owner", async () => {
+it("the relay accepts the first of two concurrent key rotations, and rejects the second", async () => {
   const { tag, certificate, seeds, contentKey } = await newSpace(suite, random);
   const founding = parseAccessCertificate(certificate);
   if (isMalformed(founding)) throw founding;

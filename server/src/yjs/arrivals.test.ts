@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { Arrivals } from "./arrivals.ts";
 
-describe("updates of a room", () => {
+describe("updates of a Yjs room", () => {
   it("that arrive out of order count as received only up to the first missing one", () => {
     const arrivals = new Arrivals();
     arrivals.add(1, 2);

@@ -25,7 +25,7 @@ describe("a sequence of Yjs structs", () => {
     }
   });
 
-  it("that is long and is cut in two gives the same bytes from an indexed position in its second part as before the cut", () => {
+  it("keeps a correct seek index after its beginning is sliced off", () => {
     const doc = plainDocument();
     for (let line = 0; line < 3_000; line++) doc.getText("text").insert(0, `line ${line}\n`);
     const [run] = runsOf(Y.encodeStateAsUpdate(doc));
@@ -51,7 +51,7 @@ describe("a sequence of Yjs structs", () => {
     expect(halves(structs[0] ?? run)).toHaveLength(1);
   });
 
-  it("can have its content blanked without losing text that another client inserted in the middle of it", () => {
+  it("can have its content erased without losing text that another client inserted into it", () => {
     const [mallory, ana] = [plainDocument(), plainDocument()];
     mallory.getText("text").insert(0, "badbad");
     mallory.getMap("map").set("key", "bad");

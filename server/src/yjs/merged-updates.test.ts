@@ -45,7 +45,7 @@ describe("merged updates", () => {
     expect(contentOf(doc)).toEqual(contentOf(documentOf(updates)));
   });
 
-  it("give the whole text when one update lacks a middle word that another update contains", () => {
+  it("give the complete text when one update fills a gap in another", () => {
     const typed: Uint8Array[] = [];
     const doc = new Y.Doc();
     doc.on("update", (update: Uint8Array) => typed.push(update));

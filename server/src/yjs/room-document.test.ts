@@ -117,7 +117,7 @@ describe("a room's document", () => {
     expect(contentOf(early)).toEqual(contentOf(doc));
   });
 
-  it("of 100 KB caches under 300 KB of replies to 1,000 different sync requests", () => {
+  it("keeps its response cache under 300 KB after 1,000 different sync requests for 100 KB of text", () => {
     const cache = new CacheBudget(1);
     const document = new RoomDocument({ cache, readSnapshot: async () => undefined });
     const doc = new Y.Doc();

@@ -7,6 +7,9 @@ test.each(["نامه\u200cها", "👩\u200d💻", wales])("accepts the room nam
   expect(isRoomName(name)).toBe(true);
 });
 
-test.each(["", "\u200d", "a\0", "a\u202e", "a\ud800"])("refuses invisible names (%#)", (name) => {
-  expect(isRoomName(name)).toBe(false);
-});
+test.each(["", "\u200d", "a\0", "a\u202e", "a\ud800"])(
+  "rejects a room name that is empty or has invisible or invalid characters (%#)",
+  (name) => {
+    expect(isRoomName(name)).toBe(false);
+  },
+);

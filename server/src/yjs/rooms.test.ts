@@ -391,7 +391,7 @@ describe("when the store", () => {
     expect((await enter(rooms)).text).toBe("not lost");
   });
 
-  it("makes a write readable before confirming it, the client that wrote it stays connected", async () => {
+  it("exposes a write to readers before acknowledging it, the client that made the write stays connected", async () => {
     const store = new FailingStore();
     const bus = new DeafBus(new MemoryBusHub().connect());
     const rooms = relay({ store, bus });

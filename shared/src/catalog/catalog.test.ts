@@ -642,7 +642,7 @@ opBasedLaws<AuthoredChange, Command, Replica>("A catalog", {
   runs: 30,
 });
 
-it("a reloaded channel list reports the longest disappearing-message timer, even if a concurrent setting overrode it", () => {
+it("the longest message lifetime ever set on a channel is still known after a reload, even if a concurrent change overrode it", () => {
   const [one, other] = [writing(ana), writing(ben)];
   expect(one.longestLifetimeDays()).toBe(0);
   const set = (catalog: Catalog, days: number): AuthoredChange =>

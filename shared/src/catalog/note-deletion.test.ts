@@ -26,7 +26,7 @@ it("encodes note deletions as specified, and splits long lists", () => {
 });
 
 it.each(["", "03", `0302${note}`, `0301${note}00`, `0501${note}`])(
-  "ignores a note deletion with the value “%s”",
+  "ignores a note deletion record with the malformed value “%s”",
   (value) => {
     expect(noteDeletionOf({ ...stamp, ...setting(value) })).toBeUndefined();
   },

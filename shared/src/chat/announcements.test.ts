@@ -28,7 +28,7 @@ it("encodes announcement channel settings as specified", () => {
   ]);
 });
 
-it("posts are restricted only if written while their channel was announcement-only, even with 3,000 authors' logs", () => {
+it("a post is refused only if its channel was announcement-only when it was written, even with 3,000 authors", () => {
   const operations = stamped([
     ...encodeAnnouncement(channel, "restrict", allAt(1)),
     ...encodeAnnouncement(channel, "cut", allAt(2)),
@@ -47,7 +47,7 @@ it("posts are restricted only if written while their channel was announcement-on
   }
 });
 
-it("an announcement channel's name, topic and pin come from their latest change, or else their first recorded value", () => {
+it("an announcement channel's name, topic and pin each take their latest edit, or their initial value if never edited", () => {
   const news = "00000000000000c1" as DocumentId;
   const repeated = encodeChannelFields(news, { name: "old" }, 3);
   expect(toHex(repeated.payload).slice(-24)).toBe("040301046e616d65036f6c64");

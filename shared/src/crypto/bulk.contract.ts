@@ -149,7 +149,7 @@ export function bulkContract(name: string, open: () => Promise<Suite>): void {
       expect(plains.slice(0, 40).every((plain) => typeof plain === "object")).toBe(true);
     });
 
-    test("fails to decrypt entries when the space's key, or the random value that their own key is derived from, is missing", async () => {
+    test("fails to decrypt an entry if the space's key or the entry's key derivation nonce is missing", async () => {
       const { run } = long;
       const stranger = new Keyring(suite, space, new Uint8Array(32).fill(4));
       expect(new Set(await opened({ ...long, keyring: stranger }))).toEqual(

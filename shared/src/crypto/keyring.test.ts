@@ -93,7 +93,7 @@ describe("a keyring", () => {
     expect(derivations).toBe(1);
   });
 
-  it("derives the same storage name for a device's published record before and after the space's key changes", async () => {
+  it("derives the same opaque name for a record, such as the profile, before and after a key rotation", async () => {
     const keyring = new Keyring(suite, space, firstKey);
     const clock = await keyring.registerName("clock");
     keyring.use(keyring.add(secondKey));

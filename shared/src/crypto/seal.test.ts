@@ -192,7 +192,7 @@ describe("a batch of encrypted entries", () => {
     expect(asked).toEqual([1, 1]);
   });
 
-  it("treats an entry as invalid if it says that its nonce is in an earlier entry, and that entry holds no nonce", async () => {
+  it("marks an entry as invalid if it refers to an earlier entry for its nonce and that entry has none", async () => {
     const run = runFrom(0);
     const entries = run.entries.map((entry, index): Entry =>
       index < 3 ? entry : { ...entry, writer: { kind: "continues", distance: index - 1 } },

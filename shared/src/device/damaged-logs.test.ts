@@ -187,7 +187,7 @@ describe("corrupted log entries", () => {
     expect(wants.length).toBe(segments.length);
   });
 
-  it("in a device's own log do not stop it from learning how much of that log the relay has stored", async () => {
+  it("in a device's own log do not stop it from tracking how many of its entries the relay has stored", async () => {
     const { ana, relay, a } = await ahead();
     for (const first of [1, 101]) await a.spoil(ana.replica, first);
     a.connect(relay);
@@ -196,7 +196,7 @@ describe("corrupted log entries", () => {
     expect(a.exchange.holes.get(ana.replica)).toMatchObject([{ first: 151, last: 180 }]);
   });
 
-  it("do not, once repaired, reset the device's record of how much the relay has stored", async () => {
+  it("are repaired without resetting the device's count of entries that the relay has stored", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, second] = [new TestParty("relay", env), new TestParty("relay", env)];
@@ -225,7 +225,7 @@ describe("corrupted log entries", () => {
   });
 
   it.each(["this", "the other"])(
-    "are repaired while a device and its clone sync conflicting entries, when %s copy's entries move to a new log",
+    "are repaired while a conflict between a device and its clone is resolved by moving %s copy's entries to a new log",
     async (who) => {
       const env = newEnv();
       const pair = await suite.newSigningPair();
@@ -494,7 +494,7 @@ describe("corrupted log entries", () => {
     expect([...b.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("cause no disconnect or pile-up of requests when a device keeps asking for them from a relay whose disk hangs", async () => {
+  it("cause no disconnect or growing request queue when they are requested repeatedly from a relay whose disk hangs", async () => {
     const env = newEnv();
     const ana = await Author.make();
     const [relay, a, b] = [

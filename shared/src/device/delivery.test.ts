@@ -38,7 +38,7 @@ const begun = () => {
 };
 
 describe("reapplying entries", () => {
-  it("from scratch still orders the device's next write after everything that it had applied before", () => {
+  it("from scratch keeps the Lamport time and causal dependencies for the device's next write", () => {
     const frontier = [
       { replica: other, seq: 7 },
       { replica: log, seq: 30 },
@@ -60,13 +60,13 @@ describe("reapplying entries", () => {
     });
   });
 
-  it("makes the next write refer to an entry by its new location, if a conflict moved that entry to another log", () => {
+  it("updates the next write's dependency on an entry that a fork has moved to another log", () => {
     const frontier = [{ replica: log, seq: 45 }];
     const { frontier: named } = stateForRedelivery({ ...nothing, frontier }, nothing, split);
     expect(named).toEqual([{ replica: branch, seq: 45 }]);
   });
 
-  it("makes the next write refer only to the later of two entries of one history that is known under two log ids", () => {
+  it("keeps only the later of two dependencies that refer to the same history under different log ids", () => {
     const both = [
       { replica: branch, seq: 50 },
       { replica: log, seq: 45 },
@@ -104,7 +104,7 @@ describe("an entry with an impossibly high Lamport time", () => {
     expect(delivery.isHeldBack(log)).toBe(true);
   });
 
-  it("is held back until enough other entries have arrived for a logical clock to have counted that high", () => {
+  it("is deferred until enough entries have arrived to make that time plausible", () => {
     const delivery = begun();
     delivery.add(entry(log, 1, lamportLimitAfter(2)));
     delivery.add(entry(other, 1, 1));
@@ -115,7 +115,7 @@ describe("an entry with an impossibly high Lamport time", () => {
     expect(delivery.appliedTo(log)).toBe(1);
   });
 
-  it("is applied after all if the removed member's entries that it depends on explain the high value", () => {
+  it("is applied if it depends on a removed member's entries that make that time plausible", () => {
     const passes = ({ replica, seq }: Pick<OpenedEntry, "replica" | "seq">) =>
       replica === log && seq > 1 ? "built on" : "through";
     const delivery = new Delivery(nothing, passes);
@@ -167,7 +167,7 @@ describe("an entry with an impossibly high Lamport time", () => {
   });
 });
 
-it("two entries written without permission are held back until an entry by a permitted author depends on them", () => {
+it("entries from unauthorised authors are deferred until an authorised author's entry depends on them", () => {
   const passages = new Map([
     [log, "built on"],
     [branch, "alone"],
@@ -183,7 +183,7 @@ it("two entries written without permission are held back until an entry by a per
   expect(taken()).toEqual([log, branch, other]);
 });
 
-it("if a log has two rival first entries, one with an impossible timestamp, the valid one and its dependants are applied", () => {
+it("of two conflicting first entries in a log, the one with a plausible Lamport time is applied, along with its dependants", () => {
   const delivery = begun();
   delivery.add(entry(log, 1, lamportMax));
   delivery.add({ ...entry(branch, 1, 1), branch: { ...split.branch, seq: 1 } });
@@ -199,7 +199,7 @@ it("when building a snapshot, an entry is left out if the exact entry that it de
   expect(delivery.take(100).map((each) => each.entry.replica)).toEqual([log]);
 });
 
-it("an author without write access cannot get a blocked entry applied by citing it in a rewrite of an earlier entry", () => {
+it("an unauthorised author cannot get a deferred entry applied by forking their log with an entry that depends on it", () => {
   const delivery = new Delivery(nothing, ({ replica, seq }) => {
     if (replica === other) return "through";
     return seq <= 2 ? "alone" : "built on";

@@ -16,7 +16,7 @@ describe("cached batches awaiting decryption", () => {
     expect(waiting.bytes).toBe(0);
   });
 
-  it("are dropped once the reader asks for a log position past their first entries", () => {
+  it("are evicted when a read skips past their first entry", () => {
     const waiting = new EncryptedRunCache(100_000);
     const log = new TestLog(ana);
     log.run(5);

@@ -142,7 +142,7 @@ describe("a corrupted log", () => {
     expect(await store.repair(space, log.run(1))).toBe("unfit");
   });
 
-  test("still returns the hash of its last damaged entry if undamaged entries follow it", async () => {
+  test("still returns the hash of the last corrupted entry if intact entries follow it", async () => {
     const { store, log } = await damagedLog([100, 50], [150]);
     await store.append(space, [log.run(3)]);
     expect((await store.read(space, ana, 151, everything))?.entries).toHaveLength(3);
@@ -200,13 +200,13 @@ describe("a corrupted log", () => {
     }
   });
 
-  test("reports a conflict when told to drop old entries up to one whose given hash does not fit the undamaged entries after it", async () => {
+  test("reports a fork when asked to prune up to a hash that does not chain to the intact entries after it", async () => {
     const { store, log } = await damagedLog([100, 100], [50]);
     const other = { ...log.base(100), hash: new Uint8Array(32).fill(9) };
     expect(await store.begin(space, [other])).toEqual([{ kind: "fork", head: log.head }]);
   });
 
-  test("whose oldest entries were dropped accepts replacement entries only if they continue from the last dropped one", async () => {
+  test("that was pruned accepts repair entries only if they chain to the last pruned entry", async () => {
     const { kv, store, log } = await damagedLog([100, 100], []);
     await store.begin(space, [log.base(150)]);
     await spoil(kv, 151);
@@ -239,7 +239,7 @@ describe("a corrupted log", () => {
     }
   });
 
-  test("stays damaged in the same place when it is given replacements only for undamaged entries", async () => {
+  test("stays corrupted when a repair supplies only entries that were already intact", async () => {
     const { store, log } = await damagedLog([100, 100], [150]);
     expect(await store.repair(space, log.slice(1, 100))).toBe("whole");
     expect(await damageFrom(store, 1, 200)).toMatchObject({ first: 101, last: 200 });

@@ -31,7 +31,7 @@ async function sealed(desk: OwnRegisterStore): Promise<StoredRegister> {
   return register;
 }
 
-describe("a restored device that receives a snapshot announcement it made after the backup (invariant 3)", () => {
+describe("a device restored from a backup that learns of a snapshot it published after the backup (invariant 3)", () => {
   let sealer: EntrySealer;
   /** The state in the backup, and the notice that the device published afterwards. */
   let copied: StoredRegister;
@@ -54,7 +54,7 @@ describe("a restored device that receives a snapshot announcement it made after 
   });
 
   it.each(["before", "after"])(
-    "keeps offering that snapshot, when the old announcement arrives %s the device's next announcement",
+    "advertises that snapshot again, if it learns of it %s sending its next announcement",
     async (when) => {
       desk.setNotice({ ...desk.notice, wants: true, verdicts: [verdictOn(2)] });
       if (when === "after") await sealed(desk);

@@ -12,7 +12,7 @@ const logAt = (at: number): ReplicaId => at.toString(16).padStart(32, "0") as Re
 const rowsIn = (from: number, to: number): Map<ReplicaId, number> =>
   new Map(Array.from({ length: to - from }, (_, at) => [logAt(from + at), from + at + 1]));
 
-it("a read receipt that would list over 3,000 devices is cut to that size by dropping those of the earliest members to leave", () => {
+it("a read receipt is limited to 3,000 devices by omitting those of the members who left earliest", () => {
   const former = rowsIn(0, 3_200);
   expect(publishedRows(rowsIn(0, 3_000), false, former).size).toBe(3_000);
   const bytes = encodeVectorRegister(publishedRows(rowsIn(0, 4_000), false, former));

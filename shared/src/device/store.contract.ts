@@ -71,7 +71,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         } satisfies WriterBase);
       });
 
-      test("are built from the store's record of the device's last entry and of the entries applied from other devices", async () => {
+      test("are built on the stored position of the device's own log and the entries applied from other devices", async () => {
         const { store } = await freshStore();
         const log = new TestLog(ana);
         const first = await store.writerBase(space, ana);
@@ -205,7 +205,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         expect(segments).toEqual((await dump(others.kv))[stores.segments]);
       });
 
-      test("can be saved three at once, and the nonce of each entry that has one can be looked up by its position", async () => {
+      test("can be appended as a batch, after which their encryption nonces can be looked up by sequence number", async () => {
         const { store } = await freshStore();
         const log = new TestLog(ana);
         const sealed = { kind: "sealed" as const, sealed: filled(40, 1) };
@@ -387,7 +387,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         expect(await store.registers(space)).toEqual([]);
       });
 
-      test("can replace a record that the device publishes only with one that has a higher version number", async () => {
+      test("can overwrite one of the device's published records only with a higher version number", async () => {
         const { store } = await freshStore();
         const epoch = await store.takeLeadership();
         expect(await store.publish(space, epoch, ownRegister(2))).toBe("applied");
@@ -427,7 +427,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         );
       });
 
-      test("applying entries throws if the accompanying record of progress lists more or fewer entries than were applied", async () => {
+      test("applying entries throws if the new version vector does not match exactly those entries", async () => {
         const { entries } = story();
         const after = advanced(nothingApplied, entries);
         const more = [...entries, new TestSpace().write(replica(9), undefined, [])];

@@ -84,7 +84,7 @@ describe("a log writer", () => {
     },
   );
 
-  it("orders a new entry after those on screen, even if they are not applied yet", async () => {
+  it("gives a new entry a later Lamport time than entries that are displayed but not yet applied", async () => {
     const writer = await newWriter(() => {}, undefined, undefined, { lamportSeen: () => 40 });
     const { lamport } = await writer.append(document, () => [
       { kind: 0x30, payload: new Uint8Array(3) },
@@ -121,7 +121,7 @@ describe("a log writer", () => {
     expect(troubles).toEqual([]);
   });
 
-  it("records the current time in the next entry if the entry that should have recorded it failed", async () => {
+  it("adds a timestamp to the next entry if the write that should have carried it failed", async () => {
     let now = 1_000;
     const writer = await newWriter(() => {}, { now: () => now });
     const operation = { kind: 0x30, payload: new Uint8Array(3) };
@@ -135,7 +135,7 @@ describe("a log writer", () => {
     expect((await writer.append(document, () => [operation])).index).toBe(0);
   });
 
-  it("puts references to other devices' entries in an extra entry if the new one may be erased later, unless it is the log's first", async () => {
+  it("writes a cancellable entry's causal dependencies in a separate entry, except at the start of the log", async () => {
     const suite = nobleSuite(random);
     const pair = await suite.newSigningPair();
     const kv = new MemoryDisk(deviceStores).open();
@@ -177,7 +177,7 @@ describe("a log writer", () => {
     expect((await append()).head.to).toBe(5);
   });
 
-  it("keeps the time and references to other devices' entries out of an entry that holds a disappearing message", async () => {
+  it("writes a disappearing message's timestamp and causal dependencies in a separate entry", async () => {
     const kv = new MemoryDisk(deviceStores).open();
     const writer = await newWriter(() => {}, { now: () => 1_000 }, kv);
     const operation = { kind: 0x30, payload: new Uint8Array(3) };
@@ -198,7 +198,7 @@ describe("a log writer", () => {
     expect(place(await append(false))).toEqual([4, 0]);
   });
 
-  it("on a restored device gives a new entry a later logical time than the device's own entry that it just downloaded", async () => {
+  it("on a restored device continues from the Lamport time of the device's last entry, once that entry is downloaded", async () => {
     const suite = nobleSuite(random);
     const pair = await suite.newSigningPair();
     const replica = replicaIdOf(suite, pair.publicKey);
@@ -321,7 +321,7 @@ describe("a log writer", () => {
       expect(await open()).toEqual([1, 2, 3]);
     });
 
-    it("switches its queued entries to a fresh encryption nonce when another writer takes their place in the log", async () => {
+    it("re-encrypts its queued entries with a fresh nonce when another writer appends to the log first", async () => {
       const { one, other, open, nonces, ...disk } = await two();
       await one.append(document, saying(1));
       disk.break(true);

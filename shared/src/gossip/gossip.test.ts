@@ -100,7 +100,7 @@ describe("a gossip message", () => {
 });
 
 describe("the hashes that summarise a device's online status", () => {
-  it("differ if the replica, incarnation or version differs", () => {
+  it("differ if the device id, generation counter or version number differs", () => {
     const seen = new Set<number>();
     for (let of = 0; of < 20; of++) {
       for (let number = 0; number < 20; number++) {

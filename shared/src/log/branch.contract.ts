@@ -109,7 +109,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       ["starts right after them", 6],
       ["overlaps them", 3],
     ])(
-      "keeps the entries from before the conflict, and appends a batch of the history that stays if it %s",
+      "keeps the shared entries, and appends a batch from the other history if that batch %s",
       async (_, first) => {
         const { store, reopen } = await fresh();
         const mine = new TestLog(ana);
@@ -143,7 +143,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       await expectBranch(store, mine, 1);
     });
 
-    test("is still split, but does not store replacement entries that fail to continue from the entries it kept", async () => {
+    test("is still split if the other history's entries do not chain to the shared entries, but does not store them", async () => {
       for (const at of [4, 5]) {
         const store = await freshStore();
         const mine = new TestLog(ana);
@@ -158,7 +158,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       }
     });
 
-    test("still starts at the same position if its oldest entries had been deleted before the split", async () => {
+    test("keeps its start position after the split if its oldest entries had been pruned", async () => {
       const store = await freshStore();
       const mine = new TestLog(ana);
       mine.run(5);
@@ -219,7 +219,7 @@ export function branchContract({ fresh, freshStore, disposeAll, orders }: Branch
       ["some", 3],
       ["none", 0],
     ])(
-      "deletes the entries due to move if the branch has already dropped them as old, leaving %s in the original log",
+      "discards entries that the branch has already pruned instead of moving them, leaving %s in the original log",
       async (_, kept) => {
         const { store, reopen } = await fresh();
         const mine = new TestLog(ana);

@@ -82,7 +82,7 @@ describe("a line in a note", () => {
     expect(ana.blocks[0]).toEqual(["codeBlock", "the very old bees"]);
   });
 
-  it("stays editable, behind fewer than 30 internal links, after 100 switches between heading and paragraph", () => {
+  it("stays editable after 100 switches between heading and paragraph, and its chain of internal references stays under 30", () => {
     for (let time = 0; time < 100; time++) ana.turn(0, time % 2 === 0 ? "heading" : "paragraph");
     let depth = 0;
     for (let block: unknown = ana.content.get(0); block instanceof Y.XmlElement; depth++) {
@@ -318,7 +318,7 @@ it.each([[null], [7], ["9:9"], [[]], [[{}, {}, {}]], [["9:9+x", "", "0:0"]]])(
   },
 );
 
-it("content written through the API into a cell that pads a short table row reaches another device", () => {
+it("content written to a placeholder cell of an incomplete table row syncs to another device", () => {
   const table = putTable();
   const row = new Y.XmlElement("tableRow");
   table.push([row]);

@@ -4,7 +4,7 @@ import { isMalformed } from "../bytes/malformed.ts";
 import { decodeNoteUpdate, encodeNoteUpdate } from "../crdt/engine/note-operation.ts";
 
 describe("the payload of a note's update", () => {
-  it("consists of a reference to the editor that made it, followed by the update's bytes", () => {
+  it("is encoded as the editing session's id followed by the update's bytes", () => {
     const bytes = encodeNoteUpdate({
       peer: { distance: 5, counter: 1 },
       update: fromHex("0000ff"),

@@ -204,7 +204,7 @@ describe("a commit that fails", () => {
     expect(shown(other.session)).toBe(".firstsecondthird");
   });
 
-  it("and is still unsaved when the note closes stops the next editing session from reusing the same author id", () => {
+  it("until the note is closed prevents the next editing session from reusing its Yjs client id", () => {
     const tab = begun();
     expect(tab.session.resumable()).toEqual({ peer: tab.session.peer, clock: 2 });
     tab.type("lost");
@@ -458,7 +458,7 @@ describe("a newer note schema version", () => {
     expect(schemaOf(tab.session.doc)).toBe(6);
   });
 
-  it("is set on a note once it records that some of its text was copied from other text", () => {
+  it("is set when a note first stores metadata about copied text", () => {
     const tab = begun();
     noteCopies(tab.session.doc).set("7:0", [1, 0, 1, 0]);
     expect(schemaOf(tab.session.doc)).toBe(5);

@@ -129,7 +129,7 @@ describe("other devices", () => {
     expect(seen(presence, bens, 2)).toMatchObject({ presence: "offline", heardAtMs: 1 });
   });
 
-  it("are cycled through in id order, wrapping around and skipping unresponsive ones", () => {
+  it("are iterated round-robin in id order, skipping unresponsive ones", () => {
     const presence = presenceOf(bens);
     expect(presence.after(bens)).toBeUndefined();
     presence.hear([rumour(anas), rumour(cleos), rumour(replica("d"))], cleos, 0);
@@ -194,7 +194,7 @@ describe("a second-hand presence report", () => {
     );
   });
 
-  it("that a device is offline applies only if it cites the latest status, and a newer status overrides it (invariant 5)", () => {
+  it("that a device is offline is accepted only if it refers to that device's latest update, and a newer update overrides it (invariant 5)", () => {
     const presence = presenceOf(anas);
     presence.hear([rumour(bens, { version: 4 })], bens, 0);
     // Unsigned version numbers change nothing.
@@ -239,7 +239,7 @@ describe("a second-hand presence report", () => {
     expect(presence.devices(now)).toHaveLength(2);
   });
 
-  it("that a device went silent long ago is treated as doubtful, and the device still shows as online", () => {
+  it("that a device went silent long ago does not mark a device that is known to be online as offline", () => {
     const presence = presenceOf(anas);
     presence.hear([rumour(bens)], bens, 0);
     const old = mention(bens, { silentS: staleMs / 1_000 + 1 });
@@ -315,7 +315,7 @@ describe("inflated presence version numbers (invariant 4)", () => {
     expect(presence.isNews(foreign)).toBe(false);
   });
 
-  it("are still answered by the affected device at the maximum value, without overflowing", () => {
+  it("do not overflow when a device replies to one at the maximum value", () => {
     const presence = presenceOf(anas);
     const last = rumour(anas, { incarnation: rumourCountMax, version: 44 });
     presence.hear([last], bens, 0);
@@ -328,7 +328,7 @@ describe("inflated presence version numbers (invariant 4)", () => {
     expect(speak(presence, refuteEveryMs + gapMs)?.version).toBe(rumourCountMax);
   });
 
-  it("are not suspected when a device hears its own status update repeated back, so it sends no correction", () => {
+  it("are not assumed when a device receives an echo of its own update, so it sends no correction", () => {
     const presence = presenceOf(anas);
     const said = speak(presence, 0);
     if (said === undefined) throw new Error("nothing said");
@@ -352,7 +352,7 @@ describe("inflated presence version numbers (invariant 4)", () => {
     expect(words).toBeLessThan(2 * 60 + 10);
   });
 
-  it("are used by a device to correct false reports that it is offline, at most once a second", () => {
+  it("let a device refute false reports that it is offline, at most once a second", () => {
     const presence = presenceOf(anas, 5);
     speak(presence, 0);
     const accuse = (now: number) => {

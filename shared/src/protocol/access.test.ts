@@ -290,7 +290,7 @@ describe("verifyCertificateChain", () => {
   });
 });
 
-it("a connection handshake presents at most the newest 14 access certificates, and none from before a missing one", () => {
+it("a handshake sends at most the 14 newest access certificates, and omits those before a gap in the chain", () => {
   const all = [first.bytes, second.bytes, third.bytes];
   expect(shownCertificates(all)).toEqual(all);
   expect(shownCertificates([first.bytes, third.bytes])).toEqual([third.bytes]);
@@ -309,7 +309,7 @@ describe("handshake proofs", () => {
     "22".repeat(16) +
     "33".repeat(16);
 
-  it("cover the server's origin, both sides' nonces and the space, and the proof of access also covers read or write mode", () => {
+  it("sign the server's origin, both nonces and the space id, and the access proof also signs the read or write mode", () => {
     expect(toHex(replicaProofMessage(transcript))).toBe(written);
     expect(toHex(accessProofMessage(transcript, "read"))).toBe(`${written}01`);
     expect(toHex(accessProofMessage(transcript, "write"))).toBe(`${written}02`);
@@ -341,7 +341,7 @@ describe("a handshake is accepted", () => {
     });
   });
 
-  it("with the full certificate chain, whichever of those certificates the relay already knows, if any", async () => {
+  it("with the full certificate chain, whether the relay already knows one of its certificates or none", async () => {
     const hello = await helloOf({ chain: [first, second, third] });
     for (const before of [undefined, first, second, third]) {
       const verdict = await judge(hello, before);

@@ -426,7 +426,7 @@ describe("a frame at its limits is accepted:", () => {
 });
 
 describe("a log fully covered by a snapshot", () => {
-  it("round-trips in a frame that lists it with no entries left, only the hash of its last one", () => {
+  it("round-trips through a frame as an empty range with the hash of its last entry", () => {
     const frame: Frame = {
       type: "heads",
       space: 1,

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { manifestModelOf, modelOf } from "./entry-effects.ts";
 
-it("timestamps, document edits, chat posts and membership changes are each assigned to a fixed section of a snapshot", () => {
+it("the snapshot section that stores each kind of operation (timestamp, edit, post, membership) is fixed", () => {
   const kinds = Array.from({ length: 0x10_000 }, (_, kind) => kind + 1);
   const of = (model: ReturnType<typeof modelOf>) =>
     kinds.filter((kind) => manifestModelOf(kind) === model);
@@ -22,7 +22,7 @@ it("stores message edits and attachments with their messages, and sets unknown o
   ]);
 });
 
-it("operations that save a named version of a note are stored whole on a device, and carried uninterpreted in snapshots", () => {
+it("operations that name a note version are stored in full on a device, and as opaque data in snapshots", () => {
   for (const kind of [0x41, 0x42]) {
     expect(modelOf(kind)).toBe("whole");
     expect(manifestModelOf(kind)).toBe("parked");

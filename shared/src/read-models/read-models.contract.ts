@@ -212,7 +212,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(await device.models.channel(space, documents.channel)).toMatchObject({ count: 750 });
       });
 
-      test("counts an author's messages and lists them in the order written, even if the later one has an earlier logical time", async () => {
+      test("counts an author's messages and lists them by sequence number, even if their Lamport times are out of order", async () => {
         const device = await leader();
         const told = new TestSpace();
         const [first, second] = [post("first"), post("second")].map((said) =>
@@ -396,7 +396,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         });
       });
 
-      test("stores each edit with the encryption nonce that it was written under, when one author used two different nonces", async () => {
+      test("stores each edit with its own encryption nonce when an author has used two nonces", async () => {
         const device = await leader();
         const told = new TestSpace();
         const nonces = [filled(16, 0x71), filled(16, 0x72)];
@@ -508,7 +508,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         ).rejects.toThrow(/snapshot 5 is beyond the last update 4/);
       });
 
-      test("keeps valid edits, and ignores those that are malformed or point to the wrong log entry for their encryption nonce", async () => {
+      test("ignores edits that are malformed or have an invalid nonce reference, and keeps the valid ones", async () => {
         const device = await leader();
         const told = new TestSpace();
         told.write(ana, documents.note, [noteUpdate("fine", 0)]);
@@ -525,7 +525,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(updates.map(({ id }) => id.index)).toEqual([0, 4]);
       });
 
-      test("has a cached view that only a newer one replaces", async () => {
+      test("has a cached view that an older view cannot overwrite", async () => {
         const device = await leader();
         const { store, epoch, models } = device;
         const model = { notes: [{ title: "Welcome" }], __proto__: null };
@@ -540,7 +540,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
       });
     });
 
-    describe("operations of small documents", () => {
+    describe("operations of small documents, such as the member list,", () => {
       test("are stored unchanged, in a total order", async () => {
         const device = await leader();
         const told = new TestSpace();
@@ -573,7 +573,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(await device.models.operations(space, documents.note)).toEqual([]);
       });
 
-      test("are dated with the latest valid clock reading that their author logged before them, if any", async () => {
+      test("take their time from their author's latest valid timestamp earlier in the log, if there is one", async () => {
         const device = await leader();
         const told = new TestSpace();
         await device.apply(told.write(ana, documents.membership, [membership(0x11, "a")]));

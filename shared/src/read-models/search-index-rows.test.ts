@@ -30,7 +30,7 @@ function newDisk() {
 const time = fc.nat(40);
 const span = fc.tuple(time, fc.nat(8)).map(([from, more]) => ({ from, to: from + more }));
 
-test("a search index over a range of messages is dropped only if one of them changes or a new index overlaps it (invariants 1, 2)", async () => {
+test("the stored search index for a range of messages is discarded only if one of them changes or a new index overlaps it (invariants 1, 2)", async () => {
   const steps = fc.array(fc.oneof(span, span, fc.array(time, { maxLength: 5 })), {
     size: "medium",
   });

@@ -9,22 +9,22 @@ scope.learnBranches([{ log: branch, signer: log, first: 5, last: 9 }]);
 const upTo = (seq: number) => new Map([[log, seq]]);
 const applied = upTo(7).set(branch, 9);
 
-it("if a log has two conflicting histories, a read receipt that could mean either confirms only the entries that they share", () => {
+it("an ambiguous read receipt for a forked log covers only the entries before the fork", () => {
   const certain = [4, 5, 9, 10].map((seq) => scope.certainTo(log, seq, upTo(seq), "mark"));
   expect(certain).toEqual([4, 4, 4, 10]);
 });
 
-it("if a log has two conflicting histories, an old app's delivery receipt counts for one only if it has less of the other", () => {
+it("an older app's delivery receipt for a forked log counts for a branch only if it reports a lower position in the other branch", () => {
   expect(scope.certainTo(log, 7, upTo(7).set(branch, 6), "clock")).toBe(7);
   expect(scope.certainTo(log, 7, upTo(7).set(branch, 7), "clock")).toBe(4);
 });
 
-it("a receipt says which of a log's two conflicting histories it means only once the device has seen both", () => {
+it("a receipt for a forked log names a branch only once the device has seen both branches", () => {
   expect(scope.qualify(upTo(6), applied)).toEqual(upTo(6).set(id(6), 6));
   expect(scope.qualify(upTo(6), upTo(7))).toEqual(upTo(6));
 });
 
-it("if a log has two conflicting histories, a read position that says which it means overrides a higher one that does not", () => {
+it("in a forked log, a read position that names its branch overrides a higher, ambiguous one", () => {
   const mark = upTo(9).set(id(6), 6);
   expect(scope.certainTo(log, 9, mark, "mark")).toBe(6);
   expect(scope.narrow(mark, applied).get(log)).toBe(6);

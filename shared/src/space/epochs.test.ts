@@ -45,7 +45,7 @@ describe("before any key rotation", () => {
     expect(holding()).toEqual({ ...nobody, gone: [ben, cleo] });
   });
 
-  it("a promoted member lacks keys, and a demoted member has too many", () => {
+  it("a promoted member is reported as lacking their new role's keys, and a demoted one as still holding their old role's keys", () => {
     story.appoint(anas, cleo, "owner");
     expect(holding().lacking).toMatchObject([{ device: device(cleos), role: "owner" }]);
     story.appoint(anas, ben, "reader");
@@ -62,7 +62,7 @@ describe("before any key rotation", () => {
 describe("after a key rotation", () => {
   const all = { [anas]: "owner", [bens]: "editor", [cleos]: "reader" } as const;
 
-  it("members hold the keys sent to them, and anyone sent keys above their role is reported", () => {
+  it("a member is reported only if they were sent keys for a higher role than their own", () => {
     expect(holding(changed(all))).toEqual(nobody);
     expect(holding(changed({ ...all, [cleos]: "editor" })).above).toEqual([cleo]);
   });
@@ -86,7 +86,7 @@ describe("after a key rotation", () => {
     expect(holding(epoch)).toMatchObject({ gone: [ben], isOwners: true });
   });
 
-  it("a previously removed member is reported as holding the keys only if sent them, and as lacking them once readmitted", () => {
+  it("a removed member is reported as holding the new keys only if they were sent them, and as lacking them once readmitted", () => {
     story.remove(anas, ben);
     const { [bens]: _, ...others } = all;
     const epoch = changed(others);

@@ -72,12 +72,12 @@ async function retiredIn(...operations: RawOperation[]): Promise<number[]> {
 const epochs = chain.map(epoch);
 const signed = await checkpoint(numbered(6));
 
-it("a signed cleanup record discards the keys sent to devices in all but the last three key changes, and drops duplicates", async () => {
+it("compacting key history discards the per-device encrypted keys of all but the last three rotations, and removes duplicates", async () => {
   expect(await retiredIn(...epochs)).toEqual([]);
   expect(await retiredIn(...epochs, ...epochs, signed)).toEqual([1, 2, 3]);
 });
 
-it("cleaning up old key changes leaves alone a competing key change that was made concurrently", async () => {
+it("compacting key history leaves a concurrent, competing key rotation untouched", async () => {
   const rivals = (await chainAfter(numbered(1), 1)).map(epoch);
   expect(await retiredIn(...epochs, ...rivals, signed)).toEqual([1, 2, 3]);
 });
@@ -87,7 +87,7 @@ it("key history is not compacted by a checkpoint signed with a superseded admin 
   expect(await retiredIn(...epochs, forged)).toEqual([]);
 });
 
-it("key history is not compacted by a checkpoint that rests on forged newer certificates", async () => {
+it("key history is not compacted by a checkpoint whose certificate chain is forged", async () => {
   const invented = await chainAfter({ ...numbered(6), admin: random.bytes(32) }, 3);
   const forged = await checkpoint(invented.at(-1) ?? founding);
   expect(await retiredIn(...epochs, ...invented.map(epoch), forged)).toEqual([]);
@@ -98,7 +98,7 @@ it("key history is still compacted when the log has a copy of a certificate with
   expect(await retiredIn(copy, ...epochs, signed)).toEqual([1, 2, 3]);
 });
 
-it("key changes older than one that is missing from the log are cleaned up only if the cleanup record has its certificate", async () => {
+it("key history is compacted past a rotation that is missing from the log only if the checkpoint includes that rotation's certificate", async () => {
   const logged = epochs.toSpliced(1, 1);
   const bridged = await checkpoint(numbered(6), [numbered(2).certificate]);
   expect(await retiredIn(...logged, signed)).toEqual([3]);
@@ -124,7 +124,7 @@ it("compacting key history gives the same result for any arrival order and batch
   );
 });
 
-it("an old key change that arrives after two cleanups is cleaned up too, using a certificate kept from the first cleanup", async () => {
+it("an old key rotation that arrives after two compactions is compacted too", async () => {
   const later = await chainAfter(numbered(6), 3);
   const early = logOf([
     ...epochs.slice(2),

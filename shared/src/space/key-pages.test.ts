@@ -8,7 +8,7 @@ it("old encryption keys are archived 32 at a time, always leaving at least the n
   expect([1, 63, 64, 95, 96, 201].map(archivedCount)).toEqual([0, 0, 32, 32, 64, 160]);
 });
 
-it("splits keys into pages of 1,024", () => {
+it("archived encryption keys are split into pages of 1,024", () => {
   const keys = Array.from({ length: 1_025 }, (_, at) => key(at));
   expect(keyPages(keys).map(decodeKeyPage)).toEqual([keys.slice(0, -1), keys.slice(-1)]);
 });

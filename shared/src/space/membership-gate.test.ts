@@ -380,7 +380,7 @@ describe("the membership check", () => {
       },
     );
 
-    it("a snapshot that claims they wrote a different entry does not change who is a member", async () => {
+    it("a snapshot that contains their rewritten entry does not change the member list", async () => {
       const { truly, gateWith, here } = await story();
       const gate = await gateWith(...truly);
       const [{ hash }, id] = [entry(ben, 2, [nothing]), { replica: ben.replica, seq: 2, index: 0 }];
@@ -411,7 +411,7 @@ describe("the membership check", () => {
       expect(delivery.take(100)).toHaveLength(others.length + his.length);
     });
 
-    it("a device that they add afterwards has its first entry, which identifies it, accepted and its second held back", async () => {
+    it("only the first entry of a device that they add later, its identity proof, is accepted", async () => {
       const { truly, gateWith } = await story();
       const tablet = await person(ben.identity);
       const gate = await gateWith(...truly, entry(tablet, 1, [introduce(tablet)]));
@@ -460,7 +460,7 @@ describe("the membership check", () => {
       }
     });
 
-    it("is not enough to accept their edits after a promotion to editor: their device must also identify itself in its log", async () => {
+    it("does not authorise their writes after a promotion to editor until their device's log has an identity proof", async () => {
       const gate = await gateAfter(await founding(), entry(ana, 2, [invite()]));
       await gate.meet(ben.replica, 1, await said(3));
       await gate.examine([entry(ana, 3, [role("editor")])]);

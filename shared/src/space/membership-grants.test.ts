@@ -16,7 +16,7 @@ function twoOwners() {
 const owners = ({ membership }: Story) =>
   [...membership.members.values()].filter(({ role }) => role === "owner").map(({ id }) => id);
 
-it("someone who joins through a removed owner's backdated invite stays out, even if they promote whoever removed that owner", () => {
+it("a user who joins through a removed owner's backdated invite is not a member, even if they then promote that owner's remover", () => {
   const story = twoOwners();
   story.invite(bens, invite("backdated"), "owner");
   story.join(dans, dan, invite("backdated"));

@@ -97,7 +97,7 @@ describe("removing a member", () => {
     expect(story.membership.reach.get(replica("b2"))).toBe(1);
   });
 
-  it("still holds if the remover is later demoted and the removed owner backdates a promotion of the remover", () => {
+  it("stays in effect if the removed owner backdates a promotion of the remover, who has since been demoted", () => {
     // Cleo removed Ben, and was demoted later. Ben backdates her promotion to before she joined.
     const story = space();
     story.remove(cleos, ben);
@@ -133,7 +133,7 @@ describe("removing a member", () => {
     }
   });
 
-  it("in a cycle of three owners removing each other applies the most senior's removal first, and leaves one of them", () => {
+  it("leaves one of three owners who remove each other in a cycle, by applying the longest-standing owner's removal first", () => {
     const story = space();
     story.apart(() => {
       story.remove(bens, cleo);
@@ -311,7 +311,7 @@ describe("a signed membership statement published outside the logs", () => {
       )
       .map((fact, index) => ({ ...fact, id: { replica: log, seq: 0, index }, lamport }));
 
-  it("that backdates its author's departure undoes none of their operations", () => {
+  it("that backdates its author's departure does not undo the author's earlier operations", () => {
     const story = space("owner", "editor");
     story.appoint(bens, ana, "reader");
     const op = { kind: "removed", member: ana, logs: [] } as const;
@@ -335,7 +335,7 @@ describe("a signed membership statement published outside the logs", () => {
     expect(events.filter(({ member: who }) => who === ben)).toHaveLength(1);
   });
 
-  it("with a logical time far ahead is recorded as the latest membership activity", () => {
+  it("advances the membership's latest Lamport time, even when its own time is far ahead", () => {
     const story = space("editor");
     story.introduce(replica("b2"), ben);
     const facts = story.facts.filter(({ id }) => id.replica !== replica("b2"));
@@ -404,7 +404,7 @@ describe("a role", () => {
 });
 
 describe("the entries of a member who lost write access", () => {
-  it("are valid as far as any member with write access had seen them", () => {
+  it("are accepted up to the last one that a remaining writer has seen", () => {
     const story = space("editor");
     // Before his removal he claims to have seen his own later entries, as does a member who is
     // removed after him.

@@ -74,7 +74,7 @@ describe("the membership record", () => {
   );
 
   it.each([100, 2 ** 40])(
-    "keeps the same members when the space's creator announces their identity a second time, with logical time %d",
+    "keeps the same members when the space's creator repeats their identity proof with Lamport time %d",
     (lamport) => {
       const story = founded();
       story.invite(anas, invite("1"), "editor");
@@ -166,7 +166,7 @@ describe("the membership record", () => {
     expect(after.strangers.size).toBe(2);
   });
 
-  it("lists the entries applied from a non-member's device until a member records having seen them", () => {
+  it("reports entries applied from a non-member's device as unacknowledged until a member acknowledges them", () => {
     const story = founded();
     story.join(bens, ben, invite("1"));
     const applied = new Map([[bens, 2]]);
@@ -328,7 +328,7 @@ describe("the membership record", () => {
     expect(record.value.spaceName).toBe("Ben's");
   });
 
-  it("ignores an editor's attempt to demote an owner, but records its Lamport time so that new changes come after it", () => {
+  it("ignores an editor's attempt to demote an owner, but still advances its Lamport time", () => {
     const story = founded();
     story.invite(anas, invite("1"), "editor");
     story.join(bens, ben, invite("1"));

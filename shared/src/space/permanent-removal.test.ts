@@ -26,7 +26,7 @@ it("any owner can permanently remove an editor, but only the most senior can rem
   expect(removers).toEqual([[], [ana], [ana], [ana, ben, cleo]]);
 });
 
-it("nobody can permanently remove a member who outranks all owners in seniority, or who could sign as the space's creator", () => {
+it("nobody can permanently remove a member who is more senior than every owner, or who can sign as the space's creator", () => {
   const story = garden();
   expect(removersForGood(story.membership, ben, false)).toEqual([]);
   story.appoint(bens, ana, "editor");

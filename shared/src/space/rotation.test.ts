@@ -106,7 +106,7 @@ describe("rotated keys", () => {
     }
   });
 
-  it("are rejected if they claim to be the space's original keys but hold a different encryption key", async () => {
+  it("are rejected if they come with the space's first certificate but contain a different encryption key", async () => {
     const { certificate, seeds, contentKey } = space;
     const given = async (key: Uint8Array) => {
       const grants = await sealGrants(suite, space.tag, { seeds, contentKey: key }, recipients);
@@ -180,7 +180,7 @@ describe("a key rotation record for a relay", () => {
   });
 });
 
-it("picks, from several encryption keys, the one that an access certificate was issued for, or none if it is absent", async () => {
+it("finds the encryption key that matches an access certificate, or returns undefined if none does", async () => {
   const keys = await change();
   const all = [space.contentKey, (await change()).contentKey, keys.contentKey];
   expect(contentKeyOf(suite, space.certificate, all)).toBe(space.contentKey);

@@ -21,13 +21,13 @@ it("the record of a file added to a space encodes to fixed bytes and back, and i
   expect(decodeAddedFile(payload.subarray(0, -1))).toBeInstanceOf(Malformed);
 });
 
-it("encodes a deletion as the file's id", () => {
+it("a file deletion is encoded as the file's id", () => {
   const { kind, payload } = encodeDeletedFile(id);
   expect([kind, toHex(payload)]).toEqual([0x61, chunk]);
   expect(decodeDeletedFile(payload)).toBe(id);
   expect(decodeDeletedFile(payload.subarray(1))).toBeInstanceOf(Malformed);
 });
 
-it("operations that add or delete a file go into the section of a snapshot that is carried uninterpreted", () => {
+it("operations that add or delete a file are stored in snapshots as opaque data", () => {
   expect([0x60, 0x61].map(manifestPlacementOf)).toEqual(["parked", "parked"]);
 });

@@ -100,7 +100,7 @@ it("of two concurrent keys, new entries use the one that a removed member was no
   expect(writes(one, other)).toEqual(other.contentKey);
 });
 
-it("if each of two concurrent keys is known to a different removed member, new entries use a combination of both", async () => {
+it("if two concurrent key rotations each exclude a different removed member, new entries use a key derived from both", async () => {
   remove("a", people.d);
   const one = await change(first(), "abc");
   remove("b", people.c);
@@ -117,7 +117,7 @@ it("if each of two concurrent keys is known to a different removed member, new e
   expect(writes(one, other, last)).toEqual(last.contentKey);
 });
 
-it("new entries use neither of two concurrent keys alone once a member leaves who could have obtained both", async () => {
+it("new entries stop using either of two concurrently rotated keys once a member who may know both has left", async () => {
   const other = await change(first(), "ab");
   remove("a", people.d);
   const one = await change(first(), "abc");
@@ -145,7 +145,7 @@ it("new entries avoid a key that a removed member knows, even if their remover i
   expect(writes(known, own, later)).toEqual(later.contentKey);
 });
 
-it("after a removal without a key rotation, new entries mix in an existing key that the removed member was not given", async () => {
+it("after a removal without a key rotation, new entries use a key derived partly from one that the removed member never had", async () => {
   const known = await change(first(), "abcd");
   const other = await change(first(), "abc");
   saidBy("b", other, story.name(log("b"), "Orchard"));
@@ -197,7 +197,7 @@ it("new entries keep using the newest key after its creator stops being an owner
   expect(writes(one, two)).toEqual(two.contentKey);
 });
 
-it("new entries use the newest of successive keys alone, even if a since-demoted owner made the key before it", async () => {
+it("new entries use the newest rotated key as is, even if the previous key came from an owner who has since been demoted", async () => {
   epochs.take(story.name(log("a"), "Garden"), encodeEpoch(space.certificate, []));
   const one = await change(first(), "abcd");
   saidBy("b", one, story.name(log("b"), "Orchard"));
@@ -207,7 +207,7 @@ it("new entries use the newest of successive keys alone, even if a since-demoted
   expect(writes(one, two)).toEqual(two.contentKey);
 });
 
-it("an encryption key made before a member's removal must be replaced, unless no key could have a later logical time", async () => {
+it("an encryption key that predates a member's removal needs rotating, unless both have the maximum Lamport time", async () => {
   await change(first(), "abc");
   remove("a", people.d);
   const [newest] = epochs.all;
@@ -225,7 +225,7 @@ it("an encryption key made before a member's removal must be replaced, unless no
   expect(isSplit(atTheEnd, [last], last)).toBe(false);
 });
 
-it("derives a combined key for every set of concurrent keys, but not for successive ones", async () => {
+it("derives a combined encryption key for every set of concurrent key rotations, but not for sequential ones", async () => {
   const apart = [
     await change(first(), "abc"),
     await change(first(), "abd"),
@@ -318,7 +318,7 @@ const writesRevoked = (...keys: readonly NewKeys[]) =>
   );
 
 it.each([0, 1] as const)(
-  "of two concurrent keys, new entries use the one withheld from a revoked device (key %i)",
+  "of two concurrently rotated keys, new entries use the one that a revoked device did not receive (key %i)",
   async (at) => {
     const rivals = [await change(first(), "abc"), await change(first(), "abc")] as const;
     denied("a", rivals[at]);
@@ -337,7 +337,7 @@ it("new entries stop using a key made by a revoked device once there is a key th
   expect(writesRevoked(one, two, three, safe)).toEqual(safe.contentKey);
 });
 
-it("a key counts as hidden from a revoked device only if an owner's unrevoked device says so; users revoke only their own devices", async () => {
+it("a claim that a key was withheld from a revoked device is trusted only from an owner's unrevoked device", async () => {
   const keys = await change(first(), "abc");
   const membership = { ...withRevoked(), owners: [people.a, people.d] };
   const exposed = (["a", "b", "d"] as const).map((by) => isExposed(membership, denied(by, keys)));
@@ -346,7 +346,7 @@ it("a key counts as hidden from a revoked device only if an owner's unrevoked de
   expect(isExposed(withRevoked(bens), undefined)).toBe(false);
 });
 
-it("if an owner unknowingly gives the newest key to a removed member, new entries combine it with the previous key", async () => {
+it("if a removed member is accidentally sent the newest key, new entries use a key derived from it and the previous key", async () => {
   const removal = remove("a", people.d);
   const one = await change(first(), "abc");
   saidBy("a", one, removal);
@@ -361,7 +361,7 @@ it("if an owner unknowingly gives the newest key to a removed member, new entrie
   expect(later).toEqual(three.contentKey);
 });
 
-it("the last of six removed members cannot derive the key for new entries while the newest rotation is not in the log yet", async () => {
+it("the last of six removed members cannot derive the current encryption key, even if the newest rotation is not logged yet", async () => {
   const others = ["1", "2", "3", "4", "5", "6"];
   for (const name of others) story.join(log(name as Name), member(name), invite("e"));
   const rotations: NewKeys[] = [];
@@ -379,7 +379,7 @@ it("the last of six removed members cannot derive the key for new entries while 
   expectSecret(theirs, secret.contentKey, all);
 });
 
-it("new entries combine a key withheld from a revoked device with a later key that was not withheld", async () => {
+it("if a revoked device may know the newest key, new entries use a key derived from it and an earlier key that the device lacks", async () => {
   const one = await change(first(), "abc");
   denied("a", one);
   const two = await change(one, "abc");
@@ -429,7 +429,7 @@ it("if a rotation reuses a key from before a removal, that key cannot decrypt ne
   expect(isSplit(story.membership, epochs.all, epochs.all.at(-1) as Epoch)).toBe(true);
 });
 
-it("a reused key from before a removal cannot decrypt new entries, even if its first use was never logged", async () => {
+it("a removed member cannot derive the current encryption key from a reused old key, even if its first use was never logged", async () => {
   const before = { certificate: space.certificate, admin: space.seeds.admin };
   const old = await newKeys(suite, random, before, false);
   const one = await removeD(old);
@@ -438,7 +438,7 @@ it("a reused key from before a removal cannot decrypt new entries, even if its f
   expectSecret([old.contentKey], one.contentKey, all);
 });
 
-it("a removed member cannot derive the key for new entries when a rotation reuses a combination of keys they know", async () => {
+it("a removed member cannot derive the current encryption key when a rotation reuses a key derived from keys they know", async () => {
   const rivals = [await change(first(), "abcd"), await change(first(), "abcd")] as const;
   const theirs = rivals.map(({ contentKey }) => contentKey);
   const [joined = new Uint8Array()] = joinedKeys(suite, epochs.all, [space.contentKey, ...theirs]);
@@ -447,7 +447,7 @@ it("a removed member cannot derive the key for new entries when a rotation reuse
   expectSecret([...theirs, joined], one.contentKey);
 });
 
-it("a key reused from before a device was revoked is treated as known to that device, even if marked as withheld", async () => {
+it("a reused key that predates a device's revocation counts as known to that device, even if it is marked as withheld", async () => {
   const old = await change(first(), "abc");
   const one = await change(old, "abc");
   const { denials } = denied("a", one) as Epoch;
@@ -456,7 +456,7 @@ it("a key reused from before a device was revoked is treated as known to that de
   expect(isExposed(withRevoked(), reused)).toBe(true);
 });
 
-it("a removed member cannot derive the key for new entries when a rotation reuses a key they know, combined with itself", async () => {
+it("a removed member cannot derive the current encryption key when a rotation reuses a key derived from two copies of one they know", async () => {
   const old = await change(first(), "abcd");
   await change(first(), "abcd", old.contentKey);
   const keys = [space.contentKey, old.contentKey];
@@ -466,7 +466,7 @@ it("a removed member cannot derive the key for new entries when a rotation reuse
   expectSecret([old.contentKey, joined], one.contentKey);
 });
 
-it("a key that is used a second time is assumed known to former members once the list of who first received it is deleted", async () => {
+it("a reused encryption key counts as known to former members once its original recipient list has been deleted", async () => {
   const first = await change({ certificates: [space.certificate], seeds: space.seeds }, "");
   story.remove(log("d"), people.d);
   await change(first, "abc", first.contentKey);

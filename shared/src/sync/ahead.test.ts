@@ -109,7 +109,7 @@ describe("entries from an authenticated author", () => {
     expect(writer.stored.at(-1)).toEqual([author.replica, 2]);
   });
 
-  it("are no longer forwarded early after a failed signature check", async () => {
+  it("are no longer forwarded before verification once that author has sent an invalid signature", async () => {
     const { author, relay, writer, reader, sayForged, check } = await begin();
     await sayForged(await author.write(1));
     await settle();

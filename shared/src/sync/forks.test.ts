@@ -442,7 +442,7 @@ describe("syncing a log that has forked into conflicting histories", () => {
     }
   });
 
-  it("continues on a relay that was not told that another relay split the log in their shared database", async () => {
+  it("works through a relay whose cache is stale because another relay split the log in their shared database", async () => {
     const env = newEnv();
     const { one, two, runs, replica } = await copies([5]);
     const [stays, goes] = await smaller(one, two, 4);
@@ -514,7 +514,7 @@ describe("syncing a log that has forked into conflicting histories", () => {
     expect(held(left)).toEqual(held(right));
   });
 
-  it("still uploads new entries after the relay gets a false alarm that another relay has split the log", async () => {
+  it("still uploads new entries after the relay is wrongly told that another relay has split the log", async () => {
     const env = newEnv();
     const author = await Author.make();
     const [relay, device] = [

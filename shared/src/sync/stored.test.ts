@@ -58,7 +58,7 @@ describe("a device's record of how much of its log the relay has stored", () => 
     expect(device.told.filter((seq) => seq > 2)).toEqual([]);
   });
 
-  it("excludes an entry written after the relay listed a longer, conflicting copy of the log", async () => {
+  it("does not count a new entry as stored when the relay holds a longer, conflicting copy of the log", async () => {
     const { own, device, relay } = await forked();
     await ownAppend(device, await own.write(1));
     // Only the other party's list arrives.

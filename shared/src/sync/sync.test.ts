@@ -199,7 +199,7 @@ describe("two devices and a relay", () => {
     expect([...b.endings, ...relay.endings]).toEqual([]);
   });
 
-  it("confirm only the entry that the relay kept when a device and its clone write different entries at the same log position", async () => {
+  it("acknowledge only the entry that the relay stored when a device and its clone write conflicting entries", async () => {
     const env = newEnv();
     const pair = await suite.newSigningPair();
     const [one, two] = [new Author(pair), new Author(pair)];

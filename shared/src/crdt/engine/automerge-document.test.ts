@@ -148,7 +148,7 @@ describe("a local Automerge edit", () => {
     );
   });
 
-  it("that sets a key with two concurrent values to its current value is recorded as deleting the losing value", () => {
+  it("that rewrites the winning value of a conflicted key is recorded as deleting the losing value", () => {
     const [here, there, reader] = [writing(ana), writing(ben), writing(cem)];
     const conflict = [set(here, "k", "one"), set(there, "k", "one")];
     there.apply(conflict);

@@ -53,7 +53,7 @@ describe("the ids that identify a document's editors to Yjs and Automerge", () =
     expect(automergeActor(fromHex("ab".repeat(32)))).toBe("ab".repeat(16));
   });
 
-  it("are stored as two variable-length integers: the distance to an earlier log entry, and a counter", () => {
+  it("are encoded as two varints: an offset back to an earlier log entry, and a counter", () => {
     const bytes = writePeer(new Writer(), { distance: 300, counter: 2 }).finish();
     expect(toHex(bytes)).toBe("ac0202");
     expect(decode(bytes, readPeer)).toEqual({ distance: 300, counter: 2 });

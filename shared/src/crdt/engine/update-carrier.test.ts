@@ -45,7 +45,7 @@ it("updates embedded in a Yjs document are reassembled from chunks, ignoring inc
   expect(contentOf({ doc })).toEqual([[4], [5, 6]]);
 });
 
-it("100 updates stored inside a Yjs document by two authors keep their order, and shrink below 100 bytes when replaced", () => {
+it("100 binary updates embedded in a Yjs document keep their order, and replacing them shrinks the document below 100 bytes", () => {
   const [a, b] = [writer(1), writer(2)];
   const written = Array.from({ length: 100 }, (_, at) => [at]);
   for (const [at, bytes] of written.entries()) {

@@ -594,7 +594,7 @@ describe("several values that one Yjs item writes to the same map key", () => {
     expect(stateOf(loaded)).toBe(stateOf(document));
   });
 
-  it("leave the document undamaged when one of them is deleted and then the map itself is", () => {
+  it("do not corrupt the document when one value and then the whole map are deleted", () => {
     const document = new YjsDocument();
     for (const each of [runUnderKey, deleted(2), deleted(0)]) {
       expect(kinds(document, [each])).toEqual(["applied"]);

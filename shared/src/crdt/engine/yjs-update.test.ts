@@ -122,7 +122,7 @@ describe("a Yjs update compressed with a table of client ids", () => {
     expect(internUpdate(Y.encodeStateAsUpdate(doc), ben)).toBeInstanceOf(Malformed);
   });
 
-  it("gives the same text, credited to a different author, when decoded with that author's id", () => {
+  it("omits its author's client id, so decoding it with another id credits the same text to that client", () => {
     const doc = docOf(ana);
     const bytes = interned(
       updateOf(doc, () => doc.getText("t").insert(0, "hello")),

@@ -68,7 +68,7 @@ describe("a chat message with later edits, deletions or reactions", () => {
     ]);
   });
 
-  it("is a reply only if the link to its parent was written together with it (rule 4)", () => {
+  it("counts as a reply only if the reference to its parent immediately follows it in the same log entry (rule 4)", () => {
     const answered: Stamp = { id: { replica: ben, seq: 8, index: 0 }, lamport: 2 };
     const op: Amendment = { kind: "answer", message: answered };
     const id = { ...hello.id, index: 1 };

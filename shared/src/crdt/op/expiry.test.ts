@@ -8,7 +8,7 @@ const now = 1_000 * dayMs;
  */
 const left = (writtenMs: number) => (expiresAtMs({ writtenMs, days: 7 }, now) - now) / dayMs;
 
-it("a seven-day disappearing message counts from its author's timestamp, but has one to seven days left on arrival", () => {
+it("a seven-day disappearing message expires seven days after it was written, clamped to one to seven days after it arrives", () => {
   expect(left(now)).toBe(7);
   expect(left(now - 2 * dayMs)).toBe(5);
   // It was in transit for weeks, or its author's clock is years behind.

@@ -547,7 +547,7 @@ describe("a list CRDT", () => {
     expect(list.waiting).toBe(3);
   });
 
-  it("accepts an element inserted before the invisible start marker, and stores it after the marker", () => {
+  it("treats an insert to the left of the root node as an insert to its right", () => {
     const list = new List<string>();
     const id = { replica: replica("aa"), seq: 1, index: 0 };
     const op = { kind: "insert", parent: undefined, side: "left", value: "x" } as const;

@@ -115,7 +115,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       for (const subject of opened.splice(0)) await subject.dispose();
     });
 
-    test("saves the snapshot's table of contents, and marks it as unconfirmed until it is confirmed", async () => {
+    test("stores the snapshot's manifest, and flags it as unconfirmed until confirm() is called", async () => {
       const { kv, store, epoch } = await prepared();
       const outcome = await store.install(space, epoch, nothingApplied, installation());
       expect(outcome).toBe("applied");
@@ -441,7 +441,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await dump(kv)).toEqual(before);
     });
 
-    test("reports a conflict and changes nothing if this device has moved some of the snapshot's entries to a separate log", async () => {
+    test("reports a fork and changes nothing if the snapshot includes entries that this device has split off into another log", async () => {
       const { kv, store, epoch } = await prepared();
       await store.append(space, history.runs);
       const [hash] = await store.hashes(space, ben, 1, 1);
@@ -471,7 +471,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       expect(await takeApart(false)).toMatchObject({ kind: "split", branch: { from: to + 4 } });
     });
 
-    test("applies a message and an edit that the older app which built the snapshot had stored without understanding them", async () => {
+    test("applies a message and its edit that an older app put in the snapshot as unknown operations", async () => {
       const { kv, store, models, epoch } = await prepared();
       const parked = manifest.parts.find(({ kind }) => kind === "parked");
       if (parked?.kind !== "parked") throw new Error("something is parked");

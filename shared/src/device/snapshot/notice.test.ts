@@ -43,7 +43,7 @@ describe("counting confirmations of a snapshot", () => {
     expect(found([0xe1, publishing], [0xb1, saying(true)])).toEqual([]);
   });
 
-  it("counts a rejection by another device of the snapshot's creator, but not its approval as a second person's", () => {
+  it("counts a rejection from the snapshot author's other device, but does not count its approval as independent", () => {
     const own = found([0xa1, publishing], [0xa2, saying(true)]);
     expect(own).toMatchObject([{ witnesses: [], isOwnWitness: true, refusedBy: [] }]);
     const denied = found([0xa1, publishing], [0xa2, saying(false)]);
