@@ -132,7 +132,7 @@ test("two tabs that open a single-use invite concurrently join as one member", a
   });
 });
 
-test("a member on the browser SDK does not stop a message from counting as read, and keeps syncing after someone is removed", async ({
+test("a browser SDK client does not block a message's “read” status, and keeps syncing after another member is removed", async ({
   context,
 }) => {
   const space = await (await openProgram("Bot")).createSpace("Studio");

@@ -12,7 +12,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => relay.remove());
 
-test("joining waits while the relay is busy, and an owner can continue a space that has 3,000 devices in a new copy", async ({
+test("joining waits while the relay is busy, and an owner can copy a space that has reached the 3,000-device limit into a new one", async ({
   browser,
 }) => {
   const { tab: ana } = await arrive(browser, relay, "Ana");

@@ -22,7 +22,7 @@ test.afterEach(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-test("a message sent while the relay is down reaches a new member through a command-line client, after its author has gone offline", async ({
+test("a command-line client receives a message while the relay is down, and passes it on to a new member after the author goes offline", async ({
   browser,
 }) => {
   test.slow();

@@ -372,7 +372,7 @@ test("a 0.2.0 device can be linked, handles a device revocation and signs out", 
   });
 });
 
-test("revoking a phone waits on a member's 0.2.0 app until the owner excludes old apps, and that app catches up once updated", async ({
+test("revoking a phone stays pending until the owner locks out a member's 0.2.0 app, which catches up once it is updated", async ({
   browser,
 }) => {
   await using relay = await startRelayOf(checkouts["0.2.0"]);
@@ -419,7 +419,7 @@ test("revoking a phone waits on a member's 0.2.0 app until the owner excludes ol
   await expect(phone.message("After")).toHaveCount(0);
 });
 
-test("a note made private can take in an edit that a 0.2.0 app made offline, and a guest on 0.2.0 can edit it", async ({
+test("an offline edit from a 0.2.0 app can be merged into a note that was made private, and a guest on 0.2.0 can edit that note", async ({
   browser,
 }) => {
   await using relay = await startRelayOf(checkouts["0.2.0"]);

@@ -103,7 +103,7 @@ describe("admin/tables.ts", () => {
   const unlisted = (columns: string[]) =>
     columns.filter((each) => !listed.includes(each)).toSorted();
 
-  test("lists all PostgreSQL columns except known internal ones, and its per-space tables have a trigger that refuses blocked spaces", async () => {
+  test("lists every PostgreSQL column except internal ones, and its per-space tables have a trigger that rejects writes to blocked spaces", async () => {
     await filledPostgres();
     const columns = await server.sql(
       `SELECT relname || '.' || attname FROM pg_class JOIN pg_attribute ON attrelid = oid

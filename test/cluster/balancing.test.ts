@@ -56,7 +56,7 @@ test("routes devices that share a space to one relay when balancing by space", a
   expect(more.toSorted(ascending)).toEqual([0, 0, 4]);
 });
 
-test("HAProxy tries another relay for a client that is failing over, when a relay passes health checks but never opens the socket", async () => {
+test("HAProxy retries a failover connection on another relay when one passes health checks but never completes the WebSocket upgrade", async () => {
   const [port, ...relays] = [
     await freePort(),
     await freePort(),

@@ -88,7 +88,7 @@ describe("restoring a database that a relay is using", () => {
       await restoreInto(url);
     });
 
-    test("is refused even if the relay shows itself only by a query every five seconds, as version 0.2.0 does", async () => {
+    test("is refused if the relay's only activity is one query every five seconds, as in version 0.2.0", async () => {
       const url = await route((await filledDatabase()).url);
       const registry = postgresRegistry(connect(url));
       await registry.blockedSpaces();

@@ -34,7 +34,7 @@ it("skein/browser needs no worker, asset or ICU formatter", () => {
   expect(allCode.match(/new Worker|import\.meta|\{\w+, (plural|select|number).*/g)).toBeNull();
 });
 
-it("every database query that the skein/browser bundle calls is implemented in it, except the one that lists channels", () => {
+it("the skein/browser bundle implements every database query that it calls, except the channel list query", () => {
   const called = new Set(allCode.match(/(?<=\bmodels\.)\w+/g));
   expect([...called].filter((name) => !(name in DocumentReads.prototype))).toEqual(["channels"]);
 });

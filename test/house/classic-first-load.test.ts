@@ -39,7 +39,7 @@ describe("a chunk converted to a classic script", () => {
     });
   });
 
-  it("exports the right value when it assigns an export at load time and changes a parameter of the same name", async () => {
+  it("exports the right value when a function parameter shadows the exported variable", async () => {
     const code = `var e;e=1;function t(e){e++}t(e);export{e};`;
     expect(await load({ "d.js": code })).toEqual({ e: 1 });
   });

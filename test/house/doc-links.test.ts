@@ -66,7 +66,7 @@ it("every page in docs is reachable from the README", () => {
   expect(docs.filter((page) => !reached.has(page))).toEqual([]);
 });
 
-it("reports missing files and anchors, and ignores code", () => {
+it("the link checker reports missing files and anchors, and ignores links inside code", () => {
   const text = [
     "[ok](../b.md#42-a-b) [ok](../b.md#42-a-b-1) [ok](../LICENSE) [ok](https://example.com)",
     "`[code](none.md)`",

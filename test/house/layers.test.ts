@@ -53,7 +53,7 @@ it.each([
   ['await import("./a.ts");', 1],
   ['import type { A } from "./a.ts";', 0],
   ['export type { A } from "./a.ts";', 0],
-])("`%s` creates %i import cycles", (code, count) => {
+])("the import cycle check treats `%s` as closing %i cycles", (code, count) => {
   const files = new Map([
     ["shared/src/a.ts", 'import "./b.ts";'],
     ["shared/src/b.ts", 'import "./c.ts";'],

@@ -108,7 +108,7 @@ test("an independent client prints messages from before and after a key rotation
   );
 });
 
-test("a member keeps reading and writing across two key rotations", async () => {
+test("an independent client keeps reading and writing across two key rotations", async () => {
   const invite = await redeemInvite(await newLink());
   const client = await connect(invite);
   await client.join("Ben");

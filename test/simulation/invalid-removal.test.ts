@@ -66,7 +66,7 @@ describe.each([1, 2, 3])("seed %i", (seed) => {
     expect([isGone(ana, eve), eve.keys.opens(key)]).toEqual([true, false]);
   });
 
-  it("a member whose removal is cancelled and then takes effect after all cannot get the others' current encryption key", async () => {
+  it("a member whose removal is overruled and later becomes valid again cannot obtain the current encryption key", async () => {
     const { world, ana, ben, cleo, dan, eve, overrule, key } = await afterRemoval();
     await ben.invite("editor");
     // Ana is offline, and her demotion of Cleo will invalidate Cleo's demotion of Ben.

@@ -10,7 +10,7 @@ it("simulated devices agree on members and content after random simultaneous cha
   }
 }, 180_000);
 
-it("gives the keys to all members and to no removed member", async () => {
+it("in simulated membership changes, every member gets the keys and no removed member does", async () => {
   for (const seed of [
     3, 11, 25, 32, 64, 68, 78, 92, 174, 295, 389, 395, 604, 692, 734, 785, 787, 824, 924, 1208,
     1281, 1528, 1530, 1622, 1886, 2074, 3055, 3435, 3464, 4006, 4133, 40438, 7000224, 8000174,
@@ -101,7 +101,7 @@ it("any owner can remove an editor whose attempt to become an owner through an i
   expect(await runMembership(708100, fault)).toBeUndefined();
 });
 
-it("a backdated removal does not reopen the invite links of an owner who has handed the space over to someone else", async () => {
+it("a backdated removal does not reactivate the invite links of an owner who has transferred ownership", async () => {
   const fault = { withoutKeys: true, ranks: true, steals: true, forges: true };
   expect(await runMembership(810311, fault)).toBeUndefined();
 });
@@ -127,7 +127,7 @@ it.each([
   [2043000317, "an attacker locked the others out of the relay while it was an owner"],
   [2043000670, "a removed member fetches a link that the removal did not revoke"],
 ])(
-  "the membership simulation tolerates the documented weakness in seed %i, where %s",
+  "the membership simulation accepts a documented limitation in seed %i, where %s",
   async (seed) => {
     expect(await runMembership(seed, { ranks: true, steals: true, forges: true })).toBeUndefined();
   },
@@ -144,7 +144,7 @@ it("the encryption key that a revoked device knows is replaced even while former
   expect(await runMembership(2042000050, fault)).toBeUndefined();
 }, 180_000);
 
-it("the encryption key that a revoked device knows is replaced even if a since-removed owner set the relay's current keys", async () => {
+it("a key known to a revoked device is rotated even if the relay's current keys came from an owner who has since been removed", async () => {
   const fault = { ranks: true, steals: true, forges: true };
   expect(await runMembership(912345069, fault)).toBeUndefined();
 }, 180_000);

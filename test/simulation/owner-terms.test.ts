@@ -24,7 +24,7 @@ async function areOwners(...stamps: Stamp[]): Promise<boolean[]> {
   return stamps.map((stamp) => terms.isByOwner(membership, stamp));
 }
 
-it("after an owner revokes their phone from their laptop, only the phone's earlier changes count as an owner's", async () => {
+it("a revoked device has owner rights only for the changes that it made before the revocation", async () => {
   const laptop = await space.found(true);
   const phone = await space.introduce({ identity: laptop.identity });
   const accomplice = await space.admit(laptop, "editor");

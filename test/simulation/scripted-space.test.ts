@@ -45,7 +45,7 @@ describe("in a space with a primary owner", () => {
     [false, "out"],
     [true, "owner"],
   ])(
-    "an offline owner cannot remove a fellow owner, which works only if all owners are equal (has primary owner: %s)",
+    "an offline owner's removal of another owner is ignored, unless there is no primary owner (has primary owner: %s)",
     async (isRanked, role) => {
       const { space, ben, cleo, dan } = await garden(isRanked);
       space.disconnect(ben);
@@ -55,7 +55,7 @@ describe("in a space with a primary owner", () => {
     },
   );
 
-  it("a member promoted to owner and removed at the same time stays, though a 0.2.0 app sees that only after a second promotion", async () => {
+  it("a concurrent promotion to owner overrides a member's removal, but a 0.2.0 app agrees only after a second promotion", async () => {
     const { space, ana, ben, dan } = await garden();
     space.disconnect(ben);
     await space.setRole(ana, dan, "owner");
@@ -82,7 +82,7 @@ describe("in a space with a primary owner", () => {
     expect(await space.roles(ana, ben, cleo, dan, puppet)).toBe("out owner primary editor out");
   });
 
-  it("ownership cannot be transferred with a mere device key, and transfers to two different people are marked as contested", async () => {
+  it("an ownership transfer signed with a device key is ignored, and transfers to two different people are flagged as contested", async () => {
     const { space, ana, ben, cleo } = await garden();
     const charter = await space.propose(ben, ben);
     const { signing } = ana.identity;
@@ -174,7 +174,7 @@ describe("a change of primary owner", () => {
   });
 
   it.each([false, true])(
-    "is replaced by a rival choice that all owners also signed, unless the first winner has removed someone (has removed: %s)",
+    "gives way to a competing one that all owners also signed, unless the first new primary owner has removed a member (has removed: %s)",
     async (removes) => {
       const { space, ana, ben, cleo } = await garden(false);
       const [anas, bens] = [await space.propose(ana, ana), await space.propose(ben, ben)];
@@ -191,7 +191,7 @@ describe("a change of primary owner", () => {
   );
 
   it.each([true, false])(
-    "keeps everyone else's role when the creator claims to have left before inviting them (creator was primary owner: %s)",
+    "keeps other members' roles when the creator backdates their own departure (creator was primary owner: %s)",
     async (isRanked) => {
       const { space, ana, ben, cleo, dan } = await garden(isRanked);
       const charter = await space.propose(isRanked ? ana : cleo, cleo);
@@ -285,7 +285,7 @@ describe("a revoked device", () => {
     expect(await space.roles(ben)).toBe("owner");
   });
 
-  it("counts as revoked only if its own user signed that, and a member who passes the revocation on cannot undo the device's past changes", async () => {
+  it("counts as revoked only with its own user's signature, and a member who forwards the revocation cannot undo its past changes", async () => {
     const { space, ana, ben, dan } = await garden();
     await space.revoke(ben, ana, { signer: ben });
     expect(isRevokedLog(await space.membership(), ana.replica)).toBe(false);
@@ -294,7 +294,7 @@ describe("a revoked device", () => {
     expect(await space.roles(ben, dan)).toBe("owner editor");
   });
 
-  it("that had removed a member does not bring them back when its user, since removed too, tries to cancel its past changes", async () => {
+  it("cannot have its earlier removal of a member undone by its user, once that user has been removed too", async () => {
     const { space, ana, ben, dan } = await garden();
     await space.remove(ben, dan);
     await space.remove(ana, ben);
@@ -306,7 +306,7 @@ describe("a revoked device", () => {
 });
 
 it.each([4, 8])(
-  "a member's removal with the highest timestamp allowed for 8 stored changes is accepted when %i of them are applied",
+  "a removal with the highest Lamport time allowed for 8 stored entries is accepted when %i of them are applied",
   async (applied) => {
     const { space, ben, dan } = await garden();
     space.write(ben, [{ kind: "remove", member: dan.member, cut: [] }], lamportLimitAfter(7));
@@ -318,7 +318,7 @@ it.each([4, 8])(
   },
 );
 
-it("a removed member's late change is held back while the only change that depends on it has an implausibly high timestamp", async () => {
+it("a removed member's entry is deferred while the only entry that depends on it has an implausibly high Lamport time", async () => {
   const { space, ana, ben, dan } = await garden();
   await space.remove(ana, dan);
   const gate = await space.gate();

@@ -20,7 +20,7 @@ async function afterRemoval() {
 }
 
 describe.each(["demotes", "removes"] as const)(
-  "an owner who has not yet read one member's removal %s another member",
+  "when one owner has removed a member and a second owner, unaware of that, %s another member",
   (action) => {
     async function afterBoth(features?: readonly string[]) {
       const scene = await afterRemoval();
@@ -47,7 +47,7 @@ describe.each(["demotes", "removes"] as const)(
       return { ...scene, bensKey, key };
     }
 
-    it("a device that learns of both owners' actions encrypts with a key that no removed member can work out", async () => {
+    it("a device that sees both changes encrypts with a key that no removed member can derive", async () => {
       const { world, ana, cleo, dan, eve, known, key } = await afterBoth();
       expect(await known(eve)).not.toContain(key);
       expect((await known(dan)).has(key ?? "")).toBe(action === "demotes");
@@ -55,14 +55,14 @@ describe.each(["demotes", "removes"] as const)(
       expect(ana.shown).toBe(cleo.shown);
     });
 
-    it("while a member's app is outdated, a device encrypts with one owner's new key instead of combining both owners' new keys", async () => {
+    it("a device uses one owner's new key instead of a key derived from both, while any member's app is outdated", async () => {
       const { bensKey, key } = await afterBoth(["revocation"]);
       expect(key).toBe(bensKey);
     });
   },
 );
 
-it("the simulation counts a key as leaked when an honest owner sends it to a removed member, but not when an attacker does", async () => {
+it("the simulation's leak check counts a key sent to a removed member by an honest owner, but not one sent by an attacker", async () => {
   const { world, ana, ben, dan, eve, known } = await afterRemoval();
   const { suite, space, stage, logs, membership: document } = world;
   const { certificates, contentKeys, seeds } = ana.keys.held;

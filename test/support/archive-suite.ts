@@ -126,7 +126,7 @@ export function archiveSuite(newStore: () => Promise<Settings> | Settings): void
     await expect.poll(() => history.versions.get().length, patiently).toBeGreaterThanOrEqual(3);
   }, 300_000);
 
-  it("deletes a space only after the configured idle period, and lets a returning member upload it again", async () => {
+  it("the relay deletes a space only after the configured idle period, and a returning member can upload it again", async () => {
     const settings = await newStore();
     const world = await ArchiveWorld.start(settings);
     const [[ana], [ben], [cem]] = [

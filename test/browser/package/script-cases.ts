@@ -76,7 +76,7 @@ export function scriptCases(installed: Installed): void {
     expect((await space.readNote("Todo")).match(/task \d+/g)).toEqual(numbered("task", 25));
   });
 
-  test("`skein tail` prints the messages it missed even after logs were pruned, and a credential from before still works", async ({
+  test("`skein tail` prints missed messages after the relay has pruned its logs, and a credential issued before the pruning still works", async ({
     load,
     open,
     owner,
@@ -125,7 +125,7 @@ export function scriptCases(installed: Installed): void {
     expect(await logs()).toHaveLength(3);
   });
 
-  test("a message is not marked delivered while a bot is stopped, but does not wait for a member that only ran `skein send`", async ({
+  test("a message's “delivered” status waits for a stopped bot, but not for a member that only ran `skein send`", async ({
     space,
     open,
     link,
@@ -145,7 +145,7 @@ export function scriptCases(installed: Installed): void {
     ).rejects.toMatchObject({ name: "TimeoutError" });
   });
 
-  test("CI jobs that share a secret act as one member with one log", async ({
+  test("CI jobs that share a credential appear as one member and write to one log", async ({
     space,
     command,
     logs,
@@ -178,7 +178,7 @@ export function scriptCases(installed: Installed): void {
     await expect(open("Ana")).rejects.toMatchObject({ code: "folder-in-use" });
   });
 
-  test("`skein send` works in a `skein peer` folder with its used-up invite, and the peer refills a wiped private relay", async (world) => {
+  test("`skein send` can reuse the data folder and spent invite of `skein peer`, and `skein peer` re-uploads the data of a wiped private relay", async (world) => {
     const { space, owner, command, texts, logs } = world;
     const link = await space.invite({ uses: 1 });
     const peer = command("peer", ["peer", "--link", link, "--relay-only"]);

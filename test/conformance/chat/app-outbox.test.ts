@@ -182,7 +182,7 @@ it("a message cancelled while another tab loads its outbox is not listed there",
   expect(second.space.sync.get().waiting).toBe(1);
 });
 
-it("a tab does not offer to cancel unsent messages if another tab put them in a backup while it was listing them", async () => {
+it("a tab does not offer to cancel unsent messages that another tab backed up while the outbox was loading", async () => {
   const { ana, second, answer } = await whileAnotherTabReads();
   const told = new Promise((done) => second.space.core.onBackedUp.on(done));
   await ana.tab.app.backUp(cheap);
@@ -364,7 +364,7 @@ async function offlineWhileBeginning() {
   return { ana, unhanded, answer: () => answer.resolve() };
 }
 
-it("a device that reconnects while still recording its previous connection does not mark sent messages as cancellable", async () => {
+it("sent messages do not become cancellable when a device reconnects before its previous connection's state is saved", async () => {
   const { ana, unhanded, answer } = await offlineWhileBeginning();
   await ana.tab.app.setOffline(false);
   await vi.waitFor(() => expect(ana.space.sync.get().network.kind).toBe("connected"), eventually);
@@ -418,7 +418,7 @@ it("a message cancelled on a device restored from a backup reappears if it had b
   await shows(await another(again), ["one", "two", "three"]);
 });
 
-it("a backup makes unsent messages uncancellable, and includes those of a space being removed", async () => {
+it("a backup includes unsent messages, even of a space being removed from the device, and they can then no longer be cancelled", async () => {
   const [ana] = await talking(world, "Ana", "Ben");
   await ana.space.core.untilSent(ana.space.core.head.get());
   relay.stop();

@@ -146,7 +146,7 @@ it("a reloaded page shows a message's cached read status, and loads others' read
   await vi.waitFor(() => expect(space.core.board.readers(general).size).toBe(2), eventually);
 });
 
-it("saves the receipt state only if it changed or the last save failed", async () => {
+it("a device writes its delivery receipts to disk only if they changed or the last write failed", async () => {
   const [ana] = await talking(world, "Ana");
   const { core, tag } = ana.space;
   const { kv } = core.device;
@@ -294,7 +294,7 @@ it("turning read receipts back on reports earlier reading, even if the tab close
   await vi.waitFor(() => expect(one.get().level).toBe("read"), eventually);
 });
 
-it("a message that one member has not received stays 'sent', even once a later edit of an older message is delivered", async () => {
+it("a message stays 'sent' until every member has it, even if a later edit of an older message shows as 'delivered'", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const first = await ana.channel.post("one");
   if (first.kind !== "posted") throw new Error(first.kind);
@@ -346,7 +346,7 @@ it("a note is not marked as seen while an overlay covers it", async () => {
   await vi.waitFor(() => expect(hers.level.get().seenBy).toHaveLength(1), eventually);
 });
 
-it("shows an incoming message before it is stored, but holds receipts and replies until then", async () => {
+it("an incoming message is shown before it is stored, but receipts and replies wait until it is", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   ben.browser.slowMs = 200;
   const one = await say(ana, "one");

@@ -33,7 +33,7 @@ it("sorts chats by their last message, and follows edits and deletions", async (
   await expectRows("Ana: hello", "general: Plums today");
 });
 
-it("shows nothing by a blocked member", async () => {
+it("the chat list hides a blocked member's messages and direct chat", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ben.channel.post("Mine");
   await conversationOf("direct", ana, ben);
@@ -45,7 +45,7 @@ it("shows nothing by a blocked member", async () => {
   await expectRows("general: Mine");
 });
 
-it("drops a preview when its message disappears", async () => {
+it("the chat list clears a preview when its disappearing message expires", async () => {
   const [ana] = await talking(world, "Ana");
   await ana.space.setStays(ana.channel.id, 1);
   await ana.channel.post("Secret");
@@ -58,7 +58,7 @@ it("drops a preview when its message disappears", async () => {
   await expectRows("general: -");
 });
 
-it("lists pinned chats first, omits archived ones and loads by the page", async () => {
+it("the chat list puts pinned chats first, omits archived ones and is paginated", async () => {
   const [ana] = await talking(world, "Ana");
   const beds = [];
   for (let bed = 0; bed < 12; bed++) beds.push(await ana.space.createChannel(`bed ${bed}`));

@@ -112,7 +112,7 @@ it("a poll counts multiple choices and offline votes, but no votes after it clos
   expect(await exported(ben)).toMatchObject([{ poll: true, ...mode }]);
 });
 
-it("hides a blocked member's reactions, and counts their vote", async () => {
+it("blocking a member hides their reactions, but their poll vote still counts", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post(pollText("When?", ["Friday", "Saturday"]));
   const { key } = await stored(ben.channel, "📊");
@@ -128,7 +128,7 @@ it("hides a blocked member's reactions, and counts their vote", async () => {
   await expect.poll(shown, eventually).toEqual(["1️⃣Ben", "😂Ben", "👍Ben,Ana"]);
 });
 
-it("hides the voting instructions that a poll carries for outdated apps, and forwards a poll as its results", async () => {
+it("a poll's fallback text for older apps is hidden, and a forwarded poll shows its results", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const poll = pollText("Which day, @Ben?", ["Friday", "Saturday"]);
   await ana.channel.post(poll);

@@ -67,7 +67,7 @@ it("a receipt stays small however many documents were read", async () => {
   expect(receipt?.bytes.length).toBeLessThan(400);
 });
 
-it("a read receipt made offline is not sent while receipts are on hold, and is sent once they are turned on", async () => {
+it("a read receipt created offline is not sent while read receipts are paused, and is sent once they are enabled", async () => {
   reader.cut();
   markRead(reader, author);
   await world.settle(1_000);

@@ -258,7 +258,7 @@ it.each([1, 2, 3, 4])(
   },
 );
 
-it("indexes old and new messages while idle, but not during input or a search", async () => {
+it("background indexing covers old and new messages, and pauses during user input or a search", async () => {
   const [ana] = await talking(world, "Ana");
   await say(ana, numbered("plum", 12));
   const idle = Promise.withResolvers<void>();

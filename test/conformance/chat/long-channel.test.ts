@@ -101,7 +101,7 @@ test("a draft reply or edit keeps its target message when the channel scrolls aw
   await vi.waitFor(() => expect(answered()).toBe("zero"), eventually);
 });
 
-test("a message posted while scrolled back appears immediately at the end, after newer arrivals", async () => {
+test("posting while scrolled back in the history jumps to the end of the channel and shows the new message once", async () => {
   const channel = await longChannel();
   await channel.reachDay(beginMs);
   expect(channel.hasNewer.get()).toBe(true);

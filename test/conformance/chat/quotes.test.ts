@@ -102,7 +102,7 @@ it("pinned messages and the targets of a reply or edit stay loaded during scroll
   expect(channel.draftAbout.get()?.text).toBe("28/9");
 });
 
-it("the deletion of a disappearing message is itself marked to disappear, even if the user has scrolled away", async () => {
+it("deleting a disappearing message writes a deletion record that also expires, even if the user has scrolled away", async () => {
   const channel = await openGeneral(ana.space);
   await ana.space.setStays(channel.id, 1);
   await vi.waitFor(() => expect(ana.space.channels.get()[0]?.stays?.days).toBe(1), eventually);

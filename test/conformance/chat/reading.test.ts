@@ -202,24 +202,21 @@ describe("the unread state", () => {
     ["just above the newest gets no divider", 2, false],
     ["far above the newest gets a divider", 30, true],
     ["before all loaded messages gets a divider", 90, true],
-  ])(
-    "new-messages divider: a message that arrives late in an open channel and sorts %s",
-    async (_, since, hasLine) => {
-      const [ana, ben] = await together(world, "Ana", "Ben");
-      await ben.tab.app.setOffline(true);
-      await (await openGeneral(ben.space)).post("from the train");
-      const first = await openGeneral(ana.space);
-      for (let number = 0; number < since; number++) await first.post(`meanwhile ${number}`);
-      await vi.waitFor(() => expect(first.messages.get().at(-1)?.pending).toBe(false), eventually);
-      await ana.space.core.untilApplied(ana.space.core.head.get(), eventually.timeout);
-      const here = await openGeneral(ana.space);
-      await ben.tab.app.setOffline(false);
-      await untilNews(ana.space, { count: 1 });
-      const line = here.firstUnread.get();
-      const led = line && (await here.reach(line));
-      expect(led).toBe(hasLine ? keyOf(here, "from the train") : undefined);
-    },
-  );
+  ])("in an open channel, a delayed message that sorts %s", async (_, since, hasLine) => {
+    const [ana, ben] = await together(world, "Ana", "Ben");
+    await ben.tab.app.setOffline(true);
+    await (await openGeneral(ben.space)).post("from the train");
+    const first = await openGeneral(ana.space);
+    for (let number = 0; number < since; number++) await first.post(`meanwhile ${number}`);
+    await vi.waitFor(() => expect(first.messages.get().at(-1)?.pending).toBe(false), eventually);
+    await ana.space.core.untilApplied(ana.space.core.head.get(), eventually.timeout);
+    const here = await openGeneral(ana.space);
+    await ben.tab.app.setOffline(false);
+    await untilNews(ana.space, { count: 1 });
+    const line = here.firstUnread.get();
+    const led = line && (await here.reach(line));
+    expect(led).toBe(hasLine ? keyOf(here, "from the train") : undefined);
+  });
 
   it("excludes messages from before the user joined", async () => {
     const [ana] = await together(world, "Ana", "Ben");

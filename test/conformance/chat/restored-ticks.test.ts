@@ -17,7 +17,7 @@ async function read(who: Talker, text: string): Promise<void> {
 }
 
 it.each([true, false])(
-  "after a restore from backup, a new message is not shown as read because a different one was (device keeps its log id: %s)",
+  "a message written after a restore from backup does not inherit another message's read status (device keeps its log id: %s)",
   async (keepsId) => {
     const world = new AppWorld();
     onTestFinished(() => world.end());

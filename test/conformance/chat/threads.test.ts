@@ -288,7 +288,7 @@ it("a reply chain is followed upwards only to a maximum depth", async () => {
   expect([texts?.length, texts?.at(-1), thread?.isCut.get()]).toEqual([200, "210", true]);
 });
 
-it("a thread still shows a real reply after 600 replies without text, and omits replies to such invalid ones", async () => {
+it("a thread shows a valid reply that follows 600 malformed ones, and omits replies to malformed ones", async () => {
   const [ana] = await talking(world, "Ana");
   const question = await say(ana, "Plums?");
   await say(ana, "Pears", await write(ana, [answer(question), answer(question)]));

@@ -62,7 +62,7 @@ it("a conversation starts without a relay, resumes after a reload with the space
   expect(carriers).toEqual(new Set([ana, ben].map(({ space }) => space.core.replica)));
 });
 
-it("replies to a device's request for a direct connection go to that device, not to members who forwarded the request", async () => {
+it("the answer to a forwarded peer-to-peer connection request is sent to the requesting device, not to those that forwarded it", async () => {
   const [ana, ben, cleo, dan] = await together(world, "Ana", "Ben", "Cleo", "Dan");
   const others = [ben, cleo].map(({ space }) => space.core.me);
   const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });

@@ -116,7 +116,7 @@ async function alone(staysDays = 0) {
   return { ana: await idle(ana, tag), tag };
 }
 
-it("an idle conversation receives a message with its unread count, notification and receipt", async () => {
+it("an inactive conversation receives a message, updates its unread count, notifies the user and sends a receipt", async () => {
   const { tag, ...before } = await pair();
   const { app } = before.ana.tab;
   await app.notifyPermission(true);
@@ -136,7 +136,7 @@ it("an idle conversation receives a message with its unread count, notification 
   await expect.poll(() => totals, eventually).toEqual([1, 2]);
 });
 
-it("an idle conversation fetches messages sent while the page was closed", async () => {
+it("an inactive conversation fetches messages sent while the page was closed", async () => {
   const { tag, ...before } = await pair();
   (await idle(before.ana, tag)).tab.close();
   const ben = await another(before.ben);
@@ -269,7 +269,7 @@ it("once someone who left a group chat is added back, other members no longer li
     .toBe(0);
 });
 
-it("an idle conversation applies a setting that changes elsewhere", async () => {
+it("muting an inactive conversation updates its row in the conversation list", async () => {
   const { tag, ...before } = await pair();
   const ana = await idle(before.ana, tag);
   for (const { channel } of rows(ana))
@@ -277,7 +277,7 @@ it("an idle conversation applies a setting that changes elsewhere", async () => 
   await expect.poll(() => rows(ana), eventually).toMatchObject([{ unread: 1, wanted: 0 }]);
 });
 
-it("an idle conversation rotates its keys when a member is removed from the space", async () => {
+it("an inactive conversation rotates its keys when a member is removed from the space", async () => {
   const { tag, ben, ...before } = await pair("private");
   const ana = await idle(before.ana, tag);
   await ana.space.removeMember(ben.space.core.me);
@@ -285,7 +285,7 @@ it("an idle conversation rotates its keys when a member is removed from the spac
   await untilNewKeys(spaceOf(ana.tab, tag), 3);
 });
 
-it("an idle conversation learns of a removal that happened while the page was closed", async () => {
+it("an inactive conversation is loaded and shows the user as removed if that happened while the page was closed", async () => {
   const { tag, ...before } = await pair("private");
   (await idle(before.ana, tag)).tab.close();
   const ben = await another(before.ben);
@@ -297,7 +297,7 @@ it("an idle conversation learns of a removal that happened while the page was cl
   await expect.poll(() => spaceOf(ana.tab, tag).isRemoved.get(), eventually).toBe(true);
 });
 
-it("an idle conversation still delivers its keys to a member who was offline", async () => {
+it("a member who was offline still receives the keys of a conversation that has since become inactive", async () => {
   const [first, away] = await together(world, "Ana", "Ben");
   away.tab.close();
   const others = [away.space.core.me];
@@ -316,7 +316,7 @@ it("an idle conversation still delivers its keys to a member who was offline", a
     .toMatchObject([{ name: "pears" }, { name: "plums" }]);
 });
 
-it("the chat list sorts and previews an idle conversation without opening it or storing its text", async () => {
+it("the chat list sorts and previews an inactive conversation without loading it or caching its text", async () => {
   const { ana, tag } = await alone();
   const { page: listed } = await ana.tab.app.openChatList(ana.space.tag);
   const previews = () => listed.get()?.rows.map(({ last }) => last?.text);
@@ -328,7 +328,7 @@ it("the chat list sorts and previews an idle conversation without opening it or 
   await expect.poll(previews, eventually).toEqual(["Picked", undefined]);
 });
 
-it("an idle conversation opens when a message is due to expire", async () => {
+it("an inactive conversation is loaded when one of its messages is due to expire", async () => {
   const { ana, tag } = await alone(1);
   const summary = (await readSummaries(ana.space.core.device.kv)).get(tag);
   ana.tab.close();
@@ -341,7 +341,7 @@ it("an idle conversation opens when a message is due to expire", async () => {
   await expect.poll(() => textsIn(channel), eventually).toEqual([]);
 });
 
-it("an idle conversation is uploaded again to a relay that has lost it", async () => {
+it("an inactive conversation is uploaded again to a relay that has lost it", async () => {
   const { tag } = await alone();
   relay.stop();
   relay.store = new MemoryRelayStore();
@@ -375,7 +375,7 @@ it("a device subscribes to 24 inactive conversations and can post in each, altho
   );
 });
 
-it("a device loads its inactive conversations when it finds that the relay has lost one of the workspace's files", async () => {
+it("a device loads its inactive conversations when it finds that the relay has lost a file", async () => {
   const { ana, tag } = await alone();
   const files = await ana.space.files();
   const object = await files.keep(new Blob(["plan"]), () => {}, new AbortController().signal);
@@ -391,7 +391,7 @@ it("a device loads its inactive conversations when it finds that the relay has l
   await expect.poll(() => opened(ana), eventually).toEqual([tag]);
 });
 
-it("an idle conversation receives over a direct connection while the relay is down", async () => {
+it("an inactive conversation receives a message over a direct connection while the relay is down", async () => {
   world.peers = new PeerHub();
   const { tag, ...before } = await pair();
   const ana = await idle(before.ana, tag);
@@ -408,7 +408,7 @@ it("a program without a user interface loads even inactive conversations at star
   expect(opened(await another(ana))).toEqual([tag]);
 });
 
-it("an idle conversation's summary is encrypted with the passphrase and deleted on leaving", async () => {
+it("an inactive conversation's cached summary is encrypted with the passphrase, and deleted when the user leaves", async () => {
   const { ana, tag } = await alone();
   const [disk] = ana.browser.disks.values();
   const stored = async () =>

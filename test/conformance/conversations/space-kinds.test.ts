@@ -135,7 +135,7 @@ it("deleting a note that was moved twice says where its earlier copies remain an
 });
 
 it.each(["deleted", "left"])(
-  "deleting a note moved from a workspace via a private channel also deletes the workspace's copy (middle copy or channel: %s)",
+  "deleting a note that was moved twice also deletes the original, even if its intermediate copy or channel was %s",
   async (gap) => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const shared = await board(ana, ben);

@@ -127,7 +127,7 @@ describe("the recovery seed", () => {
     expect([await storesSeed(ana), await storesSeed(phone)]).toEqual([true, false]);
   });
 
-  it("is copied to a device linked with the older API's default options, which can then back up and link more devices", async () => {
+  it("is copied to a device linked with default options, which can then create backups and link more devices", async () => {
     const second = await linked(ana.tab, world.browser("second"), {});
     await untilHas(second, ana.space);
     expect(await second.app.recoveryWords()).toBe(words);
@@ -170,7 +170,7 @@ describe("the recovery seed", () => {
 });
 
 describe("the personal space (a user's settings and list of spaces, synced between their devices)", () => {
-  it("hides later changes from a revoked device, even those made by a device that has not heard of the revocation", async () => {
+  it("cannot be read by a revoked device after the revocation, even where written by a device that was unaware of it", async () => {
     const tablet = await alsoOn(world, ana, "tablet");
     await untilIdle(ana.browser, tablet.browser);
     await tablet.tab.app.setOffline(true);
@@ -228,7 +228,7 @@ describe("the personal space (a user's settings and list of spaces, synced betwe
     await expect.poll(() => app.setting("motto").get(), { timeout: 120_000 }).toBe("Still me");
   }, 180_000);
 
-  it("is flagged as unsafe after two devices each revoke another at once, and syncs new spaces again after a repeated revocation", async () => {
+  it("is flagged as unsafe after two concurrent device revocations, and syncs new spaces again once a revocation is repeated", async () => {
     const tablet = await alsoOn(world, ana, "tablet");
     const [laptop, desktop] = [await recovered(), await alsoOn(world, ana, "desktop")];
     await untilIdle(ana.browser, tablet.browser, laptop.browser, desktop.browser);
@@ -316,7 +316,7 @@ describe("a stolen device", () => {
     await revoke(ana, phone);
   });
 
-  it("is not believed when it claims to hold the identity keys, which would make it impossible to revoke", async () => {
+  it("cannot make itself irrevocable by falsely claiming to hold the user's identity keys", async () => {
     await phone.tab.app.setSetting(custodyKey(idOf(phone)), "keys");
     await untilSetting(ana, custodyKey(idOf(phone)), "keys");
     const devices = await ana.tab.app.ownDevices();

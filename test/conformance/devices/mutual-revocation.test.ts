@@ -34,7 +34,7 @@ const revoke = async ({ tab }: Person, target: Person) =>
 const signOut = async ({ tab }: Person, target: Person) =>
   (await tab.app.deviceManager()).signOut(idOf(target));
 
-it("two devices that revoke each other at once both keep the recovery words, until one revokes the other again", async () => {
+it("two devices that revoke each other concurrently both keep the recovery words, until one repeats its revocation", async () => {
   // Neither appends its rotation until both have made one.
   const both = Promise.withResolvers<void>();
   const append = vi.spyOn(SpaceCore.prototype, "appendMembership");

@@ -292,7 +292,7 @@ it("a device linked after a member's removal changed the keys reads all messages
   await vi.waitFor(() => expect(textsIn(ben.channel)).toContain("On three devices"), eventually);
 });
 
-it("an identity created before recovery seeds still works, and links devices only from its first device", async () => {
+it("an account created before recovery words existed still works, but only its first device can link new devices", async () => {
   const browser = world.browser("Ana");
   const before = await browser.tab();
   await before.app.introduce("Somebody");

@@ -525,7 +525,7 @@ it("a device locked out for its outdated app does not get the new keys through i
   await expectSecret(ana.space, ben.space, tablet.space);
 });
 
-it("an outdated app keeps a revocation pending, even in a conversation it has not joined", async () => {
+it("a device revocation stays pending while a member has an outdated app, even in a conversation that the member has not joined yet", async () => {
   const { ana, ben, phone } = await pendingOnBen();
   const others = [ben.space.core.me];
   await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "plans", others });

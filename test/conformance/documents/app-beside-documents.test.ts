@@ -37,7 +37,7 @@ async function benWrites(): Promise<void> {
   await idle(ana, ben);
 }
 
-it("documents made with the SDK do not show in the app's notes, search, tasks or unread list, but count in its sync check", async () => {
+it("SDK documents are hidden from the app's notes, search, tasks and unread list, but are included when devices compare content", async () => {
   const before = await compared(ana.space);
   await benWrites();
   expect([ana.space.notes.get(), ana.space.news.get()]).toEqual([[], []]);

@@ -54,7 +54,7 @@ describe("the document list", () => {
     expect(await namesIn(ben)).toEqual(["plan"]);
   });
 
-  it("fills in the missing name of a document stored by version 0.4.0 once it is opened, and ignores a name forged for another", async () => {
+  it("learns the name of an unnamed 0.4.0 document when it is opened, and ignores a forged name on another document", async () => {
     const ana = await pages.open("Ana");
     const source = new Y.Doc();
     source.getText().insert(0, "Hall");

@@ -246,7 +246,7 @@ it("a relay that lets stored snapshots expire still has the whole log after two 
 });
 
 it(
-  "the browser SDK can join from a snapshot that contains the app's chat and notes, but neither vouches for it nor rejects it",
+  "the browser SDK can join from a snapshot that contains chat and notes, but does not take part in verifying it",
   async () => {
     const ana = await visit("app", world.browser("Ana"));
     const space = ana.space as LiveSpace;

@@ -86,7 +86,7 @@ describe("a Y.Doc connected to a space", () => {
     },
   );
 
-  it("stops reporting a read-only member's edit as refused once an editor has saved the same edit", async () => {
+  it("clears the “refused” status of a read-only member's edit once an editor has saved the same edit", async () => {
     const { ana, ben } = await pages.pair("reader");
     const b = ben.edit();
     b.text.insert(0, "Hall");

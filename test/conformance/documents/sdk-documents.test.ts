@@ -289,7 +289,7 @@ describe("a Y.Doc connected to a space", () => {
     expect((await storedIn(bot)).updates[0]?.bytes.length).toBeLessThan(100);
   });
 
-  it("keeps its stored history small without losing two members' concurrent edits or a stored Automerge update", async () => {
+  it("compacts its stored updates without losing concurrent edits or an update in another format", async () => {
     const { ana, bot } = await sdkPair();
     await store(ana, updateFormats.automerge, [Uint8Array.of(1)]);
     const overwrite = async (space: MemberSpace, key: string) => {

@@ -28,7 +28,7 @@ import { untilIdle } from "../../support/idle.ts";
 
 const removals = 200;
 
-it("shows the whole history to a newcomer and a recovered device after 200 removals", async () => {
+it("a new member and a recovered device can read the whole history after 200 member removals", async () => {
   const world = new AppWorld();
   onTestFinished(() => world.end());
   world.relay();
@@ -92,7 +92,7 @@ it("shows the whole history to a newcomer and a recovered device after 200 remov
   await readsAll(await vi.waitFor(() => spaceOf(recovered, tag), eventually));
 }, 420_000);
 
-it("ignores forged keys in the key archive, and still finds the real ones", async () => {
+it("a new member ignores forged keys in the archive of old encryption keys, and can still read messages", async () => {
   const invented = Array.from({ length: 250 }, (_, at) => new Uint8Array(32).fill(at));
   const inventedIn = ({ core }: LiveSpace): number =>
     core.record.get().contentKeys.filter((key) => new Set(key).size === 1).length;

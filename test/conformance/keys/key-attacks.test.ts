@@ -42,7 +42,7 @@ const untilKeys = (who: Person, count: number) =>
     expect(sent.get().storedTo).toBe(head.get());
   }, eventually);
 
-it("does not add the new keys to the invite link that a removed member joined with", async () => {
+it("the invite link that a removed member joined with is not updated with the new keys", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const [link, other] = [await inviteFrom(ben.space), await inviteFrom(ben.space)];
   const cleo = await arrive(world, "Cleo");

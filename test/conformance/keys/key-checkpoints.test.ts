@@ -123,7 +123,7 @@ it("keeps the records of old key rotations until a device with an outdated app h
   expect(await grantsAfter(2)).toBe(3);
 });
 
-it("a returning member gets a key that the owner created offline, even after the relay has deleted that part of the history", async () => {
+it("a returning member receives a key that the owner created offline, even after the relay has pruned the entry that carried it", async () => {
   const [ana, , cleo] = await talking(world, "Ana", "Ben", "Cleo");
   const { core, tag } = ana.space;
   for (const { tab } of [cleo, ana]) await tab.app.setOffline(true);
@@ -141,7 +141,7 @@ it("a returning member gets a key that the owner created offline, even after the
   await expect.poll(() => cleo.space.core.keyring.has(between), slowly).toBe(true);
 });
 
-it("an owner publishes another snapshot if more old keys are dropped while the first is uploading", async () => {
+it("an owner publishes another snapshot if the key history is compacted again while the first is uploading", async () => {
   const [{ space }] = await talking(world, "Ana");
   const uploaded = Promise.withResolvers<boolean>();
   const upload = vi.spyOn(Leases.prototype, "bring").mockReturnValueOnce(uploaded.promise);

@@ -96,7 +96,7 @@ it("a device that missed many key rotations shows that it is waiting for an owne
   }
 });
 
-it("a returning member syncs again although the owner's code for key replies fails to load once", async () => {
+it("a returning member syncs again although the owner's module for answering key requests fails to load once", async () => {
   const { ana, ben } = await benGoesAway();
   await rotate(ana.space, 16);
   const hasFailed = failNextImport("./key-replies.ts");
@@ -222,7 +222,7 @@ it("a member who missed too many key rotations reconnects through a new invite w
   await expectReturn(ben, await another(ana));
 });
 
-it("others can read a message from a long-absent device that had the newest keys but had not yet synced what it missed", async () => {
+it("others can decrypt a message that a long-offline device wrote with the newest keys before catching up", async () => {
   const { ana, ben } = await benGoesAway();
   const eves = await joined((await arrive(world, "Eve")).tab, await inviteFrom(ana.space));
   await ben.tab.app.setOffline(false);
@@ -250,7 +250,7 @@ it("others can read a message from a long-absent device that had the newest keys
   await untilSays((await another(ana)).space, ["Unsent", "Back"]);
 });
 
-it("a returning member syncs again although their request to skip key rotations is never answered", async () => {
+it("a returning member syncs again although their request for only the newest keys is never answered", async () => {
   const { ana, ben } = await benGoesAway();
   await rotate(ana.space, 16);
   const request = await encryptShortcutRequest(ben.space.core);

@@ -105,7 +105,7 @@ it("a long-absent device catches up without downloading most key changes, and ke
   await expect.poll(() => textsIn(ana.channel), eventually).toContain("Unsent");
 });
 
-it("with nobody else online, a long-absent device downloads every missed key change, then a snapshot instead of the history", async () => {
+it("with nobody else online, a long-offline device downloads every missed key rotation, and a snapshot instead of the log entries", async () => {
   const { ana, ben, cleo } = await benIsAway();
   await confirm(cleo, ana);
   ana.tab.close();
@@ -114,7 +114,7 @@ it("with nobody else online, a long-absent device downloads every missed key cha
   expect(entryBytes).toBe(0);
 });
 
-it("a long-absent device downloads every missed key change if the relay refuses to store keys sent just to that device", async () => {
+it("a long-offline device downloads every missed key rotation if the relay refuses to store the newest keys addressed to it", async () => {
   const { ben } = await benIsAway();
   const storing = vi.spyOn(relay.store, "putRotation").mockResolvedValue(false);
   expect(await comeBack(ben)).toMatchObject({ rotations: missed });

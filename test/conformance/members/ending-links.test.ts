@@ -75,7 +75,7 @@ it("removing a member finishes only after invite links are revoked, although the
   }
 });
 
-it("leaves other invite links open after a removal without endInvites", async () => {
+it("removing a member without the endInvites option leaves other invite links valid", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const link = await inviteFrom(ana.space);
   await ana.space.removeMember(ben.space.core.me);
@@ -84,7 +84,7 @@ it("leaves other invite links open after a removal without endInvites", async ()
   expect(await served(link)).toEqual([true]);
 });
 
-it("an owner who removed a member offline revokes invite links made meanwhile before giving the relay the new keys", async () => {
+it("after removing a member offline, an owner revokes invite links created in the meantime before sending the relay the new keys", async () => {
   const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
   ana.browser.online.set(false);
   await remove(ana, cleo);
@@ -116,7 +116,7 @@ it("an owner who removed a member offline revokes invite links made meanwhile be
   ).toEqual(["Ana", "Ben", "Dan"]);
 });
 
-it("revokes an invite link made after one member's removal when a concurrent offline removal arrives", async () => {
+it("an invite link created after one removal is revoked when another owner's offline removal of a different member syncs", async () => {
   const [ana, ben, cleo, dan] = await together(world, "Ana", "Ben", "Cleo", "Dan");
   await ana.space.setRole(ben.space.core.me, "owner");
   await expect.poll(() => ben.space.myRole.get(), eventually).toBe("owner");
@@ -143,7 +143,7 @@ it("the primary owner's invite link for new owners is revoked when another owner
   await untilClosed(ben);
 });
 
-it("when a member is removed, an invite link stays valid if its creator marked it as needing approval, but not if someone else did", async () => {
+it("removing a member revokes an invite link that someone other than its creator marked as needing approval, but not one its creator marked", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const links = [];
   for (const { space } of [ana, ben]) {
@@ -208,7 +208,7 @@ it("removing a member closes a guest link to new guests only, and its creator ca
   expect(await served(link, ...later)).toEqual([false, true, true]);
 });
 
-it("shows the space's new name in existing links", async () => {
+it("an existing invite link's preview shows the space's new name after a rename", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const link = await inviteFrom(ben.space);
   await ana.space.core.appendMembership({ kind: "name", spaceName: "River rowers" });

@@ -463,7 +463,7 @@ it("revoking a read-only guest link does not copy a guest's forged comment to th
 });
 
 it.each(["revoking", "trashing"])(
-  "once %s has ended a note's guest link, later edits to the guests' copy never reach the note, even if the sharer leaves",
+  "after %s ends a note's guest link, edits to the guests' copy no longer reach the note, even when the link's creator leaves",
   async (how) => {
     const { ana, ben, gus, plan } = await hosting();
     await ben.tab.app.setOffline(true);
@@ -525,7 +525,7 @@ it("a guest's edit appears in the note once, even if two devices merged it indep
   await expect.poll(() => linesOf(gus, gus.copy), eventually).toEqual(["Dig deep", "Sow"]);
 });
 
-it("syncing a note with its copy for guests pauses while only one of the two has recorded the previous sync", async () => {
+it("a note and its copy for guests are not merged until both have recorded the previous merge", async () => {
   const { ben, gus, plan } = await hosting();
   const [source, guests] = [{ ...plan, space: ben.space }, spaceOf(ben.tab, gus.space.tag)];
   await withNote(source, (note) => countMerge(guests.core, gus.copy.note, note));

@@ -164,7 +164,7 @@ it("keeps a message sent before its author learned of their removal, if a member
   expect(cleo.space.rewinds.get()).toBe(0);
 });
 
-it("when two members post before learning that they were made read-only, the first keeps their own message but not the second's", async () => {
+it("a member who posted before learning of their demotion still sees that message, but not a later one from another demoted member", async () => {
   const { ana, ben } = await garden();
   const dev = await join(ana, "Dev", "editor");
   await untilIdle(ana.browser, dev.browser);
@@ -225,7 +225,7 @@ it("a message written after its author's removal shows as failed until they are 
   await expect.poll(levels, eventually).toEqual(["delivered", "delivered"]);
 }, 600_000);
 
-it("a closing program drops a message written after its author's removal, and concurrent reads see a consistent channel", async () => {
+it("shutdown cleanup drops a message written after its author's removal, and concurrent reads see a consistent channel", async () => {
   const { space, channel } = (await withLateMessage()).cleo;
   const { core } = space;
   const shown = async (afterMs: number) => {
@@ -262,7 +262,7 @@ it("a restarted device with a full disk drops a message written after its author
   expect(textsIn(channel)).toEqual(["Early"]);
 });
 
-it("a reader promoted to editor can sync an open Yjs document that still has a removed member's rejected text", async () => {
+it("a reader promoted to editor can sync an open Yjs document that contains text rejected because its author was removed", async () => {
   const { ana, ben, cleo } = await garden();
   const connect = ({ space: { core, link, notePeers } }: Person) => {
     const doc = new Y.Doc();

@@ -374,7 +374,7 @@ it("a device keeps a space whose deletion was cancelled while the device was off
   expect(spaces(back.tab)).toEqual(["Garden"]);
 });
 
-it("deleting a space replaces the relay's scheduled command to delete only its old history", async () => {
+it("deleting a space supersedes a pending command to prune its history at the relay", async () => {
   const [ana] = await talking(world, "Ana");
   const { tag } = ana.space;
   await ana.space.setEnding(true);

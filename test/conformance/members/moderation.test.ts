@@ -92,7 +92,7 @@ async function goOffline(person: Talker) {
   await untilAlone(person);
 }
 
-it("erases a member's message and edits everywhere, snapshots included", async () => {
+it("a moderator's deletion erases a member's message and its edits everywhere, including snapshots", async () => {
   const eager = {
     ...snapshotPolicy,
     idleAfterMs: 100,
@@ -199,15 +199,18 @@ it.each(["has gone", "has had 30 days"])(
   },
 );
 
-it.each(["direct", "private"] as const)("lets nobody moderate a %s conversation", async (kind) => {
-  const people = await talking(world, "Ana", "Ben");
-  const [ana, ben] = await conversationOf(kind, ...people);
-  await ben.channel.post("mine");
-  await forgeDeletion(ana, "mine");
-  await expect(restrict(ana, true)).rejects.toThrow("Only an owner");
-  await idle(ana, ben);
-  await expectShown([ana, ben], ["hello", "mine"]);
-});
+it.each(["direct", "private"] as const)(
+  "nobody can delete others' messages or restrict posting in a %s conversation",
+  async (kind) => {
+    const people = await talking(world, "Ana", "Ben");
+    const [ana, ben] = await conversationOf(kind, ...people);
+    await ben.channel.post("mine");
+    await forgeDeletion(ana, "mine");
+    await expect(restrict(ana, true)).rejects.toThrow("Only an owner");
+    await idle(ana, ben);
+    await expectShown([ana, ben], ["hello", "mine"]);
+  },
+);
 
 it("deletes all messages and comments of a removed member", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
@@ -413,7 +416,7 @@ it("an announcement channel stays listed when an editor forges its deletion", as
   await expect.poll(() => ben.space.catalog.storedChannel(id), eventually).toMatchObject(untouched);
 });
 
-it("keeps an editor's change made before a channel became announcement-only, and tells them that a later one was refused", async () => {
+it("an editor's change to a channel is kept if made before it became announcement-only, and is reported as refused if made after", async () => {
   const [ana, ben] = await withNews();
   const { id } = ana.channel;
   await goOffline(ana);
@@ -453,7 +456,7 @@ it("a channel made announcement-only by an outdated app accepts the owner's chan
   expect([rowOf(ana, id), rowOf(ben, id)]).toMatchObject([expected, expected]);
 });
 
-it("when an offline owner makes a channel announcement-only, keeps what others posted before that owner reconnected", async () => {
+it("posts made before an offline owner's switch to announcement-only has synced are kept, and later ones are refused", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await goOffline(ana);
   await restrict(ana, true);
@@ -479,7 +482,7 @@ it("after an owner's demotion, their channel stays announcement-only and keeps t
   await expectShown([ana, await another(ana)], ["as owner"]);
 });
 
-it("shows an announcement followed by hundreds of refused posts, and an export keeps the channel announcement-only", async () => {
+it("an announcement is still shown after hundreds of refused posts, and an export keeps the channel announcement-only", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await restrict(ana, true);
   await ana.channel.post("news");

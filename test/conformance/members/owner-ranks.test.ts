@@ -169,7 +169,7 @@ it("an invite restriction made offline locks out users whom an editor admits mea
   });
 });
 
-it("a space's primary owner is recognised even if an older app version had set that record aside as not understood", async () => {
+it("the primary owner is recognised after an upgrade from an app version that stored that setting as an unknown operation", async () => {
   const [ana] = await together(world, "Ana");
   const { device, tag, documents } = ana.space.core;
   await device.kv.write(["operations", "parked"], "strict", async (tx) => {

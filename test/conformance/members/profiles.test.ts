@@ -115,7 +115,7 @@ it.each([
 });
 
 it.each([false, true])(
-  "lets owners move a channel (announcement-only: %s)",
+  "only owners can reorder channels (announcement-only: %s)",
   async (isRestricted) => {
     const [ana, ben] = await talking(ArchiveWorld.inMemory(), "Ana", "Ben");
     const seeds = await ana.space.createChannel("seeds");

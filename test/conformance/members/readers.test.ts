@@ -265,7 +265,7 @@ it("a member demoted by an offline owner is told which messages others cannot se
   await note.close();
 });
 
-it("tells a demoted member that others ignore the channel they created, until it is accepted", async () => {
+it("a demoted member is warned that others cannot see the channel they created, until their write access is restored", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const isWarned = () => ben.space.sync.get().hasIgnoredChanges === true;
   ana.browser.online.set(false);
@@ -303,7 +303,7 @@ it("a read-only member must confirm discarding unsendable changes to remove a sp
   await untilMembers(spaceOf(ben.tab, tag), 2);
 });
 
-it("the count of changes that a member would lose by becoming read-only includes a channel message but not a direct message", async () => {
+it("the count of unsent changes that need write access includes a channel message but not a direct message", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const { app } = ben.tab;
   const tag = await app.converse(ben.space.tag, { kind: "direct", others: [ana.space.core.me] });

@@ -38,7 +38,7 @@ const revocations = (viewer: Person, author: Person): boolean[] =>
     .invites.flatMap(({ by, revoked }) => (by === author.space.core.me ? revoked : []));
 
 it.each(["editor", "reader"] as const)(
-  "admits a new %s through a readmitted member's invite link, even if the owner who removed that member posted since",
+  "a readmitted member's invite link admits a new %s, even after the owner who had removed that member posts again",
   async (role) => {
     const [ana, ben] = await talking(world, "Ana", "Ben");
     await removeAndReadmit(ana, ben);
@@ -51,7 +51,7 @@ it.each(["editor", "reader"] as const)(
   },
 );
 
-it("revokes a member's earlier links with each removal", async () => {
+it("each removal of a member revokes the invite links that they created before it", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await inviteFrom(ben.space);
   await removeAndReadmit(ana, ben);
@@ -75,7 +75,7 @@ it("treats an invite link as revoked if a readmitted member created it with an o
   await expect.poll(() => revocations(ana, ben), eventually).toEqual([true]);
 });
 
-it("refuses to create a readmitted member's link until the owners have updated", async () => {
+it("a readmitted member cannot create an invite link until all owners have updated the app", async () => {
   const silent = vi.spyOn(OwnRegisterStore.prototype, "setItems").mockReturnValue(false);
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await removeAndReadmit(ana, ben).finally(() => silent.mockRestore());

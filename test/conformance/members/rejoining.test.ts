@@ -49,27 +49,30 @@ it.each([
   ["editor", "reader"],
   ["reader", "editor"],
   ["reader", "reader"],
-] as const)("readmits a removed %s as %s, repeatedly", async (before, after) => {
-  const [ana] = await talking(world, "Ana");
-  const device = await arrive(world, "Ben");
-  const ben = { ...device, space: await joined(device.tab, await inviteFrom(ana.space, before)) };
-  const channel = await openGeneral(ben.space);
-  await untilMembers(ana.space, 2);
-  for (const round of [1, 2]) {
-    await remove(ana, ben);
-    await ana.channel.post(`Meanwhile ${round}`);
-    expect(await joined(ben.tab, await inviteFrom(ana.space, after))).toBe(ben.space);
-    expect([ben.space.isRemoved.get(), ben.space.myRole.get()]).toEqual([false, after]);
-    if (after === "editor") await channel.post(`Back ${round}`);
+] as const)(
+  "a removed %s can rejoin as %s through a new invite, twice in a row",
+  async (before, after) => {
+    const [ana] = await talking(world, "Ana");
+    const device = await arrive(world, "Ben");
+    const ben = { ...device, space: await joined(device.tab, await inviteFrom(ana.space, before)) };
+    const channel = await openGeneral(ben.space);
     await untilMembers(ana.space, 2);
-    await idle(ana, ben);
-    expect(textsIn(channel)).toContain(`Meanwhile ${round}`);
-    expect(textsIn(ana.channel)).toEqual(textsIn(channel));
-    await untilNewKeys(ana.space, round + 1);
-  }
-});
+    for (const round of [1, 2]) {
+      await remove(ana, ben);
+      await ana.channel.post(`Meanwhile ${round}`);
+      expect(await joined(ben.tab, await inviteFrom(ana.space, after))).toBe(ben.space);
+      expect([ben.space.isRemoved.get(), ben.space.myRole.get()]).toEqual([false, after]);
+      if (after === "editor") await channel.post(`Back ${round}`);
+      await untilMembers(ana.space, 2);
+      await idle(ana, ben);
+      expect(textsIn(channel)).toContain(`Meanwhile ${round}`);
+      expect(textsIn(ana.channel)).toEqual(textsIn(channel));
+      await untilNewKeys(ana.space, round + 1);
+    }
+  },
+);
 
-it("readmits a device that has not heard of its removal, with its unsent messages", async () => {
+it("a member removed while offline can rejoin through a new invite, and their unsent message is delivered", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const follower = await another(ben);
   ben.browser.online.set(false);
@@ -83,7 +86,7 @@ it("readmits a device that has not heard of its removal, with its unsent message
   expect([ben.space.isRemoved.get(), follower.space.isRemoved.get()]).toEqual([false, false]);
 });
 
-it("a joiner whose link ended before the join was sent is told to ask for a new link, which delivers their unsent message", async () => {
+it("a user whose invite was revoked before their join synced is told to ask for a new one, and rejoining sends their unsent message", async () => {
   const [ana, cat] = await talking(world, "Ana", "Cat");
   const link = await inviteFrom(cat.space);
   const device = await arrive(world, "Dan");
@@ -129,7 +132,7 @@ it("a removed member can ask to rejoin through an old link that needs approval, 
   expect(ben.space.isRemoved.get()).toBe(false);
 });
 
-it("tells a removed member that an earlier link does not readmit them", async () => {
+it("a removed member is refused when they use an invite link created before their removal", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const known = await inviteFrom(ana.space);
   await idle(ana, ben);
@@ -160,7 +163,7 @@ it("a removed member can rejoin by invite and post after the keys have changed 1
   await expect.poll(() => textsIn(ana.channel), eventually).toEqual(["Back"]);
 });
 
-it("a removed member's device refuses an invite whose key history has a gap that the relay cannot confirm, and keeps its keys", async () => {
+it("a removed member's device rejects an invite with an unverifiable gap in its certificate chain, and keeps its own keys", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await remove(ana, ben);
   ana.browser.online.set(false);
@@ -187,7 +190,7 @@ async function rejoinDuringRotation(ana: Person, ben: Person, link: string) {
   return rejoin(ben.space.core, { ...held, seeds, admission }, undefined);
 }
 
-it("readmits a member whose invite's keys are rotated while they join", async () => {
+it("a removed member can rejoin through a new invite even if the keys are rotated while they join", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await remove(ana, ben);
   // By then Ben's device has stopped asking for keys.
@@ -197,7 +200,7 @@ it("readmits a member whose invite's keys are rotated while they join", async ()
   await expect.poll(() => textsIn(ana.channel), eventually).toEqual(["Back"]);
 }, 90_000);
 
-it("a removed member who tries an invite from before their removal during a key change stays removed, without the newest keys", async () => {
+it("a removed member who uses an old invite during a key rotation stays removed, and does not get the newest keys", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const earlier = await inviteFrom(ana.space);
   await ana.space.removeMember(ben.space.core.me);

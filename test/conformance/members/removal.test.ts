@@ -559,7 +559,7 @@ async function removedAndLeft(role: "editor" | "reader") {
 }
 
 it.each(["editor", "reader"] as const)(
-  "lists a removed member who returns through a new link as %s",
+  "a removed member who rejoins through a new invite link gets the link's role: %s",
   async (role) => {
     const { ana, ben } = await removedAndLeft(role);
     const again = await joined(ben.tab, await inviteFrom(ana.space, role));

@@ -131,7 +131,7 @@ it("an older app that still has a removed member's receipts and status data does
   expect(await registersOf(cleo)).toBe(0);
 });
 
-it("stays in sync with a relay that cannot delete former members' status records", async () => {
+it("a device stays in sync with a relay that cannot delete former members' status records", async () => {
   restart(relay, { store: Object.assign(new MemoryRelayStore(), { dropRegisters: undefined }) });
   const [ana, , cleo] = await talking(world, "Ana", "Ben", "Cleo");
   const before = await registersOf(cleo);
@@ -140,7 +140,7 @@ it("stays in sync with a relay that cannot delete former members' status records
   expect(await registersOf(cleo)).toBe(before);
 });
 
-it("tells an absent author that a member read a message before being removed", async () => {
+it("an author who was offline still sees that a member read their message before being removed", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo", "Dan");
   await ben.channel.post("Plums");
   await untilIdle(ben.browser, cleo.browser);
@@ -155,7 +155,7 @@ it("tells an absent author that a member read a message before being removed", a
     .toContainEqual(expect.objectContaining({ name: "Cleo", level: "read" }));
 });
 
-it("exchanges receipts with a readmitted member again, at another relay of the cluster", async () => {
+it("a readmitted member gets delivery receipts again, even through another relay of the cluster", async () => {
   const [ana, , cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await remove(ana, cleo);
   expect(await registersOf(cleo)).toBe(0);
@@ -176,7 +176,7 @@ it("exchanges receipts with a readmitted member again, at another relay of the c
   expect(await registersOf(back)).toBeGreaterThan(0);
 });
 
-it("a revoked device no longer counts towards a space's device limit, and the relay still keeps how far it had read", async () => {
+it("a revoked device no longer counts towards the device limit, but its read position stays on the relay", async () => {
   Object.assign(limits, { logsMax: 3 });
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ben);

@@ -131,7 +131,7 @@ it("updates the cached member summary when a member is renamed", async () => {
   service.close();
 });
 
-it("counts a deletion as unsaved while it waits for the members to load", async () => {
+it("a message deletion counts as unsaved while it waits for the member list to load", async () => {
   await say(ben, "Wrong channel");
   const page = await reload();
   page.channel.remove(firstKey(page));
@@ -142,7 +142,7 @@ it("counts a deletion as unsaved while it waits for the members to load", async 
   await expect.poll(() => page.tab.app.saving.get(), eventually).toBe(false);
 });
 
-it("never counts read messages as unread while it loads", async () => {
+it("the unread count never includes read messages while a reloaded space is loading", async () => {
   await say(ana, "Sow beans");
   await ben.channel.markAllRead();
   const page = await reload();
@@ -170,7 +170,7 @@ it("a reloaded tab starts syncing and reads others' delivery receipts only after
     .toEqual([true, true]);
 });
 
-it("enforces owner-only inviting before the members are loaded", async () => {
+it("the owners-only invite setting is enforced before the member list has loaded", async () => {
   await ana.space.restrictInvites(true);
   const page = await reload();
   const inviting = page.space.createInvite({ role: "editor", expiresMs: undefined, uses: 1 });
@@ -210,7 +210,7 @@ it("reads the membership history from the database only if it changed since the 
   expect(page.space.core.membership.get().spaceName).toBe("Orchard");
 });
 
-it("lets timers run while it decrypts many receipts", async () => {
+it("decrypting 100 receipts at startup yields to the event loop", async () => {
   await say(ben, "Done");
   const { space, paint } = await reload();
   const { device, keyring, board } = space.core;
@@ -233,7 +233,7 @@ it("lets timers run while it decrypts many receipts", async () => {
   expect(await openedAtTimer).toBeLessThanOrEqual(32);
 });
 
-it("reads the history of joins only after the loaded space is painted", async () => {
+it("the membership history is read only after the space is first rendered", async () => {
   const page = await reload();
   const order: string[] = [];
   void page.space.core.preview?.replaced.then(() => order.push("painted"));
@@ -243,7 +243,7 @@ it("reads the history of joins only after the loaded space is painted", async ()
   expect(order).toEqual(["painted", "history"]);
 });
 
-it("looks up a member's receipts once for all messages", async () => {
+it("a member's read position is looked up once for all messages, not once per message", async () => {
   for (const text of ["Beans", "Peas", "Leeks"]) await say(ben, text);
   const { channel, space } = ben;
   const readTo = vi.spyOn(space.core.ledger, "readTo");

@@ -180,7 +180,7 @@ describe.each(audiences)("%s", (audience) => {
     for (const { otherKey } of pasted) expect(readable.includes(otherKey)).toBe(false);
   });
 
-  it("shares files, comments and tasks, and searches and exports them", async () => {
+  it("a note's files, comments and tasks reach its readers, and the note can be searched and exported", async () => {
     const note = await noteIn(audience, word("plums"));
     const [mine, theirs] = [held(ana, note), held(note.reader, note)];
     expect(isOnDevice(ana.tab.app, mine).get()).toBe(true);
@@ -259,7 +259,7 @@ it("a guest cannot permanently delete a shared note, which stays listed and edit
 describe.each(audiences.filter((each) => each !== "guest copy"))("%s", (audience) => {
   const word = wordsFor(audience);
 
-  it("trashes, restores and erases a note, whose duplicates keep its files", async () => {
+  it("a note can be trashed, restored and permanently deleted, and its duplicates keep its files", async () => {
     const note = await noteIn(audience, "Original");
     const [mine, theirs] = [held(ana, note), held(note.reader, note)];
     const file = await attach(ana, note, "Figures");

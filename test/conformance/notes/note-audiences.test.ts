@@ -70,7 +70,7 @@ async function move(person: Person, place: NotePlace, { tag }: LiveSpace): Promi
   return { space: tag, note: await (await sharingOf(person, place)).move(tag) };
 }
 
-it("a thousand private notes are stored in as few sync logs as a single private note", async () => {
+it("a thousand private notes use no more logs than one private note does", async () => {
   const [ana] = await together(world, "Ana");
   const { store } = ana.space.core.device;
   const logs = async () => {
@@ -142,7 +142,7 @@ it("revoking a device rotates the keys of private notes and guest links", async 
   expect((await onlyMe(ana)).core.record.get().contentKeys.length).toBeGreaterThan(1);
 });
 
-it("a note in a direct chat that its creator named 'Only me' is listed under that person, not among the user's private notes", async () => {
+it("a note in a direct chat that the other member named 'Only me' is listed under that member, not as a private note", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const direct = await board(ben, ana, "direct", "Only me");
   await direct.createNote("Trip");
@@ -243,7 +243,7 @@ it("once a moved note's original is restored from the trash, edits to it no long
   ]);
 });
 
-it("a member who falsely claims that a note was moved, or reuses its id, learns nothing from its private original", async () => {
+it("forging a record that a note was moved, or reusing its id, does not expose the note's private original", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const [mine, audience] = [await onlyMe(ana), await board(ana, ben)];
   const draft = await written(ana, mine, "Draft", "Hello");

@@ -43,7 +43,7 @@ it("a note shared by guest link is labelled '+ guests' until the link is revoked
   expect((await app.planDeletion(mine.tag, [diary.note])).hadGuests).toBe(false);
 });
 
-it("says that a note is still syncing unless it is known to be gone", async () => {
+it("creating a guest link fails with “still syncing” for an unknown note, and mentions deletion for a trashed one", async () => {
   const [ana] = await together(world, "Ana");
   const { tag } = await onlyMe(ana);
   const unknown = await sharingOf(ana, { space: ana.space.tag, note: guestNoteId(tag) });
@@ -53,7 +53,7 @@ it("says that a note is still syncing unless it is known to be gone", async () =
   await expect((await sharingOf(ana, old)).createLink("editor")).rejects.toThrow("or deleted");
 });
 
-it("a conversation hidden by blocking still lists the blocked member's stored files", async () => {
+it("a blocked member's files are still listed as stored in the conversation that blocking has hidden", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const [mine, theirs] = await conversationOf("direct", ana, ben);
   const loan = await written(ben, theirs.space, "Loan", "900");
@@ -68,7 +68,7 @@ it("a conversation hidden by blocking still lists the blocked member's stored fi
   expect(await files.largest(20)).toMatchObject([{ authorName: "Ben" }]);
 });
 
-it("names each kind of space in the progress of a backup and of a restore", async () => {
+it("backup and restore progress names each workspace, conversation, guest link and set of private notes", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await conversationOf("direct", ana, ben);
   const diary = await written(ana, await onlyMe(ana), "Diary", "Plums");

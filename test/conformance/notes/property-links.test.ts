@@ -21,10 +21,13 @@ it.each([
   ["[[Mill]]", "../Shed/Mill", "[[../Shed/Mill|Mill]]"],
   ["'[[Mill]]'", "Ana's", "'[[Ana''s|Mill]]'"],
   ['"[[Mill]]"', '6" pots', '"[[6\\" pots|Mill]]"'],
-])("exports %s, whose note is now %s, as %s", (typed, name, exported) => {
-  const addresses = { note: String, file: String, wikiName: () => name };
-  expect(withCurrentLinks(`from: ${typed}`, "aa Mill", addresses)).toBe(`from: ${exported}`);
-});
+])(
+  "the front matter link %s, whose target is now named %s, is exported as %s",
+  (typed, name, exported) => {
+    const addresses = { note: String, file: String, wikiName: () => name };
+    expect(withCurrentLinks(`from: ${typed}`, "aa Mill", addresses)).toBe(`from: ${exported}`);
+  },
+);
 
 it("a link in a note's properties follows its target through a rename, and through a move only for those who can still read it", async () => {
   const [ana, ben] = await people();

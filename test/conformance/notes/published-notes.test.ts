@@ -247,7 +247,7 @@ it("reports when the relay denies access to the Yjs room", async () => {
   expect(carrier.state.get()).toEqual({ kind: "refused", reason: "token" });
 });
 
-describe("an app", () => {
+describe("note publishing in the app", () => {
   let world: AppWorld;
   beforeEach(() => {
     world = new AppWorld();
@@ -319,7 +319,7 @@ describe("an app", () => {
     await until(() => there.publishing.carriers.get().size === 0);
   });
 
-  it("leaves publishing to the device that took over while this one was offline", async () => {
+  it("does not resume publishing a note if another device took over while this one was offline", async () => {
     const { ana, here, there, id } = await published();
     await until(() => here.publishing.carriers.get().get(id)?.kind === "carrying");
     await until(() => there.notes.get()[0]?.published !== undefined);

@@ -127,7 +127,7 @@ it("a recurring task repeats once when two members complete it concurrently", as
     .toEqual([`- [x] ${bins} 📅 2026-12-30`, `- [ ] ${bins} 📅 2027-01-07`]);
 });
 
-it("reads only the notes that changed since the index was stored", async () => {
+it("the task list rereads only the notes that changed since its index was stored", async () => {
   const [ana] = await together(world, "Ana");
   await importTexts(
     ana.space,
@@ -146,7 +146,7 @@ it("reads only the notes that changed since the index was stored", async () => {
   ]);
 });
 
-it("omits templates and archived, trashed and deleted notes", async () => {
+it("the task list omits tasks in templates and in archived, trashed or deleted notes", async () => {
   const [{ space, browser }] = await together(world, "Ana");
   const note = await write(space, "- [ ] Call 555 0142");
   const { shows } = await view(space);
@@ -168,7 +168,7 @@ it("omits templates and archived, trashed and deleted notes", async () => {
   await shows([]);
 });
 
-it("keeps dates and assignees through Markdown, among namesakes and after a rename", async () => {
+it("tasks keep their due date and assignee through Markdown export and import, despite duplicate names and a rename", async () => {
   const [first, second] = await together(world, "Ben", "Ben 2");
   const called = async (name: string) => {
     await second.tab.app.rename(name);
@@ -199,7 +199,7 @@ it("keeps dates and assignees through Markdown, among namesakes and after a rena
 const nonBreaking = "- [ ] Dig\n  - [ ] Rake".replaceAll(" ", "\u00A0");
 
 it.each(["", "---\nby: Ana\n# Added by Skein\n---\n"])(
-  "imports a subtask with non-breaking spaces after %j",
+  "a subtask written with non-breaking spaces is imported as a subtask (front matter: %j)",
   async (head) => {
     const [{ space }] = await together(world, "Ana");
     await importTexts(space, [head + nonBreaking]);
@@ -209,7 +209,7 @@ it.each(["", "---\nby: Ana\n# Added by Skein\n---\n"])(
 );
 
 it(
-  "keeps tasks from scripts and synced files assigned after a rename",
+  "tasks written through the SDK or a synced file stay assigned when the assignee changes their name",
   { tags: "real-time" },
   async () => {
     const { space, live, joined, write: save, sync, read } = await syncedFolder();

@@ -354,7 +354,7 @@ describe("two people without any relay", () => {
     await vi.waitFor(() => expect(there.sync.get().network.kind).toBe("connected"), eventually);
   });
 
-  it("reconnect a known device with one code, and it reaches the others through that connection", async () => {
+  it("reconnect a reloaded device with one connection code, after which it connects to the other members too", async () => {
     const people = await company("Ana", "Ben", "Eva");
     await allDirect(people);
     relay.stop();
@@ -558,7 +558,7 @@ describe("direct connections", () => {
     await vi.waitFor(() => expect(hub.openChannels).toBe(0), eventually);
   });
 
-  it("are not opened by a new leader tab that missed the setting to hide the IP address", async () => {
+  it("are not opened by a tab that takes over syncing after another tab turned on hiding the IP address", async () => {
     const people = await company("Ana", "Ben");
     await allDirect(people);
     const [ana] = people;

@@ -11,7 +11,7 @@ const pairOf = ([first, second]: readonly Member[]): readonly [Member, Member] =
   return [first, second];
 };
 
-it("reserves connections for a device's own spaces when others add it to many more", async () => {
+it("a device reserves peer connections for spaces that its user joined, even if others add it to many more", async () => {
   const { world, hub, all } = await MeshRoom.of(1);
   const [own] = all;
   if (own === undefined) throw new Error("nobody");

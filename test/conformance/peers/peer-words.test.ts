@@ -11,7 +11,7 @@ afterEach(() => {
   return world.end();
 });
 
-it("a headless peer reports its note count once the list loads, even long after syncing", async () => {
+it("a command-line client prints its note count once the note list loads, even if that is long after syncing", async () => {
   world.relay();
   const [ana] = await together(world, "Ana");
   await ana.space.createNote("Plums");

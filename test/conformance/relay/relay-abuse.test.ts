@@ -249,7 +249,7 @@ describe("a relay", () => {
     expect(most).toBeLessThanOrEqual(64);
   });
 
-  it("forwards entries that each name a different encryption key, while allocating at most four ids for their log", async () => {
+  it("forwards 40 entries that each use a different encryption key, while allocating at most four wire aliases for their log", async () => {
     const relay = newRelay();
     const space = await newSpace(suite, env.random);
     const pair = await suite.newSigningPair();

@@ -37,7 +37,7 @@ async function proof(origin: string, sponsor: TestSpace, space: TestSpace, signe
   return formatMemberProof({ sponsor: sponsor.tag, signature });
 }
 
-it("a member's proof that lets a new space onto a private relay works only for that space and relay, and within a quota", async () => {
+it("a member's signed request to add a space to a private relay is valid only for that space and relay, and within a quota", async () => {
   const { origin, post } = await relay({ config: { spaceToken, memberSpacesMax: 1 } });
   const [garden, first, second] = await Promise.all([
     TestSpace.found(),
@@ -75,7 +75,7 @@ it("registering a space rejects a certificate chain with a gap, and does not cha
   expect(await store.certificate(tag)).toMatchObject({ n: 1 });
 });
 
-it("a relay far behind on a space's certificates catches up from a valid chain, but refuses short, forged or conflicting chains", async () => {
+it("a relay with an outdated access certificate accepts a valid chain of newer ones, but not a short, forged or conflicting chain", async () => {
   const { origin, post, store } = await relay();
   const { certificate, seeds, tag } = (await TestSpace.found()).founded;
   const newChain = async () => {

@@ -118,7 +118,7 @@ it("recovery words restore a space after the relay's data has moved to a new add
   expect((await space.relay()).previousAddress()).toBe(old.origin);
 });
 
-it("confirming on one device that a space has moved to a new relay also switches the user's other device that was asking", async () => {
+it("confirming a space's move to a new relay on one device also moves the user's other device that was awaiting confirmation", async () => {
   const [ana] = await talking(world, "Ana");
   await ana.channel.post("Before");
   const witness = await recoverAt(world, ana.tab, old);
@@ -215,7 +215,7 @@ it.each([undefined, token])(
   },
 );
 
-it("restoring a backup at another relay does not move the space there if that relay allows the original, which is briefly down", async () => {
+it("a backup restored at a new relay reconnects to the briefly unavailable original relay, if the new relay lists it as allowed", async () => {
   const [ana] = await talking(world, "Ana");
   next.otherRelays = [old.origin];
   old.stop();

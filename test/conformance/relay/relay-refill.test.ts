@@ -63,7 +63,7 @@ it("a file that the relay lost shows as unsent until the device has uploaded it 
   await expect.poll(() => ana.space.core.outgoing.get().size, eventually).toBe(0);
 });
 
-it("another member re-uploads a file that the relay lost while its author is offline, even after that day's file check", async () => {
+it("another member re-uploads a file that the relay lost while its author is offline, without waiting for the next daily check", async () => {
   world.keepsFiles = true;
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const lacking = await sendFile(ana);

@@ -36,7 +36,7 @@ async function begin() {
   return { store, world, relay, owner, tag, seeds, send, retire, retiredCount };
 }
 
-it("refuses a list of devices to retire that is not signed by an owner, is for another space or repeats a device", async () => {
+it("the relay refuses a list of former devices that is not signed by an owner, is for another space or has duplicates", async () => {
   const { owner, seeds, retire, retiredCount } = await begin();
   const id = owner.tab.replicaId;
   const elsewhere = spaceTag(new Uint8Array(16));
@@ -46,7 +46,7 @@ it("refuses a list of devices to retire that is not signed by an owner, is for a
   expect(await retiredCount()).toBeUndefined();
 });
 
-it("stops treating a device as retired if it is connected to any relay, or connects later", async () => {
+it("a device marked as no longer in use is unmarked if it is connected to any relay, or connects later", async () => {
   const { store, world, relay, owner, retire, retiredCount } = await begin();
   const [late, elsewhere] = [await world.device(), await world.device()];
   await elsewhere.connect(world.relay(store));
@@ -56,7 +56,7 @@ it("stops treating a device as retired if it is connected to any relay, or conne
   await expect.poll(retiredCount).toBe(0);
 });
 
-it("an empty relay accepts the records of 3,100 former devices, and refuses a new device once a space's lifetime limit is reached", async () => {
+it("an empty relay accepts 3,100 former devices, and refuses a new device at the limit on devices that a space may ever have", async () => {
   const { store, world, relay, owner, tag, seeds, send, retire } = await begin();
   const { suite } = world;
   const { logsEverMax } = limits;

@@ -36,7 +36,7 @@ async function expectWarningUntilRestored(broken: { mockRestore(): void }): Prom
   await untilWarnings();
 }
 
-it("stores a space's new name after a storage failure", async () => {
+it("a space's new name is saved once storage recovers from a failure", async () => {
   const { core } = ben.space;
   const broken = vi.spyOn(core, "changeRecord").mockRejectedValue(failure);
   await ana.space.core.appendMembership({ kind: "name", spaceName: "Orchard" });
@@ -44,17 +44,20 @@ it("stores a space's new name after a storage failure", async () => {
   expect(core.record.get().name).toBe("Orchard");
 });
 
-it.each(["leave", "putAway"] as const)("completes %s after a storage failure", async (action) => {
-  const { app } = ben.tab;
-  await app.setOffline(true);
-  await ben.channel.post("Goodbye");
-  await app[action](ben.space.tag);
-  const broken = vi.spyOn(ben.space.core, "changeRecord").mockRejectedValue(failure);
-  await app.setOffline(false);
-  await expectWarningUntilRestored(broken);
-  await expect.poll(() => app.space(ben.space.tag) === undefined, eventually).toBe(true);
-  await untilSays(ana.space, ["Goodbye"]);
-});
+it.each(["leave", "putAway"] as const)(
+  "%s(), which removes a space from the device, completes once storage recovers from a failure",
+  async (action) => {
+    const { app } = ben.tab;
+    await app.setOffline(true);
+    await ben.channel.post("Goodbye");
+    await app[action](ben.space.tag);
+    const broken = vi.spyOn(ben.space.core, "changeRecord").mockRejectedValue(failure);
+    await app.setOffline(false);
+    await expectWarningUntilRestored(broken);
+    await expect.poll(() => app.space(ben.space.tag) === undefined, eventually).toBe(true);
+    await untilSays(ana.space, ["Goodbye"]);
+  },
+);
 
 it("retries reading devices' status records after a storage failure, and clears the warning", async () => {
   const { core } = ben.space;
@@ -86,7 +89,7 @@ it("leaving a space clears its storage warnings", async () => {
   expect(ben.tab.app.space(tag)).toBeUndefined();
 });
 
-it("syncs a space that was removed from the device and restored while it was starting", async () => {
+it("a space syncs if it is removed from the device during startup and then restored", async () => {
   const { tag } = ben.space;
   const { tab } = await another(ben);
   const slowDisk = Promise.withResolvers<void>();

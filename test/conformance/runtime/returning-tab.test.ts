@@ -103,7 +103,7 @@ it("a resumed tab hides its content if another tab's last activity is older than
   expect(onHide).toHaveBeenCalled();
 });
 
-it("locks if the computer slept while the tab was active", async () => {
+it("the app locks if the computer slept past the idle timeout while the tab was active", async () => {
   const { away, onHide } = await twoHiddenTabs();
   show(away, true);
   vi.useFakeTimers({ toFake: ["setInterval"] });
@@ -118,7 +118,7 @@ it.each([
   ["a lock", 0, [{ kind: "begin anew" }]],
   ["a long sleep", 60_000, []],
 ])(
-  "a locked tab ignores unlock keys from another tab if %s came between their sending and their use",
+  "a locked tab ignores unlock keys that another tab sent before %s",
   async (_, sleptMs, after) => {
     const posts = vi.spyOn(BroadcastChannel.prototype, "postMessage");
     onTestFinished(() => posts.mockRestore());

@@ -97,7 +97,7 @@ describe("a new leader tab", () => {
     }, patience);
   });
 
-  it("publishes how far the user has read even if the device, before a restore from backup, had already used that version number", async () => {
+  it("publishes the user's read position even if its version number was already used before a restore from backup", async () => {
     const leader = tabOf(pair, disk);
     const replica = await leader.lead(topics);
     const author = leader.replicaId;

@@ -48,7 +48,7 @@ it("the recovery words restore all files after 400 days, for a member who was of
   expect(await intactFiles(space)).toEqual(["after.txt", "before.txt"]);
 });
 
-it("recovers conversations that a member was added to while away, for that member only", async () => {
+it("account recovery restores conversations that the member was added to while offline, and nobody else gets them", async () => {
   const world = await ArchiveWorld.start(newStore());
   const [ana, ben, cem] = await talking(world, "Ana", "Ben", "Cem");
   const [words, otherWords] = await Promise.all(
@@ -142,7 +142,7 @@ it.each([1, 0])(
   },
 );
 
-it("a device skips cleaning up the relay's unused files while it is out of date, and spares files of messages not yet processed", async () => {
+it("a device does not garbage-collect the relay's files while out of sync, and keeps the files of messages that it has not applied", async () => {
   const world = await ArchiveWorld.start(newStore());
   const [ana, away] = await talking(world, "Ana", "Ben");
   await away.tab.app.setOffline(true);
@@ -184,7 +184,7 @@ it("uploads an attachment again if the relay deleted it as unused before its mes
   await expect.poll(lacking, patiently).toEqual([]);
 });
 
-it("a device remembers to free the relay's copy of a deleted attachment, even if the space has no other files", async () => {
+it("a deleted attachment is eventually removed from the relay, even if the space has no other files", async () => {
   const world = await ArchiveWorld.start(newStore());
   const [ana] = await talking(world, "Ana");
   const { tag, core } = ana.space;

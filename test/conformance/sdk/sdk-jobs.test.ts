@@ -179,7 +179,7 @@ it("a bot run with a day-old credential uploads no changes to its account's sett
   expect(await logs()).toEqual(before);
 });
 
-it("reports the edits, reactions and deletions that arrive in a snapshot, once", async () => {
+it("changes() reports each edit, reaction and deletion once when they arrive in a snapshot", async () => {
   const world = await sdkPair(pruning);
   const { ana, botDevice, open } = world;
   const edited = await ana.send("general", "Helo");

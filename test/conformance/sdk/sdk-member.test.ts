@@ -134,7 +134,7 @@ it("changes roles, removes members and leaves", async () => {
   expect(await next()).toMatchObject({ kind: "member-left", member: { name: "Bot" } });
 });
 
-it("does not list the hidden spaces of private notes and guest links", async () => {
+it("the SDK does not list the internal spaces that hold private notes and guest links", async () => {
   const { ana, anaDevice } = await sdkPair();
   const { app, space } = runtimeOf(ana);
   const note = await ana.createNote("Plan", "Dig");

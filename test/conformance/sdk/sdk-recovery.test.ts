@@ -30,7 +30,7 @@ describe.each(runtimes)("%s", (runtime) => {
     return { ana, space, words: await ana.recoveryWords() };
   }
 
-  it("recovers the spaces from before and after the recovery words were shown, as the same member", async () => {
+  it("recover() restores spaces created both before and after the recovery words were shown, as the same member", async () => {
     const { ana, space, words } = await person();
     await (await ana.createSpace("Later")).sync();
     await ana.close();
@@ -81,7 +81,7 @@ describe.each(runtimes)("%s", (runtime) => {
     expect(await next.recover(words)).toHaveLength(1);
   });
 
-  it("recovers a person who has no space yet", async () => {
+  it("recover() returns an empty list for an account that has no spaces", async () => {
     const ana = await sdk.open();
     const words = await ana.recoveryWords();
     await ana.close();
@@ -236,7 +236,7 @@ describe.each(runtimes)("%s", (runtime) => {
     expect(await read(recovered!)).toBe("one two");
   });
 
-  it("names the spaces that a revoked device can read until their owner connects", async () => {
+  it("revokeDevice() lists a space as pending until its owner comes online", async () => {
     const { ana, space } = await person();
     const ben = await sdk.open();
     await ben.join(await space.invite());
@@ -260,7 +260,7 @@ describe.each(runtimes)("%s", (runtime) => {
     expect(await next.devices()).toMatchObject([{ state: "online" }, { state: "erased" }]);
   });
 
-  it("erases unsent changes only with force", async () => {
+  it("erase() fails while changes are unsent, unless `force` is set", async () => {
     const { ana, space } = await person();
     relay.stop();
     await write(space, " two");
@@ -270,7 +270,7 @@ describe.each(runtimes)("%s", (runtime) => {
     await expect(space.files()).rejects.toMatchObject({ code: "closed" });
   });
 
-  it("erases a device that starts offline with everything sent", async () => {
+  it("erase() works offline if all changes were already sent", async () => {
     const { ana } = await person();
     await sleep(5_000);
     await ana.close();

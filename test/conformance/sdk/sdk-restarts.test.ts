@@ -98,7 +98,7 @@ it("a bot credential still posts to public and private channels after key rotati
   });
 });
 
-it("joining again with a used single-use link returns the same space, even if the device did not record using it", async () => {
+it("joining again with a spent single-use link returns the same space, even if the device failed to record the first use", async () => {
   const { ana, open } = await sdkPair();
   const [link, device] = [await ana.invite({ uses: 1 }), await open("Peer")];
   await ana.sync();

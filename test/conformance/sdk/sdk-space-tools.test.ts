@@ -61,7 +61,7 @@ describe.each(runtimes)("%s", (runtime) => {
     await expect(ana.revokeInvite(links[0]!)).rejects.toMatchObject({ code: "unreachable" });
   });
 
-  it("a read-only member who opens an editor invite link is pointed to setRole, and the link stays unused", async () => {
+  it("a read-only member who opens an editor invite link gets a warning that suggests setRole, and the link stays unused", async () => {
     const { ana, benDevice } = await pair("reader");
     const link = await ana.invite({ uses: 1 });
     await sleep(2_000);
@@ -131,7 +131,7 @@ describe.each(runtimes)("%s", (runtime) => {
     expect(await ben.files()).toEqual([file]);
   });
 
-  it("moves members, documents, files and recovery to an empty private relay", async () => {
+  it("moveTo() moves a space's members, documents, files and recovery data to an empty private relay", async () => {
     const { ana, ben, anaDevice, benDevice } = await pair();
     const words = await anaDevice.recoveryWords();
     const { id } = await ben.addFile(picture);
@@ -157,7 +157,7 @@ describe.each(runtimes)("%s", (runtime) => {
     expect(await back.space().relay()).toBe(next.origin);
   });
 
-  it("follows a private relay's data to a new address when the old one is gone", async () => {
+  it("moveTo() switches to a private relay's new address when the old address is gone", async () => {
     const { ana, ben, anaDevice } = await pair();
     const words = await anaDevice.recoveryWords();
     await anaDevice.close();

@@ -19,7 +19,7 @@ it("erase() leaves unrelated files in the data folder, and the recovery words re
   await expect(anaDevice.erase()).rejects.toMatchObject({ code: "closed" });
 });
 
-it("has the spaces and their files as soon as recovery resolves", async () => {
+it("spaces and their files are available as soon as recover() resolves", async () => {
   const { open, ana, anaDevice } = await sdkPair();
   const { id } = await ana.addFile(new Blob(["picture"]));
   await ana.sync();

@@ -40,7 +40,7 @@ describe.each(runtimes)("%s", (runtime) => {
   }
 
   it.each(["erase", "sync", "waitFor"])(
-    "%s follows a move to another relay that the device missed",
+    "%s() sends pending edits to the new relay if the space has moved without the device knowing",
     async (method) => {
       const { ana, reopen } = await missedMove();
       const ben = await reopen();
@@ -53,7 +53,7 @@ describe.each(runtimes)("%s", (runtime) => {
     },
   );
 
-  it("erase uploads files to the new relay after a missed move", async () => {
+  it("erase() first uploads pending files to the new relay if the space has moved without the device knowing", async () => {
     const { ana, added, reopen } = await missedMove(new File(["plums"], "list.txt"));
     await (await reopen()).erase();
     await sleep(2_000);
@@ -72,7 +72,7 @@ describe.each(runtimes)("%s", (runtime) => {
     expect(await ben.space().relay()).toBe(next.origin);
   });
 
-  it("erase waits for a restarting relay, and sends a paused provider's edits", async () => {
+  it("erase() waits for a restarting relay, and first sends the edits of a disconnected document", async () => {
     const { ana, ben } = await pair();
     const provider = ben.space().connect("plan", new Y.Doc());
     relay.stop();
@@ -84,7 +84,7 @@ describe.each(runtimes)("%s", (runtime) => {
     expect(await read(ana)).toBe("paused");
   });
 
-  it("erase rejects while a document has refused edits", async () => {
+  it("erase() fails while a document has edits that could not be saved", async () => {
     const { ben } = await pair();
     const provider = ben.space().connect("plan", new Y.Doc());
     provider.on("error", () => {});

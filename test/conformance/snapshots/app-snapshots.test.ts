@@ -705,7 +705,7 @@ async function busySpace(): Promise<{ space: LiveSpace; general: OpenChannel }> 
   return { space, general };
 }
 
-it("creating an invite publishes a snapshot that is due, without the usual random delay", async () => {
+it("creating an invite publishes a pending snapshot without the usual random delay", async () => {
   world.snapshots = { ...eager, spreadMs: 1e12 };
   const { space } = await busySpace();
   await space.core.untilApplied(space.core.head.get());
@@ -735,7 +735,7 @@ async function joinedWithoutAutomerge(isVisible = true) {
   return { space, general, browser, cleo, hers: spaceOf(cleo, space.tag), automerge };
 }
 
-it("creating an invite publishes a snapshot that is due even on a busy device, uploading four chunks at a time", async () => {
+it("creating an invite publishes a pending snapshot without waiting for the device to be idle, four chunks at a time", async () => {
   world.snapshots = { ...eager, idleAfterMs: 60 * minuteMs };
   const { space } = await busySpace();
   for (const title of ["Roses", "Beans", "Peas"]) await write(space, title, ["red"]);

@@ -378,7 +378,7 @@ it.each([
   { fault: "cannot be fetched", result: undefined },
   { fault: "lacks a key", result: { entries: [], lacksKeys: true, first: 1 } },
 ])(
-  "hides a member's disappearing message until edits from their other device can be read (that device's log $fault)",
+  "a disappearing message stays hidden until edits from its author's other device are readable (that device's log $fault)",
   async ({ result }) => {
     const { world, ana, ben, tag, publish, recover, hurry } = await setUp();
     const phone = await world.browser("Ben's phone").tab();

@@ -151,7 +151,7 @@ it("does not erase other members' messages, or other messages in the same log en
   expect(textsIn(cleo.channel)).toEqual(["by Ben", "", "second import"]);
 });
 
-it("after an entry is erased, a later entry in its log records which entries it depended on", async () => {
+it("erasing a message's log entry preserves its causal dependencies in the log", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ben.channel.post("earlier");
   await untilKept(ana.space, ben.space);

@@ -86,7 +86,7 @@ describe("a snapshot of a log that has forked", () => {
     }
   });
 
-  it("is followed by a newer verified snapshot when a device and its clone, which caused the fork, both keep writing", async () => {
+  it("is replaced by a newer verified snapshot while both copies of the forked device keep writing", async () => {
     const snapshots = await beginWithSnapshots();
     const { world } = snapshots;
     const { one, two, owner } = await forked(snapshots);

@@ -128,7 +128,7 @@ it(
 );
 
 it(
-  "copies of a data folder send its unsent message only once, and fail as 'too old to merge' once the relay deletes old history",
+  "copies of a data folder send its unsent message only once, and fail with 'too old to merge' after the relay prunes its logs",
   { tags: "real-time", timeout: 120_000 },
   async () => {
     const { world, ana, ben, cached, network, arrived } = await outdatedFolder();
@@ -275,7 +275,7 @@ async function write(who: Talker, count: number): Promise<string[]> {
   return texts;
 }
 
-it("catches up without a warning if the restored device wrote nothing", async () => {
+it("a restored device that wrote nothing catches up without a warning", async () => {
   const { world, ana, ben } = await start();
   const before = await restoreAfterPruning(world, ana, ben);
   const { tab, space } = await another(ben);
@@ -546,7 +546,7 @@ it("a restored device's stale edit and pin do not override the edits and unpin m
   expect([(await allTexts(hers.space))[0], hers.channel.pinned.get()]).toEqual(["e", []]);
 }, 120_000);
 
-it("a device restored from a backup still deletes an unsent message if it catches up while the deletion can be undone", async () => {
+it("deleting an unsent message on a restored device still takes effect if the device catches up during the undo period", async () => {
   const { world, ana, ben } = await start();
   const before = await restoreAfterPruning(world, ana, ben);
   const restored = await another(ben);

@@ -165,7 +165,7 @@ describe("a false snapshot announcement", () => {
 });
 
 describe("a device that joined from an unconfirmed snapshot", () => {
-  it("does not vouch for a later snapshot until a device with the full logs has verified it", async () => {
+  it("does not confirm a later snapshot until a device with the full history has confirmed it", async () => {
     const { world, relay, device } = await beginWithSnapshots();
     const author = await device({ witnesses: 0 });
     await author.connect(relay);

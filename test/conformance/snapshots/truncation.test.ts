@@ -60,7 +60,7 @@ async function sqlite(): Promise<RelayStore> {
 describe.each([
   ["memory", async () => new MemoryRelayStore()],
   ["SQLite", sqlite],
-] as const)("a prune command at a relay with a store in %s", (_, open) => {
+] as const)("a command to delete log history, at a relay with a store in %s,", (_, open) => {
   async function begin() {
     const store = await open();
     stores.push(store);
@@ -218,7 +218,7 @@ describe.each([
     expect(await froms()).toEqual([1]);
   });
 
-  it("that names an unknown branch of a log leaves the log's entries alone until the relay learns of that branch", async () => {
+  it("for a forked log's branch that the relay does not know deletes no stored entries until the relay learns of the fork", async () => {
     const { store, world, relay, author, send, froms } = await begin();
     const { tag } = world.space;
     const branch = await firstEntryOf(store, world, author);
@@ -235,7 +235,7 @@ describe.each([
     expect(world.bugs).toEqual([]);
   });
 
-  it("deletes nothing if a conflict has since moved the entries that it names to a separate log", async () => {
+  it("deletes nothing if a fork has since moved its target entries to another log", async () => {
     const { store, world, relay, author, base, send } = await begin();
     const { tag } = world.space;
     await send(await world.order(1, [base]));
@@ -249,7 +249,7 @@ describe.each([
     expect(world.bugs).toEqual([]);
   });
 
-  it("stays pending until it runs, so that daily commands cannot postpone pruning forever", async () => {
+  it("is not postponed by a newer command that arrives before it runs", async () => {
     const { world, relay, author, base, send, froms } = await begin();
     await send(await world.order(1, [base]));
     world.nowMs += retentionMs / 2;
@@ -266,7 +266,7 @@ describe.each([
     expect(await froms()).toEqual([5]);
   });
 
-  it("tells an empty relay which old entries are gone for good, without deleting stored entries early", async () => {
+  it("makes an empty relay record where pruned logs start, but deletes no stored entries before the retention period ends", async () => {
     const { world, base } = await begin();
     const empty = await open();
     stores.push(empty);
@@ -355,7 +355,7 @@ describe.each([
     expect(world.bugs).toEqual([]);
   });
 
-  it("notifies other relays in one message and makes each compare logs once, however many logs it covers", async () => {
+  it("is announced to other relays in one message and triggers one resync on each, however many logs it covers", async () => {
     const { store, world, relay, author, base, send } = await begin();
     const second = await world.device();
     await second.connect(relay);

@@ -91,7 +91,7 @@ const eventually = { timeout: 10_000, interval: 5 };
 const longBytes = 32_000;
 
 describe("a device with received entries that it cannot apply yet", () => {
-  it("keeps only 1,024 of them in memory, and applies all once their author is admitted", async () => {
+  it("keeps only 1,024 of them in memory, and applies all once their author becomes a member", async () => {
     const admitted = new Set<ReplicaId>();
     const { author, replica, hand } = await two({
       admitted: (log) => admitted.has(log),
@@ -108,7 +108,7 @@ describe("a device with received entries that it cannot apply yet", () => {
     expect(replica.applied.vector.get(author.replicaId)).toBe(count);
   });
 
-  it("checks all 120 of them for membership changes, without keeping them all in memory", async () => {
+  it("scans all 120 of them for membership changes without holding them all in memory", async () => {
     const examined = new Set<number>();
     const { author, replica, hand } = await two({
       examine: async (entries) => entries.forEach(({ seq }) => examined.add(seq)),
@@ -155,7 +155,7 @@ describe("a device with received entries that it cannot apply yet", () => {
     expect(lacking()).toBeUndefined();
   });
 
-  it("applies them once their author is admitted, up to the first entry whose key is missing", async () => {
+  it("applies them once their author becomes a member, stopping at the first entry whose key is missing", async () => {
     const { author, reader, replica, gate, epoch, lacking } = await lockedFarAhead();
     gate.isIn = true;
     // As when another log's entry admits the author, with no notification of new keys.

@@ -52,7 +52,7 @@ async function tamper(
   return count;
 }
 
-it("identifies the device whose database differs, and the affected document", async () => {
+it("comparing content between devices identifies the device and the document that differ", async () => {
   const [ana, ben, eva] = await talking(world, "Ana", "Ben", "Eva");
   await ana.channel.post("Nine o’clock");
   await ben.channel.post("See you there");

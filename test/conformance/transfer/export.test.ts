@@ -98,7 +98,7 @@ it("threads, pins and message lifetimes survive export and import", async () => 
   }, eventually);
 });
 
-it("importing a 90-day disappearing message records that lifetime for the space, without turning on expiry in its channel", async () => {
+it("importing a 90-day disappearing message sets the space's longest message lifetime to 90 days, but leaves the channel's expiry off", async () => {
   const [{ tab, space }] = await talking(world, "Ana");
   const at = new Date(world.env.clock.now()).toISOString();
   const messages = [{ at, author: "Ana", text: "Brief", disappearsAfterDays: 90 }];
@@ -138,7 +138,7 @@ it("a renamed default channel is still the default after import", async () => {
   );
 });
 
-it("imports a message that is too long to add its author's name", async () => {
+it("importing a maximum-length message puts its author's name in a separate message", async () => {
   const [ana] = await talking(world, "Ana");
   const text = "x".repeat(limits.postBytesMax);
   const message = { at: new Date().toISOString(), author: "Ben", text };

@@ -136,7 +136,7 @@ it.each([
     expect(rowsOf(await found({ "_chat.txt": stamp + text, "a (1).pdf": "x" }))).toEqual([row]);
 });
 
-it("removes Slack's access tokens", async () => {
+it("a Slack import strips access tokens from file URLs", async () => {
   const files = [
     { name: "a", is_external: true, url_private: "https://example.com/a?t=xoxe-1-2&id=3" },
   ];
@@ -255,7 +255,7 @@ it("a zipped chat export inside an archive of notes is skipped with a warning, n
 });
 
 it.each(["result.json", "_chat.txt"])(
-  "refuses %s over the limit without opening it",
+  "a chat import refuses a %s over 200 MB without opening it",
   async (path) => {
     const file = {
       path,

@@ -259,7 +259,7 @@ it("re-importing recognizes a WhatsApp chat exported in another time zone, and k
   expect(all).toEqual({ Plot: ["Encrypted", "OK", "OK"], "Plot-2": ["Encrypted", "Private"] });
 });
 
-it("adds the media that an earlier export omitted, once", async () => {
+it("re-importing a chat adds the media that an earlier export omitted, without duplicating it", async () => {
   const [{ tab, space }] = await together(world, "Ana");
   const start = ["10:00 - A: Look", "10:00 - B: Where?"];
   const full = await whatsApp([...start, "10:01 - A: a.pdf (file attached)"], { "a.pdf": "x" });
@@ -435,7 +435,7 @@ it("deleting an imported message with an attachment erases its caption from the 
   }, eventually);
 });
 
-it("adds omitted media to a chat of mostly media, but not again after it was deleted", async () => {
+it("re-importing a chat of mostly media adds the omitted files, but not one that was since deleted", async () => {
   const { bring, texts, erase } = await importer();
   await bring(["10:00 - A: Look", "10:01 - A: <omitted>", "10:02 - A: <omitted>"]);
   const full = ["10:00 - A: Look", "10:01 - A: a.pdf (file)\nOne", "10:02 - A: b.pdf (file)\nTwo"];
@@ -447,7 +447,7 @@ it("adds omitted media to a chat of mostly media, but not again after it was del
   expect(await texts()).toEqual([["Look", "<omitted>", "<omitted>", "Two"]]);
 });
 
-it("imports into a new channel once an editor may not post in the earlier one", async () => {
+it("an editor's re-import creates a new channel if the earlier one has become announcement-only", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const importTexts = async (...texts: string[]) => {
     const day = JSON.stringify(texts.map((text, at) => ({ ts: `${at + 1}`, text })));

@@ -187,7 +187,7 @@ it("keeps list numbers that do not count up", async () => {
   expect(nodes.map(({ attrs }) => attrs)).toEqual([{ start: 1 }, { start: 1984 }]);
 });
 
-it("ignores spaces after a Notion property", async () => {
+it("a Notion import trims trailing spaces from a property's value", async () => {
   const id = "a".repeat(32);
   const { first } = await readNotes({
     [`Seeds/Kale ${id}.md`]: "# Kale\n\nStock: 03 \nBed: 1",

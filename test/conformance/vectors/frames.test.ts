@@ -102,7 +102,7 @@ describe("a number in a frame", () => {
 });
 
 describe("a batch of entries", () => {
-  it("is unchanged after encoding into a network frame and decoding, whatever short id the frame uses for its log", () => {
+  it("round-trips through a network frame, whatever numeric alias the frame uses for its log", () => {
     fc.assert(
       fc.property(arbitraryRun, fc.nat(), fc.boolean(), (run, log, sameEpoch) => {
         const alias = (sameEpoch ? run.entries[0] : run.entries.at(-1))?.epoch;

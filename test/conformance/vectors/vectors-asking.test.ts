@@ -52,7 +52,7 @@ const place = {
 };
 const answerSecret = fieldOf(vector.request.plain, "answer secret");
 
-it("an invite link that needs approval carries the keys that members use for join requests, as in the golden vector", async () => {
+it("the keys for join requests in an invite link that needs approval match the golden vector", async () => {
   const token = { code: fromHex(vector.code), secret: fromHex(vector.secret) };
   const preview = await openPreview(suite, token, fromHex(vector.preview.bytes));
   const desk = decodeDesk(bytesOf(vector.desk));
@@ -86,7 +86,7 @@ it("a join request decrypts only with the request key, and identifies its sender
   expect(await openRequest(suite, desk, asAnother, stolen ?? padded)).toBeUndefined();
 });
 
-it("someone who asked to join can decrypt an approval or refusal, but not an answer forged without their request's secret", async () => {
+it("the sender of a join request can decrypt an approval or refusal, but not a response encrypted with the wrong secret", async () => {
   expect(await answerSecretOf(suite, { seed: fromHex(vector.asker.seed) })).toEqual(answerSecret);
   const letIn = await openAnswer(suite, place, answerSecret, bytesOf(vector.letIn));
   expect(letIn).toMatchObject({ kind: "let in", keys: { seeds: { role: "editor" } } });

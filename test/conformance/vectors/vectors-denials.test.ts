@@ -16,12 +16,15 @@ it.each([
   ["revoked", 1],
   ["provisional", 2],
   ["outdated", 3],
-] as const)("encodes '%s', a reason for denying keys to a device, as byte %i", (reason, byte) => {
-  expect(denialGrant({ device, reason })).toEqual(grantOf(byte));
-  expect(denialsAmong([grantOf(byte)])).toEqual([{ device, reason }]);
-});
+] as const)(
+  "the reason '%s' for withholding keys from a device is encoded as byte %i",
+  (reason, byte) => {
+    expect(denialGrant({ device, reason })).toEqual(grantOf(byte));
+    expect(denialsAmong([grantOf(byte)])).toEqual([{ device, reason }]);
+  },
+);
 
-it("no other payload is decoded as a reason for denying keys to a device", () => {
+it("unknown or malformed bytes are not decoded as a reason for withholding keys from a device", () => {
   const others = Array.from({ length: 252 }, (_, at) => grantOf(4 + at));
   expect(denialsAmong([grantOf(), grantOf(0), grantOf(1, 1), ...others])).toEqual([]);
 });

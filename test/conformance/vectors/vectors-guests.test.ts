@@ -12,7 +12,7 @@ const line = (member: string, link: Record<string, string>) => [
   new Element("noteLink", link, []),
 ];
 
-it("mentions and note links are replaced with placeholders for guests, and the sharing member can restore them", () => {
+it("mentions and note links in a note shared with guests are replaced with placeholders, which the sharing member can reverse", () => {
   const member = "ab".repeat(16);
   const content = line(member, { title: "Pay", note: "01", anchor: "May" });
   const redaction = new GuestRedaction(relaySuite(), "salt");

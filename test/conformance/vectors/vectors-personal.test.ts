@@ -13,7 +13,7 @@ import { ed25519PublicKey, H, KDF, S } from "../../support/open-ssl.ts";
 
 const hex = (...parts: Uint8Array[]): string => Buffer.concat(parts).toString("hex");
 
-it("a personal space's first key rotation and a device sign-out are derived and signed as the protocol specifies", async () => {
+it("the first key rotation of a user's synced settings, and a device sign-out, are derived and signed as the protocol specifies", async () => {
   const world = new AppWorld();
   onTestFinished(() => world.end());
   world.relay();

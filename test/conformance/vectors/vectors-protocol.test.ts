@@ -362,7 +362,7 @@ describe("the certificate", () => {
     },
   );
 
-  it("chain of a space's access keys verifies from first to newest, and yields the space's id", async () => {
+  it("chain for access to a space verifies from first to newest, and its first certificate determines the space id", async () => {
     const chain = ofKind("access").map(({ bytes }) => bytesOf(bytes));
     const verdict = await verifyCertificateChain(openSsl, chain);
     const tag = ofKind("access")[0]?.space;
@@ -612,7 +612,7 @@ interface AccessVector {
   }[];
 }
 
-describe.each(load<AccessVector>("access.json"))("access: $name", (vector) => {
+describe.each(load<AccessVector>("access.json"))("the handshake test vector $name", (vector) => {
   const transcript = {
     origin: vector.origin,
     responderNonce: fromHex(vector.responderNonce),

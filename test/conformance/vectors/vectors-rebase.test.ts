@@ -33,7 +33,7 @@ async function firstRun(...lamports: number[]) {
   return runs[0]!;
 }
 
-it("unsent changes that are re-encrypted on top of a snapshot get the nonce that OpenSSL derives from the same inputs", async () => {
+it("the nonce for re-encrypting unsent changes after loading a snapshot matches the one that OpenSSL derives", async () => {
   const input = [
     base.hash,
     bytesOfId(keyring.current),
@@ -46,6 +46,6 @@ it("unsent changes that are re-encrypted on top of a snapshot get the nonce that
   expect((await firstRun(5)).entries[0]?.writer).toEqual({ kind: "opens", nonce });
 });
 
-it("an unsent change re-encrypted on top of a snapshot has the same bytes whether or not more changes follow it", async () => {
+it("re-encrypting an unsent change after loading a snapshot gives the same bytes whether or not more changes follow it", async () => {
   expect(await firstRun(5, 99)).toEqual(await firstRun(5));
 });

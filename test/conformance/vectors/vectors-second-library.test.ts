@@ -172,7 +172,7 @@ it.each(all("linking.json"))(
   },
 );
 
-it("OpenSSL derives, from an invite link's secret, the id of the space where its join requests are posted", () => {
+it("OpenSSL derives the id of the mailbox for an invite link's join requests from the link's secret", () => {
   const vector = first("asking.json");
   const { plain } = vector["preview"] as { readonly plain: readonly Field[] };
   const secret = fieldOf(plain, "anteroom secret");
@@ -312,7 +312,7 @@ it("an SDK document's id is a hash of its space and its Unicode-normalised name"
   expect(documentNamed(core as never, "cafe\u0301")).toBe(documentId(hash.subarray(0, 8)));
 });
 
-it("the signed record that stands in for old key changes has the expected layout and the signature that OpenSSL computes", async () => {
+it("a checkpoint that replaces old key rotations has the expected byte layout, and its signature matches OpenSSL's", async () => {
   const [seed, hash] = [Buffer.alloc(32, 1), Buffer.alloc(32, 2)];
   const [bytes, bridge] = [Buffer.alloc(214, 3), Buffer.alloc(214, 4)];
   const signer = nobleSuite({ bytes: (length) => new Uint8Array(length), fraction: () => 0 });
@@ -322,7 +322,7 @@ it("the signed record that stands in for old key changes has the expected layout
   expect(Buffer.from(payload)).toEqual(Buffer.concat(fields));
 });
 
-it("a relay recognises a previously accepted certificate by the lookup key that OpenSSL derives", async () => {
+it("the hash under which a relay remembers an accepted certificate matches the one that OpenSSL computes", async () => {
   const [store, tag, hash] = [new MemoryRelayStore(), spaceTag(Buffer.alloc(16)), Buffer.alloc(32)];
   await store.putMarkers(tag, [H("skein/accepted-certificate/1", hash)]);
   expect(await isRemembered({ suite, store }, tag, hash)).toBe(true);

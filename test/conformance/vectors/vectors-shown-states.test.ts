@@ -46,7 +46,7 @@ describe.each(loadVectors<ShownVector>("shown-states.json"))("$name", ({ value, 
   });
 });
 
-describe("the digests in a state report", () => {
+describe("the hashes that devices exchange to compare their content", () => {
   const short = (bytes: Uint8Array) => toHex(H("skein/shown-state/1", bytes).subarray(0, 16));
   /** A `varint` of docs/protocol.md section 1. */
   const varint = (value: number): number[] =>

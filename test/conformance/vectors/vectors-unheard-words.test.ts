@@ -26,7 +26,7 @@ interface Vector {
 const seenLog = ([log, seq]: Vector["cut"]) => ({ replica: replicaId(fromHex(log)), seq });
 
 it.each(loadVectors<Vector>("unheard-words.json"))(
-  "a message reporting a removal made by someone now locked out matches the test vector, and has no effect in a log: $name",
+  "a forwarded report of a member's removal matches the test vector, and is ignored if it appears in a log: $name",
   (vector) => {
     const { seq, lamport, member, cut, seen, bytes } = vector;
     const operations = [

@@ -274,7 +274,7 @@ it("a line that two users split concurrently appears once when the note is opene
   expect(linesOf(ana.editor).join("")).toBe("first linebees sleeplast line");
 });
 
-it("a word keeps its letters in order when someone splits the line while it is being typed and two devices both move it", async () => {
+it("a word being typed keeps its letters in order when another user concurrently splits the line", async () => {
   const [ana, ben] = await begin();
   const [, , cleo] = people;
   if (cleo === undefined) throw new Error("nobody");
@@ -319,7 +319,7 @@ it("a note opens with its text intact when forged data claims that line splits m
   }
 });
 
-it("a note's text stays in place when forged data claims that a line split turned a deleted character into a paragraph", async () => {
+it("a note's text is unchanged by forged line-split metadata that maps a deleted character to a paragraph", async () => {
   const [ana, ben] = await begin();
   const { doc } = ben.session;
   const [first, second] = noteContent(doc).toArray() as Y.XmlElement[];
@@ -385,7 +385,7 @@ const cellsOf = ({ editor: { editor } }: Person): readonly (readonly string[])[]
     .flatMap((block) => (block.type.name === "table" ? block.children : []))
     .map((row) => row.children.map(({ textContent }) => textContent));
 
-it("merging all cells of two table rows keeps the emptied second row for other users, also after a split is undone", async () => {
+it("merging all cells of two table rows leaves an empty second row for other users, also after splitting the cell and undoing that", async () => {
   const [ana, ben] = await beginTable();
   const { editor } = ana.editor;
   const cellOf = (words: string) => {

@@ -236,7 +236,7 @@ describe("content written without an editor", () => {
     ["N|Qty / a|1", "N|Price / a|25", "N|Qty / a|17", "N|Price|Qty / a|25|17"],
     ["N|Qty / fig|7", "N|Qty / kiwi|9", "N|Qty / fig|7 old", "N|Qty / kiwi|9 / fig|7 old"],
   ])(
-    "keeps both the old and the new row or column when someone edits the old one while the table %s is rewritten as %s",
+    "keeps both versions of a row or column that is edited concurrently with a rewrite of the table from %s to %s",
     (base, mine, theirs, result) => {
       const read = (text: string) =>
         live(new Writer(1).start(table(...text.split(" / ").map((row) => row.split("|"))))).content;
