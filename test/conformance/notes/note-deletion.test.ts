@@ -724,6 +724,27 @@ it("erases a deleted note from snapshots, and a new member who never saw the not
   expect(verdicts.filter(({ agrees }) => !agrees)).toEqual([]);
 }, 60_000);
 
+it("a member who became a reader withdraws a snapshot with a deleted note once a confirmed one covers it", async () => {
+  world.snapshots = { ...eager, publishEntries: 40 };
+  const [ana] = await talking(world, "Ana", "Cleo");
+  const note = await noteOf(ana, "Contacts", secret);
+  world.snapshots = { ...eager, publishEntries: 12 };
+  const ben = await newcomer(world, "Ben", ana);
+  for (let count = 0; count < 12; count++) await ana.channel.post("filler");
+  const { board } = ana.space.core;
+  await expect
+    .poll(() => board.notices.get(ben.space.core.replica)?.published, eventually)
+    .toBeDefined();
+  await ana.space.setRole(ben.space.core.me, "reader");
+  await expect.poll(() => ben.space.core.mayOnlyRead, eventually).toBe(true);
+  await destroy(ana, note);
+  await expect.poll(() => recoverableOnDevice(ana.space.core), eventually).not.toContain(secret);
+  expect(await recoverableAtRelay(ana.space.core, relay.store)).toContain(secret);
+
+  for (let count = 0; count < 20; count++) await ana.channel.post("filler");
+  await expectReadable([ana, ben], ["filler", secret], ["filler"]);
+}, 60_000);
+
 it("an owner who joined from a snapshot erases a note's entries at the relay, and publishes a new snapshot", async () => {
   const { ana, ben, note } = await withSnapshot();
   const { core } = ben.space;

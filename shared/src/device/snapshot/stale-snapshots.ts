@@ -1,7 +1,8 @@
 /** Withdraws or replaces snapshots that hold erased content, or a log since split in two. */
 import { isMalformed } from "../../bytes/malformed.ts";
+import { dominates } from "../../clock/version-vector.ts";
 import { hasErasedPart, predatesErasure } from "./erasures.ts";
-import { decodeManifest } from "./manifest.ts";
+import { decodeManifest, vectorOf } from "./manifest.ts";
 import type { Offer } from "./notice.ts";
 import { erasedIn, type LocalCheckpoints } from "./local-checkpoints.ts";
 import type { SnapshotMaintenanceOptions } from "./maintenance.ts";
@@ -64,11 +65,31 @@ export class StaleSnapshots {
       if (replayed === undefined) return false;
     }
     if (this.#options.isClosed() || !isStale((await shelf.held())?.manifest)) return true;
-    // An offer is never just withdrawn: the relay may have pruned the entries that it covers.
-    if (desk.notice.published !== undefined) return !host.mayWrite || this.#options.publish();
+    if (desk.notice.published !== undefined) {
+      if (host.mayWrite) return this.#options.publish();
+      // The relay may have pruned the entries that it covers, so a reader waits for a replacement.
+      if (!(await this.#isReplaced())) return false;
+      this.#options.withdraw();
+    }
     await shelf.hold(undefined);
     await checkpoints.sweep();
     return true;
+  }
+
+  /** Whether another device's confirmed, undisputed snapshot covers the one that this device holds. */
+  async #isReplaced(): Promise<boolean> {
+    const { self, shelf, source, suite, space } = this.#options;
+    const held = await shelf.held();
+    const own = held && decodeManifest(suite, space, held.manifest);
+    if (own === undefined || isMalformed(own)) return false;
+    for (const offer of this.#options.offers()) {
+      const isConfirmed = offer.witnesses.length > 0 || offer.isOwnWitness;
+      if (offer.author === self || !isConfirmed || offer.refusedBy.length > 0) continue;
+      const manifest = await source.manifest(offer);
+      if (manifest === undefined || manifest === "void") continue;
+      if (dominates(vectorOf(manifest), vectorOf(own))) return true;
+    }
+    return false;
   }
 
   /** Their publishers may stay away, so an owner publishes one without the erased notes. */
