@@ -158,10 +158,17 @@ export class Simulation {
     let pending: string[] = [];
     await this.until(
       "devices do not become idle",
-      async () => (pending = await pendingWork(...running.map((d) => d.browser))).length === 0,
+      async () => (pending = await this.#pendingWork(running)).length === 0,
       () => `${pending.join(", ")} (of ${running.map(({ name }) => name).join(", ")})`,
     );
     this.model.history.synced(running, connected);
+  }
+
+  /** A peer with a full disk stores nothing, so a direct connection to it cannot get in sync. */
+  async #pendingWork(devices: readonly Device[]): Promise<string[]> {
+    const pending = await pendingWork(...devices.map(({ browser }) => browser));
+    const isPeerFull = this.devices.some(({ browser, tabs }) => browser.full && tabs.length > 0);
+    return pending.filter((name) => !isPeerFull || !name.endsWith("with a peer"));
   }
 
   async until(

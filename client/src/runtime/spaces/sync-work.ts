@@ -38,12 +38,14 @@ export function leaderWork({ core, replica, desk, effects }: LedSpace): WorkRepo
   const hasRelay = sessions.some(({ withRelay }) => withRelay);
   const [head, { storedTo }] = [core.head.get(), core.sent.get()];
   const sendableTo = core.mayOnlyRead ? Math.min(head, storedTo) : head;
+  const behind = sendableTo === head ? sessions.filter(({ equal }) => !equal) : [];
   return {
     pending: namesWhere({
       "applying entries": !replica.isAtRest,
       "handling sync events": effects.pending > 0,
       "writing registers": desk.isWriting,
-      "exchanging entries": sendableTo === head && sessions.some(({ equal }) => !equal),
+      "exchanging entries": behind.some(({ withRelay }) => withRelay),
+      "exchanging entries with a peer": behind.some(({ withRelay }) => !withRelay),
       "awaiting acknowledgement": hasRelay && storedTo < sendableTo,
       "uploading files": hasRelay && !core.mayOnlyRead && core.outgoing.get().size > 0,
     }),

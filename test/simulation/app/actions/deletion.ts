@@ -1,6 +1,6 @@
 /** Deleting messages, and deleting notes permanently. */
 import { counts } from "../model/rules.ts";
-import { all, any, holds, type Verdict } from "../model/verdict.ts";
+import { all, any, holds, surelyIf, type Verdict } from "../model/verdict.ts";
 import { type Feature, mostlyOwners } from "../turn.ts";
 import { withMessage } from "./chat.ts";
 import { listedNotes, pickNote, setTrashed } from "./notes.ts";
@@ -48,7 +48,9 @@ export const deletion: Feature = {
           all(counts(turn.model, act, each.audience, "owner"), staysInTrash(), isOffered),
         );
       }
-      await turn.attempt(plan.run(), turn.is("owner", note.audience));
+      // A restore that the device may have received since makes the refusal right.
+      const isInTrash = surelyIf(note.isTrashed.since(act.sees).every(Boolean));
+      await turn.attempt(plan.run(), all(turn.is("owner", note.audience), isInTrash));
     },
   },
 };

@@ -2,7 +2,8 @@
 import type { Role } from "@skein/client/runtime/api/members.ts";
 import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import type { Person } from "../model/model.ts";
+import type { Act } from "../model/history.ts";
+import type { Model, Person } from "../model/model.ts";
 import { hasRole } from "../model/rules.ts";
 import { type Feature, founder, Refused, skipUnless, Turn } from "../turn.ts";
 import { changeRole, rule } from "./members.ts";
@@ -10,7 +11,31 @@ import { changeRole, rule } from "./members.ts";
 /** Of concurrent rulings on one member, the first in this list wins. */
 const outcomes: readonly (Role | undefined)[] = [undefined, "reader", "editor"];
 
+interface Ruling {
+  readonly target: Person;
+  /** Undefined for a removal. */
+  readonly role: Role | undefined;
+}
+
 const missedRotations = 12;
+
+/** A group conversation drops a removed member once one of its other members has synced. */
+function mayLoseGroups(model: Model, person: Person, act: Act): void {
+  for (const audience of model.audiences) {
+    const size = model.people.filter((each) => audience.roleOf(each).ever.some(Boolean)).length;
+    if (audience.kind === "private" || (audience.kind === "direct" && size > 2))
+      audience.roleOf(person).write(act, undefined, () => "maybe");
+  }
+}
+
+/** Devices obey a ruling until they learn that it is void, and access that they end stays ended. */
+function mayHaveApplied({ model, sim }: Turn, { target, role }: Ruling, act: Act): void {
+  if (role === "editor") return;
+  sim.excuse("a void ruling may have ended group conversations and guest links");
+  if (role === undefined) mayLoseGroups(model, target, act);
+  for (const { created, isRevoked } of model.links)
+    if (created.device.person === target) isRevoked.write(act, true, () => "maybe");
+}
 
 async function readmit(turn: Turn): Promise<void> {
   const { model, sim } = turn;
@@ -27,12 +52,7 @@ async function readmit(turn: Turn): Promise<void> {
   skipUnless(devices.every((device) => sim.isConnected(device)));
   const act = await rule(turn, person, "editor", "yes");
   model.rule(act, model.workspace, person, "editor");
-  // A group conversation drops a removed member once one of its other members has synced.
-  for (const audience of model.audiences) {
-    const size = model.people.filter((each) => audience.roleOf(each).ever.some(Boolean)).length;
-    if (audience.kind === "private" || (audience.kind === "direct" && size > 2))
-      audience.roleOf(person).write(act, undefined, () => "maybe");
-  }
+  mayLoseGroups(model, person, act);
   await sim.sync();
   // A removed device stops asking for keys until its user retries or reopens the app.
   for (const { app } of devices) app.connectNow();
@@ -62,7 +82,7 @@ async function ruleConcurrently(turn: Turn): Promise<void> {
     (each) =>
       hasRole(workspace, each, "reader") === "yes" && hasRole(workspace, each, "owner") === "no",
   );
-  const pickRuling = (among: readonly Person[]): { target: Person; role: Role | undefined } => {
+  const pickRuling = (among: readonly Person[]): Ruling => {
     const target = turn.pick(among);
     const current = workspace.roleOf(target).final;
     return turn.pick(outcomes.flatMap((role) => (current.includes(role) ? [] : { target, role })));
@@ -78,7 +98,8 @@ async function ruleConcurrently(turn: Turn): Promise<void> {
   } else {
     model.rule(ourAct, workspace, ours.target, ours.role);
     // Losing the owner role voids a concurrent ruling.
-    if (ours.target !== other.person) model.rule(theirAct, workspace, theirs.target, theirs.role);
+    if (ours.target === other.person) mayHaveApplied(turn, theirs, theirAct);
+    else model.rule(theirAct, workspace, theirs.target, theirs.role);
   }
   for (const { device } of turn.random.chance(0.5) ? [turn, other] : [other, turn]) {
     device.network.restore();
