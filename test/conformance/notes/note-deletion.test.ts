@@ -231,7 +231,7 @@ it("does not delete notes that were restored or moved out while the owner was of
   await expectListed([ana, ben], ["Minutes", "Plan"]);
 });
 
-it("does not erase a note that a member restored from the trash while the deleting owner could reach only an out-of-date peer", async () => {
+it("a note that a member restored from the trash is not erased by an owner who deleted it while cut off from the relay", async () => {
   const peers = (world.peers = new PeerHub());
   const [ana, ben] = await talking(world, "Ana", "Ben");
   world.peers = undefined;
@@ -459,7 +459,7 @@ it.each([
   600_000,
 );
 
-it("when a note erased by a removed owner is restored, an edit that the restoring owner never saw is saved in a copy", async () => {
+it("restoring a note that a removed owner erased also creates a copy, which holds an edit that the restoring owner had not seen", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   const note = await noteOf(ana, "Contacts", secret);
   await cutOff(ana, ben, "removed");
@@ -592,7 +592,7 @@ it("does not delete a note that entered the folder after the confirmation opened
   await expectReadable([ana], [secret, "sow beans"], ["sow beans"]);
 });
 
-it("an offline owner's deletion of a note that someone has since restored is dropped, even if the note list fails to reload", async () => {
+it("an owner's offline deletion of a note is cancelled if someone restored the note meanwhile, even if the note list fails to reload", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const note = await noteOf(ana, "Contacts", secret);
   await ana.space.trashNote(note, true);
@@ -664,7 +664,7 @@ it("a demoted owner can finish erasing their own trashed note, but cannot erase 
   expect(deletions.notesAt("erase")).toEqual([own]);
 });
 
-it("lets any participant delete a conversation's note", async () => {
+it("any participant in a private conversation can permanently delete one of its notes", async () => {
   const [ana, ben] = await conversationOf("private", ...(await talking(world, "Ana", "Ben")));
   const note = await noteOf(ana, "Contacts", secret);
   await expectReadable([ana, ben], [secret], [secret]);
