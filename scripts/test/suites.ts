@@ -73,6 +73,8 @@ export const suites: readonly Suite[] = [
   {
     name: "conformance",
     quick: quickRealTimeTests,
+    // Without it the reftable tests fail, and the others still run.
+    prefers: ["reftableGit"],
     limitMinutes: 36,
     // These tests often wait for timers, disks and other processes.
     run: vitest(["conformance"], 2 * cores),

@@ -5,6 +5,7 @@ import { delimiter, join } from "node:path";
 import { findProgram } from "../../test/support/local-server.ts";
 import { findChromium, findHeadlessShell } from "../chromium.ts";
 import { findFirefox } from "../firefox.ts";
+import { findReftableGit } from "../reftable-git.ts";
 import { findWebKit, webkitPackages } from "../webkit.ts";
 import { root, toolPath } from "../workspace.ts";
 import { say } from "./report.ts";
@@ -16,6 +17,8 @@ interface Tool {
   readonly apt?: readonly string[];
   /** conda-forge packages; needs micromamba. They go into build/tools/NAME, first on the tests' PATH. */
   readonly conda?: readonly string[];
+  /** The conda packages stay off the PATH, where they would hide the system's programs. */
+  readonly isOffPath?: boolean;
   /** A browser for Playwright to download. */
   readonly playwright?: string;
 }
@@ -38,6 +41,7 @@ const tools = {
   pgbouncer: { find: () => findProgram("pgbouncer"), apt: ["pgbouncer"] },
   compose: { find: () => findProgram("docker-compose"), conda: ["docker-compose"] },
   seaweedfs: { find: () => findProgram("weed"), conda: ["seaweedfs"] },
+  reftableGit: { find: findReftableGit, conda: ["git>=2.45"], isOffPath: true },
 } satisfies Record<string, Tool>;
 
 export type ToolName = keyof typeof tools;
@@ -46,11 +50,12 @@ const tried = new Set<ToolName>();
 
 /** Whether the tool is available, after installing it if necessary and possible. */
 export function provide(name: ToolName): boolean {
-  const { find, apt, conda, playwright }: Tool = tools[name];
+  const { find, apt, conda, isOffPath, playwright }: Tool = tools[name];
   if (tried.has(name)) return find() !== undefined;
   tried.add(name);
   const prefix = join(root, "build/tools", name);
-  if (conda) process.env["PATH"] = [join(prefix, "bin"), process.env["PATH"]].join(delimiter);
+  if (conda && !isOffPath)
+    process.env["PATH"] = [join(prefix, "bin"), process.env["PATH"]].join(delimiter);
   if (find()) return true;
 
   say(`Installing ${name} …`);

@@ -136,12 +136,47 @@ it("leaves backups, conflict copies and the paths in .skeinignore alone", async 
   expect(await sync()).toEqual([
     "create note: A (conflicted copy 2031-05-04 101500).md",
     "create note: C.md",
+    "ignore backup or conflict copy: A.sync-conflict-20310504-101500-ABCDEFG.md",
+    "ignore backup or conflict copy: logseq/bak/",
   ]);
   expect(await titles()).toEqual(["A", "A (conflicted copy 2031-05-04 101500)", "B", "C", "D"]);
   write(".skeinignore", "/A.md\n");
   await sync();
   expect(read("Drafts/B.md")).toBe("theirs b mine\n");
   expect(paths()).toContain("Drafts/D.md");
+});
+
+it("ignores a name of git mergetool only for a new file beside its original", async () => {
+  const { space, sync, write, titles, paths } = await withFiles({
+    "KNOWLEDGE_BASE_2026.md": "a\n",
+    "Plan.md": "b\n",
+    "Plan_BASE_4711.md": "c\n",
+  });
+  expect(await titles()).toEqual(["KNOWLEDGE_BASE_2026", "Plan"]);
+  await space.createNote("Plan_REMOTE_101", "d");
+  await sync();
+  expect(paths()).toContain("Plan_REMOTE_101.md");
+  write("Plan_REMOTE_101.md", "d mine\n");
+  expect(await sync()).toEqual([
+    "ignore backup or conflict copy: Plan_BASE_4711.md",
+    "update note: Plan_REMOTE_101.md",
+  ]);
+  write(".skeinignore", "!Plan_BASE_4711.md\n");
+  expect(await sync()).toEqual(["create note: Plan_BASE_4711.md"]);
+});
+
+it("creates no note or folder for a file that is nested too deeply, and gives the limit", async () => {
+  const { sync, write, live } = await withFiles({});
+  const nested = (levels: number) =>
+    Array.from({ length: levels }, (_, level) => `${"  ".repeat(level)}- step\n`).join("");
+  write("Steps/Deep.md", nested(20));
+  const refusal =
+    "Steps/Deep.md: It is nested too deeply for a note, which can have 19 levels of lists or 38 of quotes.";
+  expect([await sync({ isDryRun: true }), await sync()]).toEqual([[refusal], [refusal]]);
+  expect(live.tree.get().notes).toEqual([]);
+  write("Steps/Deep.md", nested(19));
+  write("Quotes.md", `${">".repeat(38)} deep\n`);
+  expect(await sync()).toEqual(["create note: Quotes.md", "create note: Steps/Deep.md"]);
 });
 
 it("counts a file that iCloud has offloaded as present", async () => {

@@ -1,17 +1,27 @@
 /** A synced folder in a real git repository. */
 import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";
-import { join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { savingMs } from "@skein/client/headless/sync/disk.ts";
-import { expect, it } from "vitest";
+import { afterEach, expect, it, vi } from "vitest";
+import { findReftableGit } from "../../../scripts/reftable-git.ts";
 import { syncedFolder } from "../../support/synced-folder.ts";
 
 const list = "- Kale\n- Leek\n- Beet\n";
 const arrived = { "List.md": `${list}- Radish\n`, "New.md": "theirs\n" };
 
+afterEach(() => void vi.unstubAllEnvs());
+
+type Layout = "root" | "below the root" | "linked worktree" | "reftable";
+
 /** `main` has the list, `old` is its first commit, and `side` changes its second item. */
-async function repository(layout: "root" | "below the root" | "linked worktree" = "root") {
+async function repository(layout: Layout = "root") {
+  if (layout === "reftable") {
+    const program = findReftableGit();
+    if (program === undefined) throw new Error("This test needs git 2.45 or later, or micromamba.");
+    vi.stubEnv("PATH", [dirname(program), process.env["PATH"]].join(delimiter));
+  }
   const world = await syncedFolder();
   const { home, root, write, space, sync } = world;
   let cwd = layout === "below the root" ? home : root;
@@ -37,7 +47,8 @@ async function repository(layout: "root" | "below the root" | "linked worktree" 
     cwd = root;
   }
   write("List.md", list);
-  if (layout !== "linked worktree") git("init -b main");
+  if (layout === "reftable") git("init -b main --ref-format=reftable");
+  else if (layout !== "linked worktree") git("init -b main");
   commit();
   git("branch old");
   git("checkout -b side");
@@ -61,22 +72,25 @@ async function repository(layout: "root" | "below the root" | "linked worktree" 
   return { ...world, git, commit, arrive, notes };
 }
 
-it("restores others' text that git stash or reset removed, and lets the user delete it", async () => {
-  const { git, commit, arrive, sync, write, files, notes, at } = await repository();
-  await arrive();
-  write("List.md", arrived["List.md"]);
-  await sync();
-  expect(git("stash -u")).toBe(0);
-  expect(await sync()).toContain("keep changes that the save lacked: List.md");
-  expect([files(), await notes()]).toEqual([arrived, arrived]);
-  commit();
-  git("reset --hard old");
-  await sync();
-  expect([files(), await notes()]).toEqual([arrived, arrived]);
-  fs.rmSync(at("New.md"));
-  commit();
-  expect(await sync()).toEqual(["trash note: New.md"]);
-});
+it.for(["root", "reftable"] as const)(
+  "restores others' text that git stash or reset removed, and lets the user delete it: %s",
+  async (layout) => {
+    const { git, commit, arrive, sync, write, files, notes, at } = await repository(layout);
+    await arrive();
+    write("List.md", arrived["List.md"]);
+    await sync();
+    expect(git("stash -u")).toBe(0);
+    expect(await sync()).toContain("keep changes that the save lacked: List.md");
+    expect([files(), await notes()]).toEqual([arrived, arrived]);
+    commit();
+    git("reset --hard old");
+    await sync();
+    expect([files(), await notes()]).toEqual([arrived, arrived]);
+    fs.rmSync(at("New.md"));
+    commit();
+    expect(await sync()).toEqual(["trash note: New.md"]);
+  },
+);
 
 it("restores text that git removed, even if the editor reloads", async () => {
   const { git, arrive, sync, files, space } = await repository();
@@ -90,7 +104,7 @@ it("restores text that git removed, even if the editor reloads", async () => {
   }
 });
 
-it.for(["root", "below the root", "linked worktree"] as const)(
+it.for(["root", "below the root", "linked worktree", "reftable"] as const)(
   "pauses syncing on another git branch or commit until the user switches back or passes --adopt-branch: %s",
   async (layout) => {
     const { git, commit, arrive, sync, files, notes } = await repository(layout);
@@ -113,37 +127,40 @@ it.for(["root", "below the root", "linked worktree"] as const)(
   },
 );
 
-it("pauses during a merge, rebase, cherry-pick or bisect, and skips conflict markers", async () => {
-  const { git, commit, sync, write, read, space } = await repository();
-  const mine = list.replace("Leek", "Leek, two rows");
-  write("List.md", mine);
-  commit();
-  await sync();
-  await space.updateNote("List", (text) => `${text}- Radish\n`);
-  let conflict = "";
-  for (const [start, end] of [
-    ["bisect start", "bisect reset"],
-    ["rebase side", "rebase --abort"],
-    ["cherry-pick side", "cherry-pick --abort"],
-    ["merge side", "merge --abort"],
-  ] as const) {
-    git(start);
-    conflict = read("List.md");
-    expect(await sync()).toEqual([
-      `.: Paused: a git ${start.split(" ")[0]} is in progress. Finish or abort it.`,
-    ]);
-    expect(git(end)).toBe(0);
-  }
-  write("List.md", conflict);
-  expect(await sync()).toEqual(["List.md: It has git's conflict markers. Resolve the conflict."]);
-  git("checkout List.md");
-  await sync();
-  expect([read("List.md"), await space.readNote("List")]).toEqual(
-    Array(2).fill(`${mine}- Radish\n`),
-  );
-  write("Example.md", `\`\`\`\n${conflict}\`\`\`\n`);
-  expect(await sync()).toEqual(["create note: Example.md"]);
-});
+it.for(["root", "reftable"] as const)(
+  "pauses during a merge, rebase, cherry-pick or bisect, and skips conflict markers: %s",
+  async (layout) => {
+    const { git, commit, sync, write, read, space } = await repository(layout);
+    const mine = list.replace("Leek", "Leek, two rows");
+    write("List.md", mine);
+    commit();
+    await sync();
+    await space.updateNote("List", (text) => `${text}- Radish\n`);
+    let conflict = "";
+    for (const [start, end] of [
+      ["bisect start", "bisect reset"],
+      ["rebase side", "rebase --abort"],
+      ["cherry-pick side", "cherry-pick --abort"],
+      ["merge side", "merge --abort"],
+    ] as const) {
+      git(start);
+      conflict = read("List.md");
+      expect(await sync()).toEqual([
+        `.: Paused: a git ${start.split(" ")[0]} is in progress. Finish or abort it.`,
+      ]);
+      expect(git(end)).toBe(0);
+    }
+    write("List.md", conflict);
+    expect(await sync()).toEqual(["List.md: It has git's conflict markers. Resolve the conflict."]);
+    git("checkout List.md");
+    await sync();
+    expect([read("List.md"), await space.readNote("List")]).toEqual(
+      Array(2).fill(`${mine}- Radish\n`),
+    );
+    write("Example.md", `\`\`\`\n${conflict}\`\`\`\n`);
+    expect(await sync()).toEqual(["create note: Example.md"]);
+  },
+);
 
 it("ignores a repository that does not track the folder", async () => {
   const { git, sync, write, home } = await syncedFolder().then((world) => ({
@@ -156,3 +173,97 @@ it("ignores a repository that does not track the folder", async () => {
   fs.writeFileSync(join(home, ".git/HEAD"), "ref: refs/heads/other\n");
   expect(await sync()).toEqual([]);
 });
+
+it("leaves notes outside a sparse checkout alone, and updates their files when they return", async () => {
+  const { git, commit, sync, write, read, paths, space } = await repository();
+  write("Archive/Old.md", "old\n");
+  write("Work/Plan.md", "plan\n");
+  commit();
+  await sync();
+  expect(git("sparse-checkout set Work")).toBe(0);
+  expect(await sync()).toEqual([]);
+  await space.updateNote("Old", "old and theirs\n");
+  expect([await sync(), paths()]).toEqual([[], ["List.md", "Work/Plan.md"]]);
+  expect(git("sparse-checkout disable")).toBe(0);
+  expect(await sync()).toEqual(["update file: Archive/Old.md"]);
+  expect(read("Archive/Old.md")).toBe("old and theirs\n");
+});
+
+it("follows commits on top of a detached HEAD, and pauses on an older one", async () => {
+  const { git, commit, sync, write } = await repository();
+  git("checkout --detach");
+  await sync({ adoptsBranch: true });
+  write("A.md", "a\n");
+  commit();
+  expect(await sync()).toEqual(["create note: A.md"]);
+  git("commit --amend -m amended");
+  expect(await sync()).toEqual([]);
+  git("checkout -b ahead");
+  write("B.md", "b\n");
+  commit();
+  git("checkout --detach");
+  expect(await sync()).toEqual(["create note: B.md"]);
+  git("checkout --detach old");
+  expect(await sync()).toEqual([expect.stringContaining("Paused: git is on commit")]);
+});
+
+it("trashes no note when a submodule in the folder changes its branch or is not checked out", async () => {
+  const { git, commit, sync, paths, space } = await repository();
+  expect(git("clone . ../library")).toBe(0);
+  expect(git("-C ../library mv List.md Book.md")).toBe(0);
+  expect(git("-C ../library commit -m book")).toBe(0);
+  expect(git("-c protocol.file.allow=always submodule add ../library Shelf")).toBe(0);
+  commit();
+  expect(await sync()).toEqual(["create note: Shelf/Book.md"]);
+  git("-C Shelf checkout -b drafts HEAD~");
+  expect(await sync()).toEqual([
+    expect.stringContaining("Paused: in the submodule Shelf, git is on branch drafts"),
+  ]);
+  git("-C Shelf checkout main");
+  expect(git("submodule deinit Shelf")).toBe(0);
+  expect([await sync(), paths()]).toEqual([[], ["List.md"]]);
+  expect(await space.readNote("Book")).toBe(list);
+});
+
+it("pauses and says why when git is missing or refuses the repository", async () => {
+  const { git, arrive, sync, notes, root, home } = await repository();
+  await arrive();
+  git("stash -u");
+  vi.stubEnv("PATH", home);
+  expect(await sync()).toEqual([
+    `.: Paused: ${root} is a git repository, and git was not found. Install it.`,
+  ]);
+  vi.unstubAllEnvs();
+  git("config core.repositoryFormatVersion 99");
+  expect(await sync()).toEqual([
+    expect.stringMatching(/^\.: Paused: git cannot read the repository .*99/u),
+  ]);
+  expect(await notes()).toEqual(arrived);
+});
+
+it("does not use a hook's variables, run the repository's monitor or write its index", async () => {
+  const { git, sync, write, home, at } = await repository();
+  fs.writeFileSync(at(".git/monitor"), "#!/bin/sh\ntouch .git/monitored\n", { mode: 0o755 });
+  git("init -b other ../other");
+  git("config core.fsmonitor .git/monitor");
+  vi.stubEnv("GIT_DIR", join(home, "other/.git"));
+  const index = fs.readFileSync(at(".git/index"));
+  write("List.md", `${list}- Chard\n`);
+  expect(await sync({ editorReloads: true })).toEqual(["update note: List.md"]);
+  expect(fs.existsSync(at(".git/monitored"))).toBe(false);
+  expect(fs.readFileSync(at(".git/index"))).toEqual(index);
+});
+
+it.for(["root", "reftable"] as const)(
+  "continues from the git position that version 0.4.0 stored: %s",
+  async (layout) => {
+    const { git, arrive, sync, files, write, read, at, root } = await repository(layout);
+    await arrive();
+    const logBytes = fs.statSync(at(".git/logs/HEAD"), { throwIfNoEntry: false })?.size ?? 0;
+    const head = read(".git/HEAD").trim();
+    write(".skein/folder.json", JSON.stringify({ root, git: { head, logBytes } }));
+    git("stash -u");
+    await sync();
+    expect(files()).toEqual(arrived);
+  },
+);

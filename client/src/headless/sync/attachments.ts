@@ -102,7 +102,7 @@ export async function download(
   for (const found of elementsIn(content, "file").map(({ attributes }) => foundFile(attributes))) {
     const { file: id, name } = found.file;
     const known = attachments.get(id);
-    if (known?.hash && disk.info(known.path)) continue;
+    if (known?.hash && (disk.info(known.path) || listing.isIgnored(known.path))) continue;
     const path =
       known?.path ?? originalPath(context, directories?.get(id), name) ?? newPath(context, name);
     attachments.put({ id, path, found });

@@ -14,7 +14,7 @@ import { markdownBytesMax } from "../../sdk/notes.ts";
 import { decodeFile } from "./encoding.ts";
 import { ignoreFile, ignoring } from "./ignored.ts";
 import { fold, freePath, stepsTo, within } from "./paths.ts";
-import type { FileInfo, FolderState, Listing } from "./records.ts";
+import type { Checkout, FileInfo, FolderState, Listing } from "./records.ts";
 import { openForWriting } from "./writers.ts";
 
 export interface TextFile extends FileInfo {
@@ -66,10 +66,9 @@ export class Disk {
   get state(): FolderState {
     try {
       const { root, git } = JSON.parse(this.#text(statePath)) as FolderState;
-      const isCheckout = typeof git?.head === "string" && typeof git.logBytes === "number";
       return {
         root: typeof root === "string" ? root : undefined,
-        git: isCheckout ? git : undefined,
+        git: isCheckout(git) ? git : undefined,
       };
     } catch {
       return {};
@@ -109,12 +108,24 @@ export class Disk {
     return stats?.isFile() ? infoOf(stats) : undefined;
   }
 
-  list(): Listing {
+  /** The rules of `.skeinignore` and the defaults, without listing the folder. */
+  get isIgnored(): Listing["isIgnored"] {
+    return ignoring(this.#text(ignoreFile));
+  }
+
+  /** @param isSynced whether a path is a note's file. */
+  list(isSynced: (path: string) => boolean = () => false): Listing {
+    const copies = new Set<string>();
     const listing: Listing = {
       files: new Map(),
       directories: new Set(),
       blocked: new Set([privateDirectory]),
-      isIgnored: ignoring(this.#text(ignoreFile)),
+      isIgnored: ignoring(this.#text(ignoreFile), {
+        hasFile: (path) => this.info(path) !== undefined,
+        isSynced,
+        onCopy: (path) => copies.add(path),
+      }),
+      copies,
       hasWindowsRules: () => (this.#hasWindowsRules ??= this.#refusesWindowsNames()),
     };
     const queue = this.exists ? [""] : [];
@@ -361,6 +372,11 @@ export class Disk {
     return resolved;
   }
 }
+
+const isCheckout = (git: Checkout | undefined): boolean =>
+  typeof git?.head === "string" &&
+  typeof git.logBytes === "number" &&
+  Object.values(git.submodules ?? {}).every(isCheckout);
 
 /** Counts git's conflict markers, except in code blocks, where they are likely an example. */
 const countConflicts = (text: string): number =>

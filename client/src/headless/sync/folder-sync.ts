@@ -7,16 +7,17 @@ import type { Kv } from "@skein/shared/device/kv.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { steadyRead } from "../../runtime/core/steady-reads.ts";
 import { SkeinError } from "../../sdk/errors.ts";
-import { commit, type Context, type SyncOptions } from "./context.ts";
+import { attempt, commit, type Context, type SyncOptions } from "./context.ts";
 import { keepUnrecorded, recoverWrite } from "./displaced.ts";
 import { GitGuard } from "./git.ts";
 import { isLeftAlone } from "./ignored.ts";
 import { versionOf } from "./note-store.ts";
 import { observe, vanished } from "./observe.ts";
+import { isNotePath } from "./paths.ts";
 import { plan, type Step } from "./plan.ts";
 import { relocate } from "./relocate.ts";
 import { tablesOf } from "./state.ts";
-import { labelOf, StepRunner } from "./steps.ts";
+import { checkNewNote, labelOf, StepRunner } from "./steps.ts";
 import { TextSync } from "./text-sync.ts";
 
 /** The most planning rounds in a pass. Restoring, moving and renaming one note takes three. */
@@ -27,6 +28,7 @@ export class FolderSync {
   readonly #text: TextSync;
   readonly #owner: string;
   readonly #unsent = new Set<DocumentId>();
+  readonly #reportedCopies = new Set<string>();
   readonly #kv: Kv;
   #isClaimed = false;
   #isPaused = false;
@@ -90,7 +92,7 @@ export class FolderSync {
   async syncAll(restores = false, changed: ReadonlySet<DocumentId> = new Set()): Promise<void> {
     const { space, disk, git, signal, isDryRun, onChange, onProblem } = this.#context;
     do {
-      const reason = await git.check(disk.state.git, this.#adoptsBranch);
+      const reason = await git.check(disk.state.git, this.#adoptsBranch, disk.isIgnored);
       if (reason === undefined && this.#isPaused) onChange("resume", ".");
       this.#isPaused = reason !== undefined;
       if (reason !== undefined) return onProblem(".", `Paused: ${reason}`);
@@ -114,7 +116,7 @@ export class FolderSync {
       texts ??= observed.texts;
       const steps = plan(observed);
       if (context.isDryRun) {
-        this.#preview(steps);
+        await this.#preview(steps, observed.texts);
         break;
       }
       await this.#claim();
@@ -135,6 +137,7 @@ export class FolderSync {
         version === (await versionOf(space, id));
       if (!isSame || changed.has(id) || this.#text.hasStaleLinks(record)) due.push(id);
     }
+    this.#reportCopies();
     await this.#syncTexts(due);
     if (context.isDryRun) return;
     disk.clearStaged();
@@ -207,6 +210,16 @@ export class FolderSync {
     await commit(this.#context);
   }
 
+  /** Names each path once, because a real note can have the name of a backup or conflict copy. */
+  #reportCopies(): void {
+    const { listing, onChange } = this.#context;
+    for (const path of listing.copies ?? []) {
+      if (this.#reportedCopies.has(path) || !(isNotePath(path) || path.endsWith("/"))) continue;
+      this.#reportedCopies.add(path);
+      onChange("ignore backup or conflict copy", path);
+    }
+  }
+
   async #claim(): Promise<void> {
     const { disk } = this.#context;
     if (!disk.exists) throw vanished(disk.root, "is missing");
@@ -219,9 +232,14 @@ export class FolderSync {
   }
 
   /** Reports a dry run's steps. Records change in memory only, so texts can be compared next. */
-  #preview(steps: readonly Step[]): void {
+  async #preview(steps: readonly Step[], texts: ReadonlyMap<string, string>): Promise<void> {
     const { records, onChange } = this.#context;
     for (const step of steps) {
+      const isPossible = await attempt(this.#context, step.path, () => {
+        if (step.kind === "create note") checkNewNote(texts.get(step.path) ?? "");
+        return true;
+      });
+      if (!isPossible) continue;
       const label = labelOf(step, this.#context);
       if (label !== undefined) onChange(step.kind, label);
       if (step.kind === "pair") records.put(step);

@@ -1,36 +1,34 @@
 /**
- * Detects when `skein sync` must pause because git is changing the synced folder, or has another
- * branch checked out. It reads the repository's files and never runs git.
+ * Decides when `skein sync` must pause because git is changing the synced folder or has another
+ * branch checked out, and which files git has changed or left out.
  */
-import { existsSync, readFileSync, statSync } from "node:fs";
-import { dirname, join, relative, resolve, sep } from "node:path";
+import { createHash } from "node:crypto";
+import { existsSync, statSync } from "node:fs";
+import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { savingMs, settleMs } from "./disk.ts";
-import type { Checkout } from "./records.ts";
+import { isHidden, savingMs, settleMs } from "./disk.ts";
+import {
+  GitFailure,
+  type Head,
+  type Index,
+  type ReflogEntry,
+  Repository,
+} from "./git-repository.ts";
+import type { Checkout, Listing } from "./records.ts";
 
-/** Files in the git directory that exist during an operation. */
-const operations = [
-  ["rebase-merge", "rebase"],
-  ["rebase-apply", "rebase"],
-  ["MERGE_HEAD", "merge"],
-  ["CHERRY_PICK_HEAD", "cherry-pick"],
-  ["REVERT_HEAD", "revert"],
-  ["sequencer", "cherry-pick"],
-  ["BISECT_LOG", "bisect"],
-] as const;
-
-interface Repository extends Checkout {
-  readonly directory: string;
-  /** The synced folder's path in the working tree. */
-  readonly prefix: string;
-  readonly operation: string | undefined;
-  readonly isLocked: boolean;
-}
+/** A place in the reflog is marked by this many entries, because single ones can repeat. */
+const markEntries = 16;
+/** What version 0.4.0 stored as the branch of a repository in the reftable format. */
+const unknownHead = "ref: refs/heads/.invalid";
+const emptyIndex: Index = { files: new Map(), submodules: [] };
 
 export class GitGuard {
   readonly #root: string;
   #checked: string | undefined;
   #hasMoved = false;
+  #cached: { readonly stamp: string; readonly index: Index } | undefined;
+  /** The submodules in the folder that are checked out, by path. */
+  #submodules = new Map<string, GitGuard>();
   /** Git's position, if it tracks the folder. Store it after everything has been synced. */
   checkout: Checkout | undefined;
   /** Whether git may have changed or removed files since everything was last synced. */
@@ -40,81 +38,196 @@ export class GitGuard {
     this.#root = root;
   }
 
-  /** Whether git has acted since `check`, so that files may show a half-finished operation. */
+  /**
+   * Whether git has acted since `check`, so that files may show a half-finished operation.
+   * It is called for every file, and does not run git.
+   */
   hasMoved(): boolean {
-    return (this.#hasMoved ||= JSON.stringify(repositoryOf(this.#root)) !== this.#checked);
+    return (this.#hasMoved ||=
+      Repository.around(this.#root)?.stamp !== this.#checked ||
+      [...this.#submodules.values()].some((submodule) => submodule.hasMoved()));
   }
 
   /** Whether git has written or staged this version of a file. `git restore` leaves no other trace. */
   hasIndexed(path: string): boolean {
-    const repository = this.checkout && repositoryOf(this.#root);
+    for (const [directory, submodule] of this.#submodules)
+      if (path.startsWith(`${directory}/`))
+        return submodule.hasIndexed(path.slice(directory.length + 1));
+    const index = this.#currentIndex();
     const info = statSync(join(this.#root, path), { bigint: true, throwIfNoEntry: false });
-    if (!repository || !info) return false;
-    // An index entry has the modification time as 32-bit seconds and nanoseconds.
-    const time = Buffer.alloc(8);
-    const [seconds, rest] = [info.mtimeNs / 1_000_000_000n, info.mtimeNs % 1_000_000_000n];
-    time.writeBigUInt64BE(BigInt.asUintN(64, (seconds << 32n) + rest));
-    return read(join(repository.directory, "index")).includes(time);
+    if (index === undefined) return true;
+    // On macOS, git stores names composed.
+    const entry = index.files.get(path) ?? index.files.get(path.normalize("NFC"));
+    return entry !== undefined && entry.modifiedNs === info?.mtimeNs;
   }
 
-  /** Returns why the sync must pause, if it must. `synced` is the last stored `checkout`. */
-  async check(synced: Checkout | undefined, adoptsBranch: boolean): Promise<string | undefined> {
-    let now = repositoryOf(this.#root);
+  /**
+   * Makes a listing ignore the tracked files that git has left out: those outside a sparse
+   * checkout, and those of a submodule that is not checked out. Call it after listing.
+   */
+  withoutAbsent(listing: Listing): Listing {
+    const isAbsent = this.#absence();
+    return { ...listing, isIgnored: (path) => listing.isIgnored(path) || isAbsent(path) };
+  }
+
+  /**
+   * Returns why the sync must pause, if it must. `synced` is the last stored `checkout`.
+   * @param isIgnored names the submodules that do not matter.
+   */
+  async check(
+    synced: Checkout | undefined,
+    adoptsBranch: boolean,
+    isIgnored: Listing["isIgnored"] = () => false,
+  ): Promise<string | undefined> {
+    const repository = Repository.around(this.#root);
     // Editors run `git status`, which takes the lock for a moment.
-    for (let waitedMs = 0; now?.isLocked && waitedMs < savingMs; waitedMs += settleMs) {
+    for (let waitedMs = 0; repository?.isLocked && waitedMs < savingMs; waitedMs += settleMs)
       await pause(settleMs);
-      now = repositoryOf(this.#root);
-    }
-    this.#checked = JSON.stringify(now);
+    this.#checked = repository?.stamp;
+    const isLocked = repository?.isLocked === true;
     this.#hasMoved = this.hasRewritten = false;
     this.checkout = undefined;
-    if (now === undefined || (synced === undefined && !isTracked(now))) return undefined;
-    const { directory, head, logBytes, operation } = now;
-    if (operation) return `a git ${operation} is in progress. Finish or abort it.`;
-    if (now.isLocked) return `git is running, or has left ${join(directory, "index.lock")} behind.`;
-    if (synced && synced.head !== head && !adoptsBranch)
-      return `git is on ${nameOf(head)}, and this folder is synced on ${nameOf(synced.head)}. Switch back, or pass --adopt-branch to sync this one.`;
-    const [log, from] = [read(join(directory, "logs/HEAD")), synced?.logBytes ?? 0];
-    const entries = log.subarray(from).toString().split("\n").filter(Boolean);
-    this.hasRewritten =
-      logBytes < from ||
-      entries.some((line) => !/\tcommit(?: \((?:amend|initial)\))?:/u.test(line));
-    this.checkout = { head, logBytes };
+    const known = this.#submodules;
+    this.#submodules = new Map();
+    if (repository === undefined) return undefined;
+    try {
+      const { files, submodules } = this.#indexOf(repository);
+      // A repository further up, such as one for the home directory, may have nothing to do with the folder.
+      if (!synced && repository.prefix !== "" && files.size + submodules.length === 0)
+        return undefined;
+      for (const path of submodules) {
+        if (isHidden(path) || isIgnored(`${path}/`) || !this.#isCheckedOut(path)) continue;
+        this.#submodules.set(path, known.get(path) ?? new GitGuard(join(this.#root, path)));
+      }
+      const reasons = [
+        this.#checkOwn(repository, isLocked, synced, adoptsBranch),
+        ...(await this.#checkSubmodules(synced, adoptsBranch, isIgnored)),
+      ];
+      return reasons.find((reason) => reason !== undefined);
+    } catch (error) {
+      if (error instanceof GitFailure) return error.message;
+      throw error;
+    }
+  }
+
+  #checkOwn(
+    repository: Repository,
+    isLocked: boolean,
+    synced: Checkout | undefined,
+    adoptsBranch: boolean,
+  ): string | undefined {
+    const { reflogBytes, directory } = repository;
+    const head = repository.head();
+    if (head.operation) return `a git ${head.operation} is in progress. Finish or abort it.`;
+    if (isLocked) return `git is running, or has left ${join(directory, "index.lock")} behind.`;
+    const reflog = head.commit === undefined ? [] : repository.reflog();
+    this.hasRewritten = !hasOnlyCommitted(synced, head, reflog, reflogBytes);
+    if (synced && !adoptsBranch && !this.#continues(repository, synced, head))
+      return `git is on ${nameOf(head.name)}, and this folder is synced on ${nameOf(synced.head)}. Switch back, or pass --adopt-branch to sync this one.`;
+    this.checkout = {
+      head: head.name,
+      logBytes: reflogBytes,
+      commit: head.commit,
+      logMark: markOf(reflog, 0),
+    };
     return undefined;
+  }
+
+  /** Whether git is on the synced branch, or on a detached commit that builds on the synced one. */
+  #continues(repository: Repository, synced: Checkout, { name }: Head): boolean {
+    if (synced.head === name || synced.head === unknownHead) return true;
+    if (isBranch(synced.head) || isBranch(name)) return false;
+    // An amended commit does not descend from the one that it replaces.
+    return !this.hasRewritten || repository.descendsFrom(synced.head, name);
+  }
+
+  async #checkSubmodules(
+    synced: Checkout | undefined,
+    adoptsBranch: boolean,
+    isIgnored: Listing["isIgnored"],
+  ): Promise<string[]> {
+    const reasons: string[] = [];
+    // A submodule keeps its position while it is not checked out.
+    const positions = new Map(Object.entries(synced?.submodules ?? {}));
+    for (const [path, submodule] of this.#submodules) {
+      const reason = await submodule.check(positions.get(path), adoptsBranch, (inner) =>
+        isIgnored(`${path}/${inner}`),
+      );
+      if (reason !== undefined) reasons.push(`in the submodule ${path}, ${reason}`);
+      if (submodule.checkout) positions.set(path, submodule.checkout);
+      this.hasRewritten ||= submodule.hasRewritten;
+    }
+    if (this.checkout && positions.size > 0)
+      this.checkout = { ...this.checkout, submodules: Object.fromEntries(positions) };
+    return reasons;
+  }
+
+  #absence(): (path: string) => boolean {
+    const { files, submodules } = this.#currentIndex() ?? emptyIndex;
+    const inSubmodules = submodules.map((directory) => {
+      const guard = this.#submodules.get(directory);
+      return { prefix: `${directory}/`, isAbsent: guard ? guard.#absence() : () => true };
+    });
+    return (path) => {
+      const submodule = inSubmodules.find(({ prefix }) => path.startsWith(prefix));
+      const mayBeAbsent = submodule
+        ? submodule.isAbsent(path.slice(submodule.prefix.length))
+        : (files.get(path) ?? files.get(path.normalize("NFC")))?.skipsWorktree === true;
+      return mayBeAbsent && !existsSync(join(this.#root, path));
+    };
+  }
+
+  #isCheckedOut(submodule: string): boolean {
+    return Repository.around(join(this.#root, submodule))?.prefix === "";
+  }
+
+  /** Undefined if git fails. The pass then starts again, and `check` reports the failure. */
+  #currentIndex(): Index | undefined {
+    const repository = this.checkout && Repository.around(this.#root);
+    try {
+      return repository ? this.#indexOf(repository) : emptyIndex;
+    } catch (error) {
+      if (!(error instanceof GitFailure)) throw error;
+      this.#hasMoved = true;
+      return undefined;
+    }
+  }
+
+  #indexOf(repository: Repository): Index {
+    const stamp = repository.indexStamp;
+    if (this.#cached?.stamp !== stamp) this.#cached = { stamp, index: repository.index() };
+    return this.#cached.index;
   }
 }
 
+/** Whether git is known to have done nothing but commit since `synced`. */
+function hasOnlyCommitted(
+  synced: Checkout | undefined,
+  head: Head,
+  reflog: readonly ReflogEntry[],
+  reflogBytes: number,
+): boolean {
+  if (synced === undefined) return reflog.every(({ isCommit }) => isCommit);
+  // Version 0.4.0 stored only the size of the reflog's file.
+  if (synced.logMark === undefined)
+    return synced.head !== unknownHead && synced.logBytes === reflogBytes;
+  // A repository can have its reflog turned off.
+  if (markOf(reflog, 0) === synced.logMark) return head.commit === synced.commit;
+  for (const [at, { isCommit }] of reflog.entries()) {
+    if (!isCommit) return false;
+    if (markOf(reflog, at + 1) === synced.logMark) return true;
+  }
+  return false;
+}
+
+function markOf(reflog: readonly ReflogEntry[], from: number): string {
+  const entries = reflog.slice(from, from + markEntries).map(({ text }) => text);
+  return createHash("sha256").update(entries.join("\n")).digest("base64");
+}
+
+const isBranch = (head: string): boolean => head.startsWith("ref: ");
+
 const nameOf = (head: string): string =>
-  head.startsWith("ref: ")
+  isBranch(head)
     ? `branch ${head.replace(/^ref: (?:refs\/heads\/)?/u, "")}`
     : `commit ${head.slice(0, 7)}`;
-
-const read = (path: string): Buffer => (existsSync(path) ? readFileSync(path) : Buffer.alloc(0));
-
-function repositoryOf(root: string): Repository | undefined {
-  let top = root;
-  for (; !existsSync(join(top, ".git")); top = dirname(top))
-    if (dirname(top) === top) return undefined;
-  let directory = join(top, ".git");
-  // In a linked worktree or a submodule, `.git` is a file that names the directory.
-  if (statSync(directory).isFile())
-    directory = resolve(top, read(directory).toString().replace("gitdir:", "").trim());
-  const has = (name: string): boolean => existsSync(join(directory, name));
-  if (!has("HEAD")) return undefined;
-  return {
-    directory,
-    prefix: relative(top, root).replaceAll(sep, "/"),
-    head: read(join(directory, "HEAD")).toString().trim(),
-    logBytes: statSync(join(directory, "logs/HEAD"), { throwIfNoEntry: false })?.size ?? 0,
-    operation: operations.find(([name]) => has(name))?.[1],
-    isLocked: has("index.lock"),
-  };
-}
-
-/** A repository further up, such as one for the home directory, may have nothing to do with the folder. */
-function isTracked({ directory, prefix }: Repository): boolean {
-  if (prefix === "") return true;
-  const index = read(join(directory, "index"));
-  // Index format 4 abbreviates paths, so they cannot be searched.
-  return index[7] === 4 || index.includes(`${prefix}/`);
-}

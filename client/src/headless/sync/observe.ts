@@ -111,7 +111,8 @@ async function listAtRest(context: Context, restores: boolean): Promise<Map<Docu
     ({ id, base, gone }) => base && !gone && tree.get(id) && !tree.is("trashed", id),
   );
   for (let awaited = new Set<unknown>(); ; await pause(savingMs)) {
-    context.listing = disk.list();
+    const listing = disk.list((path) => context.records.at(path) !== undefined);
+    context.listing = context.git.withoutAbsent(listing);
     const located = locateFiles(records, context.listing);
     const missing = written.filter(
       ({ id, path }) => !located.has(id) && !isLeftAlone(context.listing, path),

@@ -126,15 +126,22 @@ export interface Listing {
   readonly blocked: Set<string>;
   /** Also for a path that does not exist. A directory's path ends with a slash. */
   readonly isIgnored: (path: string) => boolean;
+  /** The paths that `isIgnored` has so far taken for other programs' backups and conflict copies. */
+  readonly copies?: ReadonlySet<string>;
   /** Whether the file system refuses the names that Windows forbids. */
   readonly hasWindowsRules: () => boolean;
 }
 
 export interface Checkout {
-  /** The content of git's `HEAD`. */
+  /** `ref: refs/heads/NAME`, or the commit if git's `HEAD` is detached. */
   readonly head: string;
-  /** The length of its reflog. */
+  /** The size of the reflog's file. Version 0.4.0 needs it, and stores nothing below. */
   readonly logBytes: number;
+  readonly commit?: string | undefined;
+  /** A digest of the reflog's latest entries. */
+  readonly logMark?: string | undefined;
+  /** By their paths in the folder. */
+  readonly submodules?: Readonly<Record<string, Checkout>> | undefined;
 }
 
 /** Stored in the folder, so that it follows a move or a copy. */

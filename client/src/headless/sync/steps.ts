@@ -4,10 +4,13 @@
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { parseFrontMatter } from "../../model/import/front-matter.ts";
+import { withPlainSyntax } from "../../model/import/markdown-spaces.ts";
 import { folderOf, nameOf } from "../../model/import/vault-map.ts";
 import type { NotePlan } from "../../runtime/catalog/catalog.ts";
 import { checkWritable } from "../../sdk/channels.ts";
+import { parseNote } from "../../sdk/note-text.ts";
 import { attempt, batchesOf, commit, type Context } from "./context.ts";
+import { checkNesting } from "./nesting.ts";
 import { titlesTo } from "./observe.ts";
 import { directoriesFor, stepsTo, titleOf } from "./paths.ts";
 import type { Observed, Step } from "./plan.ts";
@@ -92,6 +95,7 @@ export class StepRunner {
   #createNote(path: string): boolean {
     const { space, records, listing } = this.#context;
     const [text = "", file] = [this.#observed.texts.get(path), listing.files.get(path)];
+    checkNewNote(text);
     const { icon, template, archived, createdMs = file?.modifiedMs } = parseFrontMatter(text).front;
     const [id, title, folder] = [
       space.catalog.newNoteId(),
@@ -237,6 +241,11 @@ export class StepRunner {
         await write(() => space.catalog.trashNote(id, true));
     }
   }
+}
+
+/** Throws if a note cannot hold the text. Such a file must not leave a blank note. */
+export function checkNewNote(text: string): void {
+  checkNesting(parseNote(withPlainSyntax(text), { keepsSentences: true, find: () => undefined }));
 }
 
 /** The path to print for a step. Undefined if the step changes only the sync's records. */

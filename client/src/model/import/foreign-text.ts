@@ -14,7 +14,7 @@ import { nameOf, withoutNotionId } from "./vault-map.ts";
 /** Longer texts are not imported as notes, because opening them would block the page. */
 export const importedCharsMax = 500_000;
 /** The nesting limit, because Yjs and ProseMirror read a note recursively. */
-const depthMax = 40;
+export const depthMax = 40;
 
 export interface TextHead {
   readonly title: string;
