@@ -724,7 +724,7 @@ it("erases a deleted note from snapshots, and a new member who never saw the not
   expect(verdicts.filter(({ agrees }) => !agrees)).toEqual([]);
 }, 60_000);
 
-it("a member who became a reader withdraws a snapshot with a deleted note once a confirmed one covers it", async () => {
+it("a deleted note is erased from the snapshot of a member who is now read-only, once a newer snapshot is verified", async () => {
   world.snapshots = { ...eager, publishEntries: 40 };
   const [ana] = await talking(world, "Ana", "Cleo");
   const note = await noteOf(ana, "Contacts", secret);

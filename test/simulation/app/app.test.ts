@@ -25,6 +25,7 @@ const findings: Record<string, readonly [seed: number, summary: RegExp]> = {
   "an old revocation closes a new guest link": [14, /a link has ended for no reason/],
   "the relay drops a note's content": [2, /from the relay alone, text of a note is missing/],
   "the relay forgets an absent member's certificate": [320, /a returning member is locked out/],
+  "old keys are not archived": [891, /a new device lacks an old key/],
   "an allowed action is always refused": [3, /an allowed action is refused: setTopic/],
   "a deleted message stays on disk": [18, /deleted text stays on a device/],
 };

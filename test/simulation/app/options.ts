@@ -27,6 +27,8 @@ export interface AppOptions {
   readonly rotationBytesMax?: number;
   /** Spaces count as large from three logs on, so they throttle receipts and retire former members. */
   readonly isLargeSpace?: boolean;
+  /** Before the last check, the keys outgrow an invite, and the relay loses its data. */
+  readonly outlivesRelay?: boolean;
   readonly steps: readonly Step[];
   /** The name of a bug in planted.ts. */
   readonly planted?: string | undefined;
@@ -57,7 +59,8 @@ export function optionsOf(seed: number): AppOptions {
     steps: Array.from({ length: isLarge ? random.between(20, 35) : random.between(6, 16) }, step),
   };
   if (seed <= baseSeedMax) return options;
-  if (!isLong(seed)) return { ...options, steps: withNeeds(options.steps) };
+  if (!isLong(seed))
+    return { ...options, steps: withNeeds(options.steps), outlivesRelay: random.chance(0.005) };
   const long = {
     ...options,
     people: random.pick([3, 4, 4, 5, 6, 8]),
@@ -66,7 +69,7 @@ export function optionsOf(seed: number): AppOptions {
     peers: random.chance(0.3),
     steps: withNeeds(Array.from({ length: random.between(40, 60) }, step)),
   };
-  if (!random.chance(1 / 3)) return long;
+  if (!random.chance(1 / 3)) return { ...long, outlivesRelay: random.chance(0.04) };
   const added: Step = ["exceedLogLimit", random.between(0, 9_999), 0];
   const steps = long.steps.toSpliced(random.between(0, long.steps.length), 0, added);
   return { ...long, isLargeSpace: true, steps };

@@ -74,6 +74,9 @@ export const plantedBugs: Readonly<Record<string, readonly Reversal[]>> = {
   "the relay forgets an absent member's certificate": [
     { file: "/certificate-history.ts", fixed: "found.length > 0", reverted: "false" },
   ],
+  "old keys are not archived": [
+    { file: "/key-archive.ts", fixed: "desk.setKeyPage(page, value)", reverted: "undefined" },
+  ],
   "an allowed action is always refused": [
     {
       file: "/compose/space.ts",

@@ -4,6 +4,7 @@ import { Prng } from "@skein/shared/simulated/prng.ts";
 import { onVirtualTime } from "../../support/virtual/time.ts";
 import { passDays } from "./actions/ageing.ts";
 import { invite, join } from "./actions/members.ts";
+import { checkOldKey, outliveRelay } from "./actions/refill.ts";
 import { checkConvergence, checkQuiet } from "./checks/convergence.ts";
 import { checkDelivery } from "./checks/delivery.ts";
 import { checkErasure } from "./checks/erasure.ts";
@@ -46,7 +47,7 @@ export function runApp(options: AppOptions): Promise<AppOutcome> {
     try {
       await inTime("the set-up", setUp(sim, options.people));
       for (const step of options.steps) await inTime(step[0], takeStep(sim, step));
-      await inTime("the final checks", finish(sim, new Prng(seed)));
+      await inTime("the final checks", finish(sim, options));
     } catch (error) {
       if (error instanceof Violation) sim.violations.push(error.message);
       else sim.world.bugs.push(error);
@@ -122,7 +123,8 @@ function judgeRefusal(turn: Turn, action: string, { message, isAllowed }: Refuse
     throw new Violation(`an allowed action is refused: ${action}\n    ${device.name}: ${message}`);
 }
 
-async function finish(sim: Simulation, random: Prng): Promise<void> {
+async function finish(sim: Simulation, { seed, outlivesRelay }: AppOptions): Promise<void> {
+  const random = new Prng(seed);
   await sim.endFaults();
   await sim.kernel.sleep(healingMs);
   await sim.sync();
@@ -146,5 +148,8 @@ async function finish(sim: Simulation, random: Prng): Promise<void> {
   await checkErasure(sim, survey);
   await checkLinks(sim);
   countRaces(sim);
-  if (sim.violations.length === 0) await checkRelayCopy(sim, survey, random);
+  if (sim.violations.length > 0) return;
+  const oldKey = outlivesRelay === true ? await outliveRelay(sim, random) : undefined;
+  await checkRelayCopy(sim, survey, random);
+  if (oldKey !== undefined) checkOldKey(sim, oldKey);
 }

@@ -46,6 +46,7 @@ export class Simulation {
   readonly tally: Tally = emptyTally();
   /** Precedes the summary of each failure. */
   context = "";
+  readonly #rotationBytesMax: number | undefined;
   #profiles = 0;
   #tokens = 0;
 
@@ -58,11 +59,8 @@ export class Simulation {
     this.world.stallsMsMax = diskMsMax;
     this.world.relayTickMs = 1_000;
     this.relay = this.world.relay();
-    if (rotationBytesMax !== undefined) {
-      this.relay.stop();
-      this.relay.store = new MemoryRelayStore(noBounds, rotationBytesMax);
-      this.relay.start();
-    }
+    this.#rotationBytesMax = rotationBytesMax;
+    if (rotationBytesMax !== undefined) this.emptyRelay();
     if (isLargeSpace === true) this.world.registers = { smallSpaceLogs: 2, renewMs: 1_000 };
     if (peers === true) this.world.peers = new PeerHub();
     if (snapshots === true) {
@@ -70,6 +68,13 @@ export class Simulation {
       this.world.snapshots = { ...frequentSnapshots, publishEntries: 10 };
       serveStorage(this.world, this.relay);
     }
+  }
+
+  /** Restarts the relay without any data. */
+  emptyRelay(): void {
+    this.relay.stop();
+    this.relay.store = new MemoryRelayStore(noBounds, this.#rotationBytesMax);
+    this.relay.start();
   }
 
   log(line: string): void {

@@ -96,11 +96,16 @@ export class Turn {
     return appearsAs(this.model, this.device, audience, least);
   }
 
-  /** For commands that need the relay. A device may still be reconnecting until it has synced. */
+  /**
+   * For commands that need the relay. A device may still be reconnecting until it has synced, and
+   * reconnects when a membership change replaces the keys.
+   */
   get reachesRelay(): Verdict {
-    return this.sim.isConnected(this.device)
-      ? surelyIf(this.app.network.get().kind === "connected")
-      : "no";
+    if (!this.sim.isConnected(this.device)) return "no";
+    const { history, rulings, revocations } = this.model;
+    const known = history.knownTo(this.device);
+    const hasKeys = [...rulings, ...revocations.values()].every((act) => known.has(act));
+    return surelyIf(hasKeys && this.app.network.get().kind === "connected");
   }
 
   /**

@@ -111,7 +111,7 @@ async function ruleConcurrently(turn: Turn): Promise<void> {
 }
 
 /** Changes the keys as that many departures would. */
-async function rotate({ sim, tab, model }: Turn, count: number): Promise<void> {
+export async function rotate({ sim, tab, model }: Turn, count: number): Promise<void> {
   const space = tab.app.space(model.workspace.tag);
   skipUnless(space !== undefined);
   const { core, sync } = space;

@@ -82,7 +82,8 @@ function checkAudience(
     if (space === undefined || verdict !== "yes") continue;
     const named = new Set([device.person.id, ...namedReaders(space)]);
     // A conversation says which of its members have not received it yet.
-    const awaited = space.conversation.get()?.awaited ?? [];
+    // A blocked one has no row, and the lists of all audiences use its description instead.
+    const { awaited } = space.conversation.get() ?? space.description.get();
     for (const person of sim.model.people.filter(
       (each) => named.has(each.id) !== people.has(each),
     )) {
