@@ -13,6 +13,7 @@ interface Section {
 
 /** Each attempt parses the whole text. */
 const sectionsTriedMax = 20;
+const halvingsTriedMax = 40;
 
 /**
  * @param before how Skein prints `typed`.
@@ -27,7 +28,8 @@ export function patchText(
 ): string | undefined {
   if (typed === before || typed.trim() === "") return [after].find(isRight);
   const whole = { typed: linesOf(typed), before: linesOf(before), after: linesOf(after) };
-  const options = sectionsOf(whole).map(optionsFor);
+  const sections = sectionsOf(whole);
+  const options = sections.map(optionsFor);
   const textOf = (chosen: readonly (Lines | undefined)[]): string =>
     chosen.flat().join("\n") + (typed.endsWith("\n") ? "\n" : "");
   for (let level = 0; options.some(({ length }) => level < length); level++) {
@@ -39,18 +41,48 @@ export function patchText(
         each.slice(0, level).find((lines) => isRight(textOf(chosen.with(at, lines)))) ?? chosen[at];
     return textOf(chosen);
   }
-  return [textOf([reprinted(whole)])].find(isRight);
+  const printed = sections.map(reprinted);
+  if (!isRight(textOf(printed))) return [textOf([reprinted(whole)])].find(isRight);
+  const patches = options.map(([first = []]) => first);
+  return textOf(withRightOnes(printed, patches, (chosen) => isRight(textOf(chosen))));
+}
+
+/** Replaces as many `safe` sections as it can with `wanted` ones. It finds wrong ones by halving. */
+function withRightOnes(
+  safe: readonly Lines[],
+  wanted: readonly Lines[],
+  isRight: (sections: readonly Lines[]) => boolean,
+): readonly Lines[] {
+  const differing = [...safe.keys()].filter((at) => safe[at]?.join() !== wanted[at]?.join());
+  const groups = [differing];
+  let chosen = safe;
+  for (const [tried, group] of groups.entries()) {
+    if (tried === halvingsTriedMax) break;
+    const indexes = new Set(group);
+    const more = chosen.map((lines, at) => (indexes.has(at) ? (wanted[at] ?? lines) : lines));
+    const half = Math.ceil(group.length / 2);
+    if (isRight(more)) chosen = more;
+    else if (group.length > 1) groups.push(group.slice(0, half), group.slice(half));
+  }
+  return chosen;
 }
 
 const linesOf = (text: string): Lines => text.replace(/\n$/u, "").split("\n");
 
 function sectionsOf({ typed, before, after }: Section): Section[] {
   const [inTyped, inAfter] = [alignLines(before, typed), alignLines(before, after)];
+  /** A block's first printed line may have no counterpart, such as the empty header of an HTML table. */
+  const typedStartOf = (start: number): number | undefined => {
+    let at = start;
+    while (before[at] && inTyped[at] === undefined) at++;
+    const place = before[at] ? inTyped[at] : undefined;
+    return at === start || typed[(place ?? 0) - 1] === "" ? place : undefined;
+  };
   const starts = [[0, 0, 0]];
   let fence: string | undefined;
   for (const [at, line] of before.entries()) {
-    const [here, there] = [inTyped[at], inAfter[at]];
     const isStart = fence === undefined && before[at - 1] === "" && /^\S/u.test(line);
+    const [here, there] = [isStart ? typedStartOf(at) : undefined, inAfter[at]];
     if (isStart && here && there && after[there - 1] === "") starts.push([here, at, there]);
     fence = line === fence ? undefined : (fence ?? /^(?:`{3,}|~{3,})/u.exec(line)?.[0]);
   }

@@ -2,7 +2,15 @@
  * Decides which of a Markdown file's formatting choices (its "spelling", see spelling.ts) `skein
  * sync` stores in the note for other synced folders, and which it adopts. Pure.
  */
-import { digestOf, isPlain, listIn, shapesIn, similarKeys, type Spelling } from "./spelling.ts";
+import {
+  digestOf,
+  isPlain,
+  listIn,
+  refersBeyond,
+  shapesIn,
+  similarKeys,
+  type Spelling,
+} from "./spelling.ts";
 
 /** Undefined deletes an entry. */
 export type SpellingChanges = ReadonlyMap<string, string | undefined>;
@@ -60,7 +68,10 @@ export interface Save {
   readonly hasOwnSpelling: boolean;
 }
 
-/** Shares only the passages that the save changed, and those that have been edited in the app since. */
+/**
+ * Shares only the passages that the save changed, those that have been edited in the app since, and
+ * those whose stored entry refers to text that has changed.
+ */
 export function changesOf(save: Save, shared: Spelling): SpellingChanges {
   const { before, after, seen, hasOwnSpelling } = save;
   const isOutdated = (key: string): boolean => seen.has(key) && !after.has(key) && key !== formKey;
@@ -76,7 +87,12 @@ export function changesOf(save: Save, shared: Spelling): SpellingChanges {
     const isChanged = before.get(key) !== value && !own.has(key);
     const isImplied = isPlain(value) && !before.has(key) && !shared.has(key);
     const isNewLink = key.startsWith("link ") && !shared.has(key);
-    if ((isChanged || isNewLink || successors.has(key)) && !isImplied && shared.get(key) !== value)
+    const isBroken = refersBeyond(shared.get(key), after);
+    if (
+      (isChanged || isNewLink || isBroken || successors.has(key)) &&
+      !isImplied &&
+      shared.get(key) !== value
+    )
       changes.set(key, Buffer.byteLength(value) > valueBytesMax ? undefined : value);
   }
   return changes;

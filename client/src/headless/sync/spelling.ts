@@ -1,10 +1,9 @@
 /**
  * A "spelling" is how a Markdown file was typed, as edits to Skein's printed form of its note. They
- * refer to the note's words by position, so a spelling holds none of them. Pure. See
+ * refer to the words of their own block by position, so a spelling holds none of them. Pure. See
  * docs/design/folder-sync.md#spelling.
  */
 import { createHash } from "node:crypto";
-import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { hunksOf } from "../../model/content/hunks.ts";
 import { likeness } from "../../model/content/places.ts";
 import { markdownBytesMax } from "../../sdk/notes.ts";
@@ -22,7 +21,7 @@ interface Passage {
   readonly firstLine: number;
 }
 
-/** Literal text, a token of this passage, or a token of another. */
+/** Literal text, a token of this passage, or a token of another that was typed in the same block. */
 type Part = string | number | readonly [key: string, index: number];
 type Edit = readonly [from: number, to: number, ...parts: Part[]];
 type Entry = readonly [shape: string, ...edits: Edit[]];
@@ -73,18 +72,13 @@ export function spellingOf(printed: string, typed: string): Spelling {
     return new Map(passages.map(({ key, shape }) => [key, JSON.stringify([shape])]));
   const own = linesOf(typed);
   const starts = startsIn(own, lines, passages);
-  const users = new Map<string, number[]>();
-  for (const [index, { tokens }] of passages.entries())
-    for (const each of new Set(tokens)) getOrInsert(users, each, () => []).push(index);
-  const elsewhere = (word: string, index: number): Part | undefined => {
-    const [near] =
-      users.get(word)?.toSorted((a, b) => Math.abs(a - index) - Math.abs(b - index)) ?? [];
-    const passage = passages[near ?? -1];
-    return passage && [passage.key, passage.tokens.indexOf(word)];
-  };
+  const typedTokens = starts.map((start, index) =>
+    tokensOf(own.slice(start, starts[index + 1]).join("")),
+  );
+  const elsewhere = displacedWords(passages, typedTokens);
   return new Map(
     passages.map(({ key, tokens, shape }, index) => {
-      const wanted = tokensOf(own.slice(starts[index], starts[index + 1]).join(""));
+      const wanted = typedTokens[index] ?? [];
       const edits = hunksOf(tokens.map(comparable), wanted.map(comparable)).map(
         ({ from, to, at, until }): Edit => {
           const parts: Part[] = [];
@@ -103,6 +97,30 @@ export function spellingOf(printed: string, typed: string): Spelling {
       return [key, JSON.stringify([shape, ...edits])];
     }),
   );
+}
+
+/**
+ * One typed block can be printed as several passages, such as a sentence and the file that it links
+ * to. Returns a function that finds a typed word in the other passages of its block.
+ */
+function displacedWords(
+  passages: readonly Passage[],
+  typed: readonly (readonly string[])[],
+): (word: string, index: number) => Part | undefined {
+  let block = new Map<string, Part>();
+  const blocks = passages.map(({ key, tokens }, index) => {
+    const [previous = [], own = []] = [typed[index - 1], typed[index]];
+    if (own.length > 0 && /\n\s*\n$/u.test(previous.slice(-3).join(""))) block = new Map();
+    const unmatched = new Map<string, number>();
+    for (const each of own) unmatched.set(each, (unmatched.get(each) ?? 0) + 1);
+    for (const [at, each] of tokens.entries()) {
+      const count = unmatched.get(each) ?? 0;
+      if (count > 0) unmatched.set(each, count - 1);
+      else if (!block.has(each)) block.set(each, [key, at]);
+    }
+    return block;
+  });
+  return (word, index) => blocks[index]?.get(word);
 }
 
 function nearest(tokens: readonly string[], word: string, place: number): number | undefined {
@@ -145,11 +163,23 @@ function startsIn(
 export function spelled(printed: string, spelling: Spelling, followsEdits = true): string {
   if (spelling.size === 0) return printed;
   const passages = passagesOf(linesOf(printed));
-  const byKey = new Map(passages.map(({ key, tokens }) => [key, tokens]));
+  const byKey = new Map<string, readonly (string | undefined)[]>(
+    passages.map(({ key, tokens }) => [key, tokens]),
+  );
   const similar = similarKeys(
     new Map(passages.flatMap(({ key, shape }) => (spelling.has(key) ? [] : [[key, shape]]))),
     shapesIn(spelling, (key) => followsEdits && !byKey.has(key)),
   );
+  // An entry can refer to a passage as it was before an edit.
+  for (const { key, tokens, shape } of passages) {
+    const old = similar.get(key);
+    if (old === undefined) continue;
+    const places = placesIn(entryIn(spelling.get(old))?.[0] ?? "", shape);
+    byKey.set(
+      old,
+      places.map((place) => tokens[place ?? -1]),
+    );
+  }
   const pieces = passages.flatMap((passage) => {
     const entry = entryIn(spelling.get(similar.get(passage.key) ?? passage.key));
     return entry ? edited(passage, entry, byKey) : passage.tokens;
@@ -164,7 +194,7 @@ export function spelled(printed: string, spelling: Spelling, followsEdits = true
 function edited(
   { tokens, shape }: Passage,
   [oldShape, ...edits]: Entry,
-  passages: ReadonlyMap<string, readonly string[]>,
+  passages: ReadonlyMap<string, readonly (string | undefined)[]>,
 ): string[] {
   const places = placesIn(oldShape, shape);
   const pieces: string[] = [];
@@ -229,6 +259,12 @@ export function listIn(value = ""): readonly unknown[] {
 
 /** Whether the entry is that of a passage without edits. */
 export const isPlain = (value: string): boolean => /^\["[^"]*"\]$/u.test(value);
+
+/** Whether the entry refers to a passage that is not in `spelling`. Version 0.4 referred to any passage. */
+export const refersBeyond = (value: string | undefined, spelling: Spelling): boolean =>
+  (entryIn(value)?.slice(1) as Edit[] | undefined)?.some((edit) =>
+    edit.some((part) => typeof part === "object" && !spelling.has(part[0])),
+  ) === true;
 
 export const shapesIn = (
   spelling: Spelling,
