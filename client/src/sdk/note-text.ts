@@ -1,5 +1,6 @@
 /** Converts a note to and from Markdown, and applies edits of that text to the note. */
 import { applyEdit } from "../model/content/apply-edit.ts";
+import type { OnConflict } from "../model/content/conflicts.ts";
 import {
   type Content,
   Element,
@@ -88,6 +89,8 @@ export interface NoteEdit extends Markdown {
   /** The parsed text that `given` was edited from. */
   readonly base: Content;
   readonly memberNames: readonly string[];
+  /** If given, `given` wins where the note has changed the same words. Otherwise both are kept. */
+  readonly onConflict?: OnConflict;
 }
 
 /** Applies the difference between two versions of a text, and nothing else, to a note. */
@@ -98,7 +101,8 @@ export function editedNote(content: Content, edit: NoteEdit): Content {
   const given = base.length < edit.base.length ? upToLastText(edit.given) : edit.given;
   const written = withOneFrontMatter(text);
   const current = asRead(written, base, edit);
-  const wanted = withJoinedLists(mergeWithMoves(base, given, current), [given, current]);
+  const merged = mergeWithMoves(base, given, current, edit.onConflict);
+  const wanted = withJoinedLists(merged, [given, current]);
   const next = [...applyEdit(written, current, wanted), ...content.slice(text.length)];
   return restoreMentions(content, next, edit.memberNames);
 }

@@ -3,19 +3,25 @@
  * one line and added in another, and would be duplicated if both sides moved them. So these lines
  * are merged as one sequence, in which each line start is a token.
  */
+import type { OnConflict } from "./conflicts.ts";
 import { type Content, Element, isLine, type Piece, Text } from "./content.ts";
 import { LineStart, mergeLine } from "./merge-line.ts";
 import { placesOf, wordsIn } from "./places.ts";
 
 /** Returns undefined if no words moved between lines, or if the content is not all lines. */
-export function mergeBroken(base: Content, mine: Content, theirs: Content): Content | undefined {
+export function mergeBroken(
+  base: Content,
+  mine: Content,
+  theirs: Content,
+  onConflict?: OnConflict,
+): Content | undefined {
   if (mine.length === 0 || theirs.length === 0) return undefined;
   if (base.length + mine.length + theirs.length === 3) return undefined;
   if (!isBroken(base, mine) && !isBroken(base, theirs)) return undefined;
   const [was, own, others] = [base, mine, theirs].map(asOneLine);
   if (was === undefined || own === undefined || others === undefined) return undefined;
   const lines: { readonly frame: Element; readonly text: Piece[] }[] = [];
-  for (const piece of mergeLine(was, own, others)) {
+  for (const piece of mergeLine(was, own, others, onConflict)) {
     if (piece instanceof LineStart) lines.push({ frame: piece.frame, text: [] });
     else lines.at(-1)?.text.push(piece);
   }

@@ -1,7 +1,9 @@
 /**
  * Three-way merge of one line, by words and inline elements such as line breaks. A changed word
- * counts as replaced. If both sides changed the same word, their characters are compared.
+ * counts as replaced. If both sides changed the same word, their characters are compared, or one
+ * side wins (conflicts.ts).
  */
+import { type OnConflict, withoutConflicts } from "./conflicts.ts";
 import {
   type Attributes,
   type Content,
@@ -13,8 +15,8 @@ import {
   sliced,
   Text,
 } from "./content.ts";
-import { type Hunk, hunksOf } from "./hunks.ts";
-import { inCommon, markedWordsOf } from "./words.ts";
+import type { Hunk } from "./hunks.ts";
+import { inCommon, isUnspaced, markedWordsOf, wordHunks } from "./words.ts";
 
 /**
  * Marks the start of a line when several lines are merged as one. All compare equal, because the
@@ -37,10 +39,20 @@ interface Word {
   readonly runs: readonly Run[];
   /** The inline element, if this token is not text. */
   readonly element?: Element;
+  /** How the element is quoted in a conflict. */
+  readonly label?: string;
 }
 
-export function mergeLine(base: Content, mine: Content, theirs: Content): Content {
-  const [words, own, others] = [wordsIn(base), wordsIn(mine), wordsIn(theirs)];
+/** @param onConflict Without it, nobody would see a side that loses, so both sides' words are kept. */
+export function mergeLine(
+  base: Content,
+  mine: Content,
+  theirs: Content,
+  onConflict?: OnConflict,
+): Content {
+  const words = wordsIn(base);
+  const sides = [wordsIn(mine), wordsIn(theirs)] as const;
+  const [own, others] = onConflict ? withoutConflicts(words, ...sides, onConflict) : sides;
   const [here, there] = [new Changes(words, own), new Changes(words, others)];
   const merged: Word[] = [];
   for (let at = 0; at <= words.length; at++) {
@@ -51,7 +63,10 @@ export function mergeLine(base: Content, mine: Content, theirs: Content): Conten
     ];
     const isSame = ours !== undefined && ours.to > at && ours.to === other?.to;
     const letters = isSame ? mergeChars(words.slice(at, ours.to), written, read) : undefined;
-    for (const word of letters ?? together(written, read)) merged.push(word);
+    // What is inserted before a word also comes before its replacement.
+    const isBefore = other?.to === at && ours !== undefined && ours.to > at;
+    const both = letters ?? (isBefore ? together(read, written) : together(written, read));
+    for (const word of both) merged.push(word);
     const word = words[at];
     if (word === undefined || here.isGone(at) || there.isGone(at)) continue;
     merged.push(mergeMarks(word, own[here.placeOf(at)], others[there.placeOf(at)]));
@@ -62,7 +77,7 @@ export function mergeLine(base: Content, mine: Content, theirs: Content): Conten
   return normalized(pieces);
 }
 
-/** Inserts a space between words that were not adjacent in any version. */
+/** Inserts a space between words that were not adjacent in any version, in scripts with spaces. */
 function apart(merged: readonly Word[], written: readonly (readonly Word[])[]): readonly Word[] {
   const pair = (words: readonly Word[], at: number) => `${words[at - 1]?.key}\0${words[at]?.key}`;
   const pairs = new Set(written.flatMap((words) => words.map((_, at) => pair(words, at))));
@@ -75,7 +90,10 @@ function apart(merged: readonly Word[], written: readonly (readonly Word[])[]): 
 const space: Word = { key: " ", isBlank: true, runs: [{ text: " ", marks: {} }] };
 
 const isWord = (word: Word | undefined): boolean =>
-  word !== undefined && word.element === undefined && /^[\p{L}\p{N}]/u.test(word.key);
+  word !== undefined &&
+  word.element === undefined &&
+  !isUnspaced(word) &&
+  /^[\p{L}\p{N}]/u.test(word.key);
 
 /** Combines two insertions at one place. If one contains the other, only the longer is kept. */
 export function together<T extends { readonly key: string }>(
@@ -110,7 +128,7 @@ class Changes {
   #last: Hunk | undefined;
 
   constructor(base: readonly Word[], side: readonly Word[]) {
-    this.#hunks = hunksOf(base, side);
+    this.#hunks = wordHunks(base, side);
   }
 
   /** Returns the change that begins at this word. */
@@ -137,8 +155,15 @@ class Changes {
 function wordsIn(content: Content): readonly Word[] {
   return content.flatMap((piece): readonly Word[] => {
     if (piece instanceof Text) return markedWordsOf(piece.runs);
-    return [{ key: piece.key, isBlank: piece instanceof LineStart, runs: [], element: piece }];
+    const isBlank = piece instanceof LineStart;
+    return [{ key: piece.key, isBlank, runs: [], element: piece, label: labelOf(piece) }];
   });
+}
+
+function labelOf(element: Element): string {
+  if (element instanceof LineStart || element.name === "hardBreak") return "\n";
+  const { label, title } = element.attributes;
+  return [label, title].find((each) => typeof each === "string") ?? "…";
 }
 
 /** Merges the marks of a word whose text is the same in all three versions. */

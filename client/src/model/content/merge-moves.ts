@@ -1,4 +1,5 @@
 /** A three-way merge of note content in which an edit follows a block that the other side moved. */
+import type { OnConflict } from "./conflicts.ts";
 import { type Content, Element, isLine, isSame, type Piece } from "./content.ts";
 import { mergeAttributes } from "./merge-line.ts";
 import { merge } from "./merge.ts";
@@ -7,7 +8,12 @@ import { likeness, lookupsMax, placesOf, wordsIn } from "./places.ts";
 const likenessMin = 0.6;
 
 /** The three versions must not share objects, because blocks are tracked by identity. */
-export function mergeWithMoves(base: Content, mine: Content, theirs: Content): Content {
+export function mergeWithMoves(
+  base: Content,
+  mine: Content,
+  theirs: Content,
+  onConflict?: OnConflict,
+): Content {
   if (isSame(base, mine) || isSame(mine, theirs)) return theirs;
   if (isSame(base, theirs)) return mine;
   const [own, others] = [finderOf(base, mine), finderOf(base, theirs)];
@@ -21,8 +27,8 @@ export function mergeWithMoves(base: Content, mine: Content, theirs: Content): C
       here.block.name === block.name ? there.block.name : here.block.name,
       mergeAttributes(block.attributes, here.block.attributes, there.block.attributes),
       holdsBlocks(block) && block.name !== "table"
-        ? mergeWithMoves(block.children, here.block.children, there.block.children)
-        : (merge([block], [here.block], [there.block]) as Element[]).flatMap(
+        ? mergeWithMoves(block.children, here.block.children, there.block.children, onConflict)
+        : (merge([block], [here.block], [there.block], onConflict) as Element[]).flatMap(
             ({ children }) => children,
           ),
     );
@@ -35,7 +41,7 @@ export function mergeWithMoves(base: Content, mine: Content, theirs: Content): C
     (isElement(piece) && holdsBlocks(piece)
       ? new Element(piece.name, piece.attributes, piece.children.map(update))
       : piece);
-  return merge(base.map(update), mine.map(update), theirs.map(update));
+  return merge(base.map(update), mine.map(update), theirs.map(update), onConflict);
 }
 
 const isElement = (piece: Piece | undefined): piece is Element => piece instanceof Element;

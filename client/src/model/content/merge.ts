@@ -5,6 +5,7 @@
  * This file compares blocks. Lines that both sides changed are merged by `merge-line.ts`.
  */
 import { mergeBroken } from "./broken-lines.ts";
+import type { OnConflict } from "./conflicts.ts";
 import { type Content, Element, isLine, isSame, type Piece, Text } from "./content.ts";
 import { type Hunk, hunksOf } from "./hunks.ts";
 import { mergeAttributes, mergeLine, together } from "./merge-line.ts";
@@ -13,19 +14,32 @@ import { withMergedTicks } from "./merge-ticks.ts";
 import { placesOf } from "./places.ts";
 import { mergeTable } from "./tables.ts";
 
-export function merge(base: Content, mine: Content, theirs: Content): Content {
-  return mergeBlocks(...withMergedTicks(...withMergedProperties(base, mine, theirs)));
+/** @param onConflict See `mergeLine`. */
+export function merge(
+  base: Content,
+  mine: Content,
+  theirs: Content,
+  onConflict?: OnConflict,
+): Content {
+  return mergeBlocks(...withMergedTicks(...withMergedProperties(base, mine, theirs)), onConflict);
 }
 
-function mergeBlocks(base: Content, mine: Content, theirs: Content): Content {
-  if ([base, mine, theirs].some(isLine)) return mergeLine(base, mine, theirs);
+function mergeBlocks(
+  base: Content,
+  mine: Content,
+  theirs: Content,
+  onConflict?: OnConflict,
+): Content {
+  if ([base, mine, theirs].some(isLine)) return mergeLine(base, mine, theirs, onConflict);
   const [own, others] = [hunksOf(base, mine), hunksOf(base, theirs)];
   const [here, there] = [new SideSlicer(mine, own), new SideSlicer(theirs, others)];
   const merged: Content[] = [];
   for (const { from, to } of changedRanges([...own, ...others])) {
     here.unchangedTo(from);
     merged.push(there.unchangedTo(from));
-    merged.push(mergeRange(base.slice(from, to), here.changedTo(to), there.changedTo(to)));
+    merged.push(
+      mergeRange(base.slice(from, to), here.changedTo(to), there.changedTo(to), onConflict),
+    );
   }
   merged.push(there.unchangedTo(base.length));
   return merged.flat();
@@ -70,19 +84,30 @@ class SideSlicer {
   }
 }
 
-function mergeRange(base: Content, mine: Content, theirs: Content): Content {
+function mergeRange(
+  base: Content,
+  mine: Content,
+  theirs: Content,
+  onConflict?: OnConflict,
+): Content {
   if (isSame(base, mine) || isSame(mine, theirs)) return theirs;
   if (isSame(base, theirs)) return mine;
-  return mergeBroken(base, mine, theirs) ?? mergePieces(base, mine, theirs);
+  return mergeBroken(base, mine, theirs, onConflict) ?? mergePieces(base, mine, theirs, onConflict);
 }
 
-function mergePieces(base: Content, mine: Content, theirs: Content): Content {
+function mergePieces(
+  base: Content,
+  mine: Content,
+  theirs: Content,
+  onConflict?: OnConflict,
+): Content {
   const [own, others] = [new Version(base, mine), new Version(base, theirs)];
   const merged: Content[] = [];
   for (const [index, piece] of base.entries()) {
     merged.push(together(own.addedBefore(index), others.addedBefore(index)));
     const [here, there] = [own.of(index), others.of(index)];
-    if (here !== undefined && there !== undefined) merged.push([mergePiece(piece, here, there)]);
+    if (here !== undefined && there !== undefined)
+      merged.push([mergePiece(piece, here, there, onConflict)]);
     // One side deleted it and the other edited it, so the edit is kept.
     else if (here !== undefined && here.key !== piece.key) merged.push([here]);
     else if (there !== undefined && there.key !== piece.key) merged.push([there]);
@@ -91,16 +116,19 @@ function mergePieces(base: Content, mine: Content, theirs: Content): Content {
   return merged.flat();
 }
 
-function mergePiece(base: Piece, mine: Piece, theirs: Piece): Piece {
+function mergePiece(base: Piece, mine: Piece, theirs: Piece, onConflict?: OnConflict): Piece {
   if (mine.key === theirs.key || mine.key === base.key) return theirs;
   if (theirs.key === base.key) return mine;
   if (base instanceof Text || mine instanceof Text || theirs instanceof Text) return mine;
   const versions = [base.children, mine.children, theirs.children] as const;
-  const rows = base.name === "table" ? mergeTable(versions, mergePiece) : undefined;
+  const rows =
+    base.name === "table"
+      ? mergeTable(versions, (...cells) => mergePiece(...cells, onConflict))
+      : undefined;
   return new Element(
     mine.name === base.name ? theirs.name : mine.name,
     mergeAttributes(base.attributes, mine.attributes, theirs.attributes),
-    rows ?? mergeBlocks(...versions),
+    rows ?? mergeBlocks(...versions, onConflict),
   );
 }
 

@@ -1,5 +1,6 @@
-/** Splits text into words for diffing, and finds the common prefix and suffix of two texts. */
+/** Splits text into words, and finds where two texts differ. */
 import { textOfRuns, type Run } from "./content.ts";
+import { type Hunk, hunksOf } from "./hunks.ts";
 
 export interface Word {
   readonly key: string;
@@ -18,7 +19,7 @@ const word = new RegExp(
   [
     String.raw`\s+`,
     String.raw`${unspacedLetter}\p{M}*`,
-    String.raw`[\p{L}\p{N}_][\p{L}\p{N}\p{M}_]*(?:(?<=\d)[.,:/'\-]\d\w*)*`,
+    String.raw`[\p{L}\p{N}_](?:(?!${unspacedLetter})[\p{L}\p{N}_]|\p{M})*(?:(?<=\d)[.,:/'\-]\d\w*)*`,
     String.raw`\p{ExtPict}(?:\p{M}|\p{EMod}|\u200D\p{ExtPict})*`,
     ".",
   ].join("|"),
@@ -44,6 +45,56 @@ export function markedWordsOf(runs: readonly Run[]): readonly (Word & { readonly
     }
     return { ...word, runs: own };
   });
+}
+
+/**
+ * Diffs two lists of words. Beside a repeated word, as in "a a" to "b a", one replacement can look
+ * like an insertion here and a deletion there. Those are joined, so that the neighbour stays unchanged.
+ */
+export function wordHunks(base: readonly Word[], side: readonly Word[]): readonly Hunk[] {
+  const sizeOf = ({ from, to, at, until }: Hunk): number => to - from + until - at;
+  const hunks: Hunk[] = [];
+  for (const hunk of hunksOf(base, side)) {
+    const last = hunks.at(-1);
+    if (last && (last.at === last.until) !== (hunk.at === hunk.until)) {
+      const both = trimmed(base, side, { ...last, to: hunk.to, until: hunk.until });
+      if (sizeOf(both) <= sizeOf(last) + sizeOf(hunk)) {
+        hunks[hunks.length - 1] = both;
+        continue;
+      }
+    }
+    hunks.push(hunk);
+  }
+  return hunks;
+}
+
+function trimmed(base: readonly Word[], side: readonly Word[], hunk: Hunk): Hunk {
+  let { from, to, at, until } = hunk;
+  while (from < to && at < until && base[from]?.key === side[at]?.key)
+    [from, at] = [from + 1, at + 1];
+  while (from < to && at < until && base[to - 1]?.key === side[until - 1]?.key)
+    [to, until] = [to - 1, until - 1];
+  return { from, to, at, until };
+}
+
+const unspaced = new RegExp(`^${unspacedLetter}`, "u");
+
+export const isUnspaced = (word: Word | undefined): boolean => unspaced.test(word?.key ?? "");
+
+/** Enough characters on each side of a place to find the word there. */
+const segmentReach = 8;
+
+/** Whether a place lies between two characters of one word, in a script without spaces. */
+export function isInsideWord(words: readonly Word[], at: number): boolean {
+  if (!isUnspaced(words[at - 1]) || !isUnspaced(words[at])) return false;
+  const textBetween = (from: number, to: number): string =>
+    words
+      .slice(Math.max(0, from), to)
+      .map(({ key }) => key)
+      .join("");
+  const [before, after] = [textBetween(at - segmentReach, at), textBetween(at, at + segmentReach)];
+  const segments = new Intl.Segmenter("und", { granularity: "word" }).segment(before + after);
+  return segments.containing(before.length)?.index !== before.length;
 }
 
 /** Returns the lengths of the common prefix and remaining suffix, never splitting surrogates. */
