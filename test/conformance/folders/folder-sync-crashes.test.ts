@@ -1,5 +1,6 @@
 import { renameSync, statSync } from "node:fs";
 import { draftEdit, draftRest } from "@skein/client/headless/sync/note-store.ts";
+import type { NoteComments } from "@skein/client/runtime/api/comments.ts";
 import { parseNote } from "@skein/client/sdk/note-text.ts";
 import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -82,9 +83,25 @@ async function story() {
       }
     };
   };
+  const opened = new Map<string, NoteComments>();
+  const wordsThatLost = async () => {
+    for (const { id } of await space.notes())
+      if (!opened.has(id)) opened.set(id, await live.openComments(id as DocumentId));
+    const texts = [...opened.values()].flatMap(({ channel }) => channel.messages.get());
+    return new Set(texts.flatMap(({ text }) => wordsIn(text.split("was not:")[1] ?? "")));
+  };
   const check = async (run: () => Promise<{ length: number }>) => {
     await run();
-    expect(paths().map(read).flatMap(wordsIn).sort()).toEqual([...words].sort());
+    const inFiles = paths().map(read).flatMap(wordsIn);
+    // Where both sides replaced one word, the loser is in a comment.
+    await expect
+      .poll(async () => {
+        const replaced = [...(await wordsThatLost())].filter(
+          (each) => words.has(each) && !inFiles.includes(each),
+        );
+        return [...inFiles, ...replaced].sort();
+      })
+      .toEqual([...words].sort());
     expect(paths()).toHaveLength(notes);
     const inNotes = async () =>
       Promise.all((await space.notes()).map(({ id }) => space.readNote(id)));

@@ -92,6 +92,21 @@ it.for(["root", "reftable"] as const)(
   },
 );
 
+it("applies a pulled commit's correction of arrived text if the commit builds on one that had it", async () => {
+  const { git, commit, arrive, sync, write, read, space } = await repository("below the root");
+  await arrive();
+  commit();
+  await sync();
+  const corrected = `${list}- Turnip\n`;
+  git("checkout -b clone");
+  write("List.md", corrected);
+  commit();
+  git("checkout main");
+  expect(git("pull --ff-only . clone")).toBe(0);
+  expect(await sync()).toContain("update note: List.md");
+  expect([read("List.md"), await space.readNote("List")]).toEqual([corrected, corrected]);
+});
+
 it("restores text that git removed, even if the editor reloads", async () => {
   const { git, arrive, sync, files, space } = await repository();
   await arrive();

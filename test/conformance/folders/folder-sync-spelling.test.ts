@@ -284,6 +284,40 @@ it("does not rewrite a wiki link that matches several notes of the same name", a
   expect([a.files(), b.files()]).toEqual([files, files]);
 });
 
+it("merges two folders' edits to one wiki link, and keeps the links and bullets around them", async () => {
+  const files = {
+    "Garden/Beds.md": "beds",
+    "A.md": "* [[Beds#Spring|the old plan]]\n* Sow in May\n* [[Garden/Beds|Beds]]\n",
+  };
+  const { a, b, both } = await twoFolders(files);
+  a.write("A.md", files["A.md"].replace("Spring", "Autumn"));
+  b.write("A.md", files["A.md"].replace("old", "new").replace("May", "June"));
+  await both();
+  const wanted = "* [[Beds#Autumn|the new plan]]\n* Sow in June\n* [[Garden/Beds|Beds]]\n";
+  expect([a.read("A.md"), b.read("A.md")]).toEqual([wanted, wanted]);
+});
+
+it("takes the saved value of a word that has just arrived, and keeps the other in a comment", async () => {
+  const fee = (euros: number) => `The fee is ${euros} euros.\n`;
+  const { a, b, both, live, id } = await twoFolders({ "A.md": fee(20) });
+  b.write("A.md", fee(30));
+  await both();
+  a.write("A.md", fee(35));
+  const report = ["keep conflicting text in a comment: A.md", "update note: A.md"];
+  expect(await a.sync({ isDryRun: true })).toEqual(report);
+  expect(await both()).toEqual([...report, "update file: A.md"]);
+  expect([a.read("A.md"), b.read("A.md")]).toEqual([fee(35), fee(35)]);
+  const comments = await live.openComments(id("A"));
+  await expect
+    .poll(() => comments.threads.get().map(({ messages }) => messages.map(({ text }) => text)))
+    .toEqual([
+      [
+        `Two edits changed the same text. This one was applied:\n\`\`\`\n${fee(35)}\`\`\`\nThis one was not:\n\`\`\`\n${fee(30)}\`\`\``,
+      ],
+    ]);
+  comments.close();
+});
+
 it("merges front matter by key, also of files that were never synced", async () => {
   const head = (yaml: string) => `---\n${yaml}\n---\nText\n`;
   const { a, b, both } = await twoFolders({ "A.md": head("updated: 01\nstatus: open") });
@@ -291,7 +325,7 @@ it("merges front matter by key, also of files that were never synced", async () 
   b.write("A.md", head("updated: 03\nstatus: open\ntags: [b]"));
   a.write("Today.md", head("created: 08:00"));
   b.write("Today.md", head("created: 09:00"));
-  await both();
+  expect(await both()).toContain("keep conflicting text in a comment: A.md");
   const wanted = {
     "A.md": head("updated: 03\n# updated: 02\ntags: [a, b]\nstatus: open"),
     "Today.md": head("created: 09:00\n# created: 08:00"),

@@ -47,6 +47,7 @@ const operationFiles = [
 const answerMsMax = 30_000;
 const answerBytesMax = 500_000_000;
 const reflogEntriesMax = 256;
+const versionsMax = 32;
 const submoduleMode = "160000";
 /** An entry of `git ls-files -z -t --stage --debug`: tag, mode, path and modification time. */
 const indexEntry = /(\S) (\d+) \S+ \d\t([^\0]+)\0.*\n +mtime: (\d+):(\d+)\n(?: .*\n)*/guy;
@@ -145,6 +146,16 @@ export class Repository {
   descendsFrom(ancestor: string, commit: string): boolean {
     const args = ["merge-base", "--is-ancestor", "--", ancestor, commit];
     return this.#run(args, [0, 1, 128]).status === 0;
+  }
+
+  /** The ids of a file's latest versions in the history of `HEAD`, newest first. */
+  blobsOf(path: string): string[] {
+    const whole = this.prefix + path;
+    const commits = this.#ask(["rev-list", `--max-count=${versionsMax}`, "HEAD", "--", whole]);
+    const names = commits.replaceAll("\n", () => `:${whole}\n`);
+    return (
+      this.#ask(["cat-file", "--batch-check=%(objectname)"], names).match(/^[\da-f]+$/gmu) ?? []
+    );
   }
 
   index(): Index {

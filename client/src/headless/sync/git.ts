@@ -61,6 +61,19 @@ export class GitGuard {
     return entry !== undefined && entry.modifiedNs === info?.mtimeNs;
   }
 
+  /** The ids of a file's latest committed versions, newest first. Empty if git cannot tell. */
+  blobsOf(path: string): string[] {
+    for (const [directory, submodule] of this.#submodules)
+      if (path.startsWith(`${directory}/`))
+        return submodule.blobsOf(path.slice(directory.length + 1));
+    try {
+      return (this.checkout && Repository.around(this.#root)?.blobsOf(path)) ?? [];
+    } catch (error) {
+      if (error instanceof GitFailure) return [];
+      throw error;
+    }
+  }
+
   /**
    * Makes a listing ignore the tracked files that git has left out: those outside a sparse
    * checkout, and those of a submodule that is not checked out. Call it after listing.

@@ -76,12 +76,14 @@ interface Version extends Omit<Earlier, "atMs"> {
  * not undo, unless the save shows that its editor had loaded that text.
  * @param isByGit whether git may have written the file. Earlier saves then say nothing about it.
  * @param loadedMs a time at which the editor had the current file, if the user says it reloads.
+ * @param committed a version that the text is known to build on (committed-base.ts).
  */
 export function baseOfSave(
   text: string,
   history: History,
   isByGit = false,
   loadedMs = -Infinity,
+  committed?: Base,
 ): Base | undefined {
   const { base, isSaved, earlier = [] } = history;
   if (base === undefined || earlier.length === 0 || base.text === text) return base;
@@ -96,7 +98,11 @@ export function baseOfSave(
     ({ followsGap }, at) =>
       !followsGap && (earlier[earlier.length - at]?.atMs ?? Infinity) <= loadedMs,
   );
-  const loaded = Math.max(newestLoaded(save, versions, isByGit), isByGit ? 0 : reloaded);
+  const loaded = Math.max(
+    newestLoaded(save, versions, isByGit),
+    isByGit ? 0 : reloaded,
+    versions.findIndex((each) => each.base === committed),
+  );
   const steps = new Map<number, readonly string[]>();
   const receivedAt = (at: number): readonly string[] =>
     getOrInsert(steps, at, () => {

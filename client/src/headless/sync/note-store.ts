@@ -125,7 +125,7 @@ export function draftRest(
 /** The note's Markdown formatting. Outside `content`, so copies, exports and old apps skip it. */
 const spellingRoot = (doc: Y.Doc): Y.Map<unknown> => doc.getMap("spelling");
 
-const spellingIn = (doc: Y.Doc): Spelling =>
+export const spellingIn = (doc: Y.Doc): Spelling =>
   new Map(
     [...spellingRoot(doc)].flatMap(([key, value]) =>
       typeof value === "string" ? [[key, value]] : [],

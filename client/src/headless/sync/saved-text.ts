@@ -2,6 +2,7 @@
  * Turns a save of a synced Markdown file into an edit of its note, by diffing it against its base,
  * the text that it was edited from. "Spelling" is the file's formatting (spelling.ts).
  */
+import type { Conflict } from "../../model/content/conflicts.ts";
 import { type Content, isSame } from "../../model/content/content.ts";
 import { documentOf } from "../../model/export/note-markdown.ts";
 import { nodesOf } from "../../model/export/space-file.ts";
@@ -23,6 +24,8 @@ import { type Spelling, spellingOf } from "./spelling.ts";
 export interface SavedEdit {
   readonly content: Content;
   readonly isFirstText: boolean;
+  /** Where the save and the note changed the same words. `content` has only one of the two. */
+  readonly conflicts: readonly Conflict[];
   /** The changes to the shared spelling, and the file's base once they are made. */
   respell(shared: Spelling, form?: string): { changes: SpellingChanges; base: Base };
 }
@@ -50,8 +53,11 @@ export function savedEdit(
   const isFirstText = !base && note.every(isEmptyLine);
   const isEmpty = given.every(isEmptyLine);
   let content = isEmpty ? note : [...given, ...note];
-  if (base) content = editedNote(note, { ...markdown, memberNames, base: old.content, given });
-  else if (!isFirstText && !isEmpty) {
+  const conflicts: Conflict[] = [];
+  if (base) {
+    const onConflict = (conflict: Conflict): void => void conflicts.push(conflict);
+    content = editedNote(note, { ...markdown, memberNames, base: old.content, given, onConflict });
+  } else if (!isFirstText && !isEmpty) {
     const current = asRead(withoutEmptyEnd(note), given, markdown);
     content = editedNote(note, {
       ...markdown,
@@ -79,7 +85,7 @@ export function savedEdit(
     const text = links.printByName(each, record);
     return spellingOf(text, text);
   };
-  return { content, isFirstText, respell };
+  return { content, isFirstText, conflicts, respell };
 }
 
 const restricted = (spelling: Spelling, keys: Spelling): Spelling =>

@@ -14,18 +14,22 @@ import { checkWritable } from "../../sdk/channels.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { elementsIn, parseNote } from "../../sdk/note-text.ts";
 import { download, upload } from "./attachments.ts";
+import { committedBase } from "./committed-base.ts";
+import { postConflicts } from "./conflict-comments.ts";
 import { attempt, batchesOf, commit, type Context } from "./context.ts";
 import { asideOf, savingMs, type TextFile } from "./disk.ts";
 import { checkDisplaced, readRival, recoverWrite, written } from "./displaced.ts";
 import { encodeLike, formOf, sampleOf } from "./encoding.ts";
 import { baseOfSave, needsCopy, withEarlier, withLaterLinks, withSave } from "./history.ts";
 import { FolderLinks, foundFile, foundIn, idOf } from "./links.ts";
+import { type MergedSave, mergedSave } from "./merged-save.ts";
 import { filesInProperties, NextText } from "./next-text.ts";
-import { type Draft, draftEdit, draftRest, readNote, versionOf } from "./note-store.ts";
+import { type Draft, draftEdit, draftRest, readNote, spellingIn, versionOf } from "./note-store.ts";
 import { isNotePath } from "./paths.ts";
 import type { Base, Displaced, Links, NoteRecord } from "./records.ts";
-import { type SavedEdit, savedEdit } from "./saved-text.ts";
+import { savedEdit } from "./saved-text.ts";
 import { directoriesIn, formKey } from "./shared-spelling.ts";
+import type { Spelling } from "./spelling.ts";
 
 const batchSize = 64;
 /** Some file systems give two writes within this time the same timestamp. */
@@ -177,6 +181,18 @@ export class TextSync {
     onChange("keep overwritten text", copy);
   }
 
+  /** Runs before the edit is recorded, so that a crash can repeat a comment but not lose one. */
+  async #keepConflicts({ id, path }: NoteRecord, edit: MergedSave): Promise<void> {
+    const { records, space, write, isDryRun, onChange } = this.#context;
+    if (edit.conflicts.length === 0 && !edit.hasPropertyConflict) return;
+    checkWritable(space);
+    if (!isDryRun) {
+      await write(() => postConflicts(space, id, edit.conflicts));
+      records.update(id, { unsent: space.core.head.get() });
+    }
+    onChange("keep conflicting text in a comment", path);
+  }
+
   async #push(record: NoteRecord): Promise<Pushed | undefined> {
     const context = this.#context;
     const { records, space, disk, isDryRun } = context;
@@ -205,9 +221,7 @@ export class TextSync {
         records.update(id, { identity, stamp });
       return { id, file };
     }
-    const isReloaded = context.editorReloads && !context.git.hasIndexed(path);
-    const loadedMs = isReloaded ? file.modifiedMs - savingMs : undefined;
-    const from = baseOfSave(text, record, context.git.hasRewritten, loadedMs);
+    const from = this.#baseOf(file, record);
     const form = from ? undefined : formOf(file.bytes);
     const { base, draft, merged } = await this.#draft(record, text, from, form);
     records.update(id, {
@@ -218,6 +232,17 @@ export class TextSync {
       outgoing: draft?.outgoing,
     });
     return { id, file, draft, merged: isDryRun ? merged : undefined };
+  }
+
+  /** The version that a saved file was edited from. */
+  #baseOf(file: TextFile, record: NoteRecord): Base | undefined {
+    const { git, editorReloads } = this.#context;
+    const isReloaded = editorReloads && !git.hasIndexed(record.path);
+    const loadedMs = isReloaded ? file.modifiedMs - savingMs : undefined;
+    const guess = baseOfSave(file.text, record, git.hasRewritten, loadedMs);
+    if (guess === record.base || !git.hasRewritten) return guess;
+    const committed = committedBase(git.blobsOf(record.path), file, record);
+    return committed ? baseOfSave(file.text, record, true, loadedMs, committed) : guess;
   }
 
   async #pushDisplaced(id: DocumentId, from: Displaced, text: string): Promise<boolean> {
@@ -248,15 +273,29 @@ export class TextSync {
     const context = this.#context;
     const { space, isDryRun } = context;
     const { id, path } = record;
+    const isBehind =
+      base !== undefined &&
+      (base !== record.base || record.version !== (await versionOf(space, id)));
+    if (isBehind && !isDryRun) {
+      // The merged text needs the paths of attachments that have arrived.
+      const { content, spelling } = await readNote(space, id);
+      await this.#download(id, content, spelling, (file) => !context.attachments.get(file));
+    }
     const links = await this.#resolve({ ...record, base: withLaterLinks(base, record) }, text);
     let next = this.#links.baseOf(text, links, path, base);
-    let edit: SavedEdit | undefined;
+    let edit: MergedSave | undefined;
     const draft = await draftEdit(
       space,
       id,
-      (content) => {
+      (content, doc) => {
         const names = space.authors().map(({ name }) => name);
-        edit = savedEdit(this.#links, { ...record, base }, next, content, names);
+        const [from, note] = [
+          { ...record, base },
+          { content, spelling: spellingIn(doc) },
+        ];
+        edit = isBehind
+          ? mergedSave(this.#links, from, next, note, names)
+          : savedEdit(this.#links, from, next, content, names);
         return edit.content;
       },
       (shared) => {
@@ -266,9 +305,10 @@ export class TextSync {
       },
     );
     if (draft) checkWritable(space);
-    if (base?.text !== record.base?.text)
-      context.onChange("keep changes that the save lacked", path);
-    else if (draft && base && needsCopy(text, record)) await this.#keepOverwritten(path, base.text);
+    if (edit) await this.#keepConflicts(record, edit);
+    if (base?.text === record.base?.text) {
+      if (draft && base && needsCopy(text, record)) await this.#keepOverwritten(path, base.text);
+    } else if (edit?.text !== text) context.onChange("keep changes that the save lacked", path);
     if (draft && base && !isDryRun) await this.#retag(id, base.text, text);
     if (draft && !edit?.isFirstText) context.onChange("update note", path);
     return { base: next, draft, merged: edit?.content };
@@ -313,6 +353,22 @@ export class TextSync {
     await this.#context.write(() => this.#context.space.catalog.tagNote(id, change));
   }
 
+  /** Downloads a note's attachments, and returns whether all have arrived. */
+  async #download(
+    id: DocumentId,
+    content: Content,
+    shared: Spelling,
+    isWanted: (file: string) => boolean = () => true,
+  ): Promise<boolean> {
+    const files = [...elementsIn(content, "file"), ...filesInProperties(content, shared)].filter(
+      ({ attributes }) => isWanted(idOf(foundFile(attributes))),
+    );
+    const directories = directoriesIn(shared);
+    const isComplete = await download(this.#context, id, files, this.#bring, [], directories);
+    this.#links.include(files.map(({ attributes }) => idOf(foundFile(attributes))));
+    return isComplete;
+  }
+
   /** Stages the file's next text, and returns a function that puts it in place. */
   async #pull(record: NoteRecord, { file, merged }: Pushed): Promise<Finish | undefined> {
     const context = this.#context;
@@ -324,9 +380,7 @@ export class TextSync {
     const stored = await readNote(space, id);
     const content = merged ?? stored.content;
     const shared = (merged && record.base?.spelling) ?? stored.spelling;
-    const files = [...elementsIn(content, "file"), ...filesInProperties(content, shared)];
-    const isComplete = await download(context, id, files, this.#bring, [], directoriesIn(shared));
-    this.#links.include(files.map(({ attributes }) => idOf(foundFile(attributes))));
+    const isComplete = await this.#download(id, content, shared);
     const { base } = new NextText(this.#links, record, content, shared);
     const synced = { base, digest: stored.digest, version: isComplete ? version : undefined };
     if (base.text === file?.text) {

@@ -1,0 +1,227 @@
+/**
+ * Three-way merge of a Markdown file's text: by lines, and by words where both sides changed a
+ * line. The text has what a note lacks or holds as one value, such as a tag's attributes or the parts
+ * of an address. Changes of structure are left to the merge of blocks (merge.ts). Pure.
+ */
+import type { Conflict } from "../../model/content/conflicts.ts";
+import { type Content, plainText, Text } from "../../model/content/content.ts";
+import { type Hunk, hunksOf } from "../../model/content/hunks.ts";
+import { mergeLine, together } from "../../model/content/merge-line.ts";
+import { likeness } from "../../model/content/places.ts";
+import { wordHunks, wordsOf } from "../../model/content/words.ts";
+import { parseFrontMatter } from "../../model/import/front-matter.ts";
+import { comparable, prefixOf } from "./align.ts";
+import { isWord, tokensOf } from "./sentences.ts";
+
+export interface TextMerge {
+  /** The base with those of their changes that the text merge has settled. */
+  readonly base: string;
+  /** My text, merged with the same changes. */
+  readonly mine: string;
+  /** The text with all changes. Where the structure changed, only its spelling can be trusted. */
+  readonly whole: string;
+  readonly conflicts: readonly Conflict[];
+}
+
+/** Each ends with a line break. */
+type Lines = readonly string[];
+
+/** Lines of the base that one side or both changed, in each version. */
+interface Region {
+  readonly from: number;
+  readonly to: number;
+  readonly kinds: ReadonlySet<LineKind>;
+  /** Whether it has blank lines on both sides. */
+  readonly isBlock: boolean;
+  readonly base: Lines;
+  readonly mine: Lines;
+  readonly theirs: Lines;
+}
+
+export function mergeText(base: string, mine: string, theirs: string): TextMerge {
+  const [lines, own, others] = [linesOf(base), linesOf(mine), linesOf(theirs)];
+  const regions = regionsOf(lines, own, others, kindsOf(base, lines));
+  const hasMovedAway = movesIn(regions);
+  const merged = { base: "", mine: "", whole: "" };
+  const conflicts: Conflict[] = [];
+  let next = 0;
+  for (const region of regions) {
+    const unchanged = lines.slice(next, region.from).join("");
+    const found: Conflict[] = [];
+    const text = mergeWords(region, found);
+    const isDone = !hasMovedAway(region) && isSettled(region);
+    if (isDone) conflicts.push(...found);
+    merged.base += unchanged + (isDone ? region.theirs : region.base).join("");
+    merged.mine += unchanged + (isDone ? text : region.mine.join(""));
+    // Properties are merged by key, and the note has them as typed.
+    merged.whole += unchanged + (region.kinds.has("properties") ? region.theirs.join("") : text);
+    next = region.to;
+  }
+  const rest = lines.slice(next).join("");
+  const hasEnd = (mine.endsWith("\n") === base.endsWith("\n") ? theirs : mine).endsWith("\n");
+  const finished = (text: string): string => (text + rest).slice(0, hasEnd ? undefined : -1);
+  return {
+    base: finished(merged.base),
+    mine: finished(merged.mine),
+    whole: finished(merged.whole),
+    conflicts,
+  };
+}
+
+const linesOf = (text: string): Lines =>
+  text
+    .replace(/\n$/u, "")
+    .split("\n")
+    .map((line) => `${line}\n`);
+
+const isSame = (a: Lines, b: Lines): boolean => a.join("") === b.join("");
+
+function regionsOf(base: Lines, mine: Lines, theirs: Lines, kinds: readonly LineKind[]): Region[] {
+  const [own = [], others = []] = [mine, theirs].map((side) =>
+    wordHunks(base.map(comparable), side.map(comparable)),
+  );
+  const ranges: { readonly from: number; to: number; readonly hunks: Set<Hunk> }[] = [];
+  for (const hunk of [...own, ...others].sort((a, b) => a.from - b.from || a.to - b.to)) {
+    const last = ranges.at(-1);
+    // Hunks that only touch are separate, except two insertions at one place.
+    if (last && (hunk.from < last.to || hunk.to === last.from)) {
+      last.to = Math.max(last.to, hunk.to);
+      last.hunks.add(hunk);
+    } else ranges.push({ from: hunk.from, to: hunk.to, hunks: new Set([hunk]) });
+  }
+  return ranges.map(({ from, to, hunks }) => {
+    const versionIn = (side: Lines, all: readonly Hunk[]): Lines => {
+      const inside = all.filter((hunk) => hunks.has(hunk));
+      const [first, last] = [inside[0], inside.at(-1)];
+      if (!first || !last) return base.slice(from, to);
+      return side.slice(first.at - (first.from - from), last.until + (to - last.to));
+    };
+    return {
+      from,
+      to,
+      kinds: new Set(kinds.slice(from, Math.max(to, from + 1))),
+      isBlock: [base[from - 1], base[to]].every((line) => !line?.trim()),
+      base: base.slice(from, to),
+      mine: versionIn(mine, own),
+      theirs: versionIn(theirs, others),
+    };
+  });
+}
+
+function mergeWords(region: Region, conflicts: Conflict[]): string {
+  const { base, mine, theirs } = region;
+  if (isSame(base, mine) || isSame(mine, theirs)) return theirs.join("");
+  if (isSame(base, theirs)) return mine.join("");
+  if ([base, mine, theirs].some(({ length }) => length === 0))
+    return together(mine.map(comparable), theirs.map(comparable))
+      .map(({ key }) => key)
+      .join("");
+  if (isNewText(region)) {
+    const isParagraph = region.isBlock && prefixOf(theirs[0] ?? "") === "";
+    return [...mine, isParagraph ? "\n" : "", ...theirs].join("");
+  }
+  const asLine = (lines: Lines): Content => [new Text([{ text: lines.join(""), marks: {} }])];
+  return plainText(
+    mergeLine(asLine(base), asLine(mine), asLine(theirs), (each) => conflicts.push(each)),
+  );
+}
+
+/** Returns a test of whether a side has taken one of a region's lines to another region. */
+function movesIn(regions: readonly Region[]): (region: Region) => boolean {
+  const only = (lines: Lines, other: Lines): string[] => {
+    const known = new Set(other);
+    return lines.filter((line) => /[\p{L}\p{N}]/u.test(line) && !known.has(line));
+  };
+  const tests = (["mine", "theirs"] as const).map((side) => {
+    const added = new Set(regions.flatMap((region) => only(region[side], region.base)));
+    return (region: Region): boolean =>
+      only(region.base, region[side]).some((line) => added.has(line));
+  });
+  return (region) => tests.some((test) => test(region));
+}
+
+type LineKind = "text" | "code" | "table" | "properties";
+
+function kindsOf(text: string, lines: Lines): LineKind[] {
+  const head = text.slice(0, text.length - parseFrontMatter(text).body.length);
+  const headLines = head === "" ? 0 : linesOf(head).length;
+  let isTable = false;
+  let fence: string | undefined;
+  return lines.map((line, at) => {
+    if (at < headLines) return "properties";
+    const mark = /^[\s>]*(`{3,}(?!.*`)|~{3,})/u.exec(line)?.[1];
+    fence = fence !== undefined && mark?.startsWith(fence) ? undefined : (fence ?? mark);
+    if (fence !== undefined) return "code";
+    const below = lines[at + 1] ?? "";
+    const startsTable = below.includes("|") && below.includes("-") && !/[^\s>|:-]/u.test(below);
+    isTable = startsTable || (isTable && line.includes("|"));
+    return isTable ? "table" : "text";
+  });
+}
+
+/** Whether the merge by words is right for a region, whatever has changed around it. */
+function isSettled(region: Region): boolean {
+  const { kinds, base, mine, theirs } = region;
+  if (isSame(base, theirs)) return true;
+  // A table's row depends on the columns of the others.
+  if (isSame(base, mine)) return theirs.length === base.length && !kinds.has("table");
+  if ([base, mine, theirs].some(({ length }) => length === 0)) return false;
+  if (kinds.has("table") || kinds.has("properties")) return changesSeparateValues(region);
+  return isNewText(region) || changesOnlyWords(region);
+}
+
+/** Fewer words than this are a value, which replaces another. */
+const newTextWordsMin = 3;
+const rewordingLikenessMin = 0.4;
+
+/** Whether they wrote something else in place of the lines, which is added text and no rewording. */
+function isNewText({ kinds, base, mine, theirs }: Region): boolean {
+  const wordsIn = (lines: Lines): Set<string> => new Set(tokensOf(lines.join("")).filter(isWord));
+  const words = wordsIn(theirs);
+  return (
+    [...kinds].every((kind) => kind === "text") &&
+    words.size >= newTextWordsMin &&
+    [base, mine].every((lines) => likeness(words, wordsIn(lines)) < rewordingLikenessMin)
+  );
+}
+
+/** One side's change of a region, by words. */
+interface WordChange extends Hunk {
+  /** The removed and the added text. */
+  readonly text: string;
+}
+
+function wordChangesOf({ base, mine, theirs }: Region): WordChange[][] {
+  const before = wordsOf(base.join(""));
+  return [mine, theirs].map((side) => {
+    const after = wordsOf(side.join(""));
+    return hunksOf(before, after).map((hunk) => ({
+      ...hunk,
+      text: [...before.slice(hunk.from, hunk.to), ...after.slice(hunk.at, hunk.until)]
+        .map(({ key }) => key)
+        .join(""),
+    }));
+  });
+}
+
+const touches = (hunk: Hunk, others: readonly Hunk[]): boolean =>
+  others.some(({ from, to }) => from <= hunk.to && hunk.from <= to);
+
+/** Whether no side has added or removed lines at a place that the other side changed. */
+function changesOnlyWords(region: Region): boolean {
+  const [own = [], others = []] = wordChangesOf(region);
+  const hasLines = ({ text }: WordChange): boolean => text.includes("\n") && text.trim() !== "";
+  return (
+    !own.some((change) => hasLines(change) && touches(change, others)) &&
+    !others.some((change) => hasLines(change) && touches(change, own))
+  );
+}
+
+/** Whether both sides changed words within cells or properties, and no two at one place. */
+function changesSeparateValues(region: Region): boolean {
+  const [own = [], others = []] = wordChangesOf(region);
+  return (
+    ![...own, ...others].some(({ text }) => /[|\n]/u.test(text)) &&
+    !own.some((change) => touches(change, others))
+  );
+}
