@@ -21,6 +21,9 @@ const end = 0;
 const twoFrom = 0x7f;
 const threeFrom = twoFrom + 0x4000;
 
+/** Far below the number of arguments that overflows the stack. */
+const argumentsMax = 4_096;
+
 export function bytesOfKey(key: Key): Uint8Array<ArrayBuffer> {
   assertKey(key);
   const bytes: number[] = [];
@@ -46,20 +49,27 @@ export function keyOfBytes(bytes: Uint8Array): Key {
       return number;
     }
     if (tag !== stringTag) throw new Error(`a stored key has a part of unknown type ${tag}`);
-    let text = "";
+    // Appending to a string would allocate for every character.
+    const units: number[] = [];
     for (let first = next(); first !== end; first = next()) {
-      if (first < 0x80) text += String.fromCharCode(first - 1);
-      else if (first < 0xc0) {
-        text += String.fromCharCode((((first & 0x3f) << 8) | next()) + twoFrom);
-      } else text += String.fromCharCode(((next() << 8) | next()) + threeFrom);
+      if (first < 0x80) units.push(first - 1);
+      else if (first < 0xc0) units.push((((first & 0x3f) << 8) | next()) + twoFrom);
+      else units.push(((next() << 8) | next()) + threeFrom);
     }
-    return text;
+    return textOf(units);
   };
   const tag = next();
   if (tag !== arrayTag) return readPart(tag);
   const parts: Part[] = [];
   for (let part = next(); part !== end; part = next()) parts.push(readPart(part));
   return parts;
+}
+
+function textOf(units: readonly number[]): string {
+  let text = "";
+  for (let at = 0; at < units.length; at += argumentsMax)
+    text += String.fromCharCode(...units.slice(at, at + argumentsMax));
+  return text;
 }
 
 function writePart(bytes: number[], part: Part): void {

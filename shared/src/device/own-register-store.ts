@@ -88,6 +88,10 @@ export class OwnRegisterStore {
   readonly #sealer: EntrySealer;
   readonly #pace: RegisterPace;
   readonly #formerLogs: () => ReadonlyMap<ReplicaId, number>;
+  /** The last result of `#logCount`, with its inputs. Every wake time depends on it. */
+  #counted:
+    | { readonly clock: VersionVector; readonly former: object; readonly count: number }
+    | undefined;
   readonly #states = new Map<string, RegisterState>();
   /** The plaintext values of the registers that this instance encrypted. */
   readonly #sealed = new WeakMap<
@@ -472,9 +476,13 @@ export class OwnRegisterStore {
   get #logCount(): number {
     const clock = this.#states.get("clock")?.value;
     if (clock === undefined || !isVector(clock)) return 0;
-    let count = clock.size;
-    for (const log of this.#formerLogs().keys()) if (clock.has(log)) count--;
-    return count;
+    const former = this.#formerLogs();
+    if (this.#counted?.clock !== clock || this.#counted.former !== former) {
+      let count = clock.size;
+      for (const log of former.keys()) if (clock.has(log)) count--;
+      this.#counted = { clock, former, count };
+    }
+    return this.#counted.count;
   }
 
   #published({ kind }: RegisterTopic, vector: VersionVector): VersionVector {

@@ -3,7 +3,7 @@ import { compareStamps, keyOfId, type RawOperation, type Stamp } from "../crdt/c
 import type { Role } from "../crypto/access-keys.ts";
 import type { MemberId, ReplicaId } from "../id/id.ts";
 import type { MembershipEvent } from "./membership-events.ts";
-import { type SeenLog, understandMembership } from "./membership-operation.ts";
+import { membershipKinds, type SeenLog, understandMembership } from "./membership-operation.ts";
 import type { Membership } from "./membership.ts";
 import { type RevocationCopy, revocationCuts } from "./revocation-cuts.ts";
 
@@ -13,6 +13,13 @@ interface Derived {
   readonly events: ReadonlyMap<MemberId, readonly Event[]>;
   readonly revokedAfter: ReadonlyMap<ReplicaId, number>;
 }
+
+/** These cause a member's events, or say what their author had seen. Most of a log is other kinds. */
+const relevantKinds: ReadonlySet<number> = new Set(
+  (["genesis", "join", "role", "remove", "seen", "name", "revokeDevice"] as const).map(
+    (kind) => membershipKinds[kind],
+  ),
+);
 
 const entryOf = ({ id }: Stamp): string => keyOfId({ ...id, index: 0 });
 
@@ -32,6 +39,7 @@ export class OwnerTerms {
   /** Takes operations of the membership document, in any order and any number of times. */
   add(operations: readonly (Stamp & RawOperation)[]): void {
     for (const operation of operations) {
+      if (!relevantKinds.has(operation.kind)) continue;
       const read = understandMembership(operation);
       if (read.kind !== "known") continue;
       const { op } = read;

@@ -20,6 +20,9 @@ import type { LeaderPresence } from "../peers/leader-presence.ts";
 /** A relay reconnects, and a new device's features follow its first entry, within this time. */
 const graceMs = 2_000;
 
+/** A review visits every device, and a newcomer receives several registers from each. */
+const largeSpaceReviewMs = 250;
+
 interface LedSpace {
   readonly core: EngineCore;
   readonly desk: OwnRegisterStore;
@@ -44,7 +47,8 @@ export class ReceiptRouting implements LeaderService {
     const { core } = space;
     const review = (): void => {
       if (!usesInboxes(core)) return;
-      this.#reviewAtMs = this.#nowMs;
+      const atMs = this.#nowMs + (space.desk.isInLargeSpace ? largeSpaceReviewMs : 0);
+      this.#reviewAtMs = Math.min(this.#reviewAtMs, atMs);
       onDue();
     };
     // The devices of a conversation list their features in its space.
