@@ -1,6 +1,8 @@
 /** Disappearing messages, and the months after which they expire and the relay prunes its logs. */
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { Channel } from "../model/model.ts";
+import { mayPublish } from "../model/rules.ts";
+import { surelyIf } from "../model/verdict.ts";
 import type { Simulation } from "../simulation.ts";
 import { type Feature, skipUnless, type Turn } from "../turn.ts";
 import { post } from "./chat.ts";
@@ -28,7 +30,12 @@ async function passMonth(turn: Turn): Promise<void> {
   skipUnless(sim.world.aheadMs < monthsMax * monthDays * dayMs);
   await sim.sync();
   const act = turn.did("waits for a month");
-  for (const { isDeleted } of model.disappearing.splice(0)) isDeleted.write(act, true);
+  for (const message of model.disappearing.splice(0)) {
+    // A message stays with its author until it is sent, which a new reader's never is.
+    const isSendable = (): boolean =>
+      message.wasSent || mayPublish(model, message.act, message.channel) === "yes";
+    message.isDeleted.write(act, true, () => surelyIf(isSendable()));
+  }
   await passDays(sim, monthDays);
 }
 
