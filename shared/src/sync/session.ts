@@ -346,20 +346,27 @@ export class Session implements RunSource, Suspect {
     const cannotForward = this.withRelay && this.mode === "read";
     for (const [replica, head] of this.#owner.holdings.logs) {
       if (cannotForward && !this.#owner.isOwn(replica)) continue;
-      if (this.#theirTo(replica) !== head.to) return false;
+      const theirs = this.#theirTo(replica);
+      if (theirs < head.to || (theirs > head.to && !this.#isUnsendable(replica))) return false;
     }
     for (const [replica, cursor] of this.#cursors.entries) {
-      if (cursor.theirs > this.#owner.holdings.to(replica) || cursor.forked) return false;
+      if (cursor.forked) return false;
+      if (cursor.theirs > this.#owner.holdings.to(replica) && !this.#isUnsendable(replica))
+        return false;
     }
     return true;
+  }
+
+  /** If the peer may not send its own entries, they will never arrive. */
+  #isUnsendable(replica: ReplicaId): boolean {
+    return this.proven.has(replica) && !this.isSource;
   }
 
   /** The number of entries that the peer is known to have and that are missing here. */
   get missing(): number {
     let count = 0;
     for (const [replica, cursor] of this.#cursors.entries) {
-      // If the peer may not send its own entries, they will never arrive.
-      if (this.proven.has(replica) && !this.isSource) continue;
+      if (this.#isUnsendable(replica)) continue;
       count += Math.max(0, cursor.theirs - this.#owner.holdings.to(replica));
     }
     return count;

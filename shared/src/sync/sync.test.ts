@@ -56,6 +56,7 @@ describe("two devices and a relay", () => {
     expect(relay.session?.holdsTo(ana.replica)).toBe(3);
     expect(relay.exchange.holdings.to(ana.replica)).toBe(0);
     expect(relay.session?.missing).toBe(0);
+    expect(relay.session?.equal).toBe(true);
   });
 
   it("catch up on a long log under flow control after a disconnect", async () => {
