@@ -26,7 +26,7 @@ it("any owner can permanently remove an editor, but only the most senior can rem
   expect(removers).toEqual([[], [ana], [ana], [ana, ben, cleo]]);
 });
 
-it("nobody can permanently remove a member who is more senior than every owner, or who can sign as the space's creator", () => {
+it("a thief with an owner's keys cannot be removed for good if that owner was the first, or if the space's address does not name its creator", () => {
   const story = garden();
   expect(removersForGood(story.membership, ben, false)).toEqual([]);
   story.appoint(bens, ana, "editor");

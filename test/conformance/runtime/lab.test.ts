@@ -37,7 +37,7 @@ async function begin(scenario: Scenario) {
 const hasAll = ({ replicas }: LabState) =>
   replicas.every(({ waiting, lacks }) => waiting === 0 && lacks === 0);
 
-describe("the sync lab", () => {
+describe("the app's sync demonstration page", () => {
   const ring: Scenario = {
     ...standard,
     topology: "ring",
@@ -76,7 +76,7 @@ describe("the sync lab", () => {
   );
 
   it.each(documentKinds)(
-    "converges %s despite copied and restored devices and duplicated changes",
+    "ends with the same %s on all simulated devices, despite copied and restored devices and duplicated changes",
     async (document) => {
       const { world, at } = await begin({
         ...standard,
