@@ -263,8 +263,28 @@ const pinned: Record<string, AppOptions> = {
     seed: 301617,
     cryptoMsMax: 5,
   },
+  "keeps a new guest link open while the host's other device repeats an old revocation": {
+    ...withSteps(
+      ["post", 1964, "sync"],
+      ["moveChannel", 1443, "sync"],
+      ["pinMessage", 8209, 0],
+      ["vote", 1741, 3000],
+      ["revokeDevice", 2649, 0],
+      ["visit", 8239, "sync"],
+      ["typeAsGuest", 8239, "sync"],
+      ["post", 20, 100],
+      ["linkDevice", 438, 3],
+      ["post", 1245, "sync"],
+      ["deleteMessage", 2713, 3],
+      ["revokeLink", 4432, 100],
+      ["setSpacePicture", 3587, "sync"],
+      ["createLink", 1668, 3000],
+    ),
+    seed: 930000972,
+    diskMsMax: 5,
+  },
 };
 
-it.each(Object.entries(pinned))("%s", async (_name, options) => {
+it.each(Object.entries(pinned))("the app %s", async (_name, options) => {
   expect((await thread.run(options)).violations).toEqual([]);
 });
