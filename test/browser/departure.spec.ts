@@ -1,7 +1,7 @@
-/** Leaving a space on one device while another has unsent changes. */
+/** Leaving a space on one device while another has unsent changes, and deleting a space. */
 import { expect } from "@playwright/test";
 import { press } from "./harness/own-devices.ts";
-import { alsoOn, arrive } from "./harness/people.ts";
+import { alsoOn, arrive, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
 test("offers to export unsent changes after the user has left on another device", async ({
@@ -34,4 +34,27 @@ test("offers to export unsent changes after the user has left on another device"
   await press(tab, "Delete here");
   await tab.page.getByRole("dialog").getByRole("button", { name: "Delete here" }).click();
   await expect(warning).toHaveCount(0);
+});
+
+test("replaces a deleted space with its private notes without a reload", async ({
+  browser,
+  relay,
+}) => {
+  const { tab } = (await pairUp(browser, relay)).ana;
+  const { page } = tab;
+  await tab.newNote("Diary", "New private note");
+  await tab.openChannel();
+  await press(tab, /^Garden/);
+  await page.getByRole("menuitem", { name: "Leave or delete this space" }).click();
+  await press(tab, "Delete for all");
+  const warning = page.getByText("is deleting this space for everyone");
+  await expect(warning).toBeVisible();
+  // A new connection makes the app check for deletions that are due.
+  await tab.openOutbox();
+  const offline = page.getByRole("switch", { name: "Work offline" });
+  await offline.press("Space");
+  await page.clock.setSystemTime(Date.now() + 8 * 86_400_000);
+  await offline.press("Space");
+  await expect(warning).toHaveCount(0, { timeout: 30_000 });
+  await expect(page.getByRole("button", { name: /^Garden \(private notes\)/ })).toBeVisible();
 });

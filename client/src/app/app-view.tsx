@@ -38,7 +38,7 @@ import { useNarrow } from "../ui/media.ts";
 import { Notices } from "../ui/notices.tsx";
 import { useMaybeObservable, useObservable } from "../ui/observable.ts";
 import { showTheme, themeOf, themeSetting } from "../ui/theme.ts";
-import { audienceWith } from "../runtime/api/audiences.ts";
+import { audienceWith, isOnDevice } from "../runtime/api/audiences.ts";
 import type { Space } from "../runtime/api/space.ts";
 
 const Onboarding = later(async () => (await import("./onboarding.tsx")).Onboarding);
@@ -118,12 +118,20 @@ export function AppView({ app, invite, shared }: AppViewProps) {
   // A conversation is a space of its own, but it is displayed inside its parent space.
   const open = place.kind === "start" ? undefined : app.space(place.space);
   const space = open?.within === undefined ? open : app.space(open.within);
+  const isGone = useIsGone(app, open);
+  const isMissing = space === undefined || isGone;
+  const [wasGone, setWasGone] = useState(isGone);
+  if (isGone !== wasGone) {
+    setWasGone(isGone);
+    // An open dialog would otherwise act on the space that is shown next.
+    if (isGone) setOverlay(undefined);
+  }
   useEffect(() => {
-    if (isLab || isOnboarding || home === undefined || space !== undefined) return;
+    if (isLab || isOnboarding || home === undefined || !isMissing) return;
     // The route may name a conversation that has not loaded yet.
     if (!isStart && !isWhole) return;
     navigate(pathOf({ kind: "space", space: home, list: undefined }), { replace: true });
-  }, [isLab, isOnboarding, home, space, isStart, isWhole, navigate]);
+  }, [isLab, isOnboarding, home, isMissing, isStart, isWhole, navigate]);
   useRestoreFocus(overlay === undefined);
   const enter = useCallback(
     (tag: SpaceTag) => go({ kind: "space", space: tag, list: undefined }),
@@ -223,6 +231,11 @@ function useSide(): readonly [Side | undefined, AppNavigation["setSide"]] {
     return () => removeEventListener("hashchange", follow);
   }, [isSheet]);
   return [side, setSide];
+}
+
+/** Whether a space was deleted or left. `App.space` still returns it until the departure is sent. */
+function useIsGone(app: App, space: Space | undefined): boolean {
+  return useMaybeObservable(useMemo(() => space && isOnDevice(app, space), [app, space])) === false;
 }
 
 /** In a guest space, which shares one note with outsiders, redirects every route to that note. */
