@@ -2,7 +2,9 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import * as Y from "yjs";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import { isOnDevice } from "@skein/client/runtime/api/audiences.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
+import { leave } from "@skein/client/runtime/keys/key-change.ts";
 import {
   another,
   eventually,
@@ -84,6 +86,19 @@ it("keeps private notes as a separate space after their workspace is deleted, un
   await ben.tab.app.leave(notes);
   await settle();
   expect(tabs.flatMap(names)).toEqual([]);
+}, 120_000);
+
+it("tells views that a deleted space is gone as soon as it leaves the list of spaces", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await writePrivately(ben, "Plums");
+  const { app } = ben.tab;
+  const isHere = isOnDevice(app, ben.space);
+  const reports: { isHere: boolean; isOpen: boolean }[] = [];
+  isHere.subscribe(() =>
+    reports.push({ isHere: isHere.get(), isOpen: app.space(ben.space.tag) !== undefined }),
+  );
+  await deleteForAll(ana, ben);
+  expect(reports.find((report) => !report.isHere)).toEqual({ isHere: false, isOpen: true });
 }, 120_000);
 
 it.each(["first", "further"])(
@@ -211,9 +226,55 @@ it("a message left unsent when the user left the space on another device is sent
   expect(phone.space.isLeftElsewhere.get()).toBe(false);
 }, 120_000);
 
-it("a rejoined space reports private notes that only this device kept, until they are deleted", async () => {
+it.each(["first", "further"])(
+  "%s private notes that a device kept count as unsent, and sync again once the user rejoins",
+  async (which) => {
+    const [ana, ben] = await talking(world, "Ana", "Ben");
+    const phone = await alsoOn(world, ben);
+    if (which === "further") await writePrivately(phone, "Synced");
+    await settle();
+    phone.browser.online.set(false);
+    const notes = spaceOf(phone.tab, await writePrivately(phone, "Quinces"));
+    await settle();
+    const unsentEdits = () => phone.space.outbox.get().filter(({ kind }) => kind === "note").length;
+    const written = unsentEdits();
+    await ben.tab.app.leave(ben.space.tag);
+    await settle();
+    phone.browser.online.set(true);
+    await settle();
+    expect([notes.isLeftElsewhere.get(), unsentEdits()]).toEqual([true, written]);
+    expect(phone.space.sync.get().waiting).toBeGreaterThanOrEqual(Math.max(1, written));
+    expect(await phone.tab.app.onlyMe(phone.space.tag)).toBe(notes.tag);
+
+    await joined(ben.tab, await inviteFrom(ana.space));
+    await settle();
+    expect(await exported(ben.tab)).toContain("Quinces");
+    await writePrivately({ ...ben, space: spaceOf(ben.tab, ana.space.tag) }, "Plums");
+    await settle();
+    expect(notes.notes.get()).toHaveLength(which === "first" ? 2 : 3);
+    expect(phone.space.outbox.get()).toEqual([]);
+    expect(phone.space.sync.get()).toMatchObject({ waiting: 0, isLeftElsewhere: false });
+  },
+  120_000,
+);
+
+it("private notes written on a device that was offline while the user left and rejoined reach the other device", async () => {
+  const { ana, ben, phone } = await withPhone();
+  await writePrivately(phone, "Quinces");
+  await ben.tab.app.leave(ben.space.tag);
+  await settle();
+  await joined(ben.tab, await inviteFrom(ana.space));
+  await settle();
+  phone.browser.online.set(true);
+  await settle();
+  expect(await exported(ben.tab)).toContain("Quinces");
+  expect(phone.space.sync.get().isLeftElsewhere).toBe(false);
+}, 120_000);
+
+it("a rejoined space reports kept private notes until they are deleted, if an older version ended the membership in them", async () => {
   const { ana, ben, phone, leaveAndReconnect } = await withPhone();
   const notes = await writePrivately(phone, "Quinces");
+  await leave(spaceOf(ben.tab, notes).core);
   await leaveAndReconnect();
   await joined(ben.tab, await inviteFrom(ana.space));
   await writePrivately({ ...ben, space: spaceOf(ben.tab, ana.space.tag) }, "Plums");

@@ -17,7 +17,7 @@ import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Fleeting } from "../../ui/fleeting.tsx";
 import { showNotice } from "../../ui/notices.tsx";
-import { useNow, useObservable } from "../../ui/observable.ts";
+import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
 import { useTitles } from "../common/titles.ts";
 import {
@@ -140,8 +140,20 @@ function FileReason({ stands, heading }: ReasonProps & { readonly stands: StallR
 function Reason({ heading }: ReasonProps) {
   const { app } = useAppNavigation();
   const space = useSpace();
-  const { network, mayOnlyRead } = useObservable(space.sync);
+  const { network, mayOnlyRead, isLeftElsewhere } = useObservable(space.sync);
+  const isLeft = useMaybeObservable(space.isLeftElsewhere);
   const nowMs = useNow(network.kind === "waiting" ? 500 : 60_000);
+  if (isLeft || isLeftElsewhere) {
+    return (
+      <p className="sync-line">
+        <span className="sync-words">
+          {t(
+            "This device has changes that had not synced. Export them before you delete this copy.",
+          )}
+        </span>
+      </p>
+    );
+  }
   return (
     <p className="sync-line">
       <span className="sync-words">

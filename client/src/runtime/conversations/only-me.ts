@@ -18,11 +18,15 @@ export async function onlyMe(held: SpaceDirectory<OpenSpace>, within: SpaceTag):
       await held.follow(records);
     const inner = held.all.get().filter((space) => space.within === within);
     await Promise.all(inner.map(({ core }) => core.ready));
+    // Notes that were left with their parent sync again if the user rejoins it.
+    const isUsable = (core: OpenSpace["core"]): boolean =>
+      !core.record.get().isLeftElsewhere ||
+      (record.get().isLeftElsewhere === true && !core.hasLeft);
     const [known] = inner
       .filter(
         ({ core }) => kindOf(core) === "private notes" && core.mayWrite && !core.record.get().left,
       )
-      .filter(({ core }) => !core.record.get().isLeftElsewhere)
+      .filter(({ core }) => isUsable(core))
       .map(({ tag }) => tag)
       .sort();
     const more = { within, relays: record.get().relays };

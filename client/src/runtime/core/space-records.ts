@@ -105,6 +105,8 @@ export interface SpaceRecord extends Stay {
   >;
   /** The user left on another device, but this one has unsent changes (left-elsewhere.ts). */
   readonly isLeftElsewhere?: boolean | undefined;
+  /** Then, in a space without other members: own entries after this seq reach no other device. */
+  readonly keptAfter?: number | undefined;
   /** The late erasures whose notes this device has supplied, and when first and last (supply-bodies.ts). */
   readonly suppliedFor?: { readonly ids: string; readonly sinceMs: number; readonly atMs: number };
   /** The ids of the `restore` steps that this device has carried out (fetch-bodies.ts). */

@@ -8,6 +8,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { clockKind, type Plain } from "@skein/shared/log/plain.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import { schedulerOf } from "../core/engine-device.ts";
+import { kindOf } from "../core/space-kind.ts";
 import { untilWritten } from "../core/until-written.ts";
 import { isUnshared, loadFamily, readDeparture, type Spaces } from "./departure-record.ts";
 import { followDeletion } from "./kept-notes.ts";
@@ -25,15 +26,24 @@ export async function keepIfUnsent(spaces: Spaces, tag: SpaceTag): Promise<boole
     await untilWritten(cores, writtenWithinMs, schedulerOf(core.device));
   const atRisk = await Promise.all(cores.map((each) => wouldLoseChanges(spaces, each)));
   if (!atRisk.includes(true)) return false;
-  const { isLeftElsewhere, left } = core.record.get();
-  if (isLeftElsewhere && left === undefined) return true;
+  await markKept(spaces, core);
+  // This includes private notes that the leaving device never had, and so did not list as left.
+  for (const [at, each] of cores.entries())
+    if (atRisk[at] && kindOf(each) === "private notes") await markKept(spaces, each);
+  return true;
+}
+
+async function markKept(spaces: Spaces, core: EngineCore): Promise<void> {
+  const keptAfter = isUnshared(core) ? accountedTo(spaces, core) : undefined;
+  const before = core.record.get();
+  if (before.isLeftElsewhere && before.left === undefined && before.keptAfter === keptAfter) return;
   await core.changeRecord((record) => ({
     ...record,
     isLeftElsewhere: true,
+    keptAfter,
     // Putting a space away waits until its changes are sent, which may never happen now.
     left: record.left === "putting away" ? undefined : record.left,
   }));
-  return true;
 }
 
 async function wouldLoseChanges(spaces: Spaces, core: EngineCore): Promise<boolean> {

@@ -24,6 +24,7 @@ import type { Cell } from "../../platform/observable.ts";
 import { openOwn } from "./own-entries.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { availableTo } from "../core/unsent-entries.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 import { translateMarkers } from "../../model/chat/markers.ts";
 
@@ -76,6 +77,7 @@ export class Outbox {
       this.#look.request();
     };
     let { storedTo } = core.sent.get();
+    let { keptAfter } = core.record.get();
     this.#cleanups = [
       core.head.subscribe(ask),
       core.sent.subscribe(() => {
@@ -83,6 +85,12 @@ export class Outbox {
         ({ storedTo } = core.sent.get());
         // A relay has lost these entries.
         if (storedTo < before) this.#oldTo = Math.max(this.#oldTo, before);
+        ask();
+      }),
+      core.record.subscribe(() => {
+        if (keptAfter === core.record.get().keptAfter) return;
+        ({ keptAfter } = core.record.get());
+        this.#oldTo = core.head.get();
         ask();
       }),
       core.onBackedUp.on(() => {
@@ -111,8 +119,7 @@ export class Outbox {
   }
 
   get #first(): number {
-    const { storedTo } = this.#core.sent.get();
-    return Math.max(storedTo + 1, this.#core.head.get() - itemsMax + 1);
+    return Math.max(availableTo(this.#core) + 1, this.#core.head.get() - itemsMax + 1);
   }
 
   /** Drops the entries that have been delivered. */
@@ -154,7 +161,11 @@ export class Outbox {
         for (let at = seq; at <= last; at++) this.#known.set(at, this.#unreadable(at));
         continue;
       }
-      if (opened.length === 0) return;
+      if (opened.length === 0) {
+        if (seq > this.#core.sent.get().storedTo) return;
+        // The relay has accepted the entry, and it has been pruned since.
+        this.#known.set(seq, undefined);
+      }
       for (const entry of opened) this.#known.set(entry.seq, this.#itemOf(entry, unhanded));
       device.troubles.storage("outbox", undefined);
     }

@@ -4,6 +4,7 @@ import { derived, type Observable, sameValue } from "../../platform/observable.t
 import type { EngineCore } from "../core/engine-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { isCutOff } from "../core/cut-off.ts";
+import { availableTo } from "../core/unsent-entries.ts";
 
 export function syncStateOf(
   core: EngineCore,
@@ -16,11 +17,11 @@ export function syncStateOf(
   );
   return derived(
     [status, core.head, core.sent, outbox, core.outgoing, ignored, core.record],
-    ({ network: ofDevice, spaces }, head, { storedTo }, { silent }, files, hasIgnoredChanges) => {
+    ({ network: ofDevice, spaces }, head, _sent, { silent }, files, hasIgnoredChanges) => {
       const space = spaces.get(core.tag);
       const network = space?.network ?? notYet(ofDevice);
       const sendsFiles = files.size > 0;
-      const unsent = Math.max(0, head - storedTo);
+      const unsent = Math.max(0, head - availableTo(core));
       const online = space?.presence.filter(({ presence }) => presence !== "offline") ?? [];
       return {
         network,

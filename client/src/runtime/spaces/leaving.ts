@@ -11,6 +11,7 @@ import { leave } from "../keys/key-change.ts";
 import { derived, nested, type Observable, until } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { EngineCore } from "../core/engine-core.ts";
+import { kindOf } from "../core/space-kind.ts";
 import { recordAfter } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { untilWritten } from "../core/until-written.ts";
@@ -106,7 +107,8 @@ async function sendRemaining(core: EngineCore, context: LeavingContext): Promise
       );
   // A read-only member announces the departure in a register, which the leader tab writes.
   if (isLeaving) await Promise.race([shutOut, until(core.record, () => core.mayWrite)]);
-  if (isLeaving && core.mayWrite) await leave(core);
+  // Private notes have nobody to tell, and nobody who could readmit the user if another device keeps them.
+  if (isLeaving && core.mayWrite && kindOf(core) !== "private notes") await leave(core);
   // The user may keep writing in another tab meanwhile.
   for (let isOver = false; !isOver && !context.isClosed();) {
     const head = core.head.get();
