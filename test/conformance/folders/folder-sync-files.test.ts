@@ -177,6 +177,8 @@ it("creates no note or folder for a file that is nested too deeply, and gives th
   write("Steps/Deep.md", nested(19));
   write("Quotes.md", `${">".repeat(38)} deep\n`);
   expect(await sync()).toEqual(["create note: Quotes.md", "create note: Steps/Deep.md"]);
+  write("Steps/Deep.md", nested(20));
+  expect(await sync()).toEqual([refusal]);
 });
 
 it("counts a file that iCloud has offloaded as present", async () => {

@@ -4,10 +4,6 @@
  */
 import type { Conflict } from "../../model/content/conflicts.ts";
 import { type Content, isSame } from "../../model/content/content.ts";
-import { documentOf } from "../../model/export/note-markdown.ts";
-import { nodesOf } from "../../model/export/space-file.ts";
-import { finishedNodes, headOf } from "../../model/import/foreign-text.ts";
-import { SkeinError } from "../../sdk/errors.ts";
 import {
   asRead,
   editedNote,
@@ -17,6 +13,7 @@ import {
 } from "../../sdk/note-text.ts";
 import { union } from "./bases.ts";
 import { type FolderLinks, foundIn } from "./links.ts";
+import { checkNesting } from "./nesting.ts";
 import type { Base, NoteRecord } from "./records.ts";
 import { changesOf, formKey, type SpellingChanges, withChanges } from "./shared-spelling.ts";
 import { type Spelling, spellingOf } from "./spelling.ts";
@@ -44,8 +41,7 @@ export function savedEdit(
   const given = base
     ? links.parse(saved.text, (key) => foundIn(saved.links, key), old.isSplit)
     : old.content;
-  if (!finishedNodes(documentOf(nodesOf(given)), headOf("", ""), { find: () => undefined }))
-    throw new SkeinError("invalid-input", "It is nested too deeply for a note.");
+  checkNesting(given);
   const markdown: Markdown = {
     print: (content) => links.print(content, record),
     roundTrip: (content) => links.roundTrip(content, record, from.links),
