@@ -36,7 +36,6 @@ import type { Revocations } from "../api/revocation.ts";
 import type { Network } from "../api/sync.ts";
 import type { Backup, BackupOptions } from "../api/transfer.ts";
 import type { WorkJournal } from "../api/work.ts";
-import { startConversation } from "../conversations/start-conversation.ts";
 import type { Device } from "../app-core/device.ts";
 import { type Platform, schedulerOf } from "../core/engine-device.ts";
 import { personalSpace } from "../core/space-directory.ts";
@@ -230,7 +229,8 @@ export class LiveApp extends EngineApp<LiveSpace> implements App {
     return (await import("../import/copy-space.ts")).copySpace(this, source, name);
   }
 
-  converse(within: SpaceTag, conversation: NewConversation): Promise<SpaceTag> {
+  async converse(within: SpaceTag, conversation: NewConversation): Promise<SpaceTag> {
+    const { startConversation } = await import("../conversations/start-conversation.ts");
     return startConversation(this.#services.held, this.#services.account, within, conversation);
   }
 
