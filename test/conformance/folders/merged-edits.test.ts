@@ -31,6 +31,8 @@ describe("edits that do not overlap", () => {
       ["花盆", "温室"],
     ],
     ["まずplanで苗床と鉢を選びます。", ["苗床", "畑"], ["鉢", "温室"]],
+    ["~~~\nlet a = 1;\nlet b = 2;\n~~~\n", ["let a = 1;\n", ""], ["let b = 2;\n", ""]],
+    ["* one\n* two\n\t+ in\n", ["* two\n", ""], ["+ in\n", "+ in\n\t+ more\n"]],
     ["It is very very dry.", ["is very", "is now"], ["very dry", "quite dry"]],
     ["It costs 20 euros.", ["costs", "costs about"], ["20", "35"]],
     ["* Kale\n* __Beet__\n", ["Kale\n", "Kale\n* Leek\n"], ["Beet", "Corn"]],

@@ -41,7 +41,7 @@ interface Region {
 export function mergeText(base: string, mine: string, theirs: string): TextMerge {
   const [lines, own, others] = [linesOf(base), linesOf(mine), linesOf(theirs)];
   const regions = regionsOf(lines, own, others, kindsOf(base, lines));
-  const hasMovedAway = movesIn(regions);
+  const settled = settledRegions(regions);
   const merged = { base: "", mine: "", whole: "" };
   const conflicts: Conflict[] = [];
   let next = 0;
@@ -49,7 +49,7 @@ export function mergeText(base: string, mine: string, theirs: string): TextMerge
     const unchanged = lines.slice(next, region.from).join("");
     const found: Conflict[] = [];
     const text = mergeWords(region, found);
-    const isDone = !hasMovedAway(region) && isSettled(region);
+    const isDone = settled.has(region);
     if (isDone) conflicts.push(...found);
     merged.base += unchanged + (isDone ? region.theirs : region.base).join("");
     merged.mine += unchanged + (isDone ? text : region.mine.join(""));
@@ -112,7 +112,7 @@ function mergeWords(region: Region, conflicts: Conflict[]): string {
   const { base, mine, theirs } = region;
   if (isSame(base, mine) || isSame(mine, theirs)) return theirs.join("");
   if (isSame(base, theirs)) return mine.join("");
-  if ([base, mine, theirs].some(({ length }) => length === 0))
+  if (![base, mine, theirs].every(hasLines))
     return together(mine.map(comparable), theirs.map(comparable))
       .map(({ key }) => key)
       .join("");
@@ -125,6 +125,29 @@ function mergeWords(region: Region, conflicts: Conflict[]): string {
     mergeLine(asLine(base), asLine(mine), asLine(theirs), (each) => conflicts.push(each)),
   );
 }
+
+/**
+ * The regions that the text merge decides. That is all of them but the properties, unless the merge
+ * of blocks has work to do, for which it must see every line that was added or removed.
+ */
+function settledRegions(regions: readonly Region[]): ReadonlySet<Region> {
+  const hasMovedAway = movesIn(regions);
+  const isSafe = (region: Region): boolean => !hasMovedAway(region) && isRightByWords(region);
+  const needsBlocks = (region: Region, at: number): boolean => {
+    const { kinds, from, to, base, mine, theirs } = region;
+    if (kinds.has("properties")) return false;
+    if (!isSame(base, mine) && !isSame(base, theirs)) return !isSafe(region);
+    const hasNeighbour = regions[at - 1]?.to === from || regions[at + 1]?.from === to;
+    const mayChangeColumns = kinds.has("table head") && [base, mine, theirs].every(hasLines);
+    return mayChangeColumns || (hasNeighbour && hasMovedAway(region));
+  };
+  const isClean = !regions.some(needsBlocks);
+  return new Set(
+    regions.filter((region) => (isClean && !region.kinds.has("properties")) || isSafe(region)),
+  );
+}
+
+const hasLines = (lines: Lines): boolean => lines.length > 0;
 
 /** Returns a test of whether a side has taken one of a region's lines to another region. */
 function movesIn(regions: readonly Region[]): (region: Region) => boolean {
@@ -140,7 +163,7 @@ function movesIn(regions: readonly Region[]): (region: Region) => boolean {
   return (region) => tests.some((test) => test(region));
 }
 
-type LineKind = "text" | "code" | "table" | "properties";
+type LineKind = "text" | "code" | "table head" | "table" | "properties";
 
 function kindsOf(text: string, lines: Lines): LineKind[] {
   const head = text.slice(0, text.length - parseFrontMatter(text).body.length);
@@ -155,18 +178,20 @@ function kindsOf(text: string, lines: Lines): LineKind[] {
     const below = lines[at + 1] ?? "";
     const startsTable = below.includes("|") && below.includes("-") && !/[^\s>|:-]/u.test(below);
     isTable = startsTable || (isTable && line.includes("|"));
+    if (startsTable) return "table head";
     return isTable ? "table" : "text";
   });
 }
 
 /** Whether the merge by words is right for a region, whatever has changed around it. */
-function isSettled(region: Region): boolean {
+function isRightByWords(region: Region): boolean {
   const { kinds, base, mine, theirs } = region;
+  const isTable = kinds.has("table head") || kinds.has("table");
   if (isSame(base, theirs)) return true;
   // A table's row depends on the columns of the others.
-  if (isSame(base, mine)) return theirs.length === base.length && !kinds.has("table");
-  if ([base, mine, theirs].some(({ length }) => length === 0)) return false;
-  if (kinds.has("table") || kinds.has("properties")) return changesSeparateValues(region);
+  if (isSame(base, mine)) return theirs.length === base.length && !isTable;
+  if (![base, mine, theirs].every(hasLines)) return false;
+  if (isTable || kinds.has("properties")) return changesSeparateValues(region);
   return isNewText(region) || changesOnlyWords(region);
 }
 
@@ -210,10 +235,10 @@ const touches = (hunk: Hunk, others: readonly Hunk[]): boolean =>
 /** Whether no side has added or removed lines at a place that the other side changed. */
 function changesOnlyWords(region: Region): boolean {
   const [own = [], others = []] = wordChangesOf(region);
-  const hasLines = ({ text }: WordChange): boolean => text.includes("\n") && text.trim() !== "";
+  const spansLines = ({ text }: WordChange): boolean => text.includes("\n") && text.trim() !== "";
   return (
-    !own.some((change) => hasLines(change) && touches(change, others)) &&
-    !others.some((change) => hasLines(change) && touches(change, own))
+    !own.some((change) => spansLines(change) && touches(change, others)) &&
+    !others.some((change) => spansLines(change) && touches(change, own))
   );
 }
 
