@@ -133,6 +133,15 @@ describe("a block that nobody edited", () => {
     expect([note.written(base).text, note.written().text]).toEqual(Array(2).fill(`${htmlTable}\n`));
   });
 
+  it("keeps its bytes when a member deletes the rule above it", () => {
+    const note = new SharedNote();
+    const table = '<table>\n<tr>\n<td style="color: red">beet</td>\n</tr>\n</table>\n';
+    const base = note.save(`Beds\n===\n\n***\n\n${table}`);
+    note.content = note.content.toSpliced(1, 1);
+    const wanted = `Beds\n===\n\n${table}`;
+    expect([note.written(base).text, note.written().text]).toEqual([wanted, wanted]);
+  });
+
   it("keeps its bytes when another block has a script that is not passed on", () => {
     const note = new SharedNote();
     note.save(`* __Kale__\n\n<mark onclick="steal()">hi</mark>\n\n${htmlTable}\n`);

@@ -51,12 +51,18 @@ export function alignLines(from: readonly string[], to: readonly string[]): Alig
   const places = [...align(left, right)];
   // Pair horizontal rules and code fences that have different blank lines around them.
   for (const hunk of hunksOf(left.map(comparable), right.map(comparable))) {
-    const [here, there] = [rulesIn(left, hunk.from, hunk.to), rulesIn(right, hunk.at, hunk.until)];
+    let [here, there] = [rulesIn(left, hunk.from, hunk.to), rulesIn(right, hunk.at, hunk.until)];
+    // The head of a table that was typed as HTML has no counterpart.
+    if (here.length !== there.length)
+      [here, there] = [here.filter((at) => isRule(from, at)), there.filter((at) => isRule(to, at))];
     if (here.length === there.length)
       for (const [index, at] of here.entries()) places[at] = there[index];
   }
   return places;
 }
+
+const isRule = (lines: readonly string[], at: number): boolean =>
+  !lines[at - 1] && /^([-*_])(?: *\1){2,} *$/u.test(lines[at] ?? "");
 
 function rulesIn(keys: readonly string[], from: number, to: number): number[] {
   return keys.slice(from, to).flatMap((key, at) => (key === " " ? [from + at] : []));

@@ -23,6 +23,7 @@ export function lostLines(
   const before = countsIn(base);
   const after = countsIn([merged, ...known.map(({ lost }) => lost)].join("\n"));
   const counts = sides.map(countsIn);
+  const inMerged = new Set(merged.split("\n"));
   return sides.flatMap((side, index) => {
     const isLost = (word: string): boolean => {
       const [old = 0, own = 0, other = 0, now = 0] = [
@@ -33,10 +34,11 @@ export function lostLines(
       ].map((each) => each?.get(word));
       return own > old && now < own - Math.max(0, old - other);
     };
-    const inMerged = new Set(merged.split("\n"));
-    return newLines(base, side)
-      .filter((line) => !inMerged.has(line) && wordsIn(line).some(isLost))
-      .map((lost) => ({ kept: mostLike(lost, newLines(side, merged)), lost }));
+    const lines = newLines(base, side).filter(
+      (line) => !inMerged.has(line) && wordsIn(line).some(isLost),
+    );
+    const replacements = lines.length > 0 ? newLines(side, merged) : [];
+    return lines.map((lost) => ({ kept: mostLike(lost, replacements), lost }));
   });
 }
 
