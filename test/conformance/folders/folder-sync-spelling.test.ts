@@ -287,13 +287,13 @@ it("does not rewrite a wiki link that matches several notes of the same name", a
 it("merges two folders' edits to one wiki link, and keeps the links and bullets around them", async () => {
   const files = {
     "Garden/Beds.md": "beds",
-    "A.md": "* [[Beds#Spring|the old plan]]\n* Sow in May\n* [[Garden/Beds|Beds]]\n",
+    "A.md": "* See [[Beds#Spring|the old plan]]\n* Sow in May\n* [[Garden/Beds|Beds]]\n",
   };
   const { a, b, both } = await twoFolders(files);
   a.write("A.md", files["A.md"].replace("Spring", "Autumn"));
   b.write("A.md", files["A.md"].replace("old", "new").replace("May", "June"));
   await both();
-  const wanted = "* [[Beds#Autumn|the new plan]]\n* Sow in June\n* [[Garden/Beds|Beds]]\n";
+  const wanted = "* See [[Beds#Autumn|the new plan]]\n* Sow in June\n* [[Garden/Beds|Beds]]\n";
   expect([a.read("A.md"), b.read("A.md")]).toEqual([wanted, wanted]);
 });
 
