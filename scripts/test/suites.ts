@@ -34,7 +34,7 @@ const quickRealTimeTests: readonly string[] = globSync(
     "limits-table",
     "link",
     "real-work-guard",
-    "relay-{abuse,admission,app-origins,limits,metrics,new-spaces,restored,sweeping,whispers}",
+    "relay-{abuse,admission,app-origins,limits,metrics,new-spaces,sweeping,whispers}",
     "replica",
     "toy-suite",
     "two-leaders",

@@ -6,10 +6,13 @@ import { root } from "../workspace.ts";
 const hasText = (path: string, pattern: RegExp): boolean =>
   pattern.test(readFileSync(join(root, path), "utf8"));
 
+const virtualSetUp =
+  /new AppWorld\(|ArchiveWorld\.inMemory\(|DeviceWorld\.begin\(|beginWithSnapshots\(|onVirtualTime\(/;
+
 export const virtualTests: readonly string[] = globSync("test/conformance/*/*.test.ts", {
   cwd: root,
 })
-  .filter((path) => hasText(path, /new AppWorld\(|ArchiveWorld\.inMemory\(|onVirtualTime\(/))
+  .filter((path) => hasText(path, virtualSetUp))
   .filter((path) => !hasText(path, /@module-tag real-time/))
   .sort();
 

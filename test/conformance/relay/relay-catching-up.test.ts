@@ -271,26 +271,30 @@ describe("a relay whose cluster bus lost messages", () => {
     expect(world.bugs).toEqual([]);
   });
 
-  it("polls every space, even if the first is due again before the last was polled", async () => {
-    const clock = new MovableClock();
-    const [store, hub] = [new MemoryRelayStore(), new LosingHub()];
-    hub.state = "down";
-    const running = await startRelay({ store, env: clock.env, bus: hub.connect() });
-    const client = await RelayClient.connect(running.port);
-    await client.greet();
-    const spaces = [await TestSpace.found(), await TestSpace.found(), await TestSpace.found()];
-    for (const space of spaces) await client.enter(space);
-    const heads = vi.spyOn(store, "heads");
-    for (let turn = 0; turn < spaces.length; turn++) {
-      clock.advance(relayLimits.lookAloneMs);
-      expect(running.relay.lookAround(1)).toBe(1);
-    }
-    await client.close();
-    await running.close();
-    expect(heads.mock.calls.map(([tag]) => tag).sort()).toEqual(
-      spaces.map(({ tag }) => tag).sort(),
-    );
-  });
+  it(
+    "polls every space, even if the first is due again before the last was polled",
+    { tags: "real-time" },
+    async () => {
+      const clock = new MovableClock();
+      const [store, hub] = [new MemoryRelayStore(), new LosingHub()];
+      hub.state = "down";
+      const running = await startRelay({ store, env: clock.env, bus: hub.connect() });
+      const client = await RelayClient.connect(running.port);
+      await client.greet();
+      const spaces = [await TestSpace.found(), await TestSpace.found(), await TestSpace.found()];
+      for (const space of spaces) await client.enter(space);
+      const heads = vi.spyOn(store, "heads");
+      for (let turn = 0; turn < spaces.length; turn++) {
+        clock.advance(relayLimits.lookAloneMs);
+        expect(running.relay.lookAround(1)).toBe(1);
+      }
+      await client.close();
+      await running.close();
+      expect(heads.mock.calls.map(([tag]) => tag).sort()).toEqual(
+        spaces.map(({ tag }) => tag).sort(),
+      );
+    },
+  );
 
   it("retries soon after a failed poll", async () => {
     const { world, hub, store, left, right, ana, ben } = await fleet();

@@ -1,4 +1,8 @@
-/** Creating, confirming, loading and pruning by snapshots of a space with a forked log. */
+/**
+ * Creating, confirming, loading and pruning by snapshots of a space with a forked log.
+ *
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import type { Relay } from "../../../server/src/sync/relay.ts";
 import { MemoryRelayStore } from "../../../server/src/store/memory.ts";

@@ -1,6 +1,8 @@
 /**
  * An owner's prune command at a relay with a store: who may send it, when it runs, and who is
- * notified.
+ * notified. The SQLite store runs in a worker thread.
+ *
+ * @module-tag real-time
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
