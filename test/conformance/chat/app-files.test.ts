@@ -1,16 +1,14 @@
 /**
- * Attachments between whole apps, with only the browser mocked. This file imports components, which
- * only Vite can load.
- * @module-tag real-time
+ * Attachments between whole apps, with only the browser mocked.
+ *
+ * @module-tag slow
  */
-import { createHash } from "node:crypto";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { DeviceFileStore, type StoredFile } from "@skein/shared/device/file-store.ts";
 import { blobId } from "@skein/shared/id/id.ts";
 import { createFileDownloader } from "@skein/client/runtime/api/file-downloader.ts";
-import { ChosenFiles } from "@skein/client/features/files/chosen-files.ts";
 import { listPictures } from "@skein/client/features/files/list-pictures.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import { exportSpace, type ExportTarget } from "@skein/client/runtime/export/export-space.ts";
@@ -20,6 +18,7 @@ import { textQuery } from "@skein/client/model/search/text-query.ts";
 import { QuotaExceeded } from "@skein/server/store/store.ts";
 import { openGeneral, spaceOf, together } from "../../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+import { fileIn, hashOf, looked } from "../../support/attachments.ts";
 import { PeerHub } from "../../support/peer-hub.ts";
 
 const eventually = { timeout: 20_000, interval: 10 };
@@ -60,27 +59,6 @@ async function send(space: Space, channel: OpenChannel, text: string, files: Att
   const posted = await channel.post(text, undefined, files);
   if (posted.kind !== "posted") throw new Error(posted.kind);
   return channel.receipt(posted.message);
-}
-
-async function fileIn(channel: OpenChannel): Promise<AttachedFile> {
-  return vi.waitFor(() => {
-    const file = channel.messages.get().at(-1)?.files[0];
-    if (file === undefined) throw new Error("no file has come");
-    return file;
-  }, eventually);
-}
-
-const hashOf = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex");
-
-/** The hash of the bytes that a user gets by opening the file. */
-async function looked(space: Space, { object }: AttachedFile): Promise<string> {
-  const files = await space.files();
-  const place = files.place(object);
-  files.fetch(object);
-  await vi.waitFor(() => expect(place.get().kind).toBe("here"), eventually);
-  const opened = await files.open(object, "");
-  if (opened === undefined) throw new Error("it cannot be opened");
-  return hashOf(new Uint8Array(await opened.arrayBuffer()));
 }
 
 it("an attachment downloads when opened, and its message counts as sent once it is uploaded", async () => {
@@ -321,37 +299,6 @@ it("frees the storage of old unfinished downloads and unsent attachments", async
   for (const id of gone.flatMap(({ object }) => object.chunks)) {
     expect(await shelf.piece(id)).toBeUndefined();
   }
-});
-
-it("an attachment stays in the draft until it is sent, even if the tab closes", async () => {
-  const { ana, anas, bens, tag } = await pair();
-  const before = spaceOf(anas, tag);
-  const { general } = before.core.documents;
-  const texts = ["letter.txt", "list.txt"].map((name) => new File([`My ${name}`], name));
-  new ChosenFiles(await before.files(), general).add(texts, 1e6);
-  const drafted = async (space: Space) =>
-    (await (await space.files()).draft(general)).map(({ name }) => name);
-  const isKept = async () => expect(await drafted(before)).toEqual(["letter.txt", "list.txt"]);
-  await vi.waitFor(isKept, eventually);
-  anas.die();
-
-  const after = spaceOf(await ana.tab(), tag);
-  const back = new ChosenFiles(await after.files(), general);
-  await back.bringBack();
-  const [letter, list] = back.all.get();
-  if (letter?.state.kind !== "ready" || list?.state.kind !== "ready") throw new Error("not back");
-  const { object } = list.state.file;
-  back.remove(list.id);
-  const files = await after.files();
-  await vi.waitFor(async () => expect(await files.open(object, "")).toBeUndefined(), eventually);
-  expect(await drafted(after)).toEqual(["letter.txt"]);
-  const mine = await openGeneral(after);
-  await mine.post("", undefined, await back.say());
-  await vi.waitFor(async () => expect(await drafted(after)).toEqual([]), eventually);
-  const there = spaceOf(bens, tag);
-  expect(await looked(there, await fileIn(await openGeneral(there)))).toBe(
-    hashOf(Buffer.from("My letter.txt")),
-  );
 });
 
 it("an attachment is sent only if it is fully stored, and cannot be discarded while sending", async () => {

@@ -1,13 +1,6 @@
-/**
- * Chat in a follower tab, and during a change of leader. This file imports components, which only
- * Vite can load.
- * @module-tag real-time
- */
+/** Chat in a follower tab, and during a change of leader. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { ChosenFiles } from "@skein/client/features/files/chosen-files.ts";
-import { saveFile } from "@skein/client/features/files/save-file.ts";
 import {
-  another,
   eventually,
   type Talker,
   talking,
@@ -15,61 +8,17 @@ import {
   untilKept,
   wordsAlone,
 } from "../../support/app-people.ts";
-import { AppWorld, type RelayHost } from "../../support/app-world.ts";
+import { AppWorld } from "../../support/app-world.ts";
+import { sentFile } from "../../support/attachments.ts";
+import { follower } from "../../support/follower-tab.ts";
 import { alsoOn } from "../../support/second-device.ts";
 
 let world: AppWorld;
-let relay: RelayHost;
 beforeEach(() => {
   world = new AppWorld();
-  relay = world.relay();
+  world.relay();
 });
 afterEach(() => world.end());
-
-async function follower(leading: Talker): Promise<Talker> {
-  const talker = await another(leading);
-  await vi.waitFor(
-    () => expect(talker.space.sync.get().network.kind).toBe("connected"),
-    eventually,
-  );
-  return talker;
-}
-
-async function sentFile({ space, channel }: Talker) {
-  const files = await space.files();
-  const object = await files.keep(new Blob(["Plums"]), () => {}, new AbortController().signal);
-  const file = { name: "list.txt", object, preview: undefined };
-  await files.say([file]);
-  await channel.post("", undefined, [file]);
-  await vi.waitFor(() => expect(space.core.outgoing.get().size).toBe(0), eventually);
-  return file;
-}
-
-it("a draft has the same files in all tabs, and is gone from all once it is sent", async () => {
-  const [first] = await talking(world, "Ana");
-  const second = await follower(first);
-  const { id } = first.channel;
-  const here = new ChosenFiles(await first.space.files(), id);
-  const there = new ChosenFiles(await second.space.files(), id);
-  (await second.space.files()).onDraft.on(() => void there.bringBack());
-  const namesThere = () => there.all.get().map(({ name }) => name);
-  first.channel.changeDraft({ text: "Here is the contract" });
-  here.add([new File(["Signed"], "contract.txt")], 1e6);
-  await vi.waitFor(() => expect(namesThere()).toEqual(["contract.txt"]), eventually);
-  first.tab.active.set(false);
-  second.tab.active.set(false);
-  await vi.waitFor(() => {
-    second.tab.active.set(!second.tab.active.get());
-    expect(second.channel.draft.get().text).toBe("Here is the contract");
-  }, eventually);
-  second.tab.active.set(true);
-
-  const sending = first.channel.post("Here is the contract", undefined, await here.say());
-  first.channel.changeDraft({ text: "" });
-  await sending;
-  await vi.waitFor(() => expect(namesThere()).toEqual([]), eventually);
-  await vi.waitFor(() => expect(second.channel.draft.get().text).toBe(""), eventually);
-});
 
 it("sent text is cleared from the composer of the tab that the user switched to", async () => {
   const [first] = await talking(world, "Ana");
@@ -80,22 +29,6 @@ it("sent text is cleared from the composer of the tab that the user switched to"
   await first.channel.post("Plums");
   first.channel.changeDraft({ text: "" });
   await vi.waitFor(() => expect(second.channel.draft.get().text).toBe(""), eventually);
-});
-
-it("a message that waits for an attachment does not include files chosen meanwhile", async () => {
-  const [first] = await talking(world, "Ana");
-  const chosen = new ChosenFiles(await first.space.files(), first.channel.id);
-  chosen.add([new File(["Signed"], "contract.txt")], 1e6);
-  const saying = chosen.say();
-  const object = await (
-    await first.space.files()
-  ).keep(new Blob(["Later"]), () => {}, new AbortController().signal);
-  const state = { kind: "ready", file: { name: "later.txt", object, preview: undefined } } as const;
-  chosen.all.set([
-    ...chosen.all.get(),
-    { id: 99, name: "later.txt", size: 5, picture: undefined, state },
-  ]);
-  expect((await saying)?.map(({ name }) => name)).toEqual(["contract.txt"]);
 });
 
 it("an inactive tab does not overwrite a draft typed in another", async () => {
@@ -130,29 +63,6 @@ it("a file evicted by one tab shows as not downloaded in all tabs", async () => 
   await vi.waitFor(() => expect(place.get().kind).toBe("here"), eventually);
   expect(await (await first.space.files()).free([object])).toHaveLength(1);
   await vi.waitFor(() => expect(place.get().kind).toBe("away"), eventually);
-});
-
-it("a download cancelled in one tab is not saved by another if the file still arrives", async () => {
-  const [ana, ben] = await talking(world, "Ana", "Ben");
-  const second = await follower(ana);
-  const file = await sentFile(ben);
-  relay.stop();
-  const [here, there] = [await ana.space.files(), await second.space.files()];
-  const opening = vi.spyOn(there, "open");
-  const left = vi.fn<() => void>();
-  there.onLeft.on(left);
-  saveFile(there, file);
-  const place = there.place(file.object);
-  await vi.waitFor(
-    () => expect(place.get()).toMatchObject({ transfer: { way: "in" } }),
-    eventually,
-  );
-  here.leave(file.object);
-  await vi.waitFor(() => expect(left).toHaveBeenCalled(), eventually);
-  relay.start();
-  here.fetch(file.object);
-  await vi.waitFor(() => expect(place.get().kind).toBe("here"), eventually);
-  expect(opening).not.toHaveBeenCalled();
 });
 
 it("a read mark takes effect even if the leader tab dies while handling it", async () => {
