@@ -96,10 +96,11 @@ test("a damaged, foreign, revoked, expired or used-up invite link shows an error
 test("an invite link is removed from the address bar before the app makes any request", async ({
   browser,
   relay,
+  sdk,
 }) => {
-  const ana = await arrive(browser, relay, "Ana");
-  await ana.tab.createSpace("Garden");
-  const link = await ana.tab.invite();
+  const ana = await (await sdk.open(relay, "Ana")).createSpace("Garden");
+  const link = await ana.invite();
+  await ana.sync();
   const context = await browser.newContext();
   // The URL must already be clean at every request from the app's code.
   const page = await context.newPage();

@@ -85,8 +85,9 @@ test("voting, saving and forwarding work offline", async ({ browser, relay }) =>
 test("a link to an old reply opens it, both from a message and in a new tab", async ({
   browser,
   relay,
+  sdk,
 }) => {
-  const { ana, ben } = await pairUp(browser, relay, { permissions });
+  const { ana, ben, link: invite } = await pairUp(browser, relay, { permissions });
   const [a, b] = [ana.tab, ben.tab];
   for (const tab of [a, b]) await tab.openChannel();
   await a.say("Where is the key?");
@@ -96,12 +97,11 @@ test("a link to an old reply opens it, both from a message and in a new tab", as
   await chooseFor(a.message("Under the pot"), "Copy link");
   await expect(a.page.getByText("Link copied.")).toBeVisible();
   const link = await clipboardOf(a);
+  await untilIdle(a, b);
+  const cleo = await (await sdk.open(relay, "Cleo")).join(invite);
   // More than a channel loads when it opens.
-  for (let day = 0; day < 60; day++) {
-    await a.composer.fill(`Rain on day ${day}`);
-    await a.page.keyboard.press("Enter");
-    await expect(a.composer).toHaveValue("");
-  }
+  for (let day = 0; day < 60; day++) await cleo.send("general", `Rain on day ${day}`);
+  for (const tab of [a, b]) await expect(tab.message("Rain on day 59")).toBeVisible();
   await a.composer.fill(`See ${link}.`);
   await a.composer.press("Enter");
   await untilIdle(a, b);

@@ -5,6 +5,7 @@
  */
 import { join } from "node:path";
 import { expect, type Page } from "@playwright/test";
+import { untilIdle } from "../support/idle.ts";
 import { faultsOf } from "./harness/accessibility.ts";
 import { openTab, type DeviceTab } from "./harness/device.ts";
 import { arrive, type Pair, pairUp } from "./harness/people.ts";
@@ -504,12 +505,15 @@ async function zoomedIn(tab: DeviceTab): Promise<void> {
   await expect(composer).toBeFocused();
 }
 
-test("a user can chat and write a note with only the keyboard", async ({ browser }) => {
+test("a user can chat and write a note with only the keyboard", async ({ browser, sdk }) => {
   test.slow();
-  const { ana, ben } = await pairUp(browser, relay);
-  await ben.tab.openChannel();
-  await ben.tab.say("first");
-  await ben.tab.say("second");
+  const ana = await arrive(browser, relay, "Ana");
+  await ana.tab.createSpace("Garden");
+  const ben = await (await sdk.open(relay, "Ben")).join(await ana.tab.invite());
+  await expect(ana.tab.members).toContainText("Ben");
+  await ben.send("general", "first");
+  await ben.waitFor(await ben.send("general", "second"), "delivered");
+  await untilIdle(ana.tab);
   const { page } = ana.tab;
   const { keyboard } = page;
   const region = () =>

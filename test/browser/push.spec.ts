@@ -2,11 +2,12 @@
  * Web Push from the sender's composer to the recipient's service worker. The push service runs on loopback, and the
  * browser's `PushManager` is replaced, so that it never subscribes with its vendor.
  */
-import { type Browser, type BrowserContextOptions, expect } from "@playwright/test";
+import { type Browser, expect } from "@playwright/test";
+import { untilIdle } from "../support/idle.ts";
 import { PushService } from "../support/push-service.ts";
 import { openTab } from "./harness/device.ts";
 import { fullBrowser } from "./harness/launch.ts";
-import { keepsApp, pairUp } from "./harness/people.ts";
+import { arrive, keepsApp, pairUp } from "./harness/people.ts";
 import { pushWorker, subscribeToPush, subscribingTo, untilPublished } from "./harness/push.ts";
 import { RelayProcess } from "./harness/relay-process.ts";
 import { test } from "./harness/test.ts";
@@ -17,17 +18,10 @@ import { chooseInMemberMenu } from "./harness/menus.ts";
 test.use({ launchOptions: fullBrowser() });
 test.skip(({ browserName }) => browserName !== "chromium", "pushes are delivered through CDP");
 
-async function setUp(
-  browser: Browser,
-  origin: string,
-  service: PushService,
-  ofBen: BrowserContextOptions = {},
-) {
-  const { ana, ben } = await pairUp(
-    browser,
-    { origin },
-    { ofBen: { ...ofBen, ...keepsApp, permissions: ["notifications"] } },
-  );
+const notifiable = { ...keepsApp, permissions: ["notifications"] };
+
+async function setUp(browser: Browser, origin: string, service: PushService) {
+  const { ana, ben } = await pairUp(browser, { origin }, { ofBen: notifiable });
   await subscribeToPush(ben.tab, service);
   return { ana: ana.tab, ben, ...(await pushWorker(ben.context, origin, service)) };
 }
@@ -178,21 +172,22 @@ test("the relay pushes to a connected but unresponsive device after the sender h
 
 test("two relays send only one push, and an open tab does not repeat the notification", async ({
   browser,
+  sdk,
 }) => {
   test.skip(!hasFleetPrograms() && !process.env["CI"], "needs postgres and redis-server");
   using service = await PushService.start();
   await using relays = await startTwoRelays({ SKEIN_PUSH_SERVICES: service.origin });
-  const { ana, ben, deliver, payload, shown } = await setUp(
-    browser,
-    relays.origin,
-    service,
-    atSecondRelay,
-  );
+  const ana = await (await sdk.open(relays, "Ana")).createSpace("Garden");
+  const ben = await arrive(browser, relays, "Ben", { ...atSecondRelay, ...notifiable });
+  await ben.tab.join(await ana.invite());
+  await expect(ben.tab.members).toContainText("Ana");
+  await untilIdle(ben.tab);
+  await subscribeToPush(ben.tab, service);
+  const { deliver, payload, shown } = await pushWorker(ben.context, relays.origin, service);
   await untilPublished(ben.tab, ana);
   await ben.tab.page.close();
-  await ana.openChannel();
   for (const [index, body] of ["One", "Two"].entries()) {
-    await ana.say(body);
+    await ana.send("general", body);
     await deliver(await payload(index));
     await expect.poll(shown).toEqual([{ title: "Ana in #general", body, silent: false }]);
   }

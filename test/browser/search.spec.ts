@@ -1,5 +1,6 @@
 import { expect } from "@playwright/test";
-import { keepsApp, pairUp } from "./harness/people.ts";
+import { untilIdle } from "../support/idle.ts";
+import { arrive, keepsApp, pairUp } from "./harness/people.ts";
 import { RelayProcess } from "./harness/relay-process.ts";
 import { test } from "./harness/test.ts";
 
@@ -8,14 +9,16 @@ const unreadForMs = 1_500;
 
 test("search finds text in messages and notes offline, and opens each match", async ({
   browser,
+  sdk,
 }) => {
   const relay = await RelayProcess.start();
   try {
-    const { ana, ben } = await pairUp(browser, relay, { ofBen: keepsApp });
-    const [{ tab: a }, { tab: b }] = [ana, ben];
-    await a.openChannel();
-    await a.composer.fill("The **plums** are ripe");
-    await a.composer.press("Enter");
+    const ana = await (await sdk.open(relay, "Ana")).createSpace("Garden");
+    const { tab: b } = await arrive(browser, relay, "Ben", keepsApp);
+    await b.join(await ana.invite());
+    await expect(b.members).toContainText("Ana");
+    await untilIdle(b);
+    await ana.send("general", "The **plums** are ripe");
     await b.openChannel();
     await expect(b.message("The plums are ripe")).toBeVisible();
     await b.keptForOffline();

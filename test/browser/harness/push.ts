@@ -1,8 +1,9 @@
 /** Web Push through a service on loopback. `PushManager` is replaced, so the browser never contacts its vendor. */
 import { type BrowserContext, expect } from "@playwright/test";
+import type { FullSpace } from "@skein/client/sdk/index.ts";
 import type { PushOffer, WebPushSubscription } from "@skein/shared/protocol/push.ts";
 import type { PushService } from "../../support/push-service.ts";
-import type { DeviceTab } from "./device.ts";
+import { DeviceTab } from "./device.ts";
 
 /** A script for a page or the service worker. */
 export const subscribingTo = (subscription: WebPushSubscription) => `
@@ -15,10 +16,11 @@ export const subscribingTo = (subscription: WebPushSubscription) => `
   });`;
 
 /** Registers go out in order: when Ana sees Ben's second new name, she has what he published before. */
-export async function untilPublished(ben: DeviceTab, ana: DeviceTab) {
+export async function untilPublished(ben: DeviceTab, ana: DeviceTab | FullSpace) {
   for (const name of ["Benjamin", "Benny"]) {
     await ben.rename(name);
-    await expect(ana.members).toContainText(name);
+    if (ana instanceof DeviceTab) await expect(ana.members).toContainText(name);
+    else await expect.poll(() => ana.members()).toContainEqual(expect.objectContaining({ name }));
   }
 }
 

@@ -1,15 +1,17 @@
 /**
- * Extends Playwright's `test` to close all pages after each test, and to share a relay between
- * tests.
+ * Extends Playwright's `test` to close all pages and SDK devices after each test, and to share a
+ * relay between tests.
  */
 import { test as base } from "@playwright/test";
 import { giveEachItsFirefox } from "./firefox.ts";
 import { waitWhileInert } from "./inert.ts";
 import { RelayProcess } from "./relay-process.ts";
+import { SdkDevices } from "./sdk-devices.ts";
 import { stallSockets } from "./stalls.ts";
 
 interface OfTest {
   readonly closing: void;
+  readonly sdk: SdkDevices;
 }
 
 interface OfWorker {
@@ -40,6 +42,11 @@ export const test = base.extend<OfTest, OfWorker>({
     },
     { auto: true },
   ],
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads from it what a fixture needs.
+  sdk: async ({}, provide) => {
+    await using devices = new SdkDevices();
+    await provide(devices);
+  },
   relay: [
     // oxlint-disable-next-line no-empty-pattern -- Playwright reads from it what a fixture needs.
     async ({}, use) => {
