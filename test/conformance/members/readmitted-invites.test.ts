@@ -1,4 +1,5 @@
-/** Invite links of a member who was removed and readmitted. */
+/** The access and invite links of a member who was removed and readmitted. */
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { OwnRegisterStore } from "@skein/shared/device/own-register-store.ts";
 import {
@@ -36,6 +37,19 @@ const revocations = (viewer: Person, author: Person): boolean[] =>
   viewer.space.core.membership
     .get()
     .invites.flatMap(({ by, revoked }) => (by === author.space.core.me ? revoked : []));
+
+it("a readmitted member's running app regains access within an hour, without a restart or a retry", async () => {
+  const [ana, { space }] = await talking(world, "Ana", "Ben");
+  await ana.space.removeMember(space.core.me);
+  await vi.waitUntil(() => space.isRemoved.get(), eventually);
+  await sleep(60_000);
+  await ana.space.setRole(space.core.me, "editor");
+  await sleep(60_000);
+  expect(space.isRemoved.get()).toBe(true);
+  world.aheadMs += 3_600_000;
+  await sleep(60_000);
+  expect([space.isRemoved.get(), space.sync.get().network.kind]).toEqual([false, "connected"]);
+}, 600_000);
 
 it.each(["editor", "reader"] as const)(
   "a readmitted member's invite link admits a new %s, even after the owner who had removed that member posts again",

@@ -9,6 +9,7 @@ import { limits } from "@skein/shared/protocol/limits.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import type { Network } from "../api/sync.ts";
 import { hashOf, isTooFarAhead, shownKeys } from "../core/key-record.ts";
+import { kindOf } from "../core/space-kind.ts";
 import { deriveNextKeys } from "../devices/personal-keys.ts";
 import { hasOutdatedKeys } from "./outdated-keys.ts";
 import { encryptKeyRequest } from "./key-requests.ts";
@@ -17,6 +18,8 @@ import { backoffMs } from "../../platform/scheduler.ts";
 
 const firstKeyRequestMs = 1_000;
 const removedKeyRequestsMax = 3;
+/** A removal can be undone or turn out to be void, and a program may never be restarted. */
+const removedPauseMs = 3_600_000;
 /** The most key rotations that a recovering device derives before a relay first admits it. */
 const recoveryStepsMax = 1_000;
 const showRefusalAfterMs = 5_000;
@@ -29,6 +32,8 @@ export class RelayReentry {
   #isRefusalHidden = false;
   pleas = 0;
   #reenterAtMs = never;
+  /** When a removed member's device may make its few requests again. */
+  #resumeAtMs = never;
   /** The keys that were presented when the relay refused. */
   #refused = "";
   #isOutdated = false;
@@ -54,6 +59,11 @@ export class RelayReentry {
           : backoffMs({ first: firstKeyRequestMs, max: keyRequestMsMax }, this.pleas));
       this.#options.onDue();
     }
+    if (!this.#isPaused) this.#resumeAtMs = never;
+    else if (this.#resumeAtMs === never) {
+      this.#resumeAtMs = this.#now + removedPauseMs;
+      this.#options.onDue();
+    }
     if (network.kind === "connected") this.#outSinceMs = never;
     else if (this.#isLockedOut) this.#outSinceMs = Math.min(this.#outSinceMs, this.#now);
     this.#isRefusalHidden = this.#isLockedOut && this.#now < this.#showRefusalAtMs;
@@ -71,7 +81,8 @@ export class RelayReentry {
   }
 
   wakeAtMs(): number {
-    return Math.min(this.#reenterAtMs, this.#isRefusalHidden ? this.#showRefusalAtMs : never);
+    const showAtMs = this.#isRefusalHidden ? this.#showRefusalAtMs : never;
+    return Math.min(this.#reenterAtMs, this.#resumeAtMs, showAtMs);
   }
 
   /** @param taking resolves once the key rotations received so far are processed. */
@@ -80,6 +91,11 @@ export class RelayReentry {
     if (isDue) this.#reenterAtMs = never;
     if (this.#isRefusalHidden && this.#now >= this.#showRefusalAtMs) {
       this.#isRefusalHidden = false;
+      this.#options.onChanged();
+    }
+    if (this.#now >= this.#resumeAtMs) {
+      this.#resumeAtMs = never;
+      this.pleas = 0;
       this.#options.onChanged();
     }
     if (isDue) await this.#reenter(taking);
@@ -97,7 +113,14 @@ export class RelayReentry {
     return `${hashOf(core.device.suite, certificates.at(-1))} ${seeds.role}`;
   }
 
-  /** A removed device makes a few requests, in case it was readmitted, and then stops. */
+  /** Whether a device that was removed from a workspace has used up its requests. */
+  get #isPaused(): boolean {
+    const { core } = this.#options;
+    const isSpent = this.#isLockedOut && this.pleas >= removedKeyRequestsMax;
+    return isSpent && !this.#mayRequestKeys && kindOf(core) === "workspace";
+  }
+
+  /** A removed device makes a few requests, in case it was readmitted, and then pauses. */
   get #mayRequestKeys(): boolean {
     const record = this.#options.core.record.get();
     if (isDeletedLocally(record)) return false;

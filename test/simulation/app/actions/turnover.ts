@@ -5,6 +5,7 @@ import { limits } from "@skein/shared/protocol/limits.ts";
 import type { Act } from "../model/history.ts";
 import type { Model, Person } from "../model/model.ts";
 import { hasRole } from "../model/rules.ts";
+import type { Simulation } from "../simulation.ts";
 import { type Feature, founder, Refused, skipUnless, Turn } from "../turn.ts";
 import { changeRole, rule } from "./members.ts";
 
@@ -54,8 +55,13 @@ async function readmit(turn: Turn): Promise<void> {
   model.rule(act, model.workspace, person, "editor");
   mayLoseGroups(model, person, act);
   await sim.sync();
-  // A removed device stops asking for keys until its user retries or reopens the app.
-  for (const { app } of devices) app.connectNow();
+  await retryAccess(sim, person);
+}
+
+/** A removed device asks for keys only hourly, unless its user retries or reopens the app. */
+async function retryAccess(sim: Simulation, person: Person): Promise<void> {
+  for (const device of sim.inUse)
+    if (device.person === person && device.isRunning) device.app.connectNow();
   await sim.sync();
 }
 
@@ -108,6 +114,8 @@ async function ruleConcurrently(turn: Turn): Promise<void> {
   // Owners wait 30 seconds before they replace keys from a void ruling.
   await sim.kernel.sleep(45_000);
   await sim.sync();
+  if (ours.target === other.person && theirs.role === undefined)
+    await retryAccess(sim, theirs.target);
 }
 
 /** Changes the keys as that many departures would. */
