@@ -155,6 +155,7 @@ async function syncSpaces(
     await sync.syncAll(flags.restore);
     const untilSent = async (): Promise<void> => {
       await remote.sync(deadline(flags));
+      if (sync.hasHeld) await sync.syncAll().then(() => remote.sync(deadline(flags)));
       await when(space.core.outgoing, ({ size }) => size === 0, deadline(flags).signal);
       await sync.syncSome([], []);
     };

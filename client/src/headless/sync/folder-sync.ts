@@ -149,7 +149,8 @@ export class FolderSync {
     const { space, records, disk, listing, git } = this.#context;
     const isSynced = (path: string | undefined): boolean =>
       path !== undefined && !listing.isIgnored(path);
-    const due = new Set([...notes].filter((id) => isSynced(records.get(id)?.path)));
+    const held = [...this.#text.held].filter((id) => !records.get(id)?.gone);
+    const due = new Set([...notes, ...held].filter((id) => isSynced(records.get(id)?.path)));
     let isSimple = disk.owner === this.#owner && !this.#isPaused && !git.hasMoved();
     let replaced = 0;
     for (const path of new Set([
@@ -184,6 +185,11 @@ export class FolderSync {
   /** Whether an edit is not yet known to have left this device. The next pass checks again. */
   get hasUnsent(): boolean {
     return this.#unsent.size > 0;
+  }
+
+  /** Whether a save waits for a connection. The next pass tries again. */
+  get hasHeld(): boolean {
+    return this.#text.held.size > 0;
   }
 
   /** Whether replaced files were set aside, for a pass after `savingMs` to check and delete. */

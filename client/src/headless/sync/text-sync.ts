@@ -20,6 +20,7 @@ import { attempt, batchesOf, commit, type Context } from "./context.ts";
 import { asideOf, savingMs, type TextFile } from "./disk.ts";
 import { checkDisplaced, readRival, recoverWrite, written } from "./displaced.ts";
 import { encodeLike, formOf, sampleOf } from "./encoding.ts";
+import { HeldSaves } from "./held-saves.ts";
 import { baseOfSave, needsCopy, withEarlier, withLaterLinks, withSave } from "./history.ts";
 import { FolderLinks, foundFile, foundIn, idOf } from "./links.ts";
 import { type MergedSave, mergedSave } from "./merged-save.ts";
@@ -47,6 +48,7 @@ type Finish = () => void | Promise<void>;
 
 export class TextSync {
   readonly #context: Context;
+  readonly #held: HeldSaves;
   #links: FolderLinks;
   #bring = createFileDownloader();
   /** Notes whose replaced file was set aside, and may still receive a save (displaced.ts). */
@@ -54,6 +56,7 @@ export class TextSync {
 
   constructor(context: Context) {
     this.#context = context;
+    this.#held = new HeldSaves(context);
     this.#links = new FolderLinks(context, new Map());
   }
 
@@ -105,6 +108,11 @@ export class TextSync {
       if (displaced?.length) this.#displaced.add(id);
   }
 
+  /** The notes whose saves wait for a connection. */
+  get held(): ReadonlySet<DocumentId> {
+    return this.#held.notes;
+  }
+
   get hasDisplaced(): boolean {
     return this.#displaced.size > 0;
   }
@@ -129,6 +137,7 @@ export class TextSync {
     this.#bring = createFileDownloader(context.patienceMs);
     for (const batch of batchesOf(ids, batchSize, context)) {
       const pushed: Pushed[] = [];
+      this.#held.startBatch(batch);
       for (const record of batch.flatMap((id) => records.get(id) ?? [])) {
         const result = await attempt(context, record.path, () => this.#push(record));
         if (result) pushed.push(result);
@@ -221,6 +230,8 @@ export class TextSync {
         records.update(id, { identity, stamp });
       return { id, file };
     }
+    if (record.base && text !== record.base.text && (await this.#held.holds(record)))
+      return undefined;
     const from = this.#baseOf(file, record);
     const form = from ? undefined : formOf(file.bytes);
     const { base, draft, merged } = await this.#draft(record, text, from, form);

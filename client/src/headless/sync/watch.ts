@@ -65,6 +65,7 @@ export async function watchFolder(
     core.onFilled.on(onNote),
     core.onMissed.on(rescan),
     space.tree.subscribe(rescan),
+    core.catchUp.isInSync.subscribe(() => sync.hasHeld && wake()),
     ...[space.sync, core.sent].map((state) => state.subscribe(() => sync.hasUnsent && wake())),
   ];
   void once(signal, "abort").then(wake);
