@@ -95,7 +95,8 @@ it("a poll counts multiple choices and offline votes, but no votes after it clos
   await ana.channel.edit(anas.key, withPollFooter(anas.text, mode));
   await ben.tab.app.setOffline(false);
   await untilIdle(ana.browser, ben.browser);
-  await ben.channel.react(bens.key, "1️⃣", false);
+  // The vote stays, so it can be withdrawn again.
+  for (let count = 0; count < 2; count++) await ben.channel.react(bens.key, "1️⃣", false);
   for (const emoji of ["3️⃣", "👍"]) await ben.channel.react(bens.key, emoji, true);
   await untilIdle(ana.browser, ben.browser);
 

@@ -271,7 +271,8 @@ export class ChannelWriter {
         : encodeAmendment({ kind: "unreact", message: stamp, emoji: each, observed });
     });
     if (given) operations.unshift(encodeAmendment({ kind: "react", message: stamp, emoji }));
-    await this.#append(stored, ...operations);
+    // A closed poll still counts a vote that was withdrawn late, and nothing is left to withdraw.
+    if (operations.length > 0) await this.#append(stored, ...operations);
   }
 
   amend(stored: StoredMessage, kind: "pin" | "unpin"): Promise<void> {
