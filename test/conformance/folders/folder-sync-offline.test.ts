@@ -73,4 +73,5 @@ it("a watched folder sends a save that it held while offline as soon as it recon
     stop.abort();
     await watching;
   }
+  expect(sync.hasHeld).toBe(false);
 }, 120_000);

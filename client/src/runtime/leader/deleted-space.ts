@@ -30,6 +30,7 @@ export async function deleteAtRelay(
   await spaces.whenConnected(space);
   const core = spaces.get(space)?.core;
   if (core === undefined || network.transport.session(space) === undefined) return false;
-  const { deleteSpaceAtRelay } = await import("../spaces/ending-at-relay.ts");
-  return deleteSpaceAtRelay(core, (request) => network.transport.request(space, request));
+  const loaded = await import("../spaces/ending-at-relay.ts").catch(() => undefined);
+  if (loaded === undefined) return false;
+  return loaded.deleteSpaceAtRelay(core, (request) => network.transport.request(space, request));
 }
