@@ -17,7 +17,7 @@ import { lastSeq } from "@skein/shared/log/entry.ts";
 import type { LogHead, StoredRegister, VerifiedRun } from "@skein/shared/log/store.ts";
 import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
 import { encodeFrame } from "@skein/shared/protocol/codec.ts";
-import { type Code, codeOfFault, codes } from "@skein/shared/protocol/codes.ts";
+import { type Code, codeOfFault, codes, inviteRevoked } from "@skein/shared/protocol/codes.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { keyReplyVersion } from "@skein/shared/protocol/key-reply.ts";
 import { rotationVersion } from "@skein/shared/protocol/rotation.ts";
@@ -589,6 +589,6 @@ const inviteRefusals: Readonly<
 > = {
   kept: undefined,
   taken: { code: codes.forbidden, detail: "the invite's code is in use" },
-  revoked: { code: codes.forbidden, detail: "the invite was revoked" },
+  revoked: { code: codes.forbidden, detail: inviteRevoked },
   full: { code: codes.quota, detail: "the space has reached its limit of invites" },
 };

@@ -69,3 +69,6 @@ export const returnAfter: Readonly<Record<Code, Return>> = {
 
 /** Clients recognise the hello limit by this detail of `tooFast`, so it must not be reworded. */
 export const helloLimitDetail = "too many hellos";
+
+/** The detail with which a relay refuses to store a revoked invite again. Devices compare it. */
+export const inviteRevoked = "the invite was revoked";

@@ -51,6 +51,27 @@ it("a readmitted member's running app regains access within an hour, without a r
   expect([space.isRemoved.get(), space.sync.get().network.kind]).toEqual([false, "connected"]);
 }, 600_000);
 
+it("stops offering a link that a void removal has deleted at the relay", async () => {
+  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  await ana.space.setRole(cleo.space.core.me, "owner");
+  await untilIdle(ana.browser, ben.browser, cleo.browser);
+  await ana.tab.app.setOffline(true);
+  await ana.space.setRole(cleo.space.core.me, "editor");
+  await cleo.space.removeMember(ben.space.core.me);
+  await sleep(10_000);
+  const links = ana.space.invites.get().flatMap(({ url }) => url ?? []);
+  await ana.tab.app.setOffline(false);
+  await sleep(120_000);
+
+  expect(ana.space.members.get()).toHaveLength(3);
+  const { app } = (await arrive(world, "Dan")).tab;
+  const admits = await Promise.all(
+    links.map(async (url) => (await app.readInvite(url)).kind === "invite"),
+  );
+  expect(admits).toContain(false);
+  expect(ana.space.invites.get().map(({ revoked }) => !revoked)).toEqual(admits);
+}, 600_000);
+
 it.each(["editor", "reader"] as const)(
   "a readmitted member's invite link admits a new %s, even after the owner who had removed that member posts again",
   async (role) => {

@@ -3,7 +3,9 @@
  * uploaded again, and keep their use counts. Links that a removed member may have kept are deleted
  * at the relay, both by the removing owner and by their creator.
  */
+import { fromHex } from "@skein/shared/bytes/bytes.ts";
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
+import { inviteRevoked } from "@skein/shared/protocol/codes.ts";
 import { inviteVersion } from "@skein/shared/protocol/relay-reports.ts";
 import { isSpent } from "@skein/shared/space/closing.ts";
 import { parseInviteLink } from "@skein/shared/space/invite-link.ts";
@@ -12,6 +14,7 @@ import { relayOrigin } from "../../transport/address.ts";
 import { bringAnteroom, expiryAtRelay, sealInvite, publishJoinRequestKeys } from "./invites.ts";
 import type { KeysAside } from "../core/keys-aside.ts";
 import type { EngineCore } from "../core/engine-core.ts";
+import { appendAndApply } from "../core/rulings.ts";
 import type { OwnLink } from "../core/space-records.ts";
 import { isUnexpired, overlookedInvites } from "@skein/shared/space/link-endings.ts";
 
@@ -39,9 +42,16 @@ export async function renewInvites(
     const offered = offerOf(core, link);
     const { spaceName: name = link.spaceName } = core.membership.get();
     const isCurrent = before === underKeys && (link.spaceName ?? name) === name;
-    if (token.kind === "refusal" || isCurrent || link.isWithdrawn === true) continue;
+    if (token.kind === "refusal" || isCurrent) continue;
     if (inviteSeed === undefined && !asks) continue;
     if (offered === undefined || isSpent(core.membership.get(), offered)) continue;
+    // A removal that deleted the link at the relay can turn out to be void. The link stays deleted.
+    const recordEnd = (): Promise<void> =>
+      appendAndApply(core, { kind: "revoke", publicKey: fromHex(invite) });
+    if (link.isWithdrawn === true) {
+      await recordEnd();
+      continue;
+    }
     const { env } = core.device;
     const { role, expiresMs, usesAllowed, usesMade } = offered;
     const { usedBefore = 0 } = link;
@@ -71,7 +81,10 @@ export async function renewInvites(
       keys,
       expiresMs: expiryAtRelay(env, expiresMs),
     });
-    if (answer.kind === "refused") continue;
+    if (answer.kind === "refused") {
+      if (answer.detail === inviteRevoked) await recordEnd();
+      continue;
+    }
     if (desk !== undefined) await publishJoinRequestKeys(core, offered.invite, desk);
     await updateLink(core, invite, { underKeys, spaceName, version: inviteVersion(preview) });
   }
