@@ -98,13 +98,17 @@ export class Turn {
 
   /**
    * For commands that need the relay. A device may still be reconnecting until it has synced, and
-   * reconnects when a membership change replaces the keys.
+   * reconnects when an owner learns of a membership change and replaces the keys.
    */
   get reachesRelay(): Verdict {
     if (!this.sim.isConnected(this.device)) return "no";
-    const { history, rulings, revocations } = this.model;
-    const known = history.knownTo(this.device);
-    const hasKeys = [...rulings, ...revocations.values()].every((act) => known.has(act));
+    const { history, rulings, workspace } = this.model;
+    const owners = this.sim.inUse.filter(
+      ({ person }) => hasRole(workspace, person, "owner") !== "no",
+    );
+    const hasKeys = [this.device, ...owners].every((device) =>
+      rulings.every((act) => history.knownTo(device).has(act)),
+    );
     return surelyIf(hasKeys && this.app.network.get().kind === "connected");
   }
 

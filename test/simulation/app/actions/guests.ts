@@ -64,9 +64,11 @@ async function visit({ sim, model, random }: Turn, link: Link): Promise<void> {
     throw new Refused(result.reason, sim.isConnected(device) ? isOpen : "no");
   }
   const act = turn.did(`opens ${link.guests.name}`);
-  // A revocation that crosses the join may leave the guest outside.
+  // A revocation, or a removal that ends links, may cross the join and leave the guest outside.
   const crosses = (): boolean =>
-    [...model.revocations.values()].some((each) => !each.sees.has(act) && !act.sees.has(each));
+    [...model.revocations.values(), ...model.endings].some(
+      (each) => !each.sees.has(act) && !act.sees.has(each),
+    );
   link.guests.roleOf(turn.person).write(act, link.role, () => (crosses() ? "maybe" : "yes"));
 }
 

@@ -87,7 +87,8 @@ function checkAudience(
     for (const person of sim.model.people.filter(
       (each) => named.has(each.id) !== people.has(each),
     )) {
-      if (awaited.includes(person.id) && !people.has(person)) {
+      const isAwaited = awaited.includes(person.id) || leftWhileAwaited(sim, audience, person);
+      if (isAwaited && !people.has(person)) {
         sim.excuse("an awaited member lacks a conversation's keys");
         continue;
       }
@@ -98,6 +99,15 @@ function checkAudience(
     }
   }
 }
+
+/** Only the member who added them is told. The conversation drops them after a grace period. */
+const leftWhileAwaited = (
+  { model, inUse }: Simulation,
+  { tag }: Audience,
+  person: Person,
+): boolean =>
+  hasRole(model.workspace, person, "reader") === "no" &&
+  inUse.some(({ app }) => app.space(tag)?.description.get().awaited.includes(person.id));
 
 function namedReaders(space: Space): MemberId[] {
   const { kind, others } = space.description.get();
