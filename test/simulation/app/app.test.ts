@@ -283,6 +283,20 @@ const pinned: Record<string, AppOptions> = {
     seed: 930000972,
     diskMsMax: 5,
   },
+  "takes a missing key from a new device whose introduction needs that key": {
+    ...withSteps(
+      ["goOffline", 8320, 3000],
+      ["revokeLink", 3411, 3],
+      ["recover", 2688, 3000],
+      ["crash", 4087, 100],
+      ["revokeDevice", 899, 100],
+      ["crash", 9727, 3],
+      ["moveNote", 846, 3000],
+      ["recoverFromWords", 3715, 100],
+    ),
+    seed: 930002303,
+    cryptoMsMax: 5,
+  },
 };
 
 it.each(Object.entries(pinned))("the app %s", async (_name, options) => {

@@ -411,8 +411,11 @@ export class LeaderPresence {
     if (isRevokedLog(core.membership.get(), whisper.from)) return "of no member";
     if (core.memberOf(whisper.from) === undefined) {
       const said = await this.#read(whisper);
-      const isPlea = typeof said === "object" && said.content.kind === "plea";
-      if (isPlea && this.#window.accept(whisper)) return said;
+      // A key that was asked for may be the one that decrypts its sender's introduction.
+      const isAllowed =
+        typeof said === "object" &&
+        (said.content.kind === "plea" || (said.content.kind === "keys" && !said.isForAll));
+      if (isAllowed && this.#window.accept(whisper)) return said;
       const strangers = this.#unknownSenders;
       strangers.delete(whisper.from);
       strangers.set(whisper.from, received);
