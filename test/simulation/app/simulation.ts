@@ -46,7 +46,6 @@ export class Simulation {
   readonly tally: Tally = emptyTally();
   /** Precedes the summary of each failure. */
   context = "";
-  readonly #rotationBytesMax: number | undefined;
   #profiles = 0;
   #tokens = 0;
 
@@ -59,8 +58,7 @@ export class Simulation {
     this.world.stallsMsMax = diskMsMax;
     this.world.relayTickMs = 1_000;
     this.relay = this.world.relay();
-    this.#rotationBytesMax = rotationBytesMax;
-    if (rotationBytesMax !== undefined) this.emptyRelay();
+    if (rotationBytesMax !== undefined) this.emptyRelay(rotationBytesMax);
     if (isLargeSpace === true) this.world.registers = { smallSpaceLogs: 2, renewMs: 1_000 };
     if (peers === true) this.world.peers = new PeerHub();
     if (snapshots === true) {
@@ -71,9 +69,9 @@ export class Simulation {
   }
 
   /** Restarts the relay without any data. */
-  emptyRelay(): void {
+  emptyRelay(rotationBytesMax?: number): void {
     this.relay.stop();
-    this.relay.store = new MemoryRelayStore(noBounds, this.#rotationBytesMax);
+    this.relay.store = new MemoryRelayStore(noBounds, rotationBytesMax);
     this.relay.start();
   }
 

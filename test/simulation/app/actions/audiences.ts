@@ -110,9 +110,12 @@ export const audiences: Feature = {
       );
       // Its guest links have to be revoked first.
       const isUnshared = surelyIf(model.links.every((link) => link.note !== note));
+      // Its files may have to be downloaded first.
+      const hasFiles = model.lines.some(({ file, note: of }) => file && note.lineage.includes(of));
+      const reachesFiles = surelyIf(!hasFiles || turn.sim.isConnected(turn.device));
       const id = await turn.attempt(
         sharing.move(to.tag).finally(() => sharing.close()),
-        all(mayChange(turn, note), turn.is("editor", to), isUnshared),
+        all(mayChange(turn, note), turn.is("editor", to), isUnshared, reachesFiles),
       );
       const act = turn.did(`moves ${note.title} from ${note.audience.name} to ${to.name}`);
       model.notes.push(new Note(note.title, to, id, act, note));

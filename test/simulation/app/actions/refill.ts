@@ -33,6 +33,7 @@ export async function outliveRelay(sim: Simulation, random: Prng): Promise<strin
   await sim.sync();
 
   sim.log("the relay loses its data");
+  // It has the default limit on rotations. A lowered one is smaller than one reply with 90 keys.
   sim.emptyRelay();
   await sim.sync();
   await sim.until("a member cannot connect to the refilled relay", () =>
