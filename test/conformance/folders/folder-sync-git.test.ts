@@ -92,6 +92,50 @@ it.for(["root", "reftable"] as const)(
   },
 );
 
+it.for(["stash -u", "stash push -u Draft.md", "reset --hard old"])(
+  "keeps the note of a file from this folder that git removed: %s",
+  async (line) => {
+    const { git, commit, sync, write, files, notes, at } = await repository();
+    const both = { "Draft.md": "My draft.\n", "List.md": list };
+    write("Draft.md", both["Draft.md"]);
+    await sync();
+    if (line.startsWith("reset")) commit();
+    expect(git(line)).toBe(0);
+    expect(await sync()).toEqual(["create file: Draft.md"]);
+    expect([files(), await notes()]).toEqual([both, both]);
+    fs.rmSync(at("Draft.md"));
+    expect(await sync()).toEqual(["trash note: Draft.md"]);
+  },
+);
+
+it("trashes the notes of files that a pulled commit, git rm or the user deleted around a pull", async () => {
+  const { git, commit, sync, write, at } = await repository("below the root");
+  const names = ["Deleted.md", "Pulled.md", "Removed.md"];
+  for (const name of names) write(name, name);
+  commit();
+  await sync();
+  git("checkout -b clone");
+  git("rm notes/Pulled.md");
+  commit();
+  git("checkout main");
+  fs.rmSync(at("Deleted.md"));
+  expect([git("pull --ff-only . clone"), git("rm notes/Removed.md")]).toEqual([0, 0]);
+  expect(await sync()).toEqual(names.map((name) => `trash note: ${name}`));
+});
+
+it("makes git ignore an existing directory of private notes, unless the user has edited its .gitignore", async () => {
+  const { git, sync, write } = await repository();
+  write("Skein private/Only me/Diary.md", "mine\n");
+  const stagesAnything = async () => {
+    await sync();
+    expect(git("add .")).toBe(0);
+    return git("diff --cached --quiet") !== 0;
+  };
+  expect(await stagesAnything()).toBe(false);
+  write("Skein private/.gitignore", "");
+  expect(await stagesAnything()).toBe(true);
+});
+
 it("applies a pulled commit's correction of arrived text if the commit builds on one that had it", async () => {
   const { git, commit, arrive, sync, write, read, space } = await repository("below the root");
   await arrive();
@@ -238,6 +282,24 @@ it("trashes no note when a submodule in the folder changes its branch or is not 
   expect(git("submodule deinit Shelf")).toBe(0);
   expect([await sync(), paths()]).toEqual([[], ["List.md"]]);
   expect(await space.readNote("Book")).toBe(list);
+});
+
+it("follows a submodule between a branch and a detached HEAD, unless the commit is older", async () => {
+  const { git, commit, sync } = await repository();
+  expect(git("clone . ../library")).toBe(0);
+  expect(git("-c protocol.file.allow=always submodule add ../library Shelf")).toBe(0);
+  commit();
+  await sync();
+  expect(git("submodule deinit -f Shelf")).toBe(0);
+  expect(git("-c protocol.file.allow=always submodule update --init")).toBe(0);
+  expect(await sync()).toEqual([]);
+  expect(git("-C Shelf checkout -b ahead")).toBe(0);
+  expect(git("-C Shelf commit --allow-empty -m ahead")).toBe(0);
+  expect(await sync()).toEqual([]);
+  git("-C Shelf checkout --detach main");
+  expect(await sync()).toEqual([
+    expect.stringContaining("Paused: in the submodule Shelf, git is on commit"),
+  ]);
 });
 
 it("pauses and says why when git is missing or refuses the repository", async () => {

@@ -388,7 +388,7 @@ it("waits for an editor that truncates the file or moves it aside", async () => 
 });
 
 it("refuses to sync a folder that holds the device's keys, and syncs private notes only with --private", async () => {
-  const { joined, sync, files, command, titles } = await withFiles({ "A.md": "a" });
+  const { joined, sync, files, read, command, titles } = await withFiles({ "A.md": "a" });
   const { app, space, life } = runtimeOf(joined);
   const own = app.space(await app.onlyMe(space.tag)) as typeof space;
   await spaceFacade(app, own, life).createNote("Diary", "mine");
@@ -401,5 +401,6 @@ it("refuses to sync a folder that holds the device's keys, and syncs private not
   const output = await (await command(["notes", "--once", "--private"])).output();
   expect(output).toMatch(/Skipped the notes of “.+”, which blocking hides/);
   expect(files()).toEqual({ "A.md": "a", "Skein private/Only me/Diary.md": "mine\n" });
+  expect(read("Skein private/.gitignore")).toMatch(/^\*$/mu);
   expect(await titles()).toEqual(["A"]);
 });

@@ -206,6 +206,7 @@ function removalError({ core, name }: LiveSpace, root: string): SkeinError {
 function directoryFor(root: string, tag: string, name: string, { dryRun }: SyncFlags): string {
   const parent = new Disk(new Disk(root).resolve(privateDirectory));
   if (!parent.exists && !dryRun) mkdirSync(parent.root);
+  if (!dryRun) new Disk(root).hidePrivateFromGit();
   const synced = [...parent.list().blocked];
   const own = synced.find((each) => new Disk(join(parent.root, each)).owner?.startsWith(`${tag} `));
   return within(

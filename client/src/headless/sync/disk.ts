@@ -29,6 +29,9 @@ export const savingMs = 1_500;
 const readAttemptsMax = 30;
 /** Holds private notes. It never syncs with the shared space, even if `.skein` in it is lost. */
 export const privateDirectory = "Skein private";
+const privateRules = `# Keeps private notes out of git. To commit them, delete the next line and keep this file.
+*
+`;
 const ownerPath = ".skein/owner";
 const statePath = ".skein/folder.json";
 
@@ -88,6 +91,17 @@ export class Disk {
       [ownerPath, owner],
     ] as const)
       this.#rename(await this.stage(Buffer.from(text), path), path);
+    this.flush();
+  }
+
+  /** Makes git ignore the private notes, if the folder has any. An existing `.gitignore` stays. */
+  hidePrivateFromGit(): void {
+    const path = `${privateDirectory}/.gitignore`;
+    const hasDirectory = statOf(join(this.root, privateDirectory))?.isDirectory();
+    if (!hasDirectory || statOf(join(this.root, path))) return;
+    const resolved = this.#prepare(path);
+    fs.writeFileSync(resolved, privateRules, { flag: "wx", flush: true });
+    this.#giveOwner(resolved);
     this.flush();
   }
 

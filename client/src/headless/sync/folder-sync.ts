@@ -62,6 +62,7 @@ export class FolderSync {
         `${disk.root} is synced with another space. To share its files with this one, delete its .skein folder.`,
       );
     }
+    if (!isDryRun) disk.hidePrivateFromGit();
     if (owner === this.#owner) await relocate(this.#context, this.#kv);
     await space.core.untilApplied(space.core.head.get());
     await space.catalog.untilCurrent();

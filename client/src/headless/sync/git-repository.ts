@@ -15,6 +15,8 @@ export interface Head {
   /** Undefined before the branch's first commit. */
   readonly commit: string | undefined;
   readonly operation: string | undefined;
+  /** The commit of the latest stash. */
+  readonly stash: string | undefined;
 }
 
 export interface ReflogEntry {
@@ -107,9 +109,9 @@ export class Repository {
   }
 
   head(): Head {
-    const [commit, picked, reverted] = this.#ask(
+    const [commit, picked, reverted, stash] = this.#ask(
       ["cat-file", "--batch-check=%(objectname)"],
-      "HEAD\nCHERRY_PICK_HEAD\nREVERT_HEAD\n",
+      "HEAD\nCHERRY_PICK_HEAD\nREVERT_HEAD\nrefs/stash\n",
     )
       .split("\n")
       .map((line) => (/^[\da-f]+$/u.test(line) ? line : undefined));
@@ -117,7 +119,7 @@ export class Repository {
     let operation: string | undefined = operationFiles.find(([name]) => this.#has(name))?.[1];
     if (reverted) operation ??= "revert";
     if (picked || this.#has("sequencer")) operation ??= "cherry-pick";
-    return { name: branch ? `ref: ${branch}` : (commit ?? ""), commit, operation };
+    return { name: branch ? `ref: ${branch}` : (commit ?? ""), commit, operation, stash };
   }
 
   /** The latest entries for `HEAD`, newest first. `HEAD` must have a commit. */
@@ -146,6 +148,21 @@ export class Repository {
   descendsFrom(ancestor: string, commit: string): boolean {
     const args = ["merge-base", "--is-ancestor", "--", ancestor, commit];
     return this.#run(args, [0, 1, 128]).status === 0;
+  }
+
+  isSubmodule(): boolean {
+    return this.#ask(["rev-parse", "--show-superproject-working-tree"]).trim() !== "";
+  }
+
+  /** The folder's files in a commit. Empty if there is no such commit. */
+  filesOf(commit: string): string[] {
+    return this.#paths(["ls-tree", "-r", commit]);
+  }
+
+  /** The folder's files that a commit of `HEAD` has deleted, except for the commits of `since`. */
+  deletedSince(since: string): string[] {
+    const options = ["--format=", "--diff-filter=D", "--no-renames", "--no-show-signature"];
+    return this.#paths(["-c", "log.follow=false", "log", ...options, `^${since}`, "HEAD"]);
   }
 
   /** The ids of a file's latest versions in the history of `HEAD`, newest first. */
@@ -182,6 +199,15 @@ export class Repository {
     if (readChars < list.length)
       throw new GitFailure("this version of git lists its files in an unknown format.");
     return { files, submodules: [...submodules] };
+  }
+
+  /** The paths that a command lists, relative to the folder. Git exits with 128 if it lacks a commit. */
+  #paths(command: readonly string[]): string[] {
+    const { output } = this.#run(
+      [...command, "-z", "--name-only", "--", this.prefix || "."],
+      [0, 128],
+    );
+    return output.split("\0").flatMap((path) => (path ? [path.slice(this.prefix.length)] : []));
   }
 
   #has(name: string): boolean {

@@ -25,6 +25,8 @@ const emptyIndex: Index = { files: new Map(), submodules: [] };
 export class GitGuard {
   readonly #root: string;
   #checked: string | undefined;
+  #synced: Checkout | undefined;
+  #isAdopting = false;
   #hasMoved = false;
   #cached: { readonly stamp: string; readonly index: Index } | undefined;
   /** The submodules in the folder that are checked out, by path. */
@@ -75,6 +77,31 @@ export class GitGuard {
   }
 
   /**
+   * Those of the missing files that git may have removed without a commit that deletes them, as a
+   * stash or a reset does. All of them if git cannot tell.
+   */
+  removedAmong(missing: readonly string[]): string[] {
+    let own = missing;
+    const removed: string[] = [];
+    for (const [directory, submodule] of this.#submodules) {
+      const prefix = `${directory}/`;
+      const inner = own.flatMap((path) =>
+        path.startsWith(prefix) ? [path.slice(prefix.length)] : [],
+      );
+      removed.push(...submodule.removedAmong(inner).map((path) => prefix + path));
+      own = own.filter((path) => !path.startsWith(prefix));
+    }
+    const repository = this.checkout && Repository.around(this.#root);
+    if (repository === undefined || own.length === 0) return removed;
+    try {
+      return [...removed, ...own.filter(this.#removal(repository))];
+    } catch (error) {
+      if (error instanceof GitFailure) return [...removed, ...own];
+      throw error;
+    }
+  }
+
+  /**
    * Makes a listing ignore the tracked files that git has left out: those outside a sparse
    * checkout, and those of a submodule that is not checked out. Call it after listing.
    */
@@ -97,6 +124,7 @@ export class GitGuard {
     for (let waitedMs = 0; repository?.isLocked && waitedMs < savingMs; waitedMs += settleMs)
       await pause(settleMs);
     this.#checked = repository?.stamp;
+    this.#synced = synced;
     const isLocked = repository?.isLocked === true;
     this.#hasMoved = this.hasRewritten = false;
     this.checkout = undefined;
@@ -135,21 +163,28 @@ export class GitGuard {
     if (isLocked) return `git is running, or has left ${join(directory, "index.lock")} behind.`;
     const reflog = head.commit === undefined ? [] : repository.reflog();
     this.hasRewritten = !hasOnlyCommitted(synced, head, reflog, reflogBytes);
-    if (synced && !adoptsBranch && !this.#continues(repository, synced, head))
+    this.#isAdopting = synced !== undefined && !this.#continues(repository, synced, head);
+    if (synced && this.#isAdopting && !adoptsBranch)
       return `git is on ${nameOf(head.name)}, and this folder is synced on ${nameOf(synced.head)}. Switch back, or pass --adopt-branch to sync this one.`;
     this.checkout = {
       head: head.name,
       logBytes: reflogBytes,
       commit: head.commit,
       logMark: markOf(reflog, 0),
+      stash: head.stash,
     };
     return undefined;
   }
 
   /** Whether git is on the synced branch, or on a detached commit that builds on the synced one. */
-  #continues(repository: Repository, synced: Checkout, { name }: Head): boolean {
+  #continues(repository: Repository, synced: Checkout, { name, commit }: Head): boolean {
     if (synced.head === name || synced.head === unknownHead) return true;
-    if (isBranch(synced.head) || isBranch(name)) return false;
+    if (isBranch(synced.head) && isBranch(name)) return false;
+    if (isBranch(synced.head) || isBranch(name)) {
+      // `git submodule update` detaches `HEAD`, and people check out a branch again to commit.
+      if (synced.commit === undefined || commit === undefined) return false;
+      return repository.isSubmodule() && repository.descendsFrom(synced.commit, commit);
+    }
     // An amended commit does not descend from the one that it replaces.
     return !this.hasRewritten || repository.descendsFrom(synced.head, name);
   }
@@ -173,6 +208,23 @@ export class GitGuard {
     if (this.checkout && positions.size > 0)
       this.checkout = { ...this.checkout, submodules: Object.fromEntries(positions) };
     return reasons;
+  }
+
+  #removal(repository: Repository): (path: string) => boolean {
+    const { stash } = repository.head();
+    // A stash of named paths leaves no entry in the reflog. Its third parent has the untracked files.
+    const isStashed = among(
+      stash === undefined || stash === this.#synced?.stash ? [] : repository.filesOf(`${stash}^3`),
+    );
+    if (!this.hasRewritten) return isStashed;
+    const since = this.#isAdopting ? undefined : this.#synced?.commit;
+    // Git does not remove a file that it still tracks, so the user has deleted that one.
+    const isDeleted = among([
+      ...this.#indexOf(repository).files.keys(),
+      ...repository.filesOf("HEAD"),
+      ...(since === undefined ? [] : repository.deletedSince(since)),
+    ]);
+    return (path) => isStashed(path) || !isDeleted(path);
   }
 
   #absence(): (path: string) => boolean {
@@ -236,6 +288,12 @@ function hasOnlyCommitted(
 function markOf(reflog: readonly ReflogEntry[], from: number): string {
   const entries = reflog.slice(from, from + markEntries).map(({ text }) => text);
   return createHash("sha256").update(entries.join("\n")).digest("base64");
+}
+
+/** On macOS, git stores names composed. */
+function among(paths: readonly string[]): (path: string) => boolean {
+  const all = new Set(paths);
+  return (path) => all.has(path) || all.has(path.normalize("NFC"));
 }
 
 const isBranch = (head: string): boolean => head.startsWith("ref: ");

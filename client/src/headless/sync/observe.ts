@@ -70,6 +70,9 @@ export async function observe(context: Context, restores: boolean): Promise<Obse
     if (found.has(id) && lastEdit && space.core.mayWrite && !(await trashings.follow(id, lastEdit)))
       trashedUnseen.add(id);
   }
+  const missing = records.flatMap(({ id, path, base, gone }) =>
+    base && !gone && !found.has(id) && !isLeftAlone(listing, path) ? [path] : [],
+  );
   const erased = space.deletedNotes.get();
   return {
     records,
@@ -82,6 +85,7 @@ export async function observe(context: Context, restores: boolean): Promise<Obse
     erased,
     undone,
     isByGit: context.git.hasRewritten,
+    removedByGit: new Set(context.git.removedAmong(missing)),
     restores: restores || !space.core.mayWrite,
   };
 }

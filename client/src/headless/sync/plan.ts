@@ -42,6 +42,8 @@ export interface Observed {
   readonly undone?: ReadonlySet<DocumentId>;
   /** Git may be what removed the missing files. */
   readonly isByGit: boolean;
+  /** The paths of missing files that git may have removed although no commit deletes them. */
+  readonly removedByGit?: ReadonlySet<string>;
   /** Write missing files again instead of trashing their notes. */
   readonly restores: boolean;
 }
@@ -134,8 +136,9 @@ export function plan(observed: Observed): Step[] {
 function decide(
   record: NoteRecord,
   file: string | undefined,
-  { notes, texts, edited, erased, undone, movedAway, trashedUnseen, restores, isByGit }: Observed,
+  observed: Observed,
 ): Exclude<Step["kind"], "create note"> | undefined {
+  const { notes, texts, edited, erased, undone, movedAway, trashedUnseen, restores } = observed;
   const { id, path, place, base, gone, unsent } = record;
   const note = notes.get(id);
   if (erased.has(id)) return file === undefined ? "forget" : "trash file";
@@ -154,8 +157,9 @@ function decide(
     return gone || isEdited ? "restore note" : "trash file";
   }
   if (file === undefined) {
-    const isUnseen = edited.has(id) || (isByGit && hasReceived(record));
-    return gone || !base || restores || isUnseen ? "pair" : "trash note";
+    const isUnseen = edited.has(id) || (observed.isByGit && hasReceived(record));
+    const isKept = restores || isUnseen || observed.removedByGit?.has(path);
+    return gone || !base || isKept ? "pair" : "trash note";
   }
   if (file !== path || gone) return "move note";
   return isSamePlace(place, note.place) ? undefined : "move file";

@@ -140,6 +140,8 @@ export interface Checkout {
   readonly commit?: string | undefined;
   /** A digest of the reflog's latest entries. */
   readonly logMark?: string | undefined;
+  /** The commit of the latest stash. */
+  readonly stash?: string | undefined;
   /** By their paths in the folder. */
   readonly submodules?: Readonly<Record<string, Checkout>> | undefined;
 }
