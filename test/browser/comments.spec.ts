@@ -17,7 +17,9 @@ test("comments are readable on a phone, including one longer than the screen", a
     .fill(`@Ben, look${"\nand so on".repeat(80)}`);
   await a.page.keyboard.press("Control+Enter");
   await expect(b.page).toHaveTitle(/^\(1\)/);
-  await b.page.getByRole("button", { name: "Note options" }).click();
+  const options = b.page.getByRole("button", { name: "Note options" });
+  await expect(options).toHaveAccessibleDescription("Comments (1 new)");
+  await options.click();
   await b.page.getByRole("menuitem", { name: "Comments (1 new)" }).click();
   await expect(b.page.getByRole("list", { name: "Open comments" })).toContainText("look");
   await expect(b.page).toHaveTitle(/^Welcome/);

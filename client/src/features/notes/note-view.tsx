@@ -1,5 +1,5 @@
 /** The page of one note: a header with sync status and present members, title and editor. */
-import { useCallback, useEffect, useMemo, useRef, useState } from "react";
+import { useCallback, useEffect, useId, useMemo, useRef, useState } from "react";
 import {
   BookOpen,
   ChevronLeft,
@@ -169,6 +169,9 @@ function NoteBar({ id, row, note }: NoteBarProps) {
     newComments === 0
       ? t("Comments")
       : t("Comments ({count, plural, one {# new} other {# new}})", { count: newComments });
+  // A phone has no comments button, so the menu's button shows that there are new comments.
+  const menuHasNews = phone && newComments > 0;
+  const newsId = useId();
   const showsAuthors = useObservable(authorsShownIn) === id;
   const isJustRead = useObservable(inReadingView).has(id);
   const showComments = () => setSide({ kind: "comments", note: id });
@@ -296,8 +299,17 @@ function NoteBar({ id, row, note }: NoteBarProps) {
           ...(mayWrite && !isGuest ? changes : []),
         ]}
       >
-        <BareButton className="icon-button" aria-label={t("Note options")}>
+        <BareButton
+          className={menuHasNews ? "icon-button has-news" : "icon-button"}
+          aria-label={t("Note options")}
+          aria-describedby={menuHasNews ? newsId : undefined}
+        >
           <MoreHorizontal aria-hidden />
+          {menuHasNews && (
+            <span id={newsId} hidden>
+              {commentWords}
+            </span>
+          )}
         </BareButton>
       </Menu>
     </header>
