@@ -19,10 +19,10 @@ export class SharedNote {
   spelling: Spelling = new Map();
   readonly conflicts: Conflict[] = [];
 
-  /** Merges a text that was edited from `base`, and returns the file's new base. */
-  save(text: string, base?: Base): Base {
+  /** Merges a text that was edited from `base` and saved over `latest`, and returns the file's new base. */
+  save(text: string, base?: Base, latest?: Base): Base {
     const saved = links.baseOf(text, new Map(), record.path, base);
-    const edit = mergedSave(links, { ...record, base }, saved, this, []);
+    const edit = mergedSave(links, { ...record, base }, saved, this, [], latest);
     const respelled = edit.respell(this.spelling);
     this.content = edit.content;
     this.spelling = withChanges(this.spelling, respelled.changes);

@@ -314,3 +314,12 @@ it("with editorReloads, saving a file can overwrite others' new text, unless the
   await sync({ editorReloads: true });
   await expectBoth(`${buffer}- [ ] Rake\n`);
 });
+
+it("applies a correction to a short note that arrived empty, and reports the replaced text", async () => {
+  const { sync, write, space, expectBoth } = await withNote("\n");
+  await space.updateNote("A", "The fee is 20 euros.\n\nSecond line.\n");
+  await sync();
+  write("A.md", "The fee is 30 euros.\n\nSecond line.\n");
+  expect(await sync()).toEqual(["keep conflicting text in a comment: A.md", "update note: A.md"]);
+  await expectBoth("The fee is 30 euros.\n\nSecond line.\n");
+});

@@ -123,6 +123,47 @@ describe("edits to the same words", () => {
   });
 });
 
+describe("a save whose base is guessed to be older than the file", () => {
+  const [fee, corrected] = ["The fee is 20 euros.", "The fee is 30 euros."];
+  function savedOver(old: string, arrived: string, saved: string) {
+    const note = new SharedNote();
+    const first = note.save(`${old}\n`);
+    const base = note.written();
+    note.save(`${arrived}\n`, first);
+    const { text } = note.written(note.save(`${saved}\n`, base, note.written(base)));
+    return { text: text.trimEnd(), lost: note.conflicts.map(({ lost }) => lost) };
+  }
+
+  it.each(["", "Th", "The fee is", "The fee is 2"])("corrects a line that began as %j", (old) => {
+    for (const rest of ["", "\n\nSecond line."]) {
+      const text = corrected + rest;
+      expect(savedOver(old, fee + rest, text)).toEqual({ text, lost: [fee] });
+    }
+  });
+
+  it.each([
+    ["", "费用是20元。\n\n请在周五之前交给会计。", "费用是30元。\n\n请在周五之前交给会计。"],
+    ["", `${fee}\n\nSecond line.`, `${fee}\n\nLast line.`],
+    ["", "Meet on Monday.", "Meet on Friday."],
+    ["The fee is 20", fee, corrected],
+    ["The fee is 20", fee, "The fee is 20 pounds."],
+    ["# Club", `# Club\n\n${fee}`, `# Club\n\n${corrected}`],
+  ])("corrects the text that turned %j into %j", (old, arrived, saved) => {
+    expect(savedOver(old, arrived, saved).text).toBe(saved);
+  });
+
+  it.each([
+    ["", `${fee}\n\nPay Ana.`, corrected, `${corrected}\n\nPay Ana.`],
+    ["", `${fee} Pay Ana.`, corrected, `${corrected} Pay Ana.`],
+    ["", "- Buy milk", "- Buy eggs", "- Buy eggs\n- Buy milk"],
+    ["", "Ask Ana.", "We meet at noon.", "We meet at noon.\n\nAsk Ana."],
+    ["- a", "- a\n- Call the vet", "- a\n- Call the bank", "- a\n- Call the bank\n- Call the vet"],
+    [fee, "The yearly fee is 20 euros.", corrected, "The yearly fee is 30 euros."],
+  ])("keeps the text that it lacks after %j became %j", (old, arrived, saved, merged) => {
+    expect(savedOver(old, arrived, saved).text).toBe(merged);
+  });
+});
+
 describe("a block that nobody edited", () => {
   const text = `This table gets a new color.\n\n${htmlTable}\n`;
 

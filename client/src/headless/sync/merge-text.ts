@@ -116,7 +116,7 @@ function mergeWords(region: Region, conflicts: Conflict[]): string {
     return together(mine.map(comparable), theirs.map(comparable))
       .map(({ key }) => key)
       .join("");
-  if (isNewText(region)) {
+  if (isNewText(region) || fillsBlankTwice(region)) {
     const isParagraph = region.isBlock && prefixOf(theirs[0] ?? "") === "";
     return [...mine, isParagraph ? "\n" : "", ...theirs].join("");
   }
@@ -208,6 +208,12 @@ function isNewText({ kinds, base, mine, theirs }: Region): boolean {
     words.size >= newTextWordsMin &&
     [base, mine].every((lines) => likeness(words, wordsIn(lines)) < rewordingLikenessMin)
   );
+}
+
+/** Whether both sides wrote on a blank line, and neither text contains the other. */
+function fillsBlankTwice({ base, mine, theirs }: Region): boolean {
+  const [old = "", own = "", other = ""] = [base, mine, theirs].map((each) => each.join("").trim());
+  return old === "" && !own.includes(other) && !other.includes(own);
 }
 
 /** One side's change of a region, by words. */

@@ -6,6 +6,7 @@
 import type { Conflict } from "../../model/content/conflicts.ts";
 import type { Content } from "../../model/content/content.ts";
 import { parseFrontMatter } from "../../model/import/front-matter.ts";
+import { correctionsIn } from "./corrected-lines.ts";
 import { type FolderLinks, foundIn, idOf } from "./links.ts";
 import { lostLines } from "./lost-words.ts";
 import { mergeText } from "./merge-text.ts";
@@ -22,12 +23,49 @@ export interface MergedSave extends SavedEdit {
   readonly hasPropertyConflict?: boolean;
 }
 
-/** @param record has the version that `saved` was edited from as its base. */
+interface Note {
+  readonly content: Content;
+  readonly spelling: Spelling;
+}
+
+/**
+ * @param record has the version that `saved` was edited from as its base.
+ * @param latest the version that the save replaced, if its editor may have had that one instead.
+ */
 export function mergedSave(
   links: FolderLinks,
   record: NoteRecord,
   saved: Base,
-  { content: note, spelling: shared }: { readonly content: Content; readonly spelling: Spelling },
+  note: Note,
+  memberNames: readonly string[],
+  latest?: Base,
+): MergedSave {
+  const { base, path } = record;
+  const isGuess = base && latest && base.text !== latest.text && !differInTargets(base, latest);
+  const corrections = isGuess && correctionsIn(base.text, saved.text, latest.text);
+  if (!corrections) return mergedWithBase(links, record, saved, note, memberNames);
+  const seen =
+    corrections.base === latest.text
+      ? latest
+      : links.baseOf(corrections.base, new Map([...latest.links, ...base.links]), path, {
+          ...base,
+          exact: new Set([...(latest.exact ?? []), ...(base.exact ?? [])]),
+        });
+  const edit = mergedWithBase(links, { ...record, base: seen }, saved, note, memberNames);
+  return {
+    ...edit,
+    text:
+      edit.text ??
+      new NextText(links, { ...record, base: saved }, edit.content, note.spelling).base.text,
+    conflicts: [...corrections.conflicts, ...edit.conflicts],
+  };
+}
+
+function mergedWithBase(
+  links: FolderLinks,
+  record: NoteRecord,
+  saved: Base,
+  { content: note, spelling: shared }: Note,
   memberNames: readonly string[],
 ): MergedSave {
   const { base, path } = record;

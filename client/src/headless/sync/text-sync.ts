@@ -294,6 +294,8 @@ export class TextSync {
     }
     const links = await this.#resolve({ ...record, base: withLaterLinks(base, record) }, text);
     let next = this.#links.baseOf(text, links, path, base);
+    // A text that git wrote is no correction of the one that it replaced.
+    const latest = context.git.hasRewritten ? undefined : record.base;
     let edit: MergedSave | undefined;
     const draft = await draftEdit(
       space,
@@ -305,7 +307,7 @@ export class TextSync {
           { content, spelling: spellingIn(doc) },
         ];
         edit = isBehind
-          ? mergedSave(this.#links, from, next, note, names)
+          ? mergedSave(this.#links, from, next, note, names, latest)
           : savedEdit(this.#links, from, next, content, names);
         return edit.content;
       },
