@@ -3,6 +3,7 @@
  * that nobody wrote. "Mine" wins, unless that would drop text that the other side only added.
  */
 import type { Hunk } from "./hunks.ts";
+import { changeOneValue } from "./values.ts";
 import { isInsideWord, type Word, wordHunks } from "./words.ts";
 
 /** The sentence as each side wrote it. */
@@ -44,10 +45,19 @@ export function withoutConflicts<T extends Token>(
     if (others.includes(loser))
       for (const change of partsOfRewrite(base, loser, own, others)) losers.add(change);
   };
+  // A side that has made the other's change too has written the whole value.
+  const shareValue = (change: Change<T>, other: Change<T>): boolean =>
+    changeOneValue(base, change, other) &&
+    !others.some((each) => includes(each, change)) &&
+    !own.some((each) => includes(each, other));
   for (const change of own) {
-    const rivals = others.filter((other) => collide(base, change, other));
+    const rivals = others.filter(
+      (other) => collide(base, change, other) || shareValue(change, other),
+    );
+    const onlyAdds = (other: Change<T>): boolean =>
+      !hasWords(other.removed) && !shareValue(change, other);
     const winner = rivals.find(
-      (other) => !includes(change, other) && (includes(other, change) || !hasWords(other.removed)),
+      (other) => !includes(change, other) && (includes(other, change) || onlyAdds(other)),
     );
     if (winner) decide(winner, change);
     else for (const rival of rivals) decide(change, rival);
