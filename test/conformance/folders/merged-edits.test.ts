@@ -66,12 +66,19 @@ describe("edits that do not overlap", () => {
   });
 });
 
+it("keeps a new child as a list item when the other side deletes its parent", () => {
+  const text = "- a\n  id:: 1\n\t- child\n- b\n";
+  const [added, deleted] = [text.replace("- b", "\t- ana child\n- b"), "- b\n"];
+  for (const { texts } of [editedApart(text, added, deleted), editedApart(text, deleted, added)])
+    expect(texts).toEqual(everywhere("- ana child\n- b\n"));
+});
+
 describe("edits to the same words", () => {
   it.each<readonly [string, Change, Change, string]>([
     ["The fee is 20 euros.", ["20", "30"], ["20", "35"], "The fee is 30 euros."],
     ["```js\nconst fee = 20;\n```\n", ["20", "30"], ["20", "35"], "const fee = 30;"],
     ["```\nreturn a;\n```\n", ["return a", "throw new Error"], ["a;", "b;"], "throw new Error;"],
-    ["|a|b|\n|-|-|\n|x|20|\n", ["20", "30"], ["20", "35"], "30"],
+    ["|a|b|\n|-|-|\n|x|20|\n", ["20", "30"], ["20", "35"], "|x|30|"],
     ["Ask Jo.", ["Jo", "Joe"], ["Jo", "Jon"], "Ask Joe."],
     ["今天是三十度。", ["三十", "四十"], ["三十", "三百"], "今天是四十度。"],
     ["费用是二十元。", ["二十", "三十"], ["二十", "二十五"], "费用是三十元。"],
@@ -112,6 +119,14 @@ describe("edits to the same words", () => {
     ["TBD\n", ["TBD", "We meet at noon."], ["TBD", "Ask Ana."], "Ask Ana.\n\nWe meet at noon.\n"],
   ])("keep the text that the other side added to %j", (text, inA, inB, merged) => {
     expect(apart(text, inA, inB).texts).toEqual(everywhere(merged));
+  });
+
+  it("quote the whole row of each table cell", () => {
+    const table = (count: number): string => `|a|b|\n|-|-|\n|kale|${count}|\n|leek|${count}|\n`;
+    expect(editedApart(table(1), table(3), table(5)).conflicts).toEqual([
+      { kept: "|kale|5|", lost: "|kale|3|" },
+      { kept: "|leek|5|", lost: "|leek|3|" },
+    ]);
   });
 
   it("are no conflict if the save has the other side's change too", () => {

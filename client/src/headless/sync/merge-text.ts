@@ -45,10 +45,10 @@ export function mergeText(base: string, mine: string, theirs: string): TextMerge
   const merged = { base: "", mine: "", whole: "" };
   const conflicts: Conflict[] = [];
   let next = 0;
-  for (const region of regions) {
+  for (const [at, region] of regions.entries()) {
     const unchanged = lines.slice(next, region.from).join("");
     const found: Conflict[] = [];
-    const text = mergeWords(region, found);
+    const text = withoutLostIndent(mergeWords(region, found), region, regions[at - 1]);
     const isDone = settled.has(region);
     if (isDone) conflicts.push(...found);
     merged.base += unchanged + (isDone ? region.theirs : region.base).join("");
@@ -124,6 +124,27 @@ function mergeWords(region: Region, conflicts: Conflict[]): string {
   return plainText(
     mergeLine(asLine(base), asLine(mine), asLine(theirs), (each) => conflicts.push(each)),
   );
+}
+
+/**
+ * Moves list items that one side added to the level of their parent, if the other side deleted it
+ * with the lines between. Without a parent, the indented items would be read as code.
+ */
+function withoutLostIndent(text: string, region: Region, above: Region | undefined): string {
+  const indentOf = (line: string): string => /^[\t ]*/u.exec(line)?.[0] ?? "";
+  const isItem = (line: string): boolean => /[^\s>]/u.test(prefixOf(line));
+  if (above?.to !== region.from || hasLines(region.base) || !isItem(text)) return text;
+  const isDeleted = (side: Lines, other: Lines): boolean =>
+    !hasLines(side) && isSame(other, above.base);
+  const isOrphan =
+    (isDeleted(above.mine, above.theirs) && !hasLines(region.mine)) ||
+    (isDeleted(above.theirs, above.mine) && !hasLines(region.theirs));
+  const [parent = "", indent] = [above.base.find(isItem), indentOf(text)];
+  if (!isOrphan || above.kinds.has("code") || !parent || indentOf(parent).length >= indent.length)
+    return text;
+  return linesOf(text)
+    .map((line) => (line.startsWith(indent) ? indentOf(parent) + line.slice(indent.length) : line))
+    .join("");
 }
 
 /**

@@ -11,6 +11,7 @@ import { type FolderLinks, foundIn, idOf } from "./links.ts";
 import { lostLines } from "./lost-words.ts";
 import { mergeText } from "./merge-text.ts";
 import { NextText } from "./next-text.ts";
+import { withWholeRows } from "./quoted-rows.ts";
 import type { Base, NoteRecord } from "./records.ts";
 import { type SavedEdit, savedEdit } from "./saved-text.ts";
 import { changesOf, type SpellingChanges, withChanges } from "./shared-spelling.ts";
@@ -107,7 +108,10 @@ function mergedWithBase(
     content,
     isFirstText: false,
     text: result.text,
-    conflicts: [...conflicts, ...lostLines(base.text, sides, result.text, conflicts)],
+    conflicts: [
+      ...withWholeRows(conflicts, base.text, sides),
+      ...lostLines(base.text, sides, result.text, conflicts),
+    ],
     hasPropertyConflict: propertyComments(result.text).some((line) =>
       sides.every((side) => !side.includes(line)),
     ),
