@@ -4,6 +4,7 @@
  * section 4.2). All devices learn of a removal at once and one such operation is enough, so each
  * waits a random time, during which another may write it.
  */
+import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
 import type { EngineCore } from "../core/engine-core.ts";
 import type { Timer } from "../../platform/scheduler.ts";
@@ -45,14 +46,15 @@ export class SeenEntriesReporter {
   }
 
   /**
-   * The applied positions that no operation covers yet. Empty for a member who may not write, whose
-   * claim would be ignored.
+   * The applied positions that no operation covers yet. Empty for a revoked device, or a member who
+   * may not write, whose claim would be ignored.
    */
   #unreported() {
     const membership = this.#core.membership.get();
     const me = membership.members.get(this.#core.me);
     const mayWrite = me !== undefined && me.role !== "reader" && !me.hasLeft;
-    return mayWrite ? unsaidSight(membership, this.#core.vector.get()) : [];
+    const isRevoked = isRevokedLog(membership, this.#core.replica);
+    return mayWrite && !isRevoked ? unsaidSight(membership, this.#core.vector.get()) : [];
   }
 }
 
