@@ -2,7 +2,9 @@ import { beforeEach, describe, expect, it } from "vitest";
 import { Keyring } from "../crypto/keyring.ts";
 import { nobleSuite } from "../crypto/noble-suite.ts";
 import type { EntrySealer } from "../crypto/seal.ts";
+import { openRegister } from "../crypto/sealed-register.ts";
 import { blobId, spaceTag } from "../id/id.ts";
+import { knownDocument } from "../log/known-document.ts";
 import { replicaIdOf } from "../log/replica-key.ts";
 import type { StoredRegister } from "../log/store.ts";
 import { OwnRegisterStore } from "./own-register-store.ts";
@@ -109,4 +111,24 @@ describe("a device restored from a backup that learns of a snapshot it published
       expect(desk.notice).toEqual({ ...noNotice, verdicts: [verdictOn(versions)] });
     },
   );
+});
+
+it("publishes a new reader's introduction again when its write key changes", async () => {
+  const suite = nobleSuite(random);
+  const pair = await suite.newSigningPair();
+  const space = spaceTag(new Uint8Array(16).fill(1));
+  const keyring = new Keyring(suite, space, bytes(1));
+  const replica = replicaIdOf(suite, pair.publicKey);
+  const desk = new OwnRegisterStore(env, { keyring, space, replica, ...pair });
+  const others = new Keyring(suite, space, bytes(1));
+  others.add(bytes(3));
+
+  keyring.use(keyring.add(bytes(2)));
+  const operations = [{ kind: 1, payload: bytes(0) }];
+  const document = knownDocument(suite, space, "membership");
+  desk.introduce({ document, lamport: 1, deps: [], operations });
+  expect(await openRegister(others, (await sealed(desk)).bytes)).toBe("unknown epoch");
+  keyring.use(keyring.add(bytes(3)));
+  expect(await openRegister(others, (await sealed(desk)).bytes)).toBeInstanceOf(Uint8Array);
+  expect(desk.wakeAtMs()).toBe(Infinity);
 });

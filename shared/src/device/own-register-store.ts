@@ -21,7 +21,7 @@ import { dominates, mergeVectors, type VersionVector } from "../clock/version-ve
 import type { EntrySealer } from "../crypto/seal.ts";
 import { openRegister, sealRegister } from "../crypto/sealed-register.ts";
 import type { Env } from "../env.ts";
-import type { DocumentId, ReplicaId } from "../id/id.ts";
+import type { DocumentId, EpochId, ReplicaId } from "../id/id.ts";
 import type { Plain } from "../log/plain.ts";
 import type { StoredRegister } from "../log/store.ts";
 import { type RegisterTopic, topicName, topicOfPart } from "./register-topics.ts";
@@ -72,6 +72,8 @@ interface RegisterState {
   givenAtMs: number;
   /** The next version is broadcast at once, whatever the routes and the pace. */
   isUrgent?: boolean;
+  /** The key that encrypts an introduction written since this store was created. */
+  sealedUnder?: EpochId;
 }
 
 /** A delivery clock or read mark, as it is now. */
@@ -359,17 +361,14 @@ export class OwnRegisterStore {
 
   /** Whether a changed value is waiting for its turn or being encrypted. */
   get isWriting(): boolean {
-    return (
-      this.#sealing ||
-      [...this.#states.values()].some(({ dirty, topic }) => dirty && !this.#isHeld(topic))
-    );
+    return this.#sealing || [...this.#states.values()].some((state) => this.#needsSealing(state));
   }
 
   wakeAtMs(): number {
     let wake = Number.POSITIVE_INFINITY;
     for (const state of this.#states.values()) {
       if (this.#isHeld(state.topic)) continue;
-      if (state.dirty) wake = Math.min(wake, state.sealedAtMs + everyMs);
+      if (this.#needsSealing(state)) wake = Math.min(wake, state.sealedAtMs + everyMs);
       if (state.heldBack !== undefined) wake = Math.min(wake, this.#sendAtMs(state, false));
     }
     return wake;
@@ -380,8 +379,7 @@ export class OwnRegisterStore {
     const now = this.#env.clock.now();
     if (this.#sealing) return [];
     const due = [...this.#states.values()].filter(
-      ({ topic, dirty, sealedAtMs }) =>
-        dirty && !this.#isHeld(topic) && now >= sealedAtMs + everyMs,
+      (state) => this.#needsSealing(state) && now >= state.sealedAtMs + everyMs,
     );
     if (due.length === 0) return [];
     this.#sealing = true;
@@ -489,6 +487,15 @@ export class OwnRegisterStore {
     return publishedRows(vector, kind === "clock", this.#formerLogs());
   }
 
+  /**
+   * A reader's introduction is its only proof of membership, and a key that it combined while
+   * catching up may be one that nobody else can derive. It therefore follows the write key.
+   */
+  #needsSealing({ topic, dirty, sealedUnder }: RegisterState): boolean {
+    const isOutdated = sealedUnder !== undefined && sealedUnder !== this.#sealer.keyring.current;
+    return (dirty || isOutdated) && !this.#isHeld(topic);
+  }
+
   async #seal(state: RegisterState, now: number): Promise<StoredRegister> {
     const whole = this.#isPrivate(state.topic) ? nothingRead : state.value;
     const value = isVector(whole) ? this.#published(state.topic, whole) : whole;
@@ -501,6 +508,7 @@ export class OwnRegisterStore {
     const plain = encodeValue(value);
     const name = await this.#sealer.keyring.registerName(topicName(state.topic));
     const nonce = this.#env.random.bytes(12);
+    if (state.topic.kind === "introduction") state.sealedUnder = this.#sealer.keyring.current;
     const register = await sealRegister(this.#sealer, { name, number: state.number, nonce, plain });
     this.#sealed.set(register, { desk: state, value });
     return register;
