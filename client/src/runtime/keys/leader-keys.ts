@@ -32,6 +32,7 @@ import {
   withdrawOwnInvites,
 } from "../invites/renewed-invites.ts";
 import { SignedEpochs } from "./signed-epochs.ts";
+import { appendAndApply } from "../core/rulings.ts";
 import { DepartedMembers } from "../members/departed-members.ts";
 import {
   type LeaderKeysOptions,
@@ -589,7 +590,10 @@ export class LeaderKeys {
     if (
       this.#closings.take() > 0 &&
       (overlooked.length === 0 || (await changeMember(core, undefined, true)))
-    )
-      await core.appendMembership(closing);
+    ) {
+      await appendAndApply(core, closing);
+      // No removal may have preceded this, so nothing else would delete the links at the relay.
+      await core.changeRecord((record) => ({ ...record, isToWithdraw: true }));
+    }
   }
 }
