@@ -38,7 +38,18 @@ export class LeaderBackfill implements LeaderService {
   constructor(options: LeaderBackfillOptions) {
     this.#options = options;
     // A fork can also install a snapshot.
-    this.#stop = options.core.onMissed.on(() => this.restart());
+    const { onMissed, record } = options.core;
+    let keyCount = record.get().contentKeys.length;
+    const stops = [
+      onMissed.on(() => this.restart()),
+      // The key archive can arrive after an attempt that needed it.
+      record.subscribe(() => {
+        const before = keyCount;
+        keyCount = record.get().contentKeys.length;
+        if (keyCount > before && this.#task.dueMs !== Infinity) this.restart();
+      }),
+    ];
+    this.#stop = () => stops.forEach((stop) => stop());
   }
 
   /** Messages may still arrive from the connected relay. */
