@@ -1,0 +1,70 @@
+/** Replaces the snapshots that hold erased messages or notes. Loaded once a space has any. */
+import { isMalformed } from "../../bytes/malformed.ts";
+import { dominates } from "../../clock/version-vector.ts";
+import { type DoneErasure, hasErasedPart, predatesErasure } from "./erasures.ts";
+import { erasedIn } from "./local-checkpoints.ts";
+import { decodeManifest, type Manifest, vectorOf } from "./manifest.ts";
+import type { StaleSnapshotsOptions } from "./stale-snapshots.ts";
+
+/** False if it has to run again. */
+export async function replaceErased(
+  options: StaleSnapshotsOptions,
+  erasures: readonly DoneErasure[],
+): Promise<boolean> {
+  if (!(await replaceOwn(options, erasures))) return false;
+  return !(await isEveryOfferStale(options)) || options.publish();
+}
+
+/** The new notice removes the old key from the relay. */
+async function replaceOwn(
+  options: StaleSnapshotsOptions,
+  erasures: readonly DoneErasure[],
+): Promise<boolean> {
+  const { desk, shelf, suite, space, host, checkpoints } = options;
+  const ifStale = (bytes: Uint8Array | undefined): Manifest | undefined => {
+    const manifest = bytes && decodeManifest(suite, space, bytes);
+    if (manifest === undefined || isMalformed(manifest)) return undefined;
+    const isStale = predatesErasure(manifest, erasures) || hasErasedPart(manifest, erasedIn(host));
+    return isStale ? manifest : undefined;
+  };
+  if (ifStale(await shelf.checkpoint())) {
+    const replayed = await checkpoints.replay(await checkpoints.base(), host.applied);
+    if (replayed === undefined) return false;
+  }
+  const held = options.isClosed() ? undefined : ifStale((await shelf.held())?.manifest);
+  if (held === undefined) return true;
+  if (desk.notice.published !== undefined) {
+    if (host.mayWrite) return options.publish();
+    // The relay may have pruned the entries that it covers, so a reader waits for a replacement.
+    if (!(await isCovered(options, held))) return false;
+    options.withdraw();
+  }
+  await shelf.hold(undefined);
+  await checkpoints.sweep();
+  return true;
+}
+
+/** Whether another device's confirmed, undisputed snapshot covers this device's. */
+async function isCovered(options: StaleSnapshotsOptions, own: Manifest): Promise<boolean> {
+  for (const offer of options.offers()) {
+    const isConfirmed = offer.witnesses.length > 0 || offer.isOwnWitness;
+    if (offer.author === options.self || !isConfirmed || offer.refusedBy.length > 0) continue;
+    const manifest = await options.source.manifest(offer);
+    if (manifest === undefined || manifest === "void") continue;
+    if (dominates(vectorOf(manifest), vectorOf(own))) return true;
+  }
+  return false;
+}
+
+/** Their publishers may stay away, so an owner publishes one without the erased notes. */
+async function isEveryOfferStale(options: StaleSnapshotsOptions): Promise<boolean> {
+  const { host, source } = options;
+  let isStale = false;
+  for (const offer of host.isOwner && erasedIn(host).size > 0 ? options.offers() : []) {
+    const manifest = await source.manifest(offer);
+    if (manifest === undefined || manifest === "void") continue;
+    isStale = hasErasedPart(manifest, erasedIn(host));
+    if (!isStale) break;
+  }
+  return isStale;
+}
