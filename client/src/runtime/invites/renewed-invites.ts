@@ -14,7 +14,6 @@ import { relayOrigin } from "../../transport/address.ts";
 import { bringAnteroom, expiryAtRelay, sealInvite, publishJoinRequestKeys } from "./invites.ts";
 import type { KeysAside } from "../core/keys-aside.ts";
 import type { EngineCore } from "../core/engine-core.ts";
-import { appendAndApply } from "../core/rulings.ts";
 import type { OwnLink } from "../core/space-records.ts";
 import { isUnexpired, overlookedInvites } from "@skein/shared/space/link-endings.ts";
 
@@ -46,8 +45,10 @@ export async function renewInvites(
     if (inviteSeed === undefined && !asks) continue;
     if (offered === undefined || isSpent(core.membership.get(), offered)) continue;
     // A removal that deleted the link at the relay can turn out to be void. The link stays deleted.
-    const recordEnd = (): Promise<void> =>
-      appendAndApply(core, { kind: "revoke", publicKey: fromHex(invite) });
+    const recordEnd = async (): Promise<void> => {
+      await core.appendMembership({ kind: "revoke", publicKey: fromHex(invite) });
+      await updateLink(core, invite, { underKeys, spaceName: name });
+    };
     if (link.isWithdrawn === true) {
       await recordEnd();
       continue;
@@ -103,7 +104,12 @@ export async function withdrawInvites(core: EngineCore, request: Ask): Promise<b
     (each) => isUnexpired(each, nowMs) && isSpent(membership, each),
   );
   // The older ones are usually gone already.
-  for (const { codeHash } of spent.toReversed()) {
+  return withdraw(spent.toReversed(), request);
+}
+
+/** Deletes these invites at the relay, in order. False if it must be retried. */
+export async function withdraw(invites: readonly Invite[], request: Ask): Promise<boolean> {
+  for (const { codeHash } of invites) {
     if ((await request({ type: "uninvite", codeHash })).kind === "refused") return false;
   }
   return true;

@@ -19,6 +19,7 @@ import type { Recipient } from "@skein/shared/space/rotation.ts";
 import { isSplit } from "@skein/shared/space/writing-key.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
+import type { Invite } from "@skein/shared/space/membership.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { Network } from "../api/sync.ts";
 import { changeMember, handBack, readEpochs } from "./key-change.ts";
@@ -27,12 +28,12 @@ import { keysAside } from "../core/keys-aside.ts";
 import { LackingKeys } from "./lacking-keys.ts";
 import {
   renewInvites,
+  withdraw,
   withdrawInvites,
   withdrawOverlooked,
   withdrawOwnInvites,
 } from "../invites/renewed-invites.ts";
 import { SignedEpochs } from "./signed-epochs.ts";
-import { appendAndApply } from "../core/rulings.ts";
 import { DepartedMembers } from "../members/departed-members.ts";
 import {
   type LeaderKeysOptions,
@@ -581,19 +582,20 @@ export class LeaderKeys {
     this.#closeAtMs = this.#now + changeAgainMs;
     const knowsAll = !hasStrangers() || this.#now >= this.#openSinceMs + unknownDevicesMs;
     if (!knowsAll || !this.#hasReadAll) return;
+    const isClosed = ({ invite }: Invite): boolean =>
+      closing.kind === "close" && closing.invites.includes(invite);
     // An older version may have put the current keys into an overlooked link before it was deleted.
-    const overlooked = overlookedInvites(membership.invites, this.#now).filter(
-      ({ invite }) => closing.kind === "close" && closing.invites.includes(invite),
-    );
+    const overlooked = overlookedInvites(membership.invites, this.#now).filter(isClosed);
     const areDeleted = overlooked.every(({ invite }) => this.#withdrawn.has(invite));
     if (overlooked.length > 0 && !(areDeleted && this.#knowsWhy(epochs))) return;
     if (
       this.#closings.take() > 0 &&
       (overlooked.length === 0 || (await changeMember(core, undefined, true)))
     ) {
-      await appendAndApply(core, closing);
-      // No removal may have preceded this, so nothing else would delete the links at the relay.
-      await core.changeRecord((record) => ({ ...record, isToWithdraw: true }));
+      await core.appendMembership(closing);
+      // If the keys have not changed since, nothing else deletes these links at the relay.
+      if (!(await withdraw(membership.invites.filter(isClosed), this.#options.request)))
+        await core.changeRecord((record) => ({ ...record, isToWithdraw: true }));
     }
   }
 }
