@@ -47,7 +47,7 @@ export async function renewInvites(
     // A removal that deleted the link at the relay can turn out to be void. The link stays deleted.
     const recordEnd = async (): Promise<void> => {
       await core.appendMembership({ kind: "revoke", publicKey: fromHex(invite) });
-      await updateLink(core, invite, { underKeys, spaceName: name });
+      await updateLink(core, invite, { underKeys });
     };
     if (link.isWithdrawn === true) {
       await recordEnd();

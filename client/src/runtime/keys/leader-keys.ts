@@ -51,7 +51,7 @@ import { RelayReentry } from "./relay-reentry.ts";
 import { RotationShortcut } from "./rotation-shortcut.ts";
 import type { RevocationDelivery } from "./revocation-delivery.ts";
 import { hasVoidRecipient, revocationPlan } from "./revocation-plan.ts";
-import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { backoffMs, type CoalescedTask } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 import { overlookedInvites } from "@skein/shared/space/link-endings.ts";
 
@@ -59,6 +59,7 @@ import { overlookedInvites } from "@skein/shared/space/link-endings.ts";
 export type { LeaderKeysOptions } from "./key-options.ts";
 
 const lookEveryMs = 20;
+const closeAgainMsMax = 3_600_000;
 /** The retry delay without a relay, when missing entries may take long to arrive. */
 const readAgainMs = 15_000;
 /**
@@ -112,6 +113,8 @@ export class LeaderKeys {
   #tryAgainAtMs = never;
   /** When this device closes invite links that a removed member may have kept. */
   #closeAtMs = never;
+  /** The `close` operations written since none was due. */
+  #closeAttempts = 0;
   /** Since when such links have existed. */
   #openSinceMs = never;
   #closed = false;
@@ -572,6 +575,7 @@ export class LeaderKeys {
         : undefined;
     if (closing === undefined || this.#isRevoked) {
       this.#closeAtMs = never;
+      this.#closeAttempts = 0;
       return;
     }
     if (this.#closeAtMs === never) {
@@ -592,6 +596,9 @@ export class LeaderKeys {
       this.#closings.take() > 0 &&
       (overlooked.length === 0 || (await changeMember(core, undefined, true)))
     ) {
+      // This device's rulings may not count, and repeating one would then grow the log forever.
+      const delays = { first: changeAgainMs, max: closeAgainMsMax };
+      this.#closeAtMs = this.#now + backoffMs(delays, this.#closeAttempts++);
       await core.appendMembership(closing);
       // If the keys have not changed since, nothing else deletes these links at the relay.
       if (!(await withdraw(membership.invites.filter(isClosed), this.#options.request)))
