@@ -297,6 +297,13 @@ const pinned: Record<string, AppOptions> = {
     seed: 930002303,
     cryptoMsMax: 5,
   },
+  "revokes an invite that was created a moment ago": {
+    ...withSteps(["visit", 9050, "sync"], ["createInvite", 5450, 3], ["revokeInvite", 1382, 0]),
+    seed: 935000019,
+    people: 3,
+    diskMsMax: 0,
+    cryptoMsMax: 5,
+  },
 };
 
 it.each(Object.entries(pinned))("the app %s", async (_name, options) => {

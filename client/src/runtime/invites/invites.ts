@@ -55,6 +55,7 @@ import { type EngineDevice, schedulerOf } from "../core/engine-device.ts";
 import { addressesToHand, keysToHand } from "../core/key-record.ts";
 import type { EngineLink } from "../core/engine-link.ts";
 import type { EngineCore } from "../core/engine-core.ts";
+import { untilOwnApplied } from "../core/rulings.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import type { EngineDirectory } from "../core/space-directory.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
@@ -278,6 +279,9 @@ export async function revokeInvite(
   id: string,
 ): Promise<{ readonly kind: "done" } | Failed> {
   await core.ready;
+  // An invite that this device has just created is listed once its entry is applied.
+  if (core.membership.get().invites.every(({ invite }) => invite !== id))
+    await untilOwnApplied(core);
   const offered = core.membership.get().invites.filter(({ invite }) => invite === id);
   const [first] = offered;
   if (first === undefined) return { kind: "failed", detail: "there is no such invite" };
