@@ -13,11 +13,11 @@ import { mergeText } from "./merge-text.ts";
 import { NextText } from "./next-text.ts";
 import { withWholeRows } from "./quoted-rows.ts";
 import type { Base, NoteRecord } from "./records.ts";
-import { type SavedEdit, savedEdit } from "./saved-text.ts";
+import { type EditWithConflicts, savedEdit } from "./saved-text.ts";
 import { changesOf, type SpellingChanges, withChanges } from "./shared-spelling.ts";
 import type { Spelling } from "./spelling.ts";
 
-export interface MergedSave extends SavedEdit {
+export interface MergedSave extends EditWithConflicts {
   /** The file's text after the merge, if text had arrived. */
   readonly text?: string;
   /** Whether a property's losing value was kept as a `#` comment. */

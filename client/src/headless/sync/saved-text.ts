@@ -21,10 +21,13 @@ import { type Spelling, spellingOf } from "./spelling.ts";
 export interface SavedEdit {
   readonly content: Content;
   readonly isFirstText: boolean;
-  /** Where the save and the note changed the same words. `content` has only one of the two. */
-  readonly conflicts: readonly Conflict[];
   /** The changes to the shared spelling, and the file's base once they are made. */
   respell(shared: Spelling, form?: string): { changes: SpellingChanges; base: Base };
+}
+
+export interface EditWithConflicts extends SavedEdit {
+  /** Where the save and the note changed the same words. `content` has only one of the two. */
+  readonly conflicts: readonly Conflict[];
 }
 
 /** @param record has the version that `saved` was edited from as its base, if the file has been synced. */
@@ -34,7 +37,7 @@ export function savedEdit(
   saved: Base,
   note: Content,
   memberNames: readonly string[],
-): SavedEdit {
+): EditWithConflicts {
   const { base } = record;
   const from = base ?? saved;
   const old = links.read(from.text, (key) => foundIn(from.links, key), note);
