@@ -1,7 +1,7 @@
 /** The first tab stops. They are buttons, because the address's fragment holds the route. */
 import type { ReactNode } from "react";
 import { t } from "../language/t.ts";
-import { takesFocus } from "../ui/lost-focus.ts";
+import { takesFocus } from "../ui/take-focus.ts";
 
 export function SkipLinks({ hasChannels }: { readonly hasChannels: boolean }): ReactNode {
   return (

@@ -9,9 +9,7 @@
  */
 import { afterFrames } from "./frames.ts";
 import { isInOverlay } from "./keys.ts";
-
-// Untranslated: a selector.
-const regions = 'main, section, [role="dialog"], [role="log"], [data-region]';
+import { regions, takesFocus } from "./take-focus.ts";
 
 /** Starts watching. Returns a function that stops it. */
 export function watchLostFocus(): () => void {
@@ -60,20 +58,5 @@ function withRegions(element: HTMLElement): readonly HTMLElement[] {
   return around ? [element, ...withRegions(around)] : [element];
 }
 
-/**
- * Tries to focus the element. It fails if that is removed, hidden or behind a dialog. A region gets
- * a temporary tabindex until it loses the focus.
- */
-export function takesFocus(element: HTMLElement): boolean {
-  const needsTabIndex = element.matches(regions) && !element.hasAttribute("tabindex");
-  if (needsTabIndex) element.tabIndex = -1;
-  element.focus({ preventScroll: true });
-  const removeTabIndex = (): void => {
-    // Blur also fires when the window loses the focus. Keep the tabindex in that case.
-    if (document.activeElement === element)
-      element.addEventListener("blur", removeTabIndex, { once: true });
-    else element.removeAttribute("tabindex");
-  };
-  if (needsTabIndex) removeTabIndex();
-  return document.activeElement === element;
-}
+/** @public Moved, and kept for programs written against earlier releases. */
+export { takesFocus };
