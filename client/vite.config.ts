@@ -13,6 +13,7 @@ import { classicFirstLoad } from "./classic-first-load.ts";
 import { licensePlugins } from "./licenses.ts";
 import manifest from "./package.json" with { type: "json" };
 import { katexWithinPolicy, mermaidPage } from "./renderers.ts";
+import { membersText } from "./translation/members-text.ts";
 import { translation } from "./translation/plugin.ts";
 import { reactAriaLanguage } from "./translation/react-aria.ts";
 
@@ -120,6 +121,7 @@ export default defineConfig({
   worker: { format: "es", plugins: () => [licenses.collect] },
   plugins: [
     translation(),
+    membersText(),
     reactAriaLanguage(),
     emojiData(),
     katexWithinPolicy(),

@@ -6,10 +6,10 @@ import { fullBrowser } from "./harness/launch.ts";
 import { attentionOf, notificationsOf } from "./harness/notifications.ts";
 import { arrive, keepsApp, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
-import { clippedTexts, untranslatedTexts } from "./harness/text-faults.ts";
+import { clippedTexts, translatableTexts, untranslatedTexts } from "./harness/text-faults.ts";
 import { takeTour } from "./harness/tour.ts";
 
-test("in the pseudo-locale, a phone shows nothing untranslated or clipped", async ({
+test("in the pseudo-locale, a phone shows nothing untranslated or clipped, and offers no message to a page translator", async ({
   browser,
   relay,
 }) => {
@@ -41,6 +41,10 @@ test("in the pseudo-locale, a phone shows nothing untranslated or clipped", asyn
         faults[`untranslated: ${text}`] ??= screen;
       for (const text of await tab.page.evaluate(clippedTexts))
         faults[`clipped: ${text}`] ??= screen;
+      const translatable = await tab.page.evaluate(translatableTexts);
+      expect(translatable).not.toEqual([]);
+      for (const text of translatable.filter((each) => /Привіт|Добрий/u.test(each)))
+        faults[`offered to a translator: ${text}`] ??= screen;
     },
   });
   expect(faults).toEqual({});

@@ -1,11 +1,13 @@
-/** Installs the page-wide keyboard navigation aids. The first paint does not need them. */
+/** Installs the page-wide aids for keyboard navigation and page translation. The first paint does not need them. */
 import { isComposing } from "./keys.ts";
 import { watchLostFocus } from "./lost-focus.ts";
+import { watchPageTranslation } from "./page-translation.ts";
 import { watchRegions } from "./regions.ts";
 
 export function watchKeyboardNavigation(): void {
   watchRegions();
   watchLostFocus();
+  watchPageTranslation();
   addEventListener("keydown", leaveEscapeToInputMethod, { capture: true });
 }
 

@@ -57,7 +57,7 @@ export function MenuPopover({
             >
               {entry.icon}
               <span className="row-label">
-                <bdi>{entry.label}</bdi>
+                <bdi translate="yes">{entry.label}</bdi>
               </span>
               {entry.aside}
             </MenuItem>

@@ -1,4 +1,4 @@
-/** Finds untranslated and clipped text on a page in the pseudo-locale. Both functions run in the page. */
+/** Finds untranslated and clipped text on a page in the pseudo-locale. The functions run in the page. */
 
 /** The pseudo-locale has no ASCII letters, so the test's own names and messages must have none either. */
 export function untranslatedTexts(): string[] {
@@ -68,4 +68,16 @@ export function clippedTexts(): string[] {
     style.cssText = "";
   }
   return clipped;
+}
+
+/** The text and labels that a browser's page translation would read. */
+export function translatableTexts(): string[] {
+  const attributes = ["aria-label", "aria-description", "alt", "title", "placeholder"];
+  return [...document.querySelectorAll("*")]
+    .filter((element) => element instanceof HTMLElement && element.translate)
+    .flatMap((element) => [
+      ...[...element.childNodes].map((node) => (node instanceof Text ? node.data : "")),
+      ...attributes.map((name) => element.getAttribute(name) ?? ""),
+    ])
+    .filter((text) => text !== "");
 }

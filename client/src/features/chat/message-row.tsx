@@ -101,6 +101,7 @@ export const MessageRow = memo(function MessageRow({
       className={`message${opensRun ? " message-opens" : ""}${isMine ? " message-mine" : ""}${
         isSought ? " message-sought" : ""
       }`}
+      translate="no"
       data-message={key}
       aria-label={`${isFirstUnread ? `${t("First unread")}. ` : ""}${isMine ? t("You") : authorName}, ${time}`}
       {...(message.text === "" && !message.isDeleted && message.isBlocked !== true

@@ -22,7 +22,10 @@ export function UnfinishedWorkLines(): ReactNode {
   return unfinished.slice(0, shownMax).map(({ id, message, text }) => (
     <BarLine key={id} weight="serious">
       <Shape of="alert" />
-      <span className="trouble-words">{message}</span>
+      {/* It can quote the lost message. */}
+      <span className="trouble-words" translate="no">
+        {message}
+      </span>
       {text !== undefined && (
         <Button
           size="small"

@@ -191,7 +191,7 @@ function Item({ item, space, onGoing }: ItemProps) {
       ? t("{count, plural, one {# note edit} other {# note edits}}", { count: item.count })
       : labelOf(item);
   return (
-    <li className="sync-line">
+    <li className="sync-line" translate="no">
       <Shape of={item.kind === "unreadable" ? "alert" : "clock"} />
       <span className="sync-words">
         <bdi className="truncated">{label}</bdi>
