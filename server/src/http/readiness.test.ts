@@ -75,3 +75,21 @@ test("a draining relay reports not ready without checking its dependencies", asy
   const { readiness } = stage({ store, isDraining: () => true });
   expect(await readiness.look()).toEqual({ isReady: false, words: "draining" });
 });
+
+test("a relay names its full disk until the store writes again", async () => {
+  let isFull = false;
+  const { world, readiness } = stage({
+    store: {
+      ping: () =>
+        isFull ? Promise.reject(new Error("database or disk is full")) : Promise.resolve(),
+    },
+  });
+  await readiness.look();
+  isFull = true;
+  const words = "the store cannot write, because its disk is full";
+  expect(await readiness.look()).toEqual({ isReady: true, words: `ready\n${words}` });
+  world.nowMs += relayLimits.storeSilentMs + 1;
+  expect(await readiness.look()).toEqual({ isReady: false, words });
+  isFull = false;
+  expect(await readiness.look()).toEqual({ isReady: true, words: "ready" });
+});

@@ -25,9 +25,12 @@ export interface Verdict {
   readonly words: string;
 }
 
+const diskFullText = "the store cannot write, because its disk is full";
+
 export class Readiness {
   readonly #options: ReadinessOptions;
   #storeAnsweredAtMs = Number.NEGATIVE_INFINITY;
+  #isDiskFull = false;
   /** The pending store ping, shared by concurrent probes. */
   #pendingPing: Promise<boolean | undefined> | undefined;
 
@@ -43,10 +46,14 @@ export class Readiness {
     const hasAnswered = (await this.#pendingPing) === true;
     const silentMs = clock.now() - this.#storeAnsweredAtMs;
     if (silentMs > limits.storeSilentMs) {
-      return { isReady: false, words: "the store does not answer" };
+      return {
+        isReady: false,
+        words: this.#isDiskFull ? diskFullText : "the store does not answer",
+      };
     }
     const words = ["ready"];
-    if (!hasAnswered) words.push(`the store has not answered for ${seconds(silentMs)}`);
+    if (this.#isDiskFull) words.push(diskFullText);
+    else if (!hasAnswered) words.push(`the store has not answered for ${seconds(silentMs)}`);
     if (bus.health.state === "down") {
       const downMs = Math.max(0, Date.now() - bus.health.sinceMs);
       words.push(
@@ -63,8 +70,11 @@ export class Readiness {
     try {
       await store.ping();
       this.#storeAnsweredAtMs = clock.now();
+      this.#isDiskFull = false;
       return true;
-    } catch {
+    } catch (error) {
+      // Only SQLite's message crosses from the store's thread, not its code.
+      this.#isDiskFull = error instanceof Error && error.message.includes("disk is full");
       return false;
     } finally {
       this.#pendingPing = undefined;
