@@ -11,6 +11,11 @@ import { readManifest, root } from "../scripts/workspace.ts";
 /** Plugins copy these packages' files without importing them. Vite adds code that loads chunks. */
 const copied = ["@mermaid-js/tiny", "cldr-annotations-full", "emojibase-data", "vite"];
 
+/** Notices outside a package's top folder. The LGPL must be accompanied by the GPL. */
+const nestedNotices: Readonly<Record<string, readonly string[]>> = {
+  "libheif-js": ["libheif-wasm/LICENSE"],
+};
+
 export interface LicensePlugins {
   /** Add this to each build: the page, the workers and the service worker. */
   readonly collect: Plugin;
@@ -49,7 +54,12 @@ export function licensePlugins(): LicensePlugins {
 }
 
 function noticeOf(folder: string): string {
-  const { name, version, license = "see below" } = readManifest(folder);
-  const texts = noticeFiles(folder).map((file) => readFileSync(join(folder, file), "utf8").trim());
-  return `${[`===== ${name} ${version} (${license}) =====`, ...texts].join("\n\n")}\n`;
+  const { name, version, license = "see below", repository } = readManifest(folder);
+  const texts = [...noticeFiles(folder), ...(nestedNotices[name] ?? [])].map((file) =>
+    readFileSync(join(folder, file), "utf8").trim(),
+  );
+  // The MPL and LGPL require directions to the source.
+  const address = typeof repository === "object" ? repository.url : repository;
+  const source = address === undefined ? [] : [`Source: ${address}`];
+  return `${[`===== ${name} ${version} (${license}) =====`, ...texts, ...source].join("\n\n")}\n`;
 }

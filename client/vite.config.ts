@@ -118,7 +118,12 @@ export default defineConfig({
       },
     },
   },
-  worker: { format: "es", plugins: () => [licenses.collect] },
+  worker: {
+    format: "es",
+    plugins: () => [licenses.collect],
+    // libheif requires these only when it runs in Node.
+    rolldownOptions: { external: ["crypto", "fs", "path"] },
+  },
   plugins: [
     translation(),
     membersText(),

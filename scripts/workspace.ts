@@ -12,6 +12,7 @@ export interface Manifest {
   readonly name: string;
   readonly version: string;
   readonly license?: string;
+  readonly repository?: string | { readonly url: string };
   readonly bin?: string | Record<string, string>;
   readonly exports?: Record<string, string>;
   readonly os?: readonly string[];

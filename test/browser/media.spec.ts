@@ -1,7 +1,9 @@
 import { readFileSync } from "node:fs";
 import { expect } from "@playwright/test";
+import { faultsOf } from "./harness/accessibility.ts";
 import { openTab } from "./harness/device.ts";
 import { fakeMediaDevices, headlessShell } from "./harness/launch.ts";
+import { holdReads } from "./harness/hold-reads.ts";
 import { arrive, keepsApp, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
@@ -87,7 +89,7 @@ test("locking the app during a voice recording saves the recording in the draft"
   await tab.setPassphrase(passphrase);
   const other = await openTab(context, page.url());
   // On a slow connection, the code that attaches files arrives well after the recording ends.
-  await page.route("**/chosen-files-*.js", async (route) => {
+  await page.route("**/add-files-*.js", async (route) => {
     await page.waitForTimeout(1_000);
     await route.continue();
   });
@@ -135,7 +137,12 @@ test("a video plays, one with an unknown codec can be downloaded, and a photo lo
   await send("clip.mp3", Buffer.from(clip));
   await page.getByRole("button", { name: "Play clip.mp3" }).click();
   await expect(page.locator("video")).toHaveJSProperty("videoWidth", 320);
-  await send("odd.mp4", Buffer.from("\0\0\0\u0010ftypisom\0\0\0\0"));
+  const odd = Buffer.from("\0\0\0\u0010ftypisom\0\0\0\0");
+  await page
+    .getByLabel("Files to send")
+    .setInputFiles({ name: "odd.mp4", mimeType: "", buffer: odd });
+  await expect(page.getByText(/^Attached unchanged, with any location.*odd\.mp4/)).toBeVisible();
+  await page.getByRole("button", { name: "Send", exact: true }).click();
   await page.getByRole("button", { name: "Play odd.mp4" }).click();
   await expect(page.getByText("This browser cannot play this file")).toBeVisible();
   await expect(page.getByRole("button", { name: "Save odd.mp4" })).toBeVisible();
@@ -166,4 +173,43 @@ test("a video plays, one with an unknown codec can be downloaded, and a photo lo
   await expect(page.getByRole("switch", { name: "Remove location from photos" })).not.toBeChecked();
   await page.keyboard.press("Escape");
   expect(await saved("second.jpg")).toEqual(located);
+});
+
+/** 128 by 64 pixels, made with `heif-enc`. */
+const redHeic = Buffer.from(
+  "AAAAHGZ0eXBoZWljAAAAAG1pZjFoZWljbWlhZgAAAUJtZXRhAAAAAAAAACFoZGxyAAAAAAAAAABwaWN0AAAAAAAAAAAAAAAAAAAAAA5waXRtAAAAAAABAAAAImlsb2MAAAAAREAAAQABAAAAAAFmAAEAAAAAAAAAIgAAACNpaW5mAAAAAAABAAAAFWluZmUCAAAAAAEAAGh2YzEAAAAAwmlwcnAAAACkaXBjbwAAAHhodmNDAQNwAAAAAAAAAAAAHvAA/P34+AAADwMgAAEAGEABDAH//wNwAAADAJAAAAMAAAMAHroCQCEAAQArQgEBA3AAAAMAkAAAAwAAAwAeoBAgQWW6kkprm4EBAwIAAAMAAgAAAwACECIAAQAHRAHBcrAiQAAAABRpc3BlAAAAAAAAAIAAAABAAAAAEHBpeGkAAAAAAwgICAAAABZpcG1hAAAAAAAAAAEAAQOBAoMAAAAqbWRhdAAAAB4oAa8TgOaocNP//iaUf/0654fp5dLSeb2Q7muzwfA=",
+  "base64",
+);
+
+test("HEIC photos are prepared with progress, arrive as pictures, and are saved as an album", async ({
+  browser,
+  relay,
+}) => {
+  const { ana, ben } = await pairUp(browser, relay);
+  for (const { tab } of [ana, ben]) await tab.openChannel();
+  const { page } = ana.tab;
+  const release = await holdReads(page);
+  await page.getByLabel("Files to send").setInputFiles([
+    { name: "one.heic", mimeType: "", buffer: redHeic },
+    { name: "two.heic", mimeType: "", buffer: redHeic },
+    { name: "slow.txt", mimeType: "", buffer: Buffer.from("slow") },
+  ]);
+  await expect(page.getByRole("progressbar", { name: "Prepared 2 of 3" })).toBeVisible();
+  await expect(page.getByRole("switch", { name: "Send originals" })).not.toBeChecked();
+  expect(await faultsOf(page)).toEqual([]);
+  await release();
+  // Other members cannot get the photos until the uploads are allowed.
+  const uploads = Promise.withResolvers<void>();
+  await ana.context.route("**/blobs/**", (route) => uploads.promise.then(() => route.continue()));
+  await page.getByRole("button", { name: "Send", exact: true }).click();
+
+  const tile = ben.tab.page.getByRole("button", { name: "Image one.jpg" });
+  await expect(tile).toHaveText("On its way");
+  uploads.resolve();
+  await expect(tile.locator("img")).toHaveJSProperty("naturalWidth", 128);
+  const download = ben.tab.page.waitForEvent("download");
+  await ben.tab.page.getByRole("button", { name: "Save album" }).press("Enter");
+  expect(readFileSync(await (await download).path(), "latin1")).toMatch(
+    /^PK.*one\.jpg.*JFIF.*two\.jpg.*JFIF/s,
+  );
 });

@@ -135,7 +135,7 @@ test("the package includes its dependencies' licence notices, and serves those o
   await page.goto(`${origin}/licenses.txt`);
   const notices = (await page.locator("body").innerText()).split(/^===== /m);
   const bundled = ["skein", "react", "react-aria", "katex", "highlight.js", "@zip.js/zip.js"];
-  const inWorkers = ["workbox-core", "minisearch", "@noble/hashes"];
+  const inWorkers = ["workbox-core", "minisearch", "@noble/hashes", "libheif-js"];
   const copied = ["@mermaid-js/tiny", "emojibase-data", "cldr-annotations-full"];
   for (const name of [...bundled, ...inWorkers, ...copied])
     expect(

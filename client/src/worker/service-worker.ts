@@ -21,9 +21,11 @@ interface PrecacheEntry {
 
 declare const self: ServiceWorkerGlobalScope;
 
-/** Languages, and the formula and diagram renderers, are cached when they are first needed. */
-const isOnDemand = (url: string) => /katex|mermaid/i.test(url) || languageOfFile(url) !== undefined;
-const isDeferred = ({ url }: PrecacheEntry) => isOnDemand(url) || /automerge|\.wasm$/.test(url);
+/** Languages, the formula and diagram renderers and the HEIC decoder are cached when first needed. */
+const isOnDemand = (url: string) =>
+  /katex|mermaid|heic-worker|libheif/i.test(url) || languageOfFile(url) !== undefined;
+const isDeferred = ({ url }: PrecacheEntry) =>
+  isOnDemand(url) || /automerge|\/containers-|\.wasm$/.test(url);
 
 // The build emits only objects, never the bare URL strings that Workbox also accepts.
 const files = self.__WB_MANIFEST as readonly PrecacheEntry[];

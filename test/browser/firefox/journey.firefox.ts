@@ -86,6 +86,14 @@ test("a Firefox member and a Chromium member share a space", async ({
   await test.step("a voice message in each direction", async () => {
     await sendVoiceMessage(fay);
     await playVoiceMessage(ana, 0);
+    // Firefox itself writes neither a duration nor an index.
+    const share = await ana.page.locator("audio").evaluate(async (media: HTMLAudioElement) => {
+      media.pause();
+      media.currentTime = media.duration / 2;
+      await new Promise((done) => media.addEventListener("seeked", done));
+      return media.currentTime / media.duration;
+    });
+    expect(share).toBeCloseTo(0.5);
     await sendVoiceMessage(ana);
     await playVoiceMessage(fay, 1);
   });

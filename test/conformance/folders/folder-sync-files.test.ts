@@ -223,3 +223,15 @@ it("uploads no local file that another member referenced, even when merging an o
   write("A.md", "a\n\n![[own.txt]]\n");
   expect(await sync()).toEqual(["keep changes that the save lacked: A.md", "update file: A.md"]);
 });
+
+it("says which uploaded photos and videos may share a location", async () => {
+  const { sync, write } = await withFiles({ "A.md": "Walk" });
+  write("walk.mp4", "video");
+  write("located.tif", 'II*\0 exif:GPSLatitude="48,51N"');
+  write("plain.tif", "II*\0");
+  write("A.md", "![](walk.mp4) ![](located.tif) ![](plain.tif)");
+  expect((await sync()).filter((line) => line.startsWith("share"))).toEqual([
+    "share any location that the camera stored: located.tif",
+    "share any location that the camera stored: walk.mp4",
+  ]);
+});

@@ -38,34 +38,15 @@ export async function choose(
       ),
     });
   const work = beginWork(app, space, notAttached(list));
-  const [{ ChosenFiles: Opened }, { largestOf, largestSetting }, { photoLocationSetting }, opened] =
-    await Promise.all([
-      import("../files/chosen-files.ts"),
-      import("../files/sizes.ts"),
-      import("../../model/files/photo-location.ts"),
-      space.files(),
-    ]).catch((error: unknown) => {
-      work.end(notAttached(list));
-      throw error;
-    });
-  const chosen = chosenFor(channel, () => new Opened(opened, channel));
-  chosen.keepsLocation = app.setting(photoLocationSetting).get() === "keep";
-  const remaining = new Set(list);
-  const unseen: string[] = [];
-  chosen.add(list, largestOf(app.setting(largestSetting).get()) * 1e6, (file, problem) => {
-    remaining.delete(file);
-    if (problem !== undefined && !isShown(channel)) unseen.push(problem);
-    if (remaining.size > 0) work.update([notAttached([...remaining]), ...unseen].join(" "));
-    else
-      work.end(
-        unseen.length > 0
-          ? t("Not attached in “{channel}”: {reasons}", {
-              channel: title,
-              reasons: unseen.join(" "),
-            })
-          : undefined,
-      );
+  const [{ addFiles, ChosenFiles: Opened }, opened] = await Promise.all([
+    import("./add-files.ts"),
+    space.files(),
+  ]).catch((error: unknown) => {
+    work.end(notAttached(list));
+    throw error;
   });
+  const chosen = chosenFor(channel, () => new Opened(opened, channel));
+  addFiles(app, chosen, list, { work, title, notAttached, isShown: () => isShown(channel) });
 }
 
 const isShown = (channel: DocumentId): boolean =>
@@ -112,7 +93,7 @@ export async function followChosen(space: Space, channel: DocumentId): Promise<v
   followed.add(channel);
   const bringBack = async () => {
     if (chosenIn(channel).get() === undefined && (await files.draft(channel)).length === 0) return;
-    const { ChosenFiles: Opened } = await import("../files/chosen-files.ts");
+    const { ChosenFiles: Opened } = await import("./add-files.ts");
     await chosenFor(channel, () => new Opened(files, channel)).bringBack();
   };
   const stop = files.onDraft.on((changed) => {

@@ -201,8 +201,9 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
       const files = await attached?.say().finally(() => setWaiting(channel.id, false));
       // A file could not be stored. The attachment list shows the error.
       if (files === undefined) return undefined;
-      result = await channel.post(content, parentMessage, files);
-      if (result.kind === "posted") attached?.sent(files);
+      result = await attached?.post(files, content, (caption, album) =>
+        channel.post(caption, parentMessage, album),
+      );
       return result;
     } finally {
       end(result?.kind === "posted");

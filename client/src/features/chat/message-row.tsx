@@ -197,6 +197,7 @@ export const MessageRow = memo(function MessageRow({
               <MessageFiles
                 channel={message.isBlocked || message.isRefused ? undefined : channel.id}
                 attached={message.files}
+                author={message.author}
                 isStop={isStop}
               />
             </Meanwhile>

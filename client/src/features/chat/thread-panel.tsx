@@ -233,6 +233,7 @@ const ThreadMessage = memo(function ThreadMessage({
               <MessageFiles
                 channel={message.isBlocked || message.isRefused ? undefined : channel}
                 attached={files}
+                author={message.author}
                 isStop
               />
             </Meanwhile>

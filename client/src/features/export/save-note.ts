@@ -5,7 +5,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
-import { headBytes, pictureKind } from "../../model/files/picture-kind.ts";
+import { readPictureKind } from "../../model/files/picture-format.ts";
 import { textColours, markerColours } from "../../model/note/colour-marks.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { pathOf } from "../../model/places/place.ts";
@@ -182,7 +182,7 @@ export async function savedPage(space: Space, id: DocumentId): Promise<SavedAs> 
 
 /** Returns a data URL, but only for displayable image formats that cannot contain scripts. */
 async function imageDataUrl(blob: Blob): Promise<string | undefined> {
-  const kind = pictureKind(new Uint8Array(await blob.slice(0, headBytes).arrayBuffer()));
+  const kind = await readPictureKind(blob);
   if (kind === undefined) return undefined;
   return new Promise((done, failed) => {
     const reader = new FileReader();

@@ -2,6 +2,7 @@ import { expect, it, vi } from "vitest";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { ChosenFiles } from "./chosen-files.ts";
+import type { PostResult } from "../../runtime/api/chat.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
 
 const million = 1_000_000;
@@ -10,6 +11,9 @@ const fileOf = (name: string, size: number): File => {
   Object.defineProperty(file, "size", { value: size });
   return file;
 };
+
+const letters = (count: number): File[] =>
+  Array.from({ length: count }, (_, at) => fileOf(`letter ${at}`, 8));
 
 /** Stores each file when `keep` resolves. */
 function chosenFiles(keep = async () => ({ key: new Uint8Array(32), size: 8, chunks: [] })) {
@@ -23,7 +27,7 @@ function chosenFiles(keep = async () => ({ key: new Uint8Array(32), size: 8, chu
   return { said, chosen: new ChosenFiles(files as unknown as SpaceFiles, "general" as DocumentId) };
 }
 
-it("rejects files over the per-file or per-message limit before reading them", () => {
+it("rejects files over the per-file or per-draft limit before reading them", () => {
   const { chosen } = chosenFiles();
   const film = fileOf("film.mp4", 100 * million + 1);
   const slice = vi.spyOn(film, "slice");
@@ -32,9 +36,72 @@ it("rejects files over the per-file or per-message limit before reading them", (
     "“film.mp4” is just over 100 MB; the maximum file size is 100 MB. You can raise the limit in Settings, under Devices and recovery, Advanced.",
   );
   expect([slice.mock.calls, chosen.all.get()]).toEqual([[], []]);
-  chosen.add([fileOf("one", 200 * million), fileOf("two", 200 * million)], 250 * million);
-  expect(chosen.problem.get()).toContain("“two” does not fit in this message");
-  expect(chosen.all.get().map(({ name }) => name)).toEqual(["one"]);
+  chosen.add(letters(51), million);
+  expect(chosen.problem.get()).toContain("You can attach up to 50 files");
+  expect(chosen.all.get()).toHaveLength(50);
+});
+
+it("prepares one file at a time, so that memory does not grow with their number", async () => {
+  const ready: number[] = [];
+  const { chosen } = chosenFiles(async () => {
+    ready.push(chosen.all.get().filter(({ state }) => state.kind === "ready").length);
+    return { key: new Uint8Array(32), size: 8, chunks: [] };
+  });
+  chosen.add(letters(4), million);
+  await chosen.say();
+  expect(ready).toEqual([0, 1, 2, 3]);
+});
+
+/** Posts the draft, and returns the text and number of files of each message. */
+async function postAll(chosen: ChosenFiles, postsMax = Infinity): Promise<[string, number][]> {
+  const posts: [string, number][] = [];
+  await chosen.post((await chosen.say()) ?? [], "Holiday", async (text, album) => {
+    if (posts.length === postsMax) throw new Error("the disk is full");
+    posts.push([text, album.length]);
+    return { kind: "posted" } as PostResult;
+  });
+  return posts;
+}
+
+it("sends over ten files as several messages, with the text in the first", async () => {
+  const { chosen } = chosenFiles();
+  chosen.add(letters(23), million);
+  expect(await postAll(chosen)).toEqual([
+    ["Holiday", 10],
+    ["", 10],
+    ["", 3],
+  ]);
+  expect(chosen.all.get()).toEqual([]);
+});
+
+it("sends files in separate messages if they are too large for one", async () => {
+  const { chosen } = chosenFiles(async () => ({
+    key: new Uint8Array(32),
+    size: 200 * million,
+    chunks: [],
+  }));
+  chosen.add(letters(2), million);
+  expect(await postAll(chosen)).toEqual([
+    ["Holiday", 1],
+    ["", 1],
+  ]);
+});
+
+it("keeps the remaining files in the draft if a later message fails", async () => {
+  const { chosen } = chosenFiles();
+  chosen.add(letters(12), million);
+  expect(await postAll(chosen, 1)).toEqual([["Holiday", 10]]);
+  expect(chosen.all.get().map(({ name }) => name)).toEqual(["letter 10", "letter 11"]);
+  expect(chosen.problem.get()).toContain("These files were not sent");
+});
+
+it("does not send a location that could not be removed until the sender has seen the warning", async () => {
+  const { said, chosen } = chosenFiles();
+  chosen.add([fileOf("walk.avi", 8)], million);
+  expect(await chosen.say()).toBeUndefined();
+  expect(chosen.problem.get()).toContain("a location could not be removed");
+  expect(said).toEqual([]);
+  expect(await chosen.say()).toHaveLength(1);
 });
 
 it("names every file when several are rejected", () => {

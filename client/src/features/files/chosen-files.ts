@@ -3,20 +3,22 @@
  * locally while the user types, so that sending is instant. Nothing is uploaded before sending. A
  * stored file is part of the draft and is restored with its text.
  */
-import { type AttachedFile, fileNameOf, filePiecesMax, filesMax } from "@skein/shared/chat/file.ts";
+import { type AttachedFile, fileNameOf } from "@skein/shared/chat/file.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
-import { objectChunkCount } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { Cell } from "../../platform/observable.ts";
 import { formatBytes, formatBytesOverLimit, formatNames } from "../../model/text/formatting.ts";
 import { plainName } from "../../model/files/transfer-text.ts";
 import { previewPixelsMax } from "../../model/files/picture-kind.ts";
-import { previewOf } from "../../model/files/preview.ts";
+import { readMarks } from "../../model/files/preview-marks.ts";
+import type { FileWarning } from "../../model/files/warning-text.ts";
 import { largestChoices } from "./sizes.ts";
 import { pictureAt } from "./use-picture.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
-import { withoutLocation } from "../../model/files/photo-location.ts";
+import type { PostResult } from "../../runtime/api/chat.ts";
+import { albumsOf } from "./albums.ts";
+import { prepareFile } from "./prepare/prepare-file.ts";
 import { Recording } from "./record-voice.ts";
 import { saveBlob } from "./save-file.ts";
 
@@ -29,12 +31,32 @@ export interface ChosenFile {
   readonly state:
     | { readonly kind: "keeping"; readonly bytes: number }
     | { readonly kind: "ready"; readonly file: AttachedFile };
+  readonly warnings?: readonly FileWarning[];
+  /** The photo as it was chosen, if it can be sent as a smaller copy. It is gone after a reload. */
+  readonly original?: Source | undefined;
 }
+
+interface Source {
+  readonly file: File;
+  /** A sort key that places the file after those from before a reload, and before later ones. */
+  readonly place: number;
+}
+
+interface Work {
+  readonly source: Source;
+  readonly quit: AbortController;
+  readonly isKept: Promise<boolean>;
+}
+
+const chosenMax = 50;
 
 const nameOf = ({ object }: AttachedFile) => nameOfObject(object);
 
 const readyIn = (chosen: readonly ChosenFile[]): readonly AttachedFile[] =>
   chosen.flatMap(({ state }) => (state.kind === "ready" ? state.file : []));
+
+const withLocation = (chosen: readonly ChosenFile[]): readonly number[] =>
+  chosen.flatMap(({ id, warnings }) => (warnings?.includes("location stays") ? id : []));
 
 const greatest = Math.max(...largestChoices) * 1e6;
 
@@ -42,14 +64,15 @@ export class ChosenFiles {
   readonly all = new Cell<readonly ChosenFile[]>([]);
   /** The reason that a file could not be attached. */
   readonly problem = new Cell<string | undefined>(undefined);
+  /** Whether this draft's photos are sent in full size. */
+  readonly sendsOriginals = new Cell(false);
   readonly #files: SpaceFiles;
   readonly #channel: DocumentId;
-  readonly #work = new Map<
-    number,
-    { readonly quit: AbortController; readonly isKept: Promise<boolean> }
-  >();
+  readonly #work = new Map<number, Work>();
+  /** Files are prepared one at a time, because a decoded photo takes up to 270 MB. */
+  #queue: Promise<unknown> = Promise.resolve();
   #next = 0;
-  /** Whether photos added from now on keep their GPS coordinates. */
+  /** Whether photos and videos added from now on keep their GPS coordinates. */
   keepsLocation = false;
 
   constructor(files: SpaceFiles, channel: DocumentId) {
@@ -120,11 +143,27 @@ export class ChosenFiles {
     }
   }
 
+  /** Prepares the photos again, in full size or as smaller copies. */
+  setSendsOriginals(sendsOriginals: boolean): void {
+    this.sendsOriginals.set(sendsOriginals);
+    for (const { id, original } of this.all.get()) {
+      const source = original ?? this.#work.get(id)?.source;
+      if (source === undefined) continue;
+      this.#discard(id);
+      this.#change(id, { state: { kind: "keeping", bytes: 0 } });
+      void this.#enqueue(id, source, (why) => this.problem.set(why));
+    }
+  }
+
   remove(id: number): void {
-    const chosen = this.all.get().find((each) => each.id === id);
     this.problem.set(undefined);
-    this.#work.get(id)?.quit.abort();
+    this.#discard(id);
     this.#forget(id);
+  }
+
+  #discard(id: number): void {
+    const chosen = this.all.get().find((each) => each.id === id);
+    this.#work.get(id)?.quit.abort();
     // If this fails, the leftover data is deleted a day later.
     if (chosen?.state.kind === "ready")
       this.#files.discard(this.#channel, chosen.state.file).catch(() => {});
@@ -132,13 +171,28 @@ export class ChosenFiles {
 
   /**
    * Waits until all files are stored, releases them for upload, and returns them. Returns undefined
-   * if one failed: `problem` then gives the reason, and the message must not be sent.
+   * if one failed, or turned out to keep its location: `problem` then gives the reason, and the
+   * message must not be sent.
    */
   async say(): Promise<readonly AttachedFile[] | undefined> {
     // Ignore files that another tab adds while waiting. They belong to a later message.
     const meant = new Set(this.all.get().map(({ id }) => id));
-    const kept = await Promise.all([...this.#work.values()].map(({ isKept }) => isKept));
-    if (kept.includes(false)) return undefined;
+    const warned = new Set(withLocation(this.all.get()));
+    const running = (): Promise<boolean>[] =>
+      [...meant].flatMap((id) => this.#work.get(id)?.isKept ?? []);
+    // `setSendsOriginals` can start a file again.
+    while (running().length > 0) {
+      if ((await Promise.all(running())).includes(false)) return undefined;
+    }
+    if (
+      !this.keepsLocation &&
+      withLocation(this.all.get()).some((id) => meant.has(id) && !warned.has(id))
+    ) {
+      this.problem.set(
+        t("Not sent, because a location could not be removed. Send again to share it."),
+      );
+      return undefined;
+    }
     const files = readyIn(this.all.get().filter(({ id }) => meant.has(id)));
     if (files.length === 0) return files;
     const lost = await this.#files.say(files);
@@ -151,6 +205,29 @@ export class ChosenFiles {
     return lost.length > 0 ? undefined : files;
   }
 
+  /**
+   * Posts the files that `say` returned, in as many messages as they need. Resolves with the result
+   * of the first, which has the text. Files that were not posted stay in the draft.
+   */
+  async post(
+    files: readonly AttachedFile[],
+    text: string,
+    write: (text: string, album: readonly AttachedFile[]) => Promise<PostResult>,
+  ): Promise<PostResult> {
+    const [first = [], ...others] = albumsOf(files);
+    const result = await write(text, first);
+    if (result.kind !== "posted") return result;
+    this.sent(first);
+    for (const album of others) {
+      if ((await write("", album).catch(() => undefined))?.kind !== "posted") {
+        this.problem.set(t("These files were not sent. Please try again."));
+        break;
+      }
+      this.sent(album);
+    }
+    return result;
+  }
+
   /** Removes files from the list because they were sent or no longer exist. */
   sent(files: readonly AttachedFile[]): void {
     for (const { id, state } of this.all.get()) {
@@ -160,7 +237,6 @@ export class ChosenFiles {
 
   /** Checks the size and count limits before the file is read. */
   #problemWith({ name, size }: File, bytesMax: number): string | undefined {
-    const all = this.all.get();
     if (size > bytesMax) {
       const more =
         bytesMax < greatest
@@ -174,28 +250,25 @@ export class ChosenFiles {
         }) + more
       );
     }
-    if (all.length >= filesMax)
-      return t(
-        "You can attach up to {count, plural, one {# file} other {# files}} to a message. Send these first.",
-        { count: filesMax },
-      );
-    const chunks = [...all, { size }].reduce(
-      (sum, each) => sum + objectChunkCount(each.size) + 1,
-      0,
-    );
-    return chunks > filePiecesMax
-      ? t("“{name}” does not fit in this message. Send the other files first.", { name })
-      : undefined;
+    return this.all.get().length < chosenMax
+      ? undefined
+      : t(
+          "You can attach up to {count, plural, one {# file} other {# files}} to a message. Send these first.",
+          { count: chosenMax },
+        );
   }
 
   #begin(file: File, onFailed: (why: string) => void): Promise<boolean> {
     const id = this.#next++;
-    // A sort key that places the file after those from before a reload, and before later ones.
-    const place = Date.now() + id;
     const name = fileNameOf(file.name);
     const { size } = file;
     const state = { kind: "keeping", bytes: 0 } as const;
     this.all.set([...this.all.get(), { id, name, size, picture: undefined, state }]);
+    return this.#enqueue(id, { file, place: Date.now() + id }, onFailed);
+  }
+
+  #enqueue(id: number, source: Source, onFailed: (why: string) => void): Promise<boolean> {
+    const name = fileNameOf(source.file.name);
     const quit = new AbortController();
     const fail = (error: unknown): boolean => {
       // A file that the user removed does not count as a failure.
@@ -212,32 +285,37 @@ export class ChosenFiles {
       );
       return false;
     };
-    const isKept = this.#store({ id, place, name }, file, quit.signal).then(() => true, fail);
-    this.#work.set(id, { quit, isKept });
+    const isKept = this.#queue
+      .then(() => this.#store(id, source, quit.signal))
+      .then(() => true, fail);
+    this.#queue = isKept;
+    this.#work.set(id, { source, quit, isKept });
     return isKept;
   }
 
-  async #store(
-    { id, place, name }: { readonly id: number; readonly place: number; readonly name: string },
-    file: File,
-    signal: AbortSignal,
-  ): Promise<void> {
-    const nothing = () => {};
-    const drawn = file instanceof Recording ? file.preview : await previewOf(file);
+  async #store(id: number, source: Source, signal: AbortSignal): Promise<void> {
     signal.throwIfAborted();
-    if (drawn !== undefined && !(file instanceof Recording))
-      this.#change(id, { picture: URL.createObjectURL(drawn.bytes) });
+    const prepared = await prepareFile(source.file, {
+      keepsLocation: this.keepsLocation,
+      photoSize: this.sendsOriginals.get() ? "original" : "smaller",
+      hasStill: true,
+    });
+    const { name, content, preview: drawn, warnings } = prepared;
+    const image =
+      drawn && !(source.file instanceof Recording) && (await readMarks(drawn.bytes)).image;
+    signal.throwIfAborted();
+    const original = prepared.isReducible ? source : undefined;
+    this.#change(id, { name, size: content.size, warnings, original });
+    const isShown = this.all.get().some((each) => each.id === id && each.picture !== undefined);
+    if (image && image.size > 0 && !isShown)
+      this.#change(id, { picture: URL.createObjectURL(image) });
     const { width, height } = drawn ?? { width: 0, height: 0 };
-    const small = drawn && (await this.#files.keep(drawn.bytes, nothing, signal));
+    const small = drawn && (await this.#files.keep(drawn.bytes, () => {}, signal));
     const preview = small && { width, height, object: small };
     const onBytes = (bytes: number) => this.#change(id, { state: { kind: "keeping", bytes } });
-    const object = await this.#files.keep(
-      this.keepsLocation ? file : await withoutLocation(file),
-      onBytes,
-      signal,
-    );
+    const object = await this.#files.keep(content, onBytes, signal);
     const kept = { name, object, preview };
-    await this.#files.intoDraft(this.#channel, kept, place);
+    await this.#files.intoDraft(this.#channel, kept, source.place);
     if (signal.aborted) return this.#files.discard(this.#channel, kept);
     this.#change(id, { state: { kind: "ready", file: kept } });
     this.#work.delete(id);
@@ -252,5 +330,6 @@ export class ChosenFiles {
     if (chosen?.picture !== undefined) URL.revokeObjectURL(chosen.picture);
     this.#work.delete(id);
     this.all.set(this.all.get().filter((each) => each.id !== id));
+    if (this.all.get().length === 0) this.sendsOriginals.set(false);
   }
 }

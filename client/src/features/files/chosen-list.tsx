@@ -1,4 +1,5 @@
 /** The list of the next message's attachments, shown above the composer. */
+import type { ReactNode } from "react";
 import { FileText, X } from "lucide-react";
 import { t } from "../../language/t.ts";
 import { IconButton } from "../../ui/button.tsx";
@@ -7,6 +8,8 @@ import { useObservable } from "../../ui/observable.ts";
 import type { ChosenFile, ChosenFiles } from "./chosen-files.ts";
 import { fileLabel } from "../../model/files/transfer-text.ts";
 import { formatSeconds, isVoice } from "../../model/files/voice.ts";
+import { describeWarnings } from "../../model/files/warning-text.ts";
+import { Switch } from "../../ui/field.tsx";
 import { largeBytes } from "./sizes.ts";
 import "./chosen-list.css";
 
@@ -36,6 +39,7 @@ export function ChosenList({ chosen, isEditing, onRemoved }: ChosenListProps) {
           )}
         </output>
       )}
+      {!isEditing && <Preparation chosen={chosen} all={all} />}
       {all.length > 0 && !isEditing && (
         <ul className="chosen" aria-label={t("Files to send")}>
           {all.map((file) => (
@@ -43,7 +47,7 @@ export function ChosenList({ chosen, isEditing, onRemoved }: ChosenListProps) {
               {file.picture === undefined ? (
                 <FileText aria-hidden />
               ) : (
-                <img src={file.picture} alt="" />
+                <img src={file.picture} alt="" loading="lazy" />
               )}
               <p className="chosen-about">
                 <bdi className="truncated">{fileLabel(file.name)}</bdi>
@@ -62,6 +66,39 @@ export function ChosenList({ chosen, isEditing, onRemoved }: ChosenListProps) {
           ))}
         </ul>
       )}
+    </>
+  );
+}
+
+interface PreparationProps {
+  readonly chosen: ChosenFiles;
+  readonly all: readonly ChosenFile[];
+}
+
+/** What could not be processed, the choice of photo size, and the progress of several files. */
+function Preparation({ chosen, all }: PreparationProps): ReactNode {
+  const sendsOriginals = useObservable(chosen.sendsOriginals);
+  const done = all.filter(({ state }) => state.kind === "ready").length;
+  return (
+    <>
+      {describeWarnings(all).map((text) => (
+        <p key={text} className="chosen-warning" role="alert">
+          {text}
+        </p>
+      ))}
+      <div className="chosen-options">
+        {all.some(({ original }) => original) && (
+          <Switch isOn={sendsOriginals} onChange={(isOn) => chosen.setSendsOriginals(isOn)}>
+            {t("Send originals")}
+          </Switch>
+        )}
+        {all.length > 1 && done < all.length && (
+          <label className="text-caption">
+            {t("Prepared {done} of {count}", { done, count: all.length })}
+            <progress value={done} max={all.length} />
+          </label>
+        )}
+      </div>
     </>
   );
 }

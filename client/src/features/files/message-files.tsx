@@ -1,9 +1,9 @@
 /** The attachments of a message: thumbnails for images, and cards for other files. */
-import { useMemo, useState } from "react";
+import { type ReactNode, useMemo, useState } from "react";
 import { Download, FileText, Play, CircleStop, X } from "lucide-react";
 import type { AttachedFile, Preview } from "@skein/shared/chat/file.ts";
 import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import { useAppNavigation, useSpace } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -12,7 +12,7 @@ import { formatBytes } from "../../model/text/formatting.ts";
 import { Failure } from "../../ui/failure.tsx";
 import { derived } from "../../platform/observable.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
-import { useObservable } from "../../ui/observable.ts";
+import { useObservable, useShown } from "../../ui/observable.ts";
 import { fileLabel, plainName, describeTransfer } from "../../model/files/transfer-text.ts";
 import { previewPixelsMax } from "../../model/files/picture-kind.ts";
 import { saveFile } from "./save-file.ts";
@@ -22,8 +22,9 @@ import { PictureState, TryNow } from "./picture-state.tsx";
 import { Waveform } from "./waveform.tsx";
 import { formatSeconds, isPicture, isVoice } from "../../model/files/voice.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
-import { hasMediaName } from "../../model/files/media-kind.ts";
+import { hasMediaName, hasVideoName } from "../../model/files/media-kind.ts";
 import { MediaPlayer } from "./media-player.tsx";
+import { SaveAlbumButton } from "./save-album-button.tsx";
 import "./message-files.css";
 
 export { PictureState };
@@ -36,9 +37,10 @@ export interface MessageFilesProps {
   readonly isStop: boolean;
   /** The channel whose pictures the viewer moves through. Without it, a picture opens alone. */
   readonly channel?: DocumentId | undefined;
+  readonly author?: MemberId | undefined;
 }
 
-export function MessageFiles({ attached, isStop, channel }: MessageFilesProps) {
+export function MessageFiles({ attached, isStop, channel, author }: MessageFilesProps) {
   const files = useSpaceFiles(useSpace());
   const pictures = useMemo(() => attached.filter(isPicture), [attached]);
   const others = attached.filter((file) => !isPicture(file));
@@ -56,12 +58,16 @@ export function MessageFiles({ attached, isStop, channel }: MessageFilesProps) {
           {pictures.map((file) => (
             <li key={file.object.chunks[0]}>
               {file.preview && (
-                <Picture {...{ files, file, isStop, isTile, channel }} preview={file.preview} />
+                <Picture
+                  {...{ files, file, isStop, isTile, channel, author }}
+                  preview={file.preview}
+                />
               )}
             </li>
           ))}
         </ul>
       )}
+      {isTile && <SaveAlbumButton files={files} album={pictures} isStop={isStop} />}
       {sending && <PictureState transfer={sending} isStop={isStop} />}
       {others.length > 0 && (
         <ul className="files" aria-label={t("Files")}>
@@ -97,27 +103,39 @@ function sizeOf({ width, height }: Preview) {
   };
 }
 
-export interface PictureProps extends FileProps, Pick<MessageFilesProps, "channel"> {
+export interface PictureProps extends FileProps, Pick<MessageFilesProps, "channel" | "author"> {
   readonly preview: Preview;
   /** Whether the image is a fixed-size tile in a grid. */
   readonly isTile?: boolean;
 }
 
 export function Picture(props: PictureProps) {
-  const { files, file, preview, isStop, isTile = false, channel } = props;
+  const { files, file, preview, isStop, isTile = false, channel, author } = props;
   const { show } = useAppNavigation();
-  const space = useSpace().tag;
-  const { place, picture, isNone } = usePicture(files, preview.object, previewPixelsMax);
+  const { tag: space, members } = useSpace();
+  const { place, picture, isNone, isAnimated } = usePicture(
+    files,
+    preview.object,
+    previewPixelsMax,
+  );
   const [isOpen, setOpen] = useState(false);
   const name = plainName(file.name);
   const coming = place.kind === "away" ? place.transfer : undefined;
-  const why = coming?.stands && describeTransfer(coming);
+  // A message arrives before its files, which its author's device uploads while it is connected.
+  const isUploading = useShown(
+    members,
+    (all) =>
+      coming?.stands === "nowhere" &&
+      all.some(({ id, isMe, presence }) => id === author && !isMe && presence !== "offline"),
+  );
+  const why = isUploading ? t("On its way") : coming?.stands && describeTransfer(coming);
+  const label = isAnimated ? t("Animated image {name}", { name }) : t("Image {name}", { name });
   if (isNone) return <FileCard files={files} file={file} isStop={isStop} />;
   return (
     <>
       <BareButton
         className="file-picture"
-        aria-label={t("Image {name}", { name }) + (why ? `. ${why}` : "")}
+        aria-label={label + (why ? `. ${why}` : "")}
         excludeFromTabOrder={!isStop}
         {...(!isTile && { style: sizeOf(preview) })}
         onPress={() =>
@@ -127,6 +145,11 @@ export function Picture(props: PictureProps) {
         }
       >
         {picture !== undefined && <img src={picture} alt="" />}
+        {isAnimated && (
+          <span className="file-picture-mark">
+            <Play aria-hidden />
+          </span>
+        )}
         {why && <span className="text-caption file-picture-why">{why}</span>}
       </BareButton>
       {isOpen && (
@@ -137,6 +160,32 @@ export function Picture(props: PictureProps) {
         </Failure>
       )}
     </>
+  );
+}
+
+interface VideoStillProps extends Pick<PictureProps, "files" | "preview"> {
+  readonly name: string;
+  readonly onPress: () => void;
+}
+
+/** A video's first frame and length. The keyboard uses the Play button of the card below it. */
+function VideoStill({ files, preview, name, onPress }: VideoStillProps): ReactNode {
+  const { picture, seconds } = usePicture(files, preview.object, previewPixelsMax);
+  const length = seconds === undefined ? "" : formatSeconds(seconds);
+  return (
+    <BareButton
+      className="file-picture file-still"
+      aria-label={t("Video {name} {length}", { name, length })}
+      excludeFromTabOrder
+      style={sizeOf(preview)}
+      onPress={onPress}
+    >
+      {picture !== undefined && <img src={picture} alt="" />}
+      <span className="file-picture-mark">
+        <Play aria-hidden />
+        {length}
+      </span>
+    </BareButton>
   );
 }
 
@@ -151,6 +200,9 @@ export function FileCard({ files, file, isStop }: FileProps) {
   const [isPlaying, setPlaying] = useState(false);
   return (
     <>
+      {file.preview && hasVideoName(file.name) && !isPlaying && (
+        <VideoStill {...{ files, name }} preview={file.preview} onPress={() => setPlaying(true)} />
+      )}
       <div className="file-card">
         {hasMediaName(plainName(file.name)) ? (
           <IconButton

@@ -104,7 +104,8 @@ function Preview(props: Viewed & { readonly isCurrent: boolean }): ReactNode {
 
 function Original({ files, file, small }: Viewed & { small: string | undefined }): ReactNode {
   const { picture, isNone } = usePicture(files, file.object);
-  return isNone ? (
+  // A HEIC or AVIF original is only shown as its preview.
+  return isNone && small === undefined ? (
     <p>{t("This file cannot be displayed as an image.")}</p>
   ) : (
     image(file, picture ?? small)
@@ -112,7 +113,11 @@ function Original({ files, file, small }: Viewed & { small: string | undefined }
 }
 
 function image({ name, preview }: AttachedFile, src: string | undefined): ReactNode {
-  const size = { width: preview?.width, height: preview?.height };
+  // The element has the picture's shape, so that its background shows only through transparency.
+  const size = preview && {
+    width: `min(${preview.width}px, 100cqw, ${(100 * preview.width) / preview.height}cqh)`,
+    aspectRatio: `${preview.width}/${preview.height}`,
+  };
   return (
     src && (
       <img

@@ -36,7 +36,7 @@ export async function recordVoice(
     const parts: Blob[] = [];
     recorder.addEventListener("dataavailable", ({ data }) => parts.push(data));
     stop.addEventListener("abort", () => recorder.stop());
-    // Without a time slice the browser can write the duration, which seeking needs.
+    // Without a time slice an MP4 gets its duration. A WebM is rewritten when it is attached.
     recorder.start();
     const startMs = performance.now();
     const levels: number[] = [];

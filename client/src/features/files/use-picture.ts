@@ -2,10 +2,11 @@
 import { useEffect, useState } from "react";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import { useDownload } from "./use-download.ts";
-import { headBytes, pictureKind } from "../../model/files/picture-kind.ts";
+import { readPictureKind } from "../../model/files/picture-format.ts";
+import { type PreviewMarks, readMarks } from "../../model/files/preview-marks.ts";
 import type { FilePlace, SpaceFiles } from "../../runtime/api/files.ts";
 
-export interface Shown {
+export interface Shown extends PreviewMarks {
   readonly place: FilePlace;
   /** The object URL, once the file has been downloaded and read. */
   readonly picture: string | undefined;
@@ -13,10 +14,15 @@ export interface Shown {
   readonly isNone: boolean;
 }
 
+interface OpenedPicture extends PreviewMarks {
+  /** An object URL for the caller to revoke. Undefined if missing or not an image. */
+  readonly picture?: string | undefined;
+}
+
 /** Starts the download when the component mounts. */
 export function usePicture(files: SpaceFiles, object: ObjectRef, pixelsMax?: number): Shown {
   const place = useDownload(files, object);
-  const [read, setRead] = useState<{ readonly address: string | undefined }>();
+  const [read, setRead] = useState<OpenedPicture>();
   const isHere = place.kind === "here";
   useEffect(() => {
     if (!isHere) return;
@@ -25,17 +31,17 @@ export function usePicture(files: SpaceFiles, object: ObjectRef, pixelsMax?: num
     const free = () => {
       if (address !== undefined) URL.revokeObjectURL(address);
     };
-    void pictureAt(files, object, pixelsMax).then((found) => {
-      address = found;
+    void openPicture(files, object, pixelsMax).then((found) => {
+      address = found.picture;
       if (isCancelled) free();
-      else setRead({ address });
+      else setRead(found);
     });
     return () => {
       isCancelled = true;
       free();
     };
   }, [files, object, pixelsMax, isHere]);
-  return { place, picture: read?.address, isNone: read !== undefined && !read.address };
+  return { ...read, place, picture: read?.picture, isNone: read !== undefined && !read.picture };
 }
 
 /** Returns an object URL for the caller to revoke. Undefined if missing or not an image. */
@@ -44,16 +50,25 @@ export async function pictureAt(
   object: ObjectRef,
   pixelsMax?: number,
 ): Promise<string | undefined> {
+  return (await openPicture(files, object, pixelsMax)).picture;
+}
+
+/** @param pixelsMax Set for a preview, which may have marks and is never SVG. */
+async function openPicture(
+  files: SpaceFiles,
+  object: ObjectRef,
+  pixelsMax?: number,
+): Promise<OpenedPicture> {
   const read = await files.open(object, "").catch(() => undefined);
-  if (read === undefined) return undefined;
-  const head = new Uint8Array(await read.slice(0, headBytes).arrayBuffer());
-  const kind = pictureKind(head, pixelsMax);
-  if (kind !== undefined) return URL.createObjectURL(read.slice(0, read.size, kind.type));
-  // Only previews have a pixel limit, and a preview is never SVG.
-  if (pixelsMax !== undefined) return undefined;
+  if (read === undefined) return {};
+  const { image, ...marks } = pixelsMax === undefined ? { image: read } : await readMarks(read);
+  const kind = await readPictureKind(image, pixelsMax);
+  if (kind !== undefined)
+    return { ...marks, picture: URL.createObjectURL(image.slice(0, image.size, kind.type)) };
+  if (pixelsMax !== undefined) return marks;
   const svg = await import("../../model/files/svg.ts").then(
     ({ drawSvg }) => drawSvg(read),
     () => undefined,
   );
-  return svg && URL.createObjectURL(svg.png);
+  return { picture: svg && URL.createObjectURL(svg.png) };
 }

@@ -1,4 +1,4 @@
-/** The setting that removes GPS coordinates from attached photos. */
+/** The setting that removes GPS coordinates from attached photos and videos. */
 import { type ReactNode, useMemo } from "react";
 import { t } from "../../language/t.ts";
 import { photoLocationSetting } from "../../model/files/photo-location.ts";
@@ -18,12 +18,10 @@ export function PhotoLocation(): ReactNode {
   return (
     <div className="field">
       <Switch isOn={value !== "keep"} onChange={change}>
-        {t("Remove location from photos")}
+        {t("Remove location from photos and videos")}
       </Switch>
       <p className="field-hint">
-        {t(
-          "Applies to photos you add to a message or note. Videos and imported files are not changed.",
-        )}
+        {t("Applies to files you add to a message or note. Imported files are not changed.")}
       </p>
     </div>
   );

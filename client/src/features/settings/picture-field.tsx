@@ -7,6 +7,7 @@ import { Button } from "../../ui/button.tsx";
 import { FormError } from "../../ui/form.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { pickFiles } from "../../ui/pick-files.ts";
+import { decodePicture } from "../files/prepare/decode-picture.ts";
 import { Cropper } from "./cropper.tsx";
 import "./picture-field.css";
 
@@ -41,7 +42,7 @@ export function PictureField({ id, noun, onSave, children }: PictureFieldProps):
   const field = useRef<HTMLDivElement>(null);
   const open = async ([file]: File[]): Promise<void> => {
     setImage(undefined);
-    const opened = file && (await openImage(file));
+    const opened = file && (await openImage(file, decodePicture));
     setProblem(typeof opened === "string" ? opened : undefined);
     if (typeof opened === "object") setImage(opened);
   };

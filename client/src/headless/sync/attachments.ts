@@ -7,6 +7,8 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Content } from "../../model/content/content.ts";
 import { splitName } from "../../model/export/file-names.ts";
 import type { Found } from "../../model/export/surroundings.ts";
+import { hasVideoName } from "../../model/files/media-kind.ts";
+import { hasLocation } from "../../model/files/photo-location.ts";
 import { pictureKind, previewPixelsMax } from "../../model/files/picture-kind.ts";
 import { nameOf } from "../../model/import/vault-map.ts";
 import type { createFileDownloader } from "../../runtime/api/file-downloader.ts";
@@ -45,7 +47,7 @@ export async function upload(
   else {
     const files = new NoteFiles(core, note);
     const stored = known && (await files.find(known.id));
-    if (stored === undefined) context.onChange("upload", path);
+    if (stored === undefined) await reportUpload(context, path);
     if (context.isDryRun) return known?.found ?? foundFile({ file: hash, name: nameOf(path) });
     const file = stored ?? (await store(context, path));
     await context.write(() => files.attach([file]));
@@ -61,6 +63,14 @@ export async function upload(
   if (old) attachments.delete(old.id);
   attachments.put({ id: found.file.file, path, found, hash, stamp: info.stamp });
   return found;
+}
+
+/** Every folder gets the same bytes, so a location is reported instead of removed. */
+async function reportUpload({ disk, onChange }: Context, path: string): Promise<void> {
+  onChange("upload", path);
+  const mayHaveLocation =
+    hasVideoName(path) || (await hasLocation(await openAsBlob(disk.resolve(path))));
+  if (mayHaveLocation) onChange("share any location that the camera stored", path);
 }
 
 async function store({ space, disk, signal }: Context, path: string): Promise<AttachedFile> {

@@ -2,6 +2,7 @@
  * Exports a channel as Markdown, with authors, times and links to the exported files.
  * Untranslated: exports are the same in every language.
  */
+import { hasVideoName } from "../files/media-kind.ts";
 import { isVoice } from "../files/voice.ts";
 import type { Inline } from "../chat/inlines.ts";
 import { type Block, blocksOf } from "../chat/markdown.ts";
@@ -58,7 +59,7 @@ function fileMarkdown({ name, path, preview }: SavedFile): string {
   if (path === undefined) return markdownOf([paragraph(words(`${name} is missing`, "italic"))]);
   const link = { type: "link", attrs: { href: `../${addressIn(path)}` } };
   const line = markdownOf([paragraph([{ type: "text", text: name, marks: [link] }])]);
-  return preview === undefined || isVoice(name) ? line : `!${line}`;
+  return preview === undefined || isVoice(name) || hasVideoName(name) ? line : `!${line}`;
 }
 
 const heading = (level: number, text: string): SavedNode => ({

@@ -1,7 +1,9 @@
 /** Turns a chosen image into a small square JPEG. Only its pixels are copied, so no metadata is. */
 import { t } from "../../language/t.ts";
-import { headBytes, pictureKind } from "./picture-kind.ts";
+import { isCanvasReadable } from "./canvas.ts";
+import { readPictureFormat } from "./picture-format.ts";
 import { pictureBytesMax } from "./profile-picture.ts";
+import { canvasBlockedText } from "./warning-text.ts";
 
 const fileBytesMax = 50_000_000;
 export const pictureSide = 192;
@@ -15,15 +17,19 @@ export interface Crop {
 }
 
 /** Resolves with the upright image, or with a message for the user. */
-export async function openImage(file: Blob): Promise<ImageBitmap | string> {
+export async function openImage(
+  file: Blob,
+  decode: (file: Blob) => Promise<ImageBitmap> = (blob) => createImageBitmap(blob),
+): Promise<ImageBitmap | string> {
   if (file.size > fileBytesMax) return t("This file is too large. Choose an image under 50 MB.");
+  if (!isCanvasReadable()) return canvasBlockedText;
   let isHeic = false;
   try {
-    const head = new Uint8Array(await file.slice(0, headBytes).arrayBuffer());
-    if (pictureKind(head) === undefined && pictureKind(head, Infinity) !== undefined)
+    const format = await readPictureFormat(file);
+    if (format?.isTooLarge)
       return t("This image is too large. Choose one of at most 64 megapixels.");
-    isHeic = /^ftyp(hei|hev|mif1)/u.test(new TextDecoder().decode(head.subarray(4, 12)));
-    return await createImageBitmap(file);
+    isHeic = format?.type === "image/heic";
+    return await decode(file);
   } catch {
     return isHeic
       ? t("This browser cannot open HEIC photos. Save the photo as a JPEG and choose that.")

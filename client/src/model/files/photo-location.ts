@@ -30,6 +30,14 @@ export async function withoutLocation(file: Blob): Promise<Blob> {
   return new Blob([bytes]);
 }
 
+/** Whether `withoutLocation` would remove anything. */
+export async function hasLocation(file: Blob): Promise<boolean> {
+  const cleaned = await withoutLocation(file);
+  return (
+    cleaned !== file && asText(await cleaned.arrayBuffer()) !== asText(await file.arrayBuffer())
+  );
+}
+
 function erase(bytes: Uint8Array): void {
   const text = asText(bytes);
   // Embedded previews and depth maps have Exif blocks of their own.

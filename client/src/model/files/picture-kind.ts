@@ -10,10 +10,10 @@ export interface PictureKind {
   readonly height: number;
 }
 
-/** Enough bytes to reach any image's dimensions, past the metadata that cameras write first. */
+/** Enough bytes to reach most images' dimensions. `readPictureKind` reads on if they do not. */
 export const headBytes = 1_000_000;
-/** A quarter of a gigabyte when decoded. Phone cameras take up to 50 million pixels. */
-const shownPixelsMax = 64_000_000;
+/** A quarter of a gigabyte when decoded. A "64 megapixel" camera takes a little over 64 million. */
+export const shownPixelsMax = 2 ** 26;
 /** The limit for thumbnails, which are shown automatically. It is twice what the app creates. */
 export const previewPixelsMax = 1_000_000;
 

@@ -1,5 +1,6 @@
 /** A voice message's length and waveform, which are sent as its preview (docs/protocol/messages.md). */
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
+import { hasVideoName } from "./media-kind.ts";
 import type { DrawnPreview } from "./preview.ts";
 
 export const waveformBars = 40;
@@ -8,7 +9,7 @@ export const waveformPeak = 31;
 export const isVoice = (name: string): boolean => /^Voice message\.(m4a|weba)$/.test(name);
 
 export const isPicture = ({ name, preview }: AttachedFile): boolean =>
-  preview !== undefined && !isVoice(name);
+  preview !== undefined && !isVoice(name) && !hasVideoName(name);
 
 export const formatSeconds = (seconds: number): string =>
   `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;

@@ -2,7 +2,9 @@
 import type { Editor } from "@tiptap/core";
 import { type AttachedFile, fileNameOf } from "@skein/shared/chat/file.ts";
 import { t } from "../../../language/t.ts";
-import { previewOf } from "../../../model/files/preview.ts";
+import { describeWarnings, type WarnedFile } from "../../../model/files/warning-text.ts";
+import { showNotice } from "../../../ui/notices.tsx";
+import { prepareFile } from "../../files/prepare/prepare-file.ts";
 import { largestOf, largestSetting } from "../../files/sizes.ts";
 import type { App } from "../../../runtime/api/app.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
@@ -11,7 +13,7 @@ import { formatBytes, formatBytesOverLimit } from "../../../model/text/formattin
 import { attributesOf } from "../../../model/note/file-attributes.ts";
 import type { FileAttributes } from "../../../model/note/note-file.ts";
 import { placeForFiles } from "../editor/place.ts";
-import { withoutLocation, photoLocationSetting } from "../../../model/files/photo-location.ts";
+import { photoLocationSetting } from "../../../model/files/photo-location.ts";
 
 export interface PuttingFiles {
   readonly app: App;
@@ -32,6 +34,7 @@ export async function putFiles(
   const bytesMax = largestOf(app.setting(largestSetting).get()) * 1e6;
   const place = placeForFiles(editor, at);
   const refused: string[] = [];
+  const added: WarnedFile[] = [];
   try {
     for (const file of chosen) {
       const name = fileNameOf(file.name);
@@ -46,12 +49,13 @@ export async function putFiles(
         continue;
       }
       try {
-        const kept = await storeWithPreview(app, space, file, name, (share) =>
+        const { warnings, ...kept } = await storeWithPreview(app, space, file, (share) =>
           onWords(t("Reading “{name}”, {percent} %", { name, percent: Math.floor(share * 100) })),
         );
         await note.files.attach([kept]);
         if (editor.isDestroyed) return;
         put(editor, place.now, attributesOf(kept));
+        added.push({ name, warnings });
         onAdded?.(file);
       } catch (error) {
         const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
@@ -64,7 +68,7 @@ export async function putFiles(
     }
   } finally {
     place.leave();
-    onWords(refused.join(" ") || undefined);
+    onWords([...refused, ...describeWarnings(added)].join(" ") || undefined);
   }
 }
 
@@ -75,8 +79,9 @@ export async function storeNoteFile(
 ): Promise<Partial<FileAttributes>> {
   if (file.size > largestOf(app.setting(largestSetting).get()) * 1e6)
     throw new Error(t("The file exceeds the maximum file size."));
-  const kept = await storeWithPreview(app, space, file, file.name, () => {});
+  const { warnings, ...kept } = await storeWithPreview(app, space, file, () => {});
   await note.files.attach([kept]);
+  if (warnings.length > 0) showNotice(describeWarnings([{ name: kept.name, warnings }]).join(" "));
   return attributesOf(kept);
 }
 
@@ -84,21 +89,27 @@ async function storeWithPreview(
   app: App,
   space: Space,
   file: File,
-  name: string,
   onShare: (share: number) => void,
-): Promise<AttachedFile> {
+): Promise<AttachedFile & Required<WarnedFile>> {
   const files = await space.files();
   const { signal } = new AbortController();
-  const drawn = await previewOf(file);
+  const {
+    name,
+    content,
+    preview: drawn,
+    warnings,
+  } = await prepareFile(file, {
+    keepsLocation: app.setting(photoLocationSetting).get() === "keep",
+    photoSize: "displayable",
+    hasStill: false,
+  });
   const small = drawn && (await files.keep(drawn.bytes, () => {}, signal));
-  const source =
-    app.setting(photoLocationSetting).get() === "keep" ? file : await withoutLocation(file);
-  const object = await files.keep(source, (bytes) => onShare(bytes / file.size), signal);
+  const object = await files.keep(content, (bytes) => onShare(bytes / content.size), signal);
   const preview = small && drawn && { width: drawn.width, height: drawn.height, object: small };
   const kept = { name, object, preview };
   if ((await files.say([kept])).length > 0)
     throw new Error(t("The file was deleted before it could be attached."));
-  return kept;
+  return { ...kept, warnings };
 }
 
 function put(editor: Editor, wanted: number, attrs: Partial<FileAttributes>): void {
