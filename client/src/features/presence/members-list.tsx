@@ -9,7 +9,7 @@ import { type ShownMember, useMembers } from "../common/members.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { useNow } from "../../ui/observable.ts";
 import { JoinRequestsRow } from "./join-requests-row.tsx";
-import { presenceText } from "./presence-text.ts";
+import { presenceText } from "./member-presence-text.ts";
 import { disambiguatedName } from "../../runtime/api/members.ts";
 import "./members-list.css";
 

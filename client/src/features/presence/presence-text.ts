@@ -1,19 +1,11 @@
 /** Interface text for the presence and sync status of members and devices. */
 import { formatList } from "../../language/format.ts";
 import { language, t } from "../../language/t.ts";
-import type { DeviceRow, MemberRow } from "../../runtime/api/members.ts";
+import type { DeviceRow } from "../../runtime/api/members.ts";
 import { formatTimeAgo } from "../../ui/time-text.ts";
+import { presenceText } from "./member-presence-text.ts";
 
-export function presenceText(
-  { presence, lastSeen, isMe }: Pick<MemberRow, "presence" | "lastSeen" | "isMe">,
-  nowMs: number,
-): string {
-  if (isMe) return t("You");
-  if (presence === "online") return t("Online");
-  if (presence === "away") return t("Away");
-  if (lastSeen === undefined) return t("Offline");
-  return t("Last seen {timeAgo}", { timeAgo: formatTimeAgo(lastSeen.atMs, nowMs) });
-}
+export { presenceText };
 
 /** For the sync panel. It also names the member who last heard from an offline device. */
 export function devicePresenceText(

@@ -6,6 +6,8 @@ import type { DeviceId } from "@skein/shared/id/id.ts";
 import type { PushDetail } from "../../platform/push-port.ts";
 import { isQuietAt, quietHoursOf } from "./notify-settings.ts";
 
+export { decodePreferences } from "./decode-push-preferences.ts";
+
 /** The personal setting that is "1" while a device wants pushes. */
 export const pushKey = (device: DeviceId): string => `notify/push/${device}`;
 
@@ -33,29 +35,6 @@ export interface PushPreferences {
 
 export const encodePreferences = (preferences: PushPreferences | undefined): Uint8Array =>
   new TextEncoder().encode(preferences && JSON.stringify({ format: 1, ...preferences }));
-
-/** Undefined for an empty register, an unknown format or invalid content. */
-export function decodePreferences(bytes: Uint8Array): PushPreferences | undefined {
-  try {
-    const json = new TextDecoder().decode(bytes.filter((byte) => byte !== 0));
-    const { format, ...preferences } = JSON.parse(json) as PushPreferences & { format: unknown };
-    const { version, muted, mentionsOnly, signedOut, quiet, target } = preferences;
-    const isValid =
-      format === 1 &&
-      typeof version === "number" &&
-      typeof quiet === "string" &&
-      (preferences.filter === undefined || isHex(preferences.filter, 64)) &&
-      [muted, mentionsOnly, signedOut].every((list) => Array.isArray(list)) &&
-      (target === undefined ||
-        (isHex(target.id, 16) && isHex(target.key, 32) && typeof target.timeZone === "string"));
-    return isValid ? preferences : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-const isHex = (value: unknown, bytes: number): boolean =>
-  typeof value === "string" && value.length === 2 * bytes && /^[0-9a-f]+$/.test(value);
 
 /** False in a time zone that this device does not know. */
 export function isQuietIn(quiet: string, timeZone: string, nowMs: number): boolean {

@@ -7,7 +7,7 @@ import { compareStamps } from "@skein/shared/crdt/crdt.ts";
 import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import type { Member } from "@skein/shared/space/membership.ts";
 import { revokedDevices } from "@skein/shared/space/membership-revocation.ts";
-import { decodePreferences } from "../../model/settings/push-preferences.ts";
+import { decodePreferences } from "../../model/settings/decode-push-preferences.ts";
 import type { FurtherDevice } from "../api/members.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { EngineCore } from "../core/engine-core.ts";
