@@ -7,6 +7,7 @@ import { type Content, Text } from "../../model/content/content.ts";
 import { noteLabel, taskNoteTitle, shownTitle } from "../../model/note/note-labels.ts";
 import { bindAssignees } from "../../model/tasks/bind-assignees.ts";
 import { dueText } from "../../model/tasks/due-date.ts";
+import { repeatText } from "../../model/tasks/repeat-field.ts";
 import { assigneesOf } from "../../model/tasks/task.ts";
 import { formatNames } from "../../model/text/formatting.ts";
 import type { App } from "../../runtime/api/app.ts";
@@ -90,19 +91,26 @@ export function assigneeWarning(text: string, { space }: TaskTarget, roster: Ros
       );
 }
 
-/** `href` is the message's URL and `due` is the due date. Either can be empty. */
-export function taskLine(text: string, href: string, due: string, roster: Roster): Content {
-  const [task, date] = [text.trim().toWellFormed(), due && ` ${dueText(due)}`];
+/** `href` is the message's URL, `due` the due date and `repeat` a repeat rule. Each can be empty. */
+export function taskLine(
+  text: string,
+  href: string,
+  due: string,
+  roster: Roster,
+  repeat = "",
+): Content {
+  const task = text.trim().toWellFormed();
+  const fields = (repeat && ` ${repeatText(repeat)}`) + (due && ` ${dueText(due)}`);
   const runs =
     href === ""
-      ? [{ text: task + date, marks: {} }]
+      ? [{ text: task + fields, marks: {} }]
       : [
           { text: `${task} (`, marks: {} },
           {
             text: t("message", { context: "link from a task to its source" }),
             marks: { link: { href } },
           },
-          { text: `)${date}`, marks: {} },
+          { text: `)${fields}`, marks: {} },
         ];
   return bindAssignees([new Text(runs)], roster, true);
 }

@@ -19,7 +19,7 @@ import { textOrFileNames } from "../chat/message-quote.tsx";
 import { useAppNavigation, useSpace } from "../common/app-context.ts";
 import { taskFiles } from "./task-files.ts";
 import { rosterOf } from "../../runtime/api/roster.ts";
-import { DueField } from "../notes/aids/due-dialog.tsx";
+import { DueField, RepeatField } from "../notes/aids/due-dialog.tsx";
 import {
   assigneeWarning,
   hasOutsideReaders,
@@ -77,6 +77,7 @@ function Fields({ from, source, onCreated, onClose, offered }: FieldsProps): Rea
   );
   const [assignee, setAssignee] = useState("");
   const [due, setDue] = useState("");
+  const [repeat, setRepeat] = useState("");
   const [hasFiles, setHasFiles] = useState(true);
   const [isConfirmed, setConfirmed] = useState(false);
   const [isBusy, setBusy] = useState(false);
@@ -112,7 +113,7 @@ function Fields({ from, source, onCreated, onClose, offered }: FieldsProps): Rea
     const path = source && pathOf({ ...source.place, kind: "channel" });
     const href = path ? `${location.origin}${location.pathname}#${path}` : "";
     const task = `${text.trim()} ${assignee}`;
-    const line = taskLine(task, href, due, roster);
+    const line = taskLine(task, href, due, roster, repeat);
     if ((await (await space.tasks?.())?.add(note, line, files)) !== "saved")
       return setProblem(t("That note is read-only or was deleted. Choose another."));
     const assignees = assigneesOf({ parts: [{ text: task }] }, roster);
@@ -145,6 +146,7 @@ function Fields({ from, source, onCreated, onClose, offered }: FieldsProps): Rea
         onChange={setAssignee}
       />
       <DueField value={due} onChange={setDue} />
+      <RepeatField value={repeat} onChange={setRepeat} />
       {message && message.files.length > 0 && (
         <Switch isOn={hasFiles} onChange={setHasFiles}>
           {t("Include {count, plural, one {# file} other {# files}}", {

@@ -167,7 +167,8 @@ export function TasksView(): ReactNode {
         <Meanwhile>
           <DueDialog
             due={dated.task.due}
-            onChoose={(due) => attempt(save(dated, { due }), failed)}
+            task={dated.task}
+            onChoose={(due, repeat) => attempt(save(dated, { due, repeat }), failed)}
             onClose={() => setDated(undefined)}
           />
         </Meanwhile>

@@ -16,13 +16,13 @@ const dayMs = 86_400_000;
 const searchedDaysMax = 10 * 366;
 const weekdays = "sunday monday tuesday wednesday thursday friday saturday".split(" ");
 
-const written = /(?:🔁\uFE0F?|(?<!\p{L})repeat::) *([\p{L}\d][\p{L}\d, ]*)/u;
+export const writtenRule = /(?:🔁\uFE0F?|(?<!\p{L})repeat::) *([\p{L}\d][\p{L}\d, ]*)/u;
 const repeater = /(?:deadline|scheduled): *<[^<>]{0,40}? (\+|\+\+|\.\+)(\d+)([a-z])[^<>]{0,20}>/iu;
 const interval = /^(?:(other|[1-9]\d{0,2}) )?(day|week|month|year)s?(?: on (.+))?$/u;
 
 /** Undefined if the task does not repeat. */
 export function repeatRuleIn(text: string): RepeatRule | "unknown" | undefined {
-  const words = written.exec(text)?.[1];
+  const words = writtenRule.exec(text)?.[1];
   if (words !== undefined)
     return ruleOf(words.toLowerCase().split(/[ ,]+/u).join(" ").trim()) ?? "unknown";
   const [, sign, digits = "", letter = ""] = repeater.exec(text) ?? [];

@@ -7,7 +7,8 @@ import { noteMarkdown } from "../export/note-markdown.ts";
 import { readMarkdown } from "../export/read-markdown.ts";
 import { contentOf, type SavedNode } from "../export/space-file.ts";
 import { updateOccurrences } from "./occurrences.ts";
-import { openTasksIn, setDueDate, taskElements } from "./task-elements.ts";
+import { offeredRuleOf } from "./repeat-field.ts";
+import { openTasksIn, setDueDate, setRepeatRule, taskElements } from "./task-elements.ts";
 import { taskText } from "./task.ts";
 
 function note(source: string | Y.Doc) {
@@ -32,6 +33,9 @@ function note(source: string | Y.Doc) {
       ]),
     setDue: (day?: string) =>
       doc.transact((transaction) => setDueDate(transaction, taskElements(content)[0]!, day)),
+    setRepeat: (rule: string) =>
+      doc.transact((transaction) => setRepeatRule(transaction, taskElements(content)[0]!, rule)),
+    offeredRule: () => offeredRuleOf(openTasksIn(content)[0]!),
     /** On Thursday, 7 January 2027, by default. */
     tick: (at = 0, checked = true, today = "2027-01-07") =>
       doc.transact((transaction) => {
@@ -196,6 +200,19 @@ it.each([
   ["[repeat:: every year] [due:: 2027-01-05]", "[repeat:: every year] [due:: 2028-01-05]"],
   ["🔁 every week ⏳ 2027-01-03 📅 2027-01-05", "🔁 every week ⏳ 2027-01-10 📅 2027-01-12"],
   ["🔁 every day 🆔 a1 ➕ 2026-01-01 🛫 2027-01-05 ^rent", "🔁 every day 🛫 2027-01-06"],
+  [
+    "SCHEDULED: <2027-01-05 Tue .+1w> DEADLINE: <2027-06-30 Wed>",
+    "SCHEDULED: <2027-01-14 Thu .+1w> DEADLINE: <2027-06-30 Wed>",
+  ],
+  [
+    "SCHEDULED: <2027-01-05 Tue +1w> DEADLINE: <2027-01-31 Sun +1m>",
+    "SCHEDULED: <2027-01-12 Tue +1w> DEADLINE: <2027-02-28 Sun +1m>",
+  ],
+  [
+    "🆔 card at the office 🔁 every year 📅 2027-01-05",
+    "🆔 card at the office 🔁 every year 📅 2028-01-05",
+  ],
+  ["⛔ a1, b2 ⏫ #home 🔁 every year 📅 2027-01-05", "⏫ #home 🔁 every year 📅 2028-01-05"],
   ["**now** 🔁 every 2 days", "**now** 🔁 every 2 days 📅 2027-01-09"],
 ])(
   "completing the recurring task %j adds %j, and unchecking it removes that again",
@@ -252,4 +269,25 @@ it("a recurring task stays one series when two members complete it concurrently"
   expect(undone.markdown()).toBe(`- [ ] ${line}1`);
   ana.tick(1);
   expect(ana.markdown()).toBe(`- [x] ${line}1\n- [x] ${line}2\n- [ ] ${line}3`);
+});
+
+it.each([
+  ["Bins", "", "every week", "Bins 🔁 every week"],
+  ["Bins 📅 2027-01-05 early", "", "every week", "Bins 🔁 every week 📅 2027-01-05 early"],
+  [
+    "Bins 🔁 every day 📅 2027-01-05",
+    "every day",
+    "every year",
+    "Bins 🔁 every year 📅 2027-01-05",
+  ],
+  ["Bins 🔁 every day 📅 2027-01-05", "every day", "", "Bins 📅 2027-01-05"],
+  ["Bins [repeat:: every year] now", "every year", "", "Bins now"],
+  ["Bins DEADLINE: <2027-01-05 Tue +1w>", undefined, "", "Bins DEADLINE: <2027-01-05 Tue>"],
+  ["Müll 🔁 jede Woche", undefined, "every week", "Müll jede Woche 🔁 every week"],
+])("the task %j offers the rule %j, and choosing %j gives %j", (before, offered, rule, after) => {
+  const { setRepeat, offeredRule, markdown } = note(`- [ ] ${before}`);
+  expect(offeredRule()).toBe(offered);
+  setRepeat(rule);
+  expect(unescaped(markdown())).toBe(`- [ ] ${after}`);
+  expect(offeredRule()).toBe(rule);
 });

@@ -3,6 +3,7 @@ import type * as Y from "yjs";
 import { attributeOf, idOf, isElement, isTask } from "@skein/shared/note/elements.ts";
 import { countingDates, dueEdits, isPlainField } from "./due-date.ts";
 import { nextOccurrence } from "./next-occurrence.ts";
+import { ruleInsertion, ruleRemovals } from "./repeat-field.ts";
 import { repeatRuleIn } from "./repeat-rule.ts";
 import { editText, overlap, paragraphsOf, proseOf, segmentsOf } from "./task-text.ts";
 import { type Task, taskText } from "./task.ts";
@@ -109,4 +110,11 @@ export function setDueDate(
   day: string | undefined,
 ): void {
   editText(transaction, task, dueEdits(proseOf(segmentsOf(task)), day));
+}
+
+/** Replaces the task's repeat rule. An empty rule stops it from repeating. */
+export function setRepeatRule(transaction: Y.Transaction, task: Y.XmlElement, rule: string): void {
+  const prose = (): string => proseOf(segmentsOf(task));
+  editText(transaction, task, ruleRemovals(prose()));
+  if (rule !== "") editText(transaction, task, [ruleInsertion(prose(), rule)]);
 }

@@ -14,7 +14,13 @@ export interface TaskList {
   readonly state: "reading" | "syncing" | "current" | "failed";
 }
 
-export type TaskChange = { readonly isDone: boolean } | { readonly due: string | undefined };
+export type TaskChange =
+  | { readonly isDone: boolean }
+  | {
+      readonly due: string | undefined;
+      /** A new rule such as `every week`, or empty to stop repeating. */
+      readonly repeat?: string | undefined;
+    };
 
 /** `gone`: the task or note was deleted or reworded. `refused`: the note is read-only here. */
 export type TaskResult = "saved" | "gone" | "refused";

@@ -5,7 +5,7 @@ import { setAttribute } from "@skein/shared/note/elements.ts";
 import { type Content, Element, type Piece } from "../../model/content/content.ts";
 import { localDay } from "../../model/tasks/due-date.ts";
 import { removeCopies, updateOccurrences } from "../../model/tasks/occurrences.ts";
-import { findTask, setDueDate } from "../../model/tasks/task-elements.ts";
+import { findTask, setDueDate, setRepeatRule } from "../../model/tasks/task-elements.ts";
 import type { Task } from "../../model/tasks/task.ts";
 import type { TaskChange, TaskResult } from "../api/tasks.ts";
 import { attributesOf } from "../../model/note/file-attributes.ts";
@@ -31,6 +31,7 @@ export async function changeTask(
       if ("due" in change) {
         removeCopies(content, element);
         setDueDate(transaction, element, change.due);
+        if (change.repeat !== undefined) setRepeatRule(transaction, element, change.repeat);
       } else {
         setAttribute(element, "checked", change.isDone);
         updateOccurrences(transaction, content, element, localDay(nowMs));

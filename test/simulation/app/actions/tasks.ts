@@ -12,7 +12,11 @@ async function assignTask(turn: Turn): Promise<void> {
   const isTold = space.members.get().some((member) => member.id === id && !member.isMe);
   const text = `${token} @${name}`;
   const list = await turn.attempt(space.tasks?.(), "yes");
-  const added = list.add(note.place.note, taskLine(text, "", "2027-01-01", rosterOf(space)));
+  const repeat = turn.random.chance(0.3) ? "every week" : "";
+  const added = list.add(
+    note.place.note,
+    taskLine(text, "", "2027-01-01", rosterOf(space), repeat),
+  );
   const isAllowed = mayChange(turn, note);
   const result = await turn.attempt(added, isAllowed);
   if (result !== "saved") throw new Refused(result, isAllowed);

@@ -1,11 +1,16 @@
-/** Sets the due date of the task that has the caret. */
+/** Sets the due date and repeat rule of the task that has the caret. */
 import { type ReactNode, useState } from "react";
 import { flushSync } from "react-dom";
 import { type Editor, findParentNode } from "@tiptap/core";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import type * as Y from "yjs";
 import { t } from "../../../language/t.ts";
-import { readTask, setDueDate, taskElements } from "../../../model/tasks/task-elements.ts";
+import {
+  readTask,
+  setDueDate,
+  setRepeatRule,
+  taskElements,
+} from "../../../model/tasks/task-elements.ts";
 import { showNotice } from "../../../ui/notices.tsx";
 import { taskPositions } from "../source/anchors.ts";
 import { DueDialog } from "./due-dialog.tsx";
@@ -22,11 +27,14 @@ export function DueAtCaret({ editor, content, onClose }: DueAtCaretProps): React
     const at = findParentNode(({ type }) => type.name === "taskItem")(selection)?.pos ?? -1;
     return taskElements(content)[taskPositions(doc).indexOf(at)];
   });
-  const choose = (day: string | undefined): void => {
+  const choose = (day: string | undefined, repeat?: string): void => {
     if (task === undefined || !taskElements(content).includes(task))
       return showNotice(t("This task is no longer in the note."));
     // Using the editor's transaction origin makes the change undoable.
-    content.doc?.transact((transaction) => setDueDate(transaction, task, day), ySyncPluginKey);
+    content.doc?.transact((transaction) => {
+      setDueDate(transaction, task, day);
+      if (repeat !== undefined) setRepeatRule(transaction, task, repeat);
+    }, ySyncPluginKey);
   };
   const close = (): void => {
     // The editor is inert until the dialog is gone, and `commands.focus` would wait for a frame.
@@ -38,5 +46,6 @@ export function DueAtCaret({ editor, content, onClose }: DueAtCaretProps): React
     if (at !== undefined) editor.commands.setTextSelection(doc.resolve(at + 2).end());
     editor.view.focus();
   };
-  return <DueDialog due={task && readTask(task).due} onChoose={choose} onClose={close} />;
+  const current = task && readTask(task);
+  return <DueDialog due={current?.due} task={current} onChoose={choose} onClose={close} />;
 }
