@@ -24,7 +24,7 @@ test("tasks can be assigned, given a due date, listed, completed and created fro
   const list = ben.tab.page.getByRole("main");
   await ben.tab.page.getByRole("link", { name: /^Unread/ }).click();
   await list.getByRole("button", { name: /Ana assigned you a task in Spring.*Sow leeks/ }).click();
-  await expect(ben.tab.editor.locator("[data-date='due 5 Mar 2020']")).toBeVisible();
+  await expect(ben.tab.editor.locator("[data-date='due Mar 5, 2020']")).toBeVisible();
   await expect(ben.tab.page.getByRole("link", { name: "Unread", exact: true })).toBeVisible();
   await ben.tab.page.getByRole("link", { name: "Tasks", exact: true }).click();
   await expect(list.getByRole("list", { name: "Overdue" })).toContainText("Sow leeks @Ben");
@@ -47,7 +47,7 @@ test("tasks can be assigned, given a due date, listed, completed and created fro
 
   await list.getByRole("checkbox", { name: "Sow leeks" }).check();
   await list.getByRole("button", { name: "Show finished" }).click();
-  await expect(list.getByRole("list", { name: "Finished" })).toContainText("5 Mar 2020");
+  await expect(list.getByRole("list", { name: "Finished" })).toContainText("Mar 5, 2020");
 
   await ana.tab.type("\nBins 🔁 every week 📅 2020-01-01");
   await editor.getByRole("checkbox").last().click();

@@ -26,8 +26,12 @@ export const baseOf = (tag: string): string => tag.toLowerCase().replace(/[-_].*
 
 /** The first of the user's languages that Skein has, or English. */
 export function matchLanguage(preferred: readonly string[]): Language {
+  let isTraditional = false;
   for (const tag of preferred) {
     if (tag === pseudoLanguage) return tag;
+    // Browsers add a bare "zh" after "zh-TW", which does not mean Simplified Chinese.
+    if (!/^zh$/i.test(tag)) isTraditional = /^zh.(?:hant|tw|hk|mo)/i.test(tag);
+    if (isTraditional) continue;
     const match = languages.find((language) => baseOf(language) === baseOf(tag));
     if (match !== undefined) return match;
   }

@@ -13,6 +13,12 @@ it.each([
   [["nl", "pt-PT", "en"], "pt-BR"],
   [["en-US", "fr"], "en"],
   [["ZH_cn"], "zh-Hans"],
+  [["zh-HK", "en"], "en"],
+  [["zh-Hant", "ja"], "ja"],
+  [["zh-TW", "zh", "en"], "en"],
+  [["zh-TW", "zh-CN", "en"], "zh-Hans"],
+  [["zh-Hans-HK", "en"], "zh-Hans"],
+  [["zh", "en"], "zh-Hans"],
   [["nl", "constructor"], "en"],
   [[], "en"],
 ])("a browser that prefers %j gets %s", (preferred, language) => {

@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { hueClass } from "./hue.ts";
 import { initials } from "./initials.ts";
 
@@ -16,6 +16,16 @@ describe("initials", () => {
     ["!!!", "?"],
   ])("of %j are %j", (name, letters) => {
     expect(initials(name)).toBe(letters);
+  });
+
+  it("keep the dot of a Turkish i in the Turkish interface", async () => {
+    vi.resetModules();
+    vi.doMock("../language/t.ts", () => ({ language: "tr" }));
+    onTestFinished(() => {
+      vi.doUnmock("../language/t.ts");
+      vi.resetModules();
+    });
+    expect((await import("./initials.ts")).initials("ilker ışık")).toBe("İI");
   });
 
   it("keep letters that are made of several code points whole", () => {

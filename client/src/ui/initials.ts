@@ -1,4 +1,5 @@
 /** Computes the initials for an avatar. */
+import { language } from "../language/t.ts";
 
 /** Matches plain Latin names, which can skip `Intl.Segmenter` and its 20 ms start-up. */
 const simple = /^[ -~\u00a0-\u024f]*$/;
@@ -15,7 +16,7 @@ export function initials(name: string): string {
   const last = words.at(-1);
   if (first === undefined || last === undefined) return "?";
   const letters = words.length === 1 ? leading(first, 2) : leading(first, 1) + leading(last, 1);
-  return letters.toLocaleUpperCase();
+  return letters.toLocaleUpperCase(language === "tr" ? language : undefined);
 }
 
 function leading(word: string, count: number): string {

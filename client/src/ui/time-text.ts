@@ -1,10 +1,11 @@
 /**
- * Formats times in the interface language. The 12- or 24-hour clock follows the browser's locale.
- * The current time is always a parameter.
+ * Formats times in the interface language. The 12- or 24-hour clock and the order of English dates
+ * follow the browser's locale. The current time is always a parameter.
  *
  * English avoids `Intl.DateTimeFormat`, because its first call takes 20 ms: longer than rendering
  * a screen of messages.
  */
+import { isMonthFirst } from "../language/date-order.ts";
 import { locale, t, language } from "../language/t.ts";
 import { uses12HourClock } from "./hours.ts";
 
@@ -41,6 +42,13 @@ function localised(at: Date, options: Intl.DateTimeFormatOptions): string | unde
   const formatter = formatters.get(key) ?? new Intl.DateTimeFormat(locale, options);
   formatters.set(key, formatter);
   return formatter.format(at);
+}
+
+/** "3 March" or "March 3", with the year or weekday if one is given. */
+function englishDate(at: Date, month = "", year = "", weekday = ""): string {
+  const isAmerican = isMonthFirst();
+  const day = isAmerican ? `${month} ${at.getDate()}` : `${at.getDate()} ${month}`;
+  return [weekday, day, year].filter(Boolean).join(isAmerican ? ", " : " ");
 }
 
 /** Whether two times are on the same local day. */
@@ -92,11 +100,12 @@ export function formatDay(atMs: number, nowMs: number): string {
   const at = new Date(atMs);
   const weekday = weekdays[at.getDay()] ?? "";
   if (agoMs > 0 && agoMs < 6 * dayMs) return localised(at, { weekday: "long" }) ?? weekday;
-  const day = `${at.getDate()} ${months[at.getMonth()]}`;
+  const month = months[at.getMonth()];
   const year = at.getFullYear();
   return year === new Date(nowMs).getFullYear()
-    ? (localised(at, { weekday: "long", day: "numeric", month: "long" }) ?? `${weekday} ${day}`)
-    : (localised(at, { dateStyle: "long" }) ?? `${day} ${year}`);
+    ? (localised(at, { weekday: "long", day: "numeric", month: "long" }) ??
+        englishDate(at, month, "", weekday))
+    : (localised(at, { dateStyle: "long" }) ?? englishDate(at, month, `${year}`));
 }
 
 /** The day and time, for tooltips and lists: "Today, 14:05". */
@@ -132,10 +141,10 @@ const midnightMs = (atMs: number): number => new Date(atMs).setHours(0, 0, 0, 0)
 
 function formatShortDate(atMs: number, nowMs: number): string {
   const at = new Date(atMs);
-  const year = at.getFullYear() === new Date(nowMs).getFullYear() ? "" : ` ${at.getFullYear()}`;
+  const year = at.getFullYear() === new Date(nowMs).getFullYear() ? "" : `${at.getFullYear()}`;
   return (
     localised(at, { day: "numeric", month: "short", year: year ? "numeric" : undefined }) ??
-    `${at.getDate()} ${months[at.getMonth()]?.slice(0, 3)}${year}`
+    englishDate(at, months[at.getMonth()]?.slice(0, 3), year)
   );
 }
 

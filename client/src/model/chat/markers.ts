@@ -8,7 +8,12 @@ export const restrictionNotices = {
   off: "Everyone can post in this channel again.",
 } as const;
 
-export function translateMarkers(text: string): string {
+export function translateMarkers(stored: string): string {
+  // English dates also depend on the region.
+  const text = stored.replace(
+    /^(\*Assigned a task to\* .+\n)(.+)/u,
+    (_, header: string, task: string) => header + shownSummary(task),
+  );
   if (language === "en") return text;
   if (text === restrictionNotices.on)
     return t("This channel is now announcement-only. Only owners’ messages are shown.");
@@ -23,10 +28,6 @@ export function translateMarkers(text: string): string {
       /^(\*\*[^*\n]+\*\*) \((?:imported from (\w+)|via guest link)\)(?=\n|$)/u,
       (_, author: string, app?: string) =>
         `${author} (${app === undefined ? t("via guest link") : t("imported from {app}", { app })})`,
-    )
-    .replace(
-      /^(\*Assigned a task to\* .+\n)(.+)/u,
-      (_, header: string, task: string) => header + shownSummary(task),
     )
     .replace(/^\*Assigned a task to\* (.+)(?=\n)/u, (_, names: string) =>
       // The spaces end the mentions in languages that write none.

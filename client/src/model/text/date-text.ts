@@ -1,4 +1,5 @@
 /** Task dates as text: in the user's language for display, and in English where they are stored. */
+import { isMonthFirst } from "../../language/date-order.ts";
 import { language, locale, t } from "../../language/t.ts";
 
 export const dateKinds = ["due", "scheduled", "start"] as const;
@@ -9,9 +10,10 @@ const englishDay = (day: string): string =>
 
 let dayFormat: Intl.DateTimeFormat | undefined;
 
-/** "5 Mar 2027". */
+/** "5 Mar 2027", or "Mar 5, 2027" where the month comes first. */
 export function readableDay(day: string): string {
-  if (language === "en") return englishDay(day);
+  if (language === "en")
+    return isMonthFirst() ? englishDay(day).replace(/(\d+) (\w+)/u, "$2 $1,") : englishDay(day);
   dayFormat ??= new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeZone: "UTC" });
   return dayFormat.format(new Date(day));
 }

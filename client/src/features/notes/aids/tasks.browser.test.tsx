@@ -1,6 +1,6 @@
 import { yUndoPluginKey } from "@tiptap/y-tiptap";
 import { createRoot } from "react-dom/client";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { page, userEvent } from "vitest/browser";
 import { Awareness } from "y-protocols/awareness";
 import * as Y from "yjs";
@@ -143,6 +143,8 @@ it("an @mention in a task is not a new assignment if the task was moved, pasted 
 });
 
 it("shows a task's dates in readable form except at the caret, without changing the task's text", () => {
+  const language = vi.spyOn(navigator, "language", "get").mockReturnValue("en-US");
+  onTestFinished(() => language.mockRestore());
   const text = "Sow 📅 2027-01-01 ⏳ 2026-12-24 🛫 2027-02-30";
   const { editor } = withTask(text);
   showPreviews(editor);
@@ -151,8 +153,8 @@ it("shows a task's dates in readable form except at the caret, without changing 
       editor.view.dom.querySelectorAll<HTMLElement>("[data-date]"),
       ({ dataset }) => dataset["date"],
     );
-  expect(dates()).toEqual(["due 1 Jan 2027", "scheduled 24 Dec 2026"]);
+  expect(dates()).toEqual(["due Jan 1, 2027", "scheduled Dec 24, 2026"]);
   expect(editor.view.dom.querySelector("li p")?.textContent).toBe(text);
   editor.commands.setTextSelection(12);
-  expect(dates()).toEqual(["scheduled 24 Dec 2026"]);
+  expect(dates()).toEqual(["scheduled Dec 24, 2026"]);
 });
