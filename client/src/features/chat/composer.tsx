@@ -35,6 +35,7 @@ import {
 } from "./choosing.ts";
 import { EmojiPanel } from "./emoji-panel.tsx";
 import { type Completion, completed, completionAt } from "../../model/chat/mentions.ts";
+import { translatedTitle } from "../../model/note/note-labels.ts";
 import { MemberNames, nameId, pressInNames } from "./member-names.tsx";
 import { MentionContext } from "./message-content.tsx";
 import {
@@ -324,7 +325,9 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
         <MemberNames
           label={completion.of === "notes" ? t("Notes") : t("Members")}
           id={listId}
-          names={completion.names}
+          names={
+            completion.of === "notes" ? completion.names.map(translatedTitle) : completion.names
+          }
           roster={completion.of === "members" ? roster : undefined}
           chosen={chosen}
           onChoose={choose}

@@ -1,9 +1,10 @@
-/** Plain text with its email addresses, phone numbers and channels as links. */
+/** Plain text with its addresses, phone numbers and channels as links, and its digit groups in order. */
 import { type ReactNode, useMemo } from "react";
 import { autoLinks } from "../../model/chat/auto-links.ts";
 import { pathOf } from "../../model/places/place.ts";
 import { useShown } from "../../ui/observable.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
+import { OrderedDigits } from "../common/ordered-digits.tsx";
 
 export function LinkedText({ text }: { readonly text: string }): ReactNode {
   const [app, shown] = [useApp(), useSpace()];
@@ -25,10 +26,15 @@ export function LinkedText({ text }: { readonly text: string }): ReactNode {
   }, [text, open, joined]);
   return segments.map(({ text: label, href }, at) =>
     href === undefined ? (
-      label
+      <OrderedDigits key={at} text={label} />
     ) : (
-      <a key={at} href={href} dir="auto" target={href.startsWith("#") ? undefined : "_blank"}>
-        {label}
+      <a
+        key={at}
+        href={href}
+        dir={href.startsWith("#") ? "auto" : "ltr"}
+        target={href.startsWith("#") ? undefined : "_blank"}
+      >
+        <OrderedDigits text={label} />
       </a>
     ),
   );

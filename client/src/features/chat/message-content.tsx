@@ -4,6 +4,7 @@ import { t } from "../../language/t.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
 import { useShown } from "../../ui/observable.ts";
 import { isMentionOf, type Inline, slotName } from "../../model/chat/inlines.ts";
+import { isMostlyRightToLeft } from "../../model/text/direction.ts";
 import { linkLabel } from "../../model/text/linkify.ts";
 import { type Block, blocksOf } from "../../model/chat/markdown.ts";
 import { NoteLink } from "./note-link.tsx";
@@ -32,7 +33,7 @@ const LinkedText = later<{ readonly text: string }>(() =>
         text,
   ),
 );
-const mayHaveLinks = /\S@|#\S|(?:\d\W{0,2}){8}/;
+const mayHaveLinks = /\S[@＠]|#\S|\.\w+\/|(?:\p{Nd}\P{Nd}{0,2}){7}/u;
 
 /** The members that messages can mention. Stable until one joins, leaves or is renamed. */
 export interface Mentionable {
@@ -94,7 +95,11 @@ export const MessageText = memo(function MessageText({
     };
   }, [text, mentions, names]);
   return (
-    <div id={id} className={/\p{M}/u.test(text) ? "message-text message-marked" : "message-text"}>
+    <div
+      id={id}
+      translate="no"
+      className={/\p{M}/u.test(text) ? "message-text message-marked" : "message-text"}
+    >
       <SlotContext value={slots}>
         {/* The blocks only ever change all together, so indexes are safe as keys. */}
         {blocks.map((block, at) => (
@@ -105,11 +110,22 @@ export const MessageText = memo(function MessageText({
   );
 });
 
+/** Without links, code and names. */
+const proseOf = (content: readonly Inline[]): string =>
+  content
+    .map((each) =>
+      "content" in each ? proseOf(each.content) : each.kind === "text" ? each.text : "",
+    )
+    .join("");
+
+const directionOf = (content: readonly Inline[]): "rtl" | "auto" =>
+  isMostlyRightToLeft(proseOf(content)) ? "rtl" : "auto";
+
 function BlockOf({ block }: { readonly block: Block }) {
   switch (block.kind) {
     case "paragraph":
       return (
-        <p dir="auto">
+        <p dir={directionOf(block.content)}>
           <Inlines content={block.content} />
         </p>
       );
@@ -121,13 +137,13 @@ function BlockOf({ block }: { readonly block: Block }) {
       );
     case "quote":
       return (
-        <blockquote dir="auto">
+        <blockquote dir={directionOf(block.content)}>
           <Inlines content={block.content} />
         </blockquote>
       );
     case "list": {
       const items = block.items.map((item, at) => (
-        <li key={at} dir="auto">
+        <li key={at} dir={directionOf(item)}>
           <Inlines content={item} />
         </li>
       ));

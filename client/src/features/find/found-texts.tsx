@@ -12,6 +12,7 @@ import { useObservable } from "../../ui/observable.ts";
 import { formatNames } from "../../model/text/formatting.ts";
 import { useBlocked } from "../common/moderating.tsx";
 import { noteAudiences } from "../../runtime/api/audiences.ts";
+import { withOrderedDigits } from "../../model/text/digit-groups.ts";
 
 /** The debounce delay. */
 const askAfterMs = 60;
@@ -64,7 +65,7 @@ const namesIn = (space: Space): Names => ({
 export function Excerpt({ text, typed }: { readonly text: string; readonly typed: string }) {
   return (
     <bdi className="find-excerpt truncated">
-      {marked(text, typed).map((segment, at) =>
+      {marked(withOrderedDigits(text), typed).map((segment, at) =>
         // Segments have no id, so their position is the key.
         segment.isMatch ? (
           <mark key={at}>{segment.text}</mark>

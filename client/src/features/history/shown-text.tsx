@@ -6,6 +6,7 @@ import { isAllowedAttribute } from "../../model/note/attributes.ts";
 import { hueClass } from "../../ui/hue.ts";
 import { type Change, isChanged, type Shown } from "../../model/history/compare.ts";
 import type { Author } from "../../runtime/api/history.ts";
+import { OrderedDigits } from "../common/ordered-digits.tsx";
 import "../notes/editor/editor.css";
 
 type Part = Shown<Author | undefined>;
@@ -59,7 +60,10 @@ function One({ part }: { readonly part: Part | undefined }): ReactNode {
   if (part === undefined) return null;
   if (part.kind === "element") return <Block part={part} />;
   const { run, change, author } = part;
-  const marked = Object.entries(run.marks).reduce<ReactNode>(withMark, run.text);
+  const marked = Object.entries(run.marks).reduce<ReactNode>(
+    withMark,
+    <OrderedDigits text={run.text} />,
+  );
   const content = withChange(marked, change);
   if (!("author" in part)) return content;
   const name = author?.name || t("Somebody");

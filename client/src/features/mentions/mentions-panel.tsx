@@ -20,6 +20,7 @@ import { PanelHead } from "../common/panel-head.tsx";
 import { noteLabel } from "../../model/note/note-labels.ts";
 import { noteAudiences } from "../../runtime/api/audiences.ts";
 import { spaceOfNotes } from "../../runtime/api/note-links.ts";
+import { withOrderedDigits } from "../../model/text/digit-groups.ts";
 import "./mentions-panel.css";
 
 const close = (mentions: NoteMentions) => mentions.close();
@@ -201,7 +202,7 @@ function List({ mentions, title, label, made, onLink }: ListProps) {
             <FileText aria-hidden />
             <span className="row-text">
               <bdi className="row-title">{mention.name}</bdi>
-              <Excerpt text={mention.excerpt} title={title} />
+              <Excerpt text={withOrderedDigits(mention.excerpt)} title={title} />
             </span>
           </BareButton>
           {onLink !== undefined && (

@@ -69,3 +69,15 @@ it("mirrors the keys that move a note out of its folder in a right-to-left langu
   const { placeByKey } = await import("./tree/note-places.ts");
   expect(placeByKey(tree, inner, "ArrowRight")).toMatchObject({ place: { after: folder } });
 });
+
+it("the chat's list of notes finds the task note under its translated title", async () => {
+  const { completionAt } = await import("../../model/chat/mentions.ts");
+  for (const typed of ["[[«To", "[[To d"])
+    expect(completionAt(typed, typed.length, [], () => ["To do"])?.names).toEqual(["To do"]);
+});
+
+it("an offered repeat rule is shown translated", async () => {
+  const { withReadableRule } = await import("../../model/tasks/repeat-field.ts");
+  expect(withReadableRule("Müll 🔁 every week ")).toBe("Müll 🔁 «Every week» ");
+  expect(withReadableRule("Müll 🔁 every 3 days")).toBe("Müll 🔁 every 3 days");
+});

@@ -14,6 +14,8 @@ import type { TaskRow } from "./task-rows.ts";
 import { audienceSuffix } from "../notes/sharing/audience-text.ts";
 import { useOutsiders } from "../notes/sharing/use-sharing.ts";
 import { readableDay } from "../../model/text/date-text.ts";
+import { withReadableRule } from "../../model/tasks/repeat-field.ts";
+import { OrderedDigits } from "../common/ordered-digits.tsx";
 
 interface TaskItemProps {
   readonly row: TaskRow;
@@ -82,13 +84,16 @@ function Part({ part, roster }: { readonly part: TaskPart; readonly roster: Rost
   const { text, member, href } = part;
   const name = member && roster.get(member)?.label;
   if (name) return <bdi className="mention">@{name}</bdi>;
-  const address = href && safeAddress(href);
-  if (!address) return part.isLiteral ? text : withReadableDates(text);
+  const address = href && (/^tel:\+?\d+$/u.test(href) ? href : safeAddress(href));
+  if (!address)
+    return (
+      <OrderedDigits text={part.isLiteral ? text : withReadableDates(withReadableRule(text))} />
+    );
   // Only the fragment counts: the app may have had another address when the link was made.
   const place = placeOf(address.split("#")[1] ?? "");
   return place.kind === "start" ? (
     <a href={address} target="_blank" rel="noopener noreferrer">
-      {text}
+      <OrderedDigits text={text} />
     </a>
   ) : (
     <a href={`#${pathOf(place)}`}>{text}</a>

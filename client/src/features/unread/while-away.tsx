@@ -20,6 +20,7 @@ import { mentionsInOrder, mentionLocationText } from "./inbox.ts";
 import { mergeNews } from "./merge-news.ts";
 import { shownTitle } from "../../model/note/note-labels.ts";
 import { shownSummary } from "../../model/text/date-text.ts";
+import { withOrderedDigits } from "../../model/text/digit-groups.ts";
 import "./while-away.css";
 
 /** Only this many of the oldest mentions are listed. The rest are found in their channels. */
@@ -90,7 +91,9 @@ export function WhileAway() {
                   <span className="text-aside">
                     {mentionLine(memberName(author, of), of, isTask)}, {formatTimeAgo(atMs, nowMs)}
                   </span>
-                  <bdi className="away-excerpt">{isTask ? shownSummary(excerpt) : excerpt}</bdi>
+                  <bdi className="away-excerpt">
+                    {withOrderedDigits(isTask ? shownSummary(excerpt) : excerpt)}
+                  </bdi>
                 </Line>
               ))}
           </ul>

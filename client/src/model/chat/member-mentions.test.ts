@@ -140,3 +140,11 @@ it("mentioned members' ids are appended as invisible characters in the specified
   ];
   expect(splitTrailer(withTrailer("@B @C", [valid, ...invalid])).bindings).toEqual([valid]);
 });
+
+it("a full-width at sign mentions as the usual one does, and stays in code and addresses", () => {
+  const all = people("Ben", "Cleo");
+  const stored = bind("はい＠Ben `＠Cleo` ana＠Cleo ＠Dan", all);
+  expect(show(stored, all).text).toBe("はい@Ben `＠Cleo` ana＠Cleo ＠Dan");
+  expect(alerts(stored, all)).toEqual([true, false]);
+  expect(alerts(bind("＠channel", all), all)).toEqual([true, true]);
+});

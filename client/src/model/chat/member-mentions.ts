@@ -79,23 +79,24 @@ export function bindMentions(
 ): string {
   const typed = withoutTrailers(input);
   if (isForwarded(typed)) return typed;
-  const found = inProse(typed, namesAfterAt(typed, roster.names)).filter(
-    ({ name }) => name !== everybody,
-  );
+  // Input methods type a full-width sign. `renamed` stores the usual one, which all versions read.
+  const found = inProse(typed, namesAfterAt(typed.replaceAll("＠", "@"), roster.names));
   const { text, ranges } = renamed(typed, found, ({ name }, written) =>
     currentName(written, roster.called(name)),
   );
-  const bindings = ranges.flatMap(({ from, to, name }): MentionBinding[] =>
-    roster
-      .called(name)
-      .filter((member) => member.label !== member.name || !isOutdated(member.id))
-      .map((member) => ({
-        from,
-        to,
-        member: member.id,
-        isRequired: member.name.toLowerCase() !== name.toLowerCase(),
-      })),
-  );
+  const bindings = ranges
+    .filter(({ name }) => name !== everybody)
+    .flatMap(({ from, to, name }): MentionBinding[] =>
+      roster
+        .called(name)
+        .filter((member) => member.label !== member.name || !isOutdated(member.id))
+        .map((member) => ({
+          from,
+          to,
+          member: member.id,
+          isRequired: member.name.toLowerCase() !== name.toLowerCase(),
+        })),
+    );
   return withTrailer(text, bindings);
 }
 

@@ -2,6 +2,7 @@
 import { everybody } from "./inlines.ts";
 import { isWordBefore } from "../text/word-edges.ts";
 import { folded } from "../text/fold.ts";
+import { translatedTitle } from "../note/note-labels.ts";
 
 export interface Completion {
   readonly of: "members" | "notes";
@@ -27,7 +28,11 @@ function notesAt(
   const part = begunNote.exec(text.slice(Math.max(0, caret - 80), caret))?.[1];
   if (part === undefined) return undefined;
   const lower = folded(part);
-  const placeOf = (title: string) => folded(title).indexOf(lower);
+  const placeOf = (title: string) => {
+    // A title that is shown translated is found under both names.
+    const shown = folded(translatedTitle(title)).indexOf(lower);
+    return shown < 0 ? folded(title).indexOf(lower) : shown;
+  };
   const names = titles()
     .filter((title) => placeOf(title) >= 0)
     .sort((a, b) => Math.min(placeOf(a), 1) - Math.min(placeOf(b), 1))

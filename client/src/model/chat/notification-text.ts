@@ -11,6 +11,7 @@ import { messagePlainText } from "./markdown.ts";
 import { translateMarkers } from "./markers.ts";
 import { shownSummary } from "../text/date-text.ts";
 import { translatedTitle } from "../note/note-labels.ts";
+import { withOrderedDigits } from "../text/digit-groups.ts";
 
 export interface Notified {
   /** Undefined while the channel's name is unknown. */
@@ -45,11 +46,14 @@ interface NotificationText {
 
 type Translate = Translator["t"];
 
-export const notificationText = (about: Notified): NotificationText =>
-  textIn(translate, { ...about, note: about.note && translatedTitle(about.note) }, (text) => {
+export function notificationText(about: Notified): NotificationText {
+  const note = about.note && translatedTitle(about.note);
+  const { title, body } = textIn(translate, { ...about, note }, (text) => {
     const task = assignedTask(text);
     return task === undefined ? translateMarkers(text) : shownSummary(task);
   });
+  return { title, body: withOrderedDigits(body) };
+}
 
 /** Always English, because the receiver translates it (push-titles.ts). */
 export const pushText = (about: Notified): NotificationText =>

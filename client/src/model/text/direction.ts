@@ -9,3 +9,11 @@ export function textDirection(text: string): "ltr" | "rtl" | undefined {
   if (letter === undefined) return undefined;
   return hasRightToLeft(letter) ? "rtl" : "ltr";
 }
+
+/** Whether every line has mostly right-to-left letters, even if it begins with "OK" or a brand name. */
+export const isMostlyRightToLeft = (text: string): boolean =>
+  hasRightToLeft(text) &&
+  text.split("\n").every((line) => {
+    const letters = line.match(/\p{L}/gu) ?? [];
+    return 3 * letters.filter(hasRightToLeft).length >= 2 * letters.length;
+  });

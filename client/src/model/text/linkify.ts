@@ -106,7 +106,10 @@ function plain(text: string): Segment {
   return { text, href: undefined };
 }
 
-const unspacedPart = new RegExp(`[${unspaced}]|([，。、；！？（）「」])`, "u");
+const unspacedPart = new RegExp(
+  String.raw`[${unspaced}]|([，。、；！？（）「」]|(?<=[\w\/])[[\p{Term}\p{Pe}]--\p{ASCII}])`,
+  "v",
+);
 
 /**
  * Matches a host up to its Latin top-level domain, if what follows cannot belong to it: "'s", a
@@ -116,8 +119,8 @@ const hostBeforeSentence =
   /^(?:https?:\/\/|www\.)[^/?#]{0,253}?(?<!www)\.[a-z]{2,63}(?::\d{1,5})?(?=[',\p{sc=Hangul}]|[^\p{ASCII}\p{L}\p{M}\p{N}])(?![\p{sc=Hangul}·][\p{L}\p{N}·-]{0,63}\.[a-z]{2})/iu;
 
 /**
- * Ends an address that no space follows: at CJK punctuation, or where a script without spaces
- * follows a Latin host.
+ * Ends an address that no space follows: at CJK punctuation, at another script's punctuation after
+ * Latin text, or where a script without spaces follows a Latin host.
  */
 function withoutSentence(address: string): string {
   const [host] = hostBeforeSentence.exec(address) ?? [];
@@ -135,7 +138,7 @@ function withoutTail(address: string, isUnderscored: boolean): string {
   let end = address.length;
   for (; end > 0; end--) {
     const last = address.charAt(end - 1);
-    if (/[.,;:!?'’…*~]/u.test(last) || (last === "_" && isUnderscored)) continue;
+    if (/[\p{Term}'’…*~]/u.test(last) || (last === "_" && isUnderscored)) continue;
     const opening = brackets[last];
     if (opening === undefined) break;
     const count = unopened.get(last) ?? address.split(last).length - address.split(opening).length;
