@@ -61,7 +61,8 @@ const flat = (pieces: readonly Piece[]): Token[] =>
 
 /** Match `[!tip]` on a line of its own, and a task's checkbox. */
 const alert = /^(\[![a-z]+\])[^\S\n]*(?:\n|$)/iu;
-const box = /^\[([ x])\](?:\s|$)/iu;
+/** Open, done, in progress or cancelled. */
+const box = /^\[([ x/-])\](?:\s|$)/iu;
 /** Obsidian takes any character as a status. A digit is more likely a citation. */
 const foreignBox = /^\[([ a-z/<>?!*"~+=-])\](?:\s|$)/iu;
 

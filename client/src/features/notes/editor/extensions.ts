@@ -16,6 +16,9 @@ import { SettledCaret } from "./settled-caret.ts";
 import { BlockDirection } from "./text-direction.ts";
 import { UndoSelection } from "./undo-selection.ts";
 import { MemberMentions } from "./member-mentions.ts";
+import { ContactLinks } from "./contact-links.ts";
+import { DigitOrder } from "./digit-order.ts";
+import { ListNumbers } from "./list-numbers.ts";
 
 export interface NoteParts {
   readonly fragment: Y.XmlFragment;
@@ -43,8 +46,11 @@ export function noteExtensions({
   return [
     ...noteKit,
     InlineRules,
+    ListNumbers,
+    ContactLinks,
     UndoSelection,
     BlockDirection,
+    DigitOrder,
     MemberMentions,
     EmptyNote,
     UnknownNode,

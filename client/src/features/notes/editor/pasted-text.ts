@@ -6,6 +6,7 @@ import type { JSONContent } from "@tiptap/core";
 import { readPastedMarkdown } from "../../../model/export/pasted-markdown.ts";
 import { readMarkdown } from "../../../model/export/read-markdown.ts";
 import type { Surroundings } from "../../../model/export/surroundings.ts";
+import { contactsIn } from "../../../model/note/contacts.ts";
 import { byTitle } from "../source/named-links.ts";
 import type { PasteTarget } from "./paste.ts";
 
@@ -56,8 +57,20 @@ function withLinks(node: JSONContent, text: string, surroundings: Surroundings):
   return text.split(wikiLink).flatMap((part, at) => {
     const link = at % 2 === 1 ? readMarkdown(part, surroundings).firstChild?.firstChild : undefined;
     if (link?.type.name === "noteLink") return { type: "noteLink", attrs: link.attrs };
-    return part === "" ? [] : { ...node, text: part };
+    return withContacts(node, part);
   });
+}
+
+/** Paste rules do not run on converted Markdown. */
+function withContacts(node: JSONContent, line: string): JSONContent[] {
+  const nodes: JSONContent[] = [];
+  let done = 0;
+  for (const { text, index, href } of contactsIn(line)) {
+    const marks = [...(node.marks ?? []), { type: "link", attrs: { href } }];
+    nodes.push({ ...node, text: line.slice(done, index) }, { ...node, text, marks });
+    done = index + text.length;
+  }
+  return [...nodes, { ...node, text: line.slice(done) }].filter(({ text }) => text !== "");
 }
 
 /** The rest of the marker's line becomes the title. */

@@ -4,6 +4,8 @@ import { userEvent } from "vitest/browser";
 import { Awareness } from "y-protocols/awareness";
 import * as Y from "yjs";
 import { defineNote } from "@skein/shared/note/note-schema.ts";
+import { openTasksIn } from "../../../model/tasks/task-elements.ts";
+import { taskText } from "../../../model/tasks/task.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import { addWritingKeys } from "../aids/writing-keys.ts";
 import { noteEditor } from "./note-editor.ts";
@@ -50,6 +52,7 @@ function open() {
     editor,
     news,
     files,
+    tasks: () => openTasksIn(doc.getXmlFragment("content")).map(taskText),
     pause: () => undoManager.stopCapturing(),
     text: () => editor.getText({ blockSeparator: "\n" }),
     tree: () => editor.state.doc.children.join(", ").replaceAll("paragraph", "p"),
@@ -370,4 +373,80 @@ it("lists, tasks and quotes follow the direction of their text", async () => {
   const right = (selector: string) => all(selector)[0]!.getBoundingClientRect().right;
   expect(right("li li p")).toBeLessThan(right("li p"));
   expect(right("input")).toBeGreaterThan(right("[data-checked] p"));
+});
+
+async function typeLines(note: ReturnType<typeof open>, text: string): Promise<void> {
+  for (const [at, line] of text.split("\n").entries()) {
+    if (at > 0) await userEvent.keyboard("{Enter}");
+    note.type(line);
+  }
+}
+
+describe("a number typed at the start of a numbered item", () => {
+  const items = ({ editor }: ReturnType<typeof open>): string[] =>
+    editor.state.doc.children.flatMap(({ attrs, children }) =>
+      children.map((item, at) => `${Number(attrs["start"]) + at}. ${item.textContent}`),
+    );
+
+  it.each(["3. März\n17. März\n7. April", "1. Dig\n2. Rake\n3. Sow"])(
+    "becomes its number: %j",
+    async (text) => {
+      const note = open();
+      await typeLines(note, text);
+      expect(items(note)).toEqual(text.split("\n"));
+    },
+  );
+
+  it("leaves the later items their numbers", async () => {
+    const note = open();
+    await typeLines(note, "3. März\n4. April");
+    note.editor.commands.setTextSelection(7);
+    await typeLines(note, "\n17. März");
+    expect(items(note)).toEqual(["3. März", "17. März", "4. April"]);
+  });
+});
+
+describe("contacts", () => {
+  const links = ({ editor }: ReturnType<typeof open>): string[] =>
+    Array.from(editor.view.dom.querySelectorAll("a"), (link) => `${link.textContent} ${link.href}`);
+  const text =
+    "+44 20 7946 0958 or ana@example.org now, `0123 456789 x` 1234 5678 98765, 98765 43210";
+  const expected = [
+    "+44 20 7946 0958 tel:+442079460958",
+    "ana@example.org mailto:ana@example.org",
+    "98765 43210 tel:9876543210",
+  ];
+
+  it("become links when typed", async () => {
+    const note = open();
+    await typeLines(note, `${text}\n`);
+    expect(links(note)).toEqual(expected);
+    expect(note.text()).toBe(`${text.replaceAll("`", "")}\n`);
+  });
+
+  it.each([
+    ["Markdown", `> ${text}`, undefined],
+    ["HTML", text, `<p>${text.replace(/`(.*)`/u, "<code>$1</code>")}</p>`],
+  ])("become links when pasted as %s", async (_, pasted, html) => {
+    const note = open();
+    await note.paste(pasted, html);
+    expect(links(note)).toEqual(expected);
+  });
+});
+
+it.each(["+20 100 123 4567", "٠١٠٠ ١٢٣ ٤٥٦٧"])(
+  "the groups of %s read from left to right in an Arabic line",
+  async (number) => {
+    const note = open();
+    await userEvent.keyboard(`هاتف ${number}`);
+    expect(note.text()).toBe(`هاتف ${number}`);
+    const lefts = Array.from(number, (_, at) => note.editor.view.coordsAtPos(6 + at, 1).left);
+    expect(lefts.slice(1)).toEqual(lefts.slice(1).toSorted((a, b) => a - b));
+  },
+);
+
+it("a pasted cancelled task is left out of the open tasks, with its subtasks", async () => {
+  const note = open();
+  await note.paste("- [ ] Launch day\n- [-] Night regatta\n  - [ ] Hire lanterns 📅 2022-08-19");
+  expect(note.tasks()).toEqual(["Launch day"]);
 });
