@@ -9,7 +9,8 @@ type Announcer = "push" | "tab";
 
 interface Schema extends DBSchema {
   devices: { key: string; value: PushDevice };
-  announced: { key: "recent"; value: [message: string, by: Announcer][] };
+  /** `badge` is the count on the app's icon. A store of its own would lock older versions out. */
+  announced: { key: "recent" | "badge"; value: [message: string, by: Announcer][] | number };
 }
 
 const announcedMax = 1_000;
@@ -38,7 +39,8 @@ export const claimMessages = (
   withPushDatabase(async (database) => {
     if ((await database.count("devices")) === 0) return undefined;
     const { store } = database.transaction("announced", "readwrite");
-    const announced = new Map(await store.get("recent"));
+    const recent = await store.get("recent");
+    const announced = new Map(typeof recent === "object" ? recent : []);
     let earlier: Announcer | undefined;
     for (const message of messages) {
       earlier = announced.get(`${tag} ${message}`);

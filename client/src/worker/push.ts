@@ -16,6 +16,8 @@ import { webSuite } from "../runtime/crypto/web-suite.ts";
 import { isBlockedPush } from "../model/settings/block-filter.ts";
 import { translateTitle } from "../model/chat/push-titles.ts";
 import type { PushTexts } from "../platform/push-port.ts";
+import { withOrderedDigits } from "../model/text/digit-groups.ts";
+import { raiseBadge } from "../platform/app-badge.ts";
 
 declare const self: ServiceWorkerGlobalScope;
 
@@ -66,7 +68,12 @@ async function announce(payload: string): Promise<void> {
   if (content.isDismissed === true) return showPlaceholder();
   const isRepeat = newest !== "" && (await claimMessages("push", tag, [newest])) !== undefined;
   const isInFront = tabs.some(({ focused, url }) => focused && new URL(url).search === search);
-  if (!isRepeat) return showNotification(registration, content, !isInFront);
+  if (!isRepeat) {
+    await showNotification(registration, content, !isInFront);
+    // A visible page sets the true count.
+    if (!isAppVisible) await raiseBadge();
+    return;
+  }
   const shown = (await currentNotifications(registration)).find((each) => each.tag === tag);
   if (shown === undefined) return showPlaceholder();
   const same = {
@@ -113,7 +120,7 @@ async function contentOf(payload: string): Promise<NotificationContent> {
     return {
       tag: `${name} ${space} ${channel}`,
       title: shows === "nothing" || title === "" ? fallback.title : translateTitle(title, texts),
-      body: shows === "text" ? body : "",
+      body: shows === "text" ? withOrderedDigits(body) : "",
       address: `${page}#${path}`,
       newest: message,
     };

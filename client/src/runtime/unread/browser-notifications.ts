@@ -3,6 +3,7 @@
  * closed (worker/service-worker.ts). The `Notification` constructor needs no worker, but does not
  * work on phones.
  */
+import { setBadge } from "../../platform/app-badge.ts";
 import { browserPush } from "../../platform/browser-push.ts";
 import { claimMessages } from "../../platform/push-database.ts";
 import {
@@ -67,10 +68,6 @@ export function browserNotifications(): NotificationPort {
       const registration = await permitted();
       if (registration !== undefined) await closeNotifications(registration, tag);
     },
-    badge(count) {
-      if (!("setAppBadge" in navigator)) return;
-      // This fails if the app is not installed, which is not an error.
-      (count === 0 ? navigator.clearAppBadge() : navigator.setAppBadge(count)).catch(() => {});
-    },
+    badge: (count) => void setBadge(count),
   };
 }

@@ -107,7 +107,12 @@ export class Notifier {
         this.#timer.cancel();
         for (const space of spaces.get()) this.#requestCheck(space, 0);
       }),
-      onlookers.onCome.on(checkAll),
+      onlookers.onCome.on(() => {
+        // A push may have raised the badge meanwhile.
+        this.#badge = undefined;
+        this.#updateBadge();
+        checkAll();
+      }),
     ];
     this.#watch();
     this.#updateBadge();
