@@ -3,6 +3,7 @@
  *
  * @module-tag slow
  */
+import { voterCount } from "@skein/client/model/chat/poll-results.ts";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { bookmarkKey, bookmarkValue } from "@skein/client/model/settings/bookmarks.ts";
 import type { Message, OpenChannel } from "@skein/client/runtime/api/chat.ts";
@@ -103,6 +104,7 @@ it("a poll counts multiple choices and offline votes, but no votes after it clos
   for (const { channel } of [ana, ben]) {
     const row = await stored(channel, "📊");
     expect(row).toMatchObject({ text: anas.text, poll: mode, earlier: [] });
+    expect(voterCount(row)).toBe(2);
     expect(row.hasLateVote === true).toBe(channel === ben.channel);
     expect(row.reactions.map(({ emoji, names }) => emoji + names.toSorted().join())).toEqual([
       "1️⃣Ana,Ben",

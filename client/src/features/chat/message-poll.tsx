@@ -4,7 +4,7 @@ import { Circle, CircleCheck, Square, SquareCheck } from "lucide-react";
 import { type Poll, withPollFooter } from "@skein/shared/chat/poll.ts";
 import { t } from "../../language/t.ts";
 import { editableText } from "../../model/chat/member-mentions.ts";
-import { pollResults } from "../../model/chat/poll-results.ts";
+import { pollResults, voterCount } from "../../model/chat/poll-results.ts";
 import { formatNames } from "../../model/text/formatting.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -14,6 +14,7 @@ import { useMayWrite } from "../common/may-write.ts";
 import { useMayPost } from "../common/moderating.tsx";
 import { mayChange } from "../common/writing.ts";
 import { MentionContext, MessageText } from "./message-content.tsx";
+import { withOrderedDigits } from "../../model/text/digit-groups.ts";
 import "./message-poll.css";
 
 interface MessagePollProps {
@@ -37,7 +38,7 @@ export function MessagePoll({ id, channel, message, poll, isStop }: MessagePollP
   };
   const [Chosen, Unchosen] = poll.allowsSeveral ? [SquareCheck, Square] : [CircleCheck, Circle];
   const options = pollResults({ ...message, poll });
-  const total = options.reduce((sum, { names }) => sum + names.length, 0);
+  const total = voterCount(message);
   const heading = message.text.slice(0, message.text.indexOf("\n"));
   return (
     <div className="poll" id={id}>
@@ -59,7 +60,7 @@ export function MessagePoll({ id, channel, message, poll, isStop }: MessagePollP
           }
         >
           {isMine ? <Chosen aria-hidden /> : poll.isClosed ? <span /> : <Unchosen aria-hidden />}
-          <bdi>{text}</bdi> {names.length}
+          <bdi>{withOrderedDigits(text)}</bdi> {names.length}
           <span className="poll-bar" style={{ width: `${(100 * names.length) / (total || 1)}%` }} />
         </BareButton>
       ))}
@@ -81,7 +82,9 @@ export function MessagePoll({ id, channel, message, poll, isStop }: MessagePollP
           excludeFromTabOrder={!isStop}
           onPress={() => setSide({ kind: "message", message: message.key })}
         >
-          {t("{count, plural, one {# vote} other {# votes}}", { count: total })}
+          {poll.allowsSeveral
+            ? t("{count, plural, one {# person} other {# people}} voted", { count: total })
+            : t("{count, plural, one {# vote} other {# votes}}", { count: total })}
           <span className="visually-hidden">. {t("Who voted")}</span>
         </BareButton>
         {mayClose && (

@@ -1,7 +1,7 @@
 /** One message in the list, with its quote, text, files, reactions and delivery status. */
 import { memo, useContext, useEffect, useId, useMemo, useRef, useState } from "react";
 import { t } from "../../language/t.ts";
-import { reactionsBesideVotes } from "../../model/chat/poll-results.ts";
+import { reactionsBesideVotes } from "../../model/chat/reactions.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";

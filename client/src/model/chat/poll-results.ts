@@ -1,19 +1,9 @@
-/** Separates a poll's votes, which are reactions with an option's emoji, from other reactions. */
-import { isVote, type Poll } from "@skein/shared/chat/poll.ts";
+/** Counts a poll's votes. */
 import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
 import { english } from "../../language/t.ts";
+import type { Polled, Reaction } from "./reactions.ts";
 
-interface Reaction {
-  readonly emoji: string;
-  readonly names: readonly string[];
-  readonly isMine: boolean;
-}
-
-interface Polled {
-  readonly text: string;
-  readonly poll?: Poll;
-  readonly reactions: readonly Reaction[];
-}
+export { reactionsBesideVotes } from "./reactions.ts";
 
 /** Each option with its voters. */
 export const pollResults = ({
@@ -25,8 +15,9 @@ export const pollResults = ({
     return { ...option, names: votes?.names ?? [], isMine: votes?.isMine === true };
   });
 
-export const reactionsBesideVotes = ({ poll, reactions }: Polled): readonly Reaction[] =>
-  reactions.filter(({ emoji }) => !isVote(poll, emoji));
+/** How many members chose at least one option. */
+export const voterCount = ({ reactions }: Polled): number =>
+  new Set(reactions.flatMap(({ voters = [] }) => voters)).size;
 
 /** A message's text. For a poll, a record of its results so far, in English unless `t` is given. */
 export function textWithResults(message: Polled, t = english.t): string {

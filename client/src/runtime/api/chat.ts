@@ -272,6 +272,8 @@ export interface Reaction {
   readonly emoji: string;
   readonly names: readonly string[];
   readonly isMine: boolean;
+  /** The members' ids, if this is a vote. Names cannot tell namesakes apart. */
+  readonly voters?: readonly string[];
 }
 
 /** The current state of a reply's parent message. */

@@ -175,11 +175,12 @@ export class MessageViews {
   #reactions(amended: AmendedMessage): Reaction[] {
     const core = this.#core;
     return countedReactions(amended, authorsIn(core)).flatMap(({ emoji, members }) => {
-      const shown = isVote(pollIn(amended), emoji)
-        ? members
-        : members.filter((member) => !core.rules.isBlocked(member));
+      const voted = isVote(pollIn(amended), emoji);
+      const shown = voted ? members : members.filter((member) => !core.rules.isBlocked(member));
       const names = shown.map((member) => core.nameOf(member) || "somebody");
-      return names.length === 0 ? [] : { emoji, names, isMine: shown.includes(core.me) };
+      return names.length === 0
+        ? []
+        : { emoji, names, isMine: shown.includes(core.me), ...(voted && { voters: members }) };
     });
   }
 
