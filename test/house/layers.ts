@@ -52,7 +52,7 @@ const clientEngine: readonly string[] = [
   ...within(
     "client/src/model",
     `backup/ settings/blocking.ts settings/notify-settings.ts settings/push-preferences.ts
-     text/formatting.ts`,
+     settings/decode-push-preferences.ts text/formatting.ts`,
   ),
   ...within(
     "client/src/runtime",

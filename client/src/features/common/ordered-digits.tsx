@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode } from "react";
-import { digitGroupsIn } from "../../model/text/digit-groups.ts";
+import { digitGroupsIn } from "../../model/text/digit-ranges.ts";
 
 /** Text whose grouped numbers read from left to right. It adds no character that a copy would include. */
 export function OrderedDigits({ text }: { readonly text: string }): ReactNode {

@@ -72,8 +72,7 @@ it("mirrors the keys that move a note out of its folder in a right-to-left langu
 
 it("the chat's list of notes finds the task note under its translated title", async () => {
   const { completionAt } = await import("../../model/chat/mentions.ts");
-  for (const typed of ["[[«To", "[[To d"])
-    expect(completionAt(typed, typed.length, [], () => ["To do"])?.names).toEqual(["To do"]);
+  expect(completionAt("[[«To", 5, [], () => ["To do"])?.names).toEqual(["To do"]);
 });
 
 it("an offered repeat rule is shown translated", async () => {

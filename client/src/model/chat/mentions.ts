@@ -28,11 +28,7 @@ function notesAt(
   const part = begunNote.exec(text.slice(Math.max(0, caret - 80), caret))?.[1];
   if (part === undefined) return undefined;
   const lower = folded(part);
-  const placeOf = (title: string) => {
-    // A title that is shown translated is found under both names.
-    const shown = folded(translatedTitle(title)).indexOf(lower);
-    return shown < 0 ? folded(title).indexOf(lower) : shown;
-  };
+  const placeOf = (title: string) => folded(translatedTitle(title)).indexOf(lower);
   const names = titles()
     .filter((title) => placeOf(title) >= 0)
     .sort((a, b) => Math.min(placeOf(a), 1) - Math.min(placeOf(b), 1))

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { digitGroupsIn, withOrderedDigits } from "./digit-groups.ts";
+import { withOrderedDigits } from "./digit-groups.ts";
+import { digitGroupsIn } from "./digit-ranges.ts";
 
 const groups = (text: string): string[] => digitGroupsIn(text).map((range) => text.slice(...range));
 

@@ -4,17 +4,12 @@
  */
 import { hasRightToLeft } from "./direction.ts";
 
-const grouped =
+export const grouped =
   /(?<![a-zA-Z\p{N}]|\p{Nd}[:.,/])\+?(?:\(\p{Nd}{1,4}\)|\p{Nd}{1,20})(?:[ \u00A0-](?:\(\p{Nd}{1,4}\)\p{Nd}{0,20}|\p{Nd}{1,20})){1,12}(?:[.,]\p{Nd}{1,9})?(?![:/]?\p{Nd})/gu;
 
 /** Short sequences and ranges of years are several numbers, which follow the text's direction. */
-const isOneNumber = (found: string): boolean =>
+export const isOneNumber = (found: string): boolean =>
   /(?:\p{Nd}\P{Nd}*){7}/u.test(found) && !/^(?:(?:19|20)\d\d-?){2}$/u.test(found);
-
-export const digitGroupsIn = (text: string): (readonly [from: number, to: number])[] =>
-  [...text.matchAll(grouped)].flatMap(({ 0: found, index }) =>
-    isOneNumber(found) ? [[index, index + found.length] as const] : [],
-  );
 
 /**
  * Adds invisible controls, for previews that nobody copies. An isolate alone would still reverse

@@ -70,7 +70,7 @@ const withoutUmlauts = (text: string): string =>
 function* variantsIn(text: string): Generator<Word> {
   const compounds = [...compoundsIn(text)];
   yield* compounds;
-  if (!/[äöü\u0308]/iu.test(text)) return;
+  if (!/[äöü]|\u0308/iu.test(text)) return;
   for (const { term, at, end } of [...wordsIn(text), ...compounds]) {
     const written = termsOf(withoutUmlauts(text.slice(at, end)))
       .join("")

@@ -1,7 +1,7 @@
 /** Links typed and pasted phone numbers, email addresses and short web addresses, as chat does. */
 import { Extension, PasteRule } from "@tiptap/core";
 import { Plugin, type Transaction } from "@tiptap/pm/state";
-import { contactsIn } from "../../../model/note/contacts.ts";
+import { contactsIn } from "./contacts.ts";
 
 const lookBehindChars = 500;
 

@@ -3,7 +3,7 @@ import { Extension } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
 import { Plugin, type Transaction } from "@tiptap/pm/state";
 import { Decoration, DecorationSet } from "@tiptap/pm/view";
-import { digitGroupsIn } from "../../../model/text/digit-groups.ts";
+import { digitGroupsIn } from "../../../model/text/digit-ranges.ts";
 import { hasRightToLeft } from "../../../model/text/direction.ts";
 
 type Ranges = ReturnType<typeof digitGroupsIn>;

@@ -6,7 +6,7 @@ import type { JSONContent } from "@tiptap/core";
 import { readPastedMarkdown } from "../../../model/export/pasted-markdown.ts";
 import { readMarkdown } from "../../../model/export/read-markdown.ts";
 import type { Surroundings } from "../../../model/export/surroundings.ts";
-import { contactsIn } from "../../../model/note/contacts.ts";
+import { contactsIn } from "./contacts.ts";
 import { byTitle } from "../source/named-links.ts";
 import type { PasteTarget } from "./paste.ts";
 

@@ -1,6 +1,6 @@
 /** Finds the phone numbers, email addresses and short web addresses in a line of a note. */
-import { autoLinks } from "../chat/auto-links.ts";
-import { segmentsOf } from "../text/linkify.ts";
+import { autoLinks } from "../../../model/chat/auto-links.ts";
+import { segmentsOf } from "../../../model/text/linkify.ts";
 
 interface Contact {
   readonly text: string;
