@@ -21,6 +21,7 @@ import { gossipBench } from "./gossip.ts";
 import { chatImportBench, importBench } from "./import.ts";
 import { keysBench } from "./keys.ts";
 import { labBench } from "./lab.ts";
+import { liveBench } from "./live.ts";
 import { meshBench } from "./mesh.ts";
 import { migrationBench } from "./migration.ts";
 import { newcomerBench } from "./newcomer.ts";
@@ -49,6 +50,7 @@ const benches: readonly Bench[] = [
     chatImportBench,
     tasksBench,
     typingBench,
+    liveBench,
     editorsBench,
     tableBench,
     chatBench,

@@ -3,32 +3,20 @@
  * real relay and five headless devices. The baseline is a plain page with the same text and the
  * same rate of inserted characters.
  */
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
 import { chromium, type Page } from "@playwright/test";
-import type * as Y from "yjs";
-import { openFolder, type PeerFolder } from "@skein/client/node/peer-folder.ts";
-import { type NodePlatform, nodePlatform } from "@skein/client/node/node-platform.ts";
-import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
-import { type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
-import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
-import { relayOrigin } from "@skein/client/transport/address.ts";
 import { headlessLaunchOptions } from "../../scripts/chromium.ts";
-import { prefixed } from "../support/app-browser.ts";
 import { openTab } from "../browser/harness/device.ts";
 import { RelayProcess } from "../browser/harness/relay-process.ts";
 import { Thread } from "./chat/watching.ts";
 import type { Bench, Figure } from "./figure.ts";
-import { type Edit, recorded } from "./recorded.ts";
-import { RetypedNote } from "./retyped.ts";
+import { NoteWriter } from "./note-writer.ts";
+import { recorded } from "./recorded.ts";
 
 const writersCount = 5;
 const title = "Long";
 /** A single author's session, with 212,489 characters inserted and 155,720 deleted. */
 const session = recorded("seph-blog1");
-const editsTogether = 250;
 /** The keystroke interval of a fast typist. */
 const keyEveryMs = 120;
 
@@ -39,20 +27,20 @@ export const typingBench: Bench = {
     const edits = session.edits.slice(0, isShort ? 5_000 : undefined);
     const keys = isShort ? 50 : 300;
     const relay = await RelayProcess.start({ SKEIN_LIMITS: "off" });
-    const writers: Writer[] = [];
+    const writers: NoteWriter[] = [];
     const browser = await chromium.launch({ ...headlessLaunchOptions(), headless: true });
     try {
       say(`typing a note of ${edits.length.toLocaleString("en-GB")} edits`);
-      const first = await Writer.open(relay.origin);
+      const first = await NoteWriter.open(relay.origin);
       writers.push(first);
-      const link = await first.found();
+      const link = await first.found(title);
       await first.retype(edits);
       await first.untilSent();
       say(`${writersCount - 1} others open it`);
       while (writers.length < writersCount) {
-        const writer = await Writer.open(relay.origin);
+        const writer = await NoteWriter.open(relay.origin);
         writers.push(writer);
-        await writer.join(link, first.lines);
+        await writer.join(link, title, first.lines);
       }
 
       say("a browser opens it");
@@ -76,7 +64,9 @@ export const typingBench: Bench = {
       say("typing alone");
       const alone = await typed(page, keys, thread);
       say("typing while the others write");
-      const stop = writers.map((writer, at) => writer.write(at));
+      const stop = writers.map((writer, at) =>
+        writer.write(Math.floor((first.lines * (at + 1)) / (writersCount + 1)), keyEveryMs),
+      );
       const together = await typed(page, keys, thread);
       for (const each of stop) each();
       say("typing the same in a page with nothing else");
@@ -105,135 +95,6 @@ export const typingBench: Bench = {
 const figure = (name: string, value: number, reference: number, goal: string | null): Figure => ({
   ...{ figure: name, value, unit: "ms", reference, goal },
 });
-
-class Writer {
-  readonly #path: string;
-  readonly #folder: PeerFolder;
-  readonly #platform: NodePlatform;
-  readonly #app: LiveApp;
-  #space: LiveSpace | undefined;
-  #note: OpenNote | undefined;
-
-  private constructor(path: string, folder: PeerFolder, platform: NodePlatform, app: LiveApp) {
-    this.#path = path;
-    this.#folder = folder;
-    this.#platform = platform;
-    this.#app = app;
-  }
-
-  static async open(origin: string): Promise<Writer> {
-    const path = await mkdtemp(join(tmpdir(), "skein-typing-"));
-    const folder = openFolder(path);
-    const relay = relayOrigin(origin);
-    if (relay === undefined) throw new Error(`no relay: ${origin}`);
-    const { kv, isReader } = folder;
-    const platform = {
-      ...nodePlatform({ kv, relay, newPeerSocket: undefined, isReader }),
-      // Prefix the names, so that devices in one process do not act as tabs of one device.
-      locks: prefixed(navigator.locks, path),
-      newChannel: (name: string) => new BroadcastChannel(path + name),
-    };
-    const onBug = (error: unknown) => console.error(error);
-    const app = await openApp({ platform, onBug });
-    await app.introduce("Writer");
-    return new Writer(path, folder, platform, app);
-  }
-
-  /** Creates the space with the note, and returns an invite. */
-  async found(): Promise<string> {
-    this.#space = this.#app.space(await this.#app.createSpace("Garden"));
-    const space = this.#here;
-    await until(() => space.sync.get().network.kind === "connected");
-    await this.#open(await space.createNote(title));
-    const expiresMs = Date.now() + 3_600_000;
-    const invite = await space.createInvite({ role: "editor", expiresMs, uses: undefined });
-    if (invite.kind === "failed") throw new Error(invite.detail);
-    return invite.url;
-  }
-
-  async join(link: string, lines: number): Promise<void> {
-    const joined = await this.#app.join(link);
-    if (typeof joined !== "string") throw new Error(`not let in: ${JSON.stringify(joined)}`);
-    this.#space = this.#app.space(joined);
-    const find = () => this.#here.notes.get().find((note) => note.title === title)?.id;
-    await until(() => find() !== undefined);
-    await this.#open(find() as DocumentId);
-    await until(() => this.lines === lines);
-  }
-
-  async retype(edits: readonly Edit[]): Promise<void> {
-    const note = new RetypedNote(this.#content);
-    for (let done = 0; done < edits.length; done += editsTogether) {
-      this.#doc.transact(() => {
-        for (const edit of edits.slice(done, done + editsTogether)) note.change(edit);
-      });
-      await pause(5);
-    }
-  }
-
-  /** Keeps typing in this writer's own line. Returns a function that stops it. */
-  write(writer: number): () => void {
-    let count = 0;
-    const timer = setInterval(() => this.#key(writer, count++), keyEveryMs);
-    return () => clearInterval(timer);
-  }
-
-  #key(writer: number, count: number): void {
-    const line = Math.floor((this.lines * (writer + 1)) / (writersCount + 1));
-    const text = (this.#content.get(line) as Y.XmlElement).get(0) as Y.XmlText;
-    if (count % 25 === 24) text.format(Math.max(0, text.length - 9), 5, { bold: {} });
-    else text.insert(text.length, count % 6 === 5 ? " " : String.fromCharCode(97 + (count % 26)));
-  }
-
-  get lines(): number {
-    return this.#content.length;
-  }
-
-  get letters(): number {
-    return this.#content
-      .toArray()
-      .map((line) => ((line as Y.XmlElement).get(0) as Y.XmlText).length)
-      .reduce((sum, length) => sum + length, 0);
-  }
-
-  async untilSent(): Promise<void> {
-    const { core } = this.#here;
-    await until(() => core.pending === 0);
-    await core.untilSent(core.head.get());
-  }
-
-  async close(): Promise<void> {
-    await this.#note?.close();
-    this.#platform.leave();
-    this.#app.close();
-    await this.#folder.close();
-    await rm(this.#path, { recursive: true, force: true });
-  }
-
-  async #open(id: DocumentId): Promise<void> {
-    this.#note = await this.#here.openNote(id);
-  }
-
-  get #here(): LiveSpace {
-    if (this.#space === undefined) throw new Error("in no space");
-    return this.#space;
-  }
-
-  get #doc(): Y.Doc {
-    if (this.#note === undefined) throw new Error("no note");
-    return this.#note.doc;
-  }
-
-  get #content(): Y.XmlFragment {
-    return this.#doc.getXmlFragment(this.#note?.fragment);
-  }
-}
-
-const pause = (ms: number) => new Promise((done) => setTimeout(done, ms));
-
-async function until(isSo: () => boolean): Promise<void> {
-  while (!isSo()) await pause(20);
-}
 
 /** Copies the rendered note into a plain page that uses the browser's native editing. */
 async function bareCopy(page: Page): Promise<Page> {

@@ -1,26 +1,25 @@
-/**
- * A TCP proxy with 1.6 Mbit/s down, 0.75 Mbit/s up and a round trip of 150 ms. All connections
- * share the bandwidth equally, and opening one costs a round trip.
- */
+/** A slow TCP proxy. All connections share its bandwidth equally, and opening one costs a round trip. */
 import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 
-const roundTripMs = 150;
+const phoneLink = { roundTripMs: 150, downBitsPerSecond: 1_600_000, upBitsPerSecond: 750_000 };
 const packetBytes = 1_460;
 
 class Direction {
   bytes = 0;
   readonly #bytesPerMs: number;
+  readonly #roundTripMs: number;
   #freeAtMs = 0;
 
-  constructor(bitsPerSecond: number) {
+  constructor(bitsPerSecond: number, roundTripMs: number) {
+    this.#roundTripMs = roundTripMs;
     this.#bytesPerMs = bitsPerSecond / 8_000;
   }
 
   /** Each connection queues its next packet when its last one starts, so they take turns. */
   async carry(from: Socket, to: Socket): Promise<void> {
-    let delivered: Promise<unknown> = sleep(roundTripMs);
+    let delivered: Promise<unknown> = sleep(this.#roundTripMs);
     await delivered;
     for await (const chunk of from.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
       for (let at = 0; at < chunk.length && !to.destroyed; at += packetBytes) {
@@ -29,7 +28,7 @@ class Direction {
         const startMs = Math.max(this.#freeAtMs, nowMs);
         this.#freeAtMs = startMs + packet.length / this.#bytesPerMs;
         this.bytes += packet.length;
-        const arrived = sleep(this.#freeAtMs - nowMs + roundTripMs / 2);
+        const arrived = sleep(this.#freeAtMs - nowMs + this.#roundTripMs / 2);
         delivered = Promise.all([delivered, arrived]).then(() => to.write(packet));
         await sleep(startMs - nowMs);
       }
@@ -42,8 +41,10 @@ class Direction {
 export async function openSlowLink(
   port: number,
   target: number,
+  { roundTripMs, downBitsPerSecond, upBitsPerSecond } = phoneLink,
 ): Promise<Disposable & { readonly bytesDown: () => number }> {
-  const [down, up] = [new Direction(1_600_000), new Direction(750_000)];
+  const down = new Direction(downBitsPerSecond, roundTripMs);
+  const up = new Direction(upBitsPerSecond, roundTripMs);
   const options = { noDelay: true, allowHalfOpen: true };
   const closers: (() => void)[] = [];
   const server = createServer(options, (client) => {
