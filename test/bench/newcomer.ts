@@ -1,7 +1,9 @@
-/** A fresh Chromium opens an invite over a slow link, and waits for the newest message. */
+/** A fresh Chromium opens an invite over a slow link, waits for the newest message and replies. */
 import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Page } from "@playwright/test";
 import { freePort } from "../support/free-port.ts";
 import { openBrowser } from "./chat/history.ts";
 import { said, watchPaints } from "./chat/watching.ts";
@@ -13,7 +15,20 @@ interface Arrival {
   readonly shownMs: number;
   readonly kilobytes: number;
   readonly notesMs: number;
+  /** From Enter to the tick of the newcomer's first message. */
+  readonly tickMs: number;
+  /** The slowest tick of the following messages, which are sent while older history downloads. */
+  readonly nextTickMs: number;
 }
+
+const goals: Partial<Record<keyof Arrival, string>> = {
+  shownMs: "<= 1.2 ×",
+  tickMs: "<= 1.5 ×",
+  nextTickMs: "<= 1.5 ×",
+};
+
+/** Sending these takes about 20 seconds. */
+const nextMessages = "ABCDEFGHIJKLMNO";
 
 const cases = [
   { part: "10000", messages: 10_000, state: "idle" },
@@ -43,12 +58,14 @@ export const newcomerBench: Bench = {
         value: large[of],
         unit,
         reference: small[of],
-        goal: of === "shownMs" ? "<= 1.2 ×" : null,
+        goal: goals[of] ?? null,
       });
       figures.push(
         figure("navigation to newest message painted", "shownMs", "ms"),
         figure("downloaded by then", "kilobytes", "KB"),
         figure("until notes are listed too", "notesMs", "ms"),
+        figure("first message sent", "tickMs", "ms"),
+        figure("slowest of the next messages", "nextTickMs", "ms"),
       );
     }
     return figures;
@@ -73,16 +90,43 @@ async function arrive({ port, link }: PreparedSpace, data: string): Promise<Arri
     await page.getByLabel("Your name").fill("Nora");
     const [{ at }] = await Promise.all([said(page, newestText), page.keyboard.press("Enter")]);
     const kilobytes = slow.bytesDown() / 1_000;
-    await page
-      .getByText(/^Note \d+$/)
-      .first()
-      .waitFor();
+    const [notesAtMs, tickMs] = await Promise.all([untilNotesListed(page), send(page, "Hello")]);
+    const nextTicksMs: number[] = [];
+    for (const letter of nextMessages) {
+      nextTicksMs.push(await send(page, `Message ${letter}`));
+      await sleep(1_000);
+    }
+    const nextTickMs = Math.max(...nextTicksMs);
     const startMs = await page.evaluate(() => performance.timeOrigin);
-    return { shownMs: at - startMs, kilobytes, notesMs: Date.now() - startMs };
+    return { shownMs: at - startMs, kilobytes, notesMs: notesAtMs - startMs, tickMs, nextTickMs };
   };
   try {
     return await withRelay(folder, relayPort, joinSpace, port);
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
+}
+
+async function untilNotesListed(page: Page): Promise<number> {
+  await page
+    .getByText(/^Note \d+$/)
+    .first()
+    .waitFor();
+  return Date.now();
+}
+
+/** Returns the time until the message has its tick. */
+async function send(page: Page, text: string): Promise<number> {
+  const composer = page.locator(".composer-field");
+  await composer.fill(text);
+  const startMs = performance.now();
+  await composer.press("Enter");
+  await page.waitForFunction(
+    (sent) =>
+      [...document.querySelectorAll("[data-message]:has(.tick-tick)")].some(({ textContent }) =>
+        textContent.includes(sent),
+      ),
+    text,
+  );
+  return performance.now() - startMs;
 }
