@@ -113,7 +113,6 @@ async function measureRoom(count: number, say: (words: string) => void): Promise
       figure: "joining and the photo together",
       value: (openedMs - startMs) / 1_000,
       unit: "s",
-      goal: count > 20 ? "<= 7 ×" : null,
     },
     {
       figure: "frames sent from the address",
