@@ -10,7 +10,8 @@ import type { SyncState } from "../api/sync.ts";
 import { holdsReplicas } from "../core/database-watch.ts";
 import type { EngineDevice } from "../core/engine-device.ts";
 import { EngineLink } from "../core/engine-link.ts";
-import { newDevice } from "../core/new-device.ts";
+import { newDeviceWith } from "../core/new-device.ts";
+import { noTyping } from "../core/typing-scheduler.ts";
 import { NotePeers } from "../core/note-peers.ts";
 import { trackTransactions } from "../core/pending-work.ts";
 import { EngineCore } from "../core/engine-core.ts";
@@ -36,7 +37,7 @@ export async function documentsDevice(
   const store = new ProjectingStore(kv, suite);
   const models = new DocumentReads(kv);
   const troubles = new Troubles(env.clock);
-  return newDevice({ ...parts, kv, suite, store, models, troubles, scheduler });
+  return newDeviceWith({ ...parts, kv, suite, store, models, troubles, scheduler }, noTyping);
 }
 
 export class DocumentsSpace extends BaseSpace {

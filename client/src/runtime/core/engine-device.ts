@@ -10,7 +10,7 @@ import type { RelayOrigin } from "../../transport/address.ts";
 import type { ReadPrivacy } from "./read-privacy.ts";
 import type { TabChannel } from "./tabs.ts";
 import type { Troubles } from "./problems.ts";
-import type { TypingScheduler } from "./typing-scheduler.ts";
+import type { TypingWaits } from "./typing-scheduler.ts";
 import type { WebSuite } from "../crypto/web-suite.ts";
 import type { RegisterPace } from "@skein/shared/device/register-pace.ts";
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
@@ -47,7 +47,7 @@ export interface EngineDevice {
   readonly shown: Promise<void>;
   /** The space whose channel the page was opened for. */
   readonly previewed?: SpaceTag | undefined;
-  readonly typing: TypingScheduler;
+  readonly typing: TypingWaits;
   /** Closed with the tab. Read it through `schedulerOf`. */
   readonly scheduler?: Scheduler;
   /** Reports a programming error. It is never presented as the user's fault. */

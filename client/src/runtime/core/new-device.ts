@@ -3,14 +3,21 @@ import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { EngineDevice } from "./engine-device.ts";
 import { ReadPrivacy } from "./read-privacy.ts";
 import { TabChannel } from "./tabs.ts";
-import { TypingScheduler } from "./typing-scheduler.ts";
+import { TypingScheduler, type TypingWaits } from "./typing-scheduler.ts";
 
 type DeviceParts = Required<
   Omit<EngineDevice, "env" | "tabs" | "privacy" | "shown" | "previewed" | "typing">
 >;
 
 export function newDevice<Parts extends DeviceParts>(parts: Parts): Parts & EngineDevice {
-  const { name, platform, troubles, scheduler } = parts;
+  return newDeviceWith(parts, new TypingScheduler(parts.platform.env.clock, parts.scheduler));
+}
+
+export function newDeviceWith<Parts extends DeviceParts>(
+  parts: Parts,
+  typing: TypingWaits,
+): Parts & EngineDevice {
+  const { name, platform, troubles } = parts;
   const tabs = new TabChannel({
     channel: platform.newChannel(name),
     id: toHex(platform.env.random.bytes(8)),
@@ -24,6 +31,6 @@ export function newDevice<Parts extends DeviceParts>(parts: Parts): Parts & Engi
     tabs,
     privacy: new ReadPrivacy(),
     shown: Promise.resolve(),
-    typing: new TypingScheduler(platform.env.clock, scheduler),
+    typing,
   };
 }

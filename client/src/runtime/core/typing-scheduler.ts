@@ -1,7 +1,7 @@
 /**
  * Schedules background work around the user's typing, since both use the main thread. While the
  * user types, incoming entries are batched, then stored, decrypted and rendered right after a
- * keystroke, when the next one is furthest away. Less urgent work waits for a pause.
+ * keystroke, when the next one is furthest away. A live editing session is exempt. Less urgent work waits for a pause.
  */
 import type { Clock } from "@skein/shared/env.ts";
 import { Scheduler } from "../../platform/scheduler.ts";
@@ -18,6 +18,7 @@ export class TypingScheduler {
   readonly #clock: Clock;
   readonly #scheduler: Scheduler;
   #typedAtMs = Number.NEGATIVE_INFINITY;
+  #isLive = false;
   #nextSlot: Promise<void> | undefined;
   #onKey: (() => void) | undefined;
 
@@ -26,14 +27,17 @@ export class TypingScheduler {
     this.#scheduler = scheduler;
   }
 
-  typed(): void {
+  /** @param isLive whether the user edits together with a few others, whose keys must not wait. */
+  typed(isLive = false): void {
+    this.#isLive = isLive;
     this.#typedAtMs = this.#clock.now();
     this.#onKey?.();
   }
 
   /** Resolves for all waiters at the next slot. Undefined means that the work can run now. */
   next(): Promise<void> | undefined {
-    if (this.#nextSlot === undefined && this.#quietMs >= typingMs) return undefined;
+    const mayRun = this.#isLive || this.#quietMs >= typingMs;
+    if (this.#nextSlot === undefined && mayRun) return undefined;
     this.#nextSlot ??= this.#waitForSlot();
     return this.#nextSlot;
   }
@@ -75,6 +79,16 @@ export class TypingScheduler {
     this.#nextSlot = undefined;
   }
 }
+
+export type TypingWaits = Pick<TypingScheduler, keyof TypingScheduler>;
+
+/** For a program with its own editor, whose keys Skein does not see. */
+export const noTyping: TypingWaits = {
+  typed() {},
+  next: () => undefined,
+  async shortPause() {},
+  async longPause() {},
+};
 
 /** @public Former names, for programs written against earlier releases. */
 export { TypingScheduler as TypingTurns };
