@@ -67,6 +67,11 @@ export interface ReplicaHost {
    * fails or its log has forked. Returns whether it is now shown.
    */
   onArriving?(entry: ReadyEntry): boolean;
+  /**
+   * Called when stored entries begin to be applied. Later reads and writes of this device are
+   * ordered after that commit, so a new entry depends on them.
+   */
+  onApplying?(entries: readonly ReadyEntry[]): void;
   /** Delays applying these entries, so that those that follow share one commit. */
   turnToApply?(entries: readonly ReadyEntry[]): Promise<void> | undefined;
   /** The outbox, the sync state or receipts may have changed. Calls should be coalesced. */
@@ -620,6 +625,7 @@ export class Replica implements ExchangeHost {
         this.#failed(error);
       },
     );
+    host.onApplying?.(entries);
   }
 
   #publishClock(): void {

@@ -1,5 +1,5 @@
 /**
- * One open note in one tab. It batches edits into a few operations a second and queues them until
+ * One open note in one tab. It batches edits at the host's pace and queues them until
  * they are on disk. It does no I/O: it emits effects, and the host replies through `woke`,
  * `persisted` and `failed`.
  *
@@ -56,9 +56,11 @@ export interface NoteSessionOptions<Peer extends WritingPeer> {
   /** An earlier `YjsDocument.snapshot`. `tail` holds the later updates, in order. */
   readonly snapshot?: Uint8Array | undefined;
   readonly tail?: readonly AuthoredUpdate[];
+  /** The current least time between two flushes. The default is `flushIntervalMs`. */
+  readonly intervalMs?: () => number;
 }
 
-/** Typing writes one log entry per interval, so that several keystrokes share a signature. */
+/** Typing alone writes one log entry per interval, so that several keys share a signature. */
 export const flushIntervalMs = 400;
 /** The delay after a failed commit. The user may free disk space meanwhile. */
 export const retryIntervalMs = 2_000;
@@ -75,6 +77,7 @@ const commitOperationsMax = 64;
 export class NoteSession<Peer extends WritingPeer> {
   readonly #clock: Clock;
   readonly #emit: (effect: NoteEffect<Peer>) => void;
+  readonly #intervalMs: () => number;
   readonly #document: YjsDocument<Peer>;
   #state: "resting" | "persisting" | "stalled" | "ended" = "resting";
   #queue: NoteOperation<Peer>[] = [];
@@ -88,6 +91,7 @@ export class NoteSession<Peer extends WritingPeer> {
   constructor(options: NoteSessionOptions<Peer>) {
     this.#clock = options.clock;
     this.#emit = options.emit;
+    this.#intervalMs = options.intervalMs ?? (() => flushIntervalMs);
     this.#document = new YjsDocument<Peer>({
       edited: () => this.#edited(),
       observerFailed: (error) => this.#emit({ kind: "observer failed", error }),
@@ -212,9 +216,10 @@ export class NoteSession<Peer extends WritingPeer> {
     if (this.#state !== "resting") return;
     const now = this.#clock.now();
     const elapsed = now - this.#flushedAt;
+    const intervalMs = this.#intervalMs();
     // Flush if the clock jumped back. Otherwise the next flush could be delayed for years.
-    if (elapsed >= flushIntervalMs || elapsed < 0) this.#flush();
-    else if (!this.#isWakeScheduled) this.#wakeAt(this.#flushedAt + flushIntervalMs);
+    if (elapsed >= intervalMs || elapsed < 0) this.#flush();
+    else if (!this.#isWakeScheduled) this.#wakeAt(this.#flushedAt + intervalMs);
   }
 
   #flush(): void {

@@ -1,5 +1,7 @@
 /** The app's state of one space in this tab: the engine's, with the rules of channels and notes. */
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { Events } from "../../platform/observable.ts";
 import { EngineCore } from "../core/engine-core.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
@@ -16,6 +18,9 @@ export {
 } from "../core/engine-core.ts";
 
 export class SpaceCore extends EngineCore<Device, ChannelRules> {
+  /** Fires in the leader tab when entries are stored and their commit to the read models starts. */
+  readonly onApplying = new Events<readonly ReadyEntry[]>();
+
   static async open(
     device: Device,
     tag: SpaceTag,

@@ -116,6 +116,10 @@ export class LeaderSpace extends EngineSpace<LeaderSnapshots, SpaceCore> {
   }
 
   /** When this device next renews the leases that keep files and snapshots stored at the relay. */
+  onApplying(entries: readonly ReadyEntry[]): void {
+    this.core.onApplying.emit(entries);
+  }
+
   leasesDueMs(): Promise<number> {
     return this.#files.renewalDueMs();
   }

@@ -53,6 +53,12 @@ export class Cursors {
     });
   }
 
+  /** Whether another tab or device shows the note. A program that only syncs it names no user. */
+  get isWatched(): boolean {
+    const { states, clientID } = this.awareness;
+    return [...states].some(([client, state]) => client !== clientID && state["user"]);
+  }
+
   /** Moves the local cursor to the document's new client id. */
   follow(client: number): void {
     const { awareness } = this;

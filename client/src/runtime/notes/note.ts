@@ -8,10 +8,13 @@ import type * as Y from "yjs";
 import type { Awareness } from "y-protocols/awareness";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
+import { placedIn, updateFrom } from "@skein/shared/device/placement.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentState, TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { noteSchemaVersion, schemaOf } from "@skein/shared/note/note-schema.ts";
 import {
+  flushIntervalMs,
   type NoteEffect,
   type NoteOperation,
   NoteSession,
@@ -24,6 +27,7 @@ import { Cell, derived, type Observable, sameValue } from "../../platform/observ
 import { noteEntries } from "../core/note-entries.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import type { NotePeer, NotePeers } from "../core/note-peers.ts";
+import { EditPace } from "../core/edit-pace.ts";
 import { isCutOff } from "../core/cut-off.ts";
 import { plainTextOf } from "../../model/content/plain-text.ts";
 import { recordLostWrite, warnIfInterrupted } from "../core/interrupted-write.ts";
@@ -35,6 +39,8 @@ import { schedulerOf } from "../core/engine-device.ts";
 const appliedMsMax = 1_500;
 /** A note counts as read after it has been visible in an active tab for this long. */
 const seenAfterMs = 1_000;
+/** With more writers, showing each of their edits at once would delay the user's own keys. */
+const liveWritersMax = 3;
 
 export interface LiveNoteOptions {
   readonly core: SpaceCore;
@@ -65,6 +71,7 @@ export class LiveNote {
   readonly #authors: NoteAuthors;
   readonly #session: NoteSession<NotePeer>;
   readonly #cursors: Cursors;
+  readonly #pace: EditPace;
   readonly #unsubscribers: (() => void)[] = [];
   /** For each replica, the last entry that the document includes. */
   readonly #vector: Map<ReplicaId, number>;
@@ -131,12 +138,14 @@ export class LiveNote {
     this.#advanceVector(state.updates);
     this.#ownSeq = new Cell(this.#vector.get(core.replica) ?? 0);
     this.#upTo = state.upTo;
+    this.#pace = new EditPace(core);
     this.#session = new NoteSession<NotePeer>({
       clock: env.clock,
       emit: (effect) => this.#handleEffect(effect),
       nextPeer: () => peers.next(document),
       snapshot: state.snapshot?.bytes,
       tail: this.#authors.authored(state.updates),
+      intervalMs: () => this.#pace.intervalMs(this.#cursors.isWatched, flushIntervalMs),
     });
     const { doc, peer } = this.#session;
     const isNewer = schemaOf(doc) > noteSchemaVersion;
@@ -150,6 +159,7 @@ export class LiveNote {
     this.awareness = this.#cursors.awareness;
     this.level = this.#levels();
     this.#unsubscribers.push(
+      core.onApplying.on((entries) => this.#showEarly(entries)),
       core.onApplied.on((entries) => {
         if (entries.some((entry) => entry.document === document)) this.#pull();
       }),
@@ -168,7 +178,7 @@ export class LiveNote {
     );
     const onUpdate = (_: Y.Doc, transactions: readonly Y.Transaction[]) => {
       if (transactions.some(({ local, changed }) => local && changed.size > 0)) {
-        core.device.typing.typed();
+        core.device.typing.typed(this.#cursors.isWatched && this.#pace.writers <= liveWritersMax);
       }
       this.#setSaving(!this.#session.saved);
       const { peer: now } = this.#session;
@@ -361,7 +371,7 @@ export class LiveNote {
     const { core, document } = this.#options;
     this.#setSaving(true);
     for (const build of noteEntries(operations)) {
-      const written = await core.append(document, build);
+      const written = await this.#pace.measure(core.append(document, build));
       const { to } = written.head;
       this.#vector.set(core.replica, Math.max(to, this.#vector.get(core.replica) ?? 0));
       this.#ownSeq.set(Math.max(to, this.#ownSeq.get()));
@@ -369,6 +379,17 @@ export class LiveNote {
     this.#session.persisted();
     this.#cursors.saved();
     this.#setSaving(!this.#session.saved);
+  }
+
+  /** Shows others' edits without waiting for their rows. The next pull then finds them known. */
+  #showEarly(entries: readonly ReadyEntry[]): void {
+    const { core, document } = this.#options;
+    const edits = entries.filter((each) => each.document === document && each.replica !== core.log);
+    if (edits.length === 0) return;
+    // Updates must be applied in order, and an earlier one may be in the running pull.
+    if (this.#pulling || this.#isHeld) return this.#pull();
+    const updates = placedIn(edits, new Map()).flatMap((each) => updateFrom(each) ?? []);
+    this.#receive(updates);
   }
 
   /** Applies the updates stored since the last pull. Only one read runs at a time. */
@@ -414,11 +435,16 @@ export class LiveNote {
   #applyUpdates(updates: readonly TailUpdate[], upTo: number): void {
     this.#upTo = Math.max(this.#upTo, upTo);
     if (updates.length === 0) return;
-    this.#session.receive(this.#authors.authored(updates));
+    this.#receive(updates);
     this.#advanceVector(updates);
+    for (const { id } of updates) this.#pace.heard(id.replica);
     this.#ownSeq.set(this.#vector.get(this.#options.core.replica) ?? 0);
-    if (schemaOf(this.#session.doc) > noteSchemaVersion) this.readOnly.set(true);
     this.#scheduleMarkRead();
+  }
+
+  #receive(updates: readonly TailUpdate[]): void {
+    this.#session.receive(this.#authors.authored(updates));
+    if (schemaOf(this.#session.doc) > noteSchemaVersion) this.readOnly.set(true);
   }
 
   #advanceVector(updates: readonly TailUpdate[]): void {

@@ -44,6 +44,7 @@ export class AwarenessSync {
   #online: ReadonlySet<ReplicaId> = new Set();
   /** Whether the next message asks everyone to repeat their state. */
   #wantsStates = true;
+  #sentPositions: string | undefined;
 
   constructor(options: AwarenessSyncOptions) {
     const { core, link, awareness } = options;
@@ -99,10 +100,18 @@ export class AwarenessSync {
     awareness.setLocalState(awareness.getLocalState());
   }
 
+  /** The clocks of the Yjs relative positions in the local state. A pointer has none. */
+  get #positions(): string | undefined {
+    return JSON.stringify(this.#options.awareness.getLocalState())
+      .match(/"clock":\d+/g)
+      ?.join();
+  }
+
   #sendSoon(): void {
     if (this.#timer.isSet) return;
     this.#timer.start(sendEveryMs, () => {
-      if (this.#options.hasUnsavedEdits()) this.#timer.start(holdMsMax, () => this.#send());
+      const isAhead = this.#options.hasUnsavedEdits() && this.#positions !== this.#sentPositions;
+      if (isAhead) this.#timer.start(holdMsMax, () => this.#send());
       else this.#send();
     });
   }
@@ -112,6 +121,7 @@ export class AwarenessSync {
     const { core, link, awareness, id: document } = this.#options;
     const { device, tag: space, replica: from, nonce } = core;
     this.#timer.cancel();
+    this.#sentPositions = this.#positions;
     // The device may have joined again, and a relay refuses messages signed with its former key.
     if (departureOf(core) !== undefined) return;
     const state = encodeAwarenessUpdate(awareness, [awareness.clientID], states);

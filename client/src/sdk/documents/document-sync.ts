@@ -2,6 +2,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Cell } from "../../platform/observable.ts";
 import type { Timer } from "../../platform/scheduler.ts";
+import { EditPace } from "../../runtime/core/edit-pace.ts";
 import { schedulerOf } from "../../runtime/core/engine-device.ts";
 import { StoredDocument } from "../../runtime/documents/stored-document.ts";
 import { ProviderError } from "../errors.ts";
@@ -12,7 +13,7 @@ import { DocumentSession } from "./document-session.ts";
 import { confirmLeavingUnless, EditBackup } from "./edit-backup.ts";
 import { canSave } from "./space-state.ts";
 
-/** The first edit is saved at once. Later ones share an entry, and its signature and commit. */
+/** The first edit is saved at once. Later ones share an entry, unless somebody watches. */
 const saveEveryMs = 250;
 /** The least delays after an edit. The first is short, because many visits are. */
 const compactAfterMs = { first: 3_000, later: 30_000 } as const;
@@ -25,6 +26,7 @@ interface DocumentSyncOptions extends DocumentHost {
   readonly state: Cell<SaveState>;
   readonly ownSeq: Cell<number>;
   isPaused(): boolean;
+  isWatched?(): boolean;
   authors(): DocumentAuthors | undefined;
   onDeleted(): void;
   report(error: ProviderError): void;
@@ -33,6 +35,7 @@ interface DocumentSyncOptions extends DocumentHost {
 export class DocumentSync {
   readonly #options: DocumentSyncOptions;
   readonly #backup: EditBackup;
+  readonly #pace: EditPace;
   readonly #throttle: Timer;
   readonly #compaction: Timer;
   readonly #cleanups: readonly (() => void)[];
@@ -51,6 +54,7 @@ export class DocumentSync {
     const { core, id, state } = options;
     const { platform, troubles } = core.device;
     this.#options = options;
+    this.#pace = new EditPace(core);
     this.#throttle = schedulerOf(core.device).timer("saving a document");
     this.#compaction = schedulerOf(core.device).timer();
     this.#session = this.#newSession();
@@ -58,7 +62,9 @@ export class DocumentSync {
     void this.read();
     this.#cleanups = [
       core.onApplied.on((entries) => {
-        if (entries.some((entry) => this.#session.stored.isChangedBy(entry))) void this.read();
+        const changes = entries.filter((entry) => this.#session.stored.isChangedBy(entry));
+        for (const { replica } of changes) this.#pace.heard(replica);
+        if (changes.length > 0) void this.read();
       }),
       // The program's document keeps undone changes, and edits after a promotion may build on them.
       core.onAnew.on(() => core.mayOnlyRead && void this.#restart()),
@@ -108,7 +114,8 @@ export class DocumentSync {
   save(): Promise<void> {
     this.check();
     if (!this.#hasEdits || this.#options.isPaused()) return this.#writing;
-    this.#throttle.start(saveEveryMs, () => void this.save());
+    const intervalMs = this.#pace.intervalMs(this.#options.isWatched?.() === true, saveEveryMs);
+    this.#throttle.start(intervalMs, () => void this.save());
     return this.#enqueue(() => (this.#options.isPaused() ? undefined : this.#takeEdits()));
   }
 
@@ -251,7 +258,7 @@ export class DocumentSync {
     try {
       await inTurn(async () => {
         const count = this.#uncommitted.length;
-        await stored.commit();
+        await this.#pace.measure(stored.commit());
         this.#uncommitted.splice(0, count);
       });
     } catch (error) {

@@ -1,0 +1,142 @@
+/** Edits are committed key by key while somebody watches, and in batches otherwise. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import * as Y from "yjs";
+import { hideLocationKey } from "@skein/client/model/settings/blocking.ts";
+import type { EngineCore } from "@skein/client/runtime/core/engine-core.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
+import { together } from "../../support/app-people.ts";
+import { AppWorld } from "../../support/app-world.ts";
+import { DocumentPages, settle } from "../../support/document-pages.ts";
+
+const keys = 20;
+
+/** Types ten keys a second, and returns the number of entries that this wrote. */
+async function entriesOfTyping({ head }: EngineCore, text: Y.Text): Promise<number> {
+  const before = head.get();
+  for (let key = 0; key < keys; key++) {
+    text.insert(0, "a");
+    await sleep(100);
+  }
+  await settle();
+  return head.get() - before;
+}
+
+describe("a note", () => {
+  let world: AppWorld;
+  beforeEach(() => {
+    world = new AppWorld();
+    world.relay();
+  });
+  afterEach(() => world.end());
+
+  async function anaWrites() {
+    const [ana, ben] = await together(world, "Ana", "Ben");
+    const id = await ana.space.createNote("Seeds");
+    const note = await ana.space.openNote(id);
+    const [line, text] = [new Y.XmlElement("paragraph"), new Y.XmlText()];
+    line.push([text]);
+    note.doc.getXmlFragment(note.fragment).push([line]);
+    note.awareness.setLocalStateField("user", { name: "Ana" });
+    await settle();
+    const benOpens = async () => {
+      const copy = await ben.space.openNote(id);
+      copy.awareness.setLocalStateField("user", { name: "Ben" });
+      await settle();
+      const shownLine = copy.doc.getXmlFragment(copy.fragment).get(0) as Y.XmlElement;
+      const shown = shownLine.get(0) as Y.XmlText;
+      return { copy, shown };
+    };
+    return { ana, ben, text, benOpens, typed: () => entriesOfTyping(ana.space.core, text) };
+  }
+
+  it("gets an entry per key only while another member has it open", async () => {
+    const { benOpens, typed } = await anaWrites();
+    const alone = await typed();
+    const { copy } = await benOpens();
+    const watched = await typed();
+    await copy.close();
+    await settle();
+    expect([alone, watched, await typed()]).toEqual([6, keys, 6]);
+  });
+
+  it("keeps its pace when the reader hides what they have open", async () => {
+    const { ben, benOpens, typed } = await anaWrites();
+    await ben.tab.app.setSetting(hideLocationKey, "1");
+    const { shown } = await benOpens();
+    expect([await typed(), shown.length]).toEqual([6, keys]);
+  });
+
+  it("shows each key before the next, also to a reader who is typing", async () => {
+    const { text, benOpens } = await anaWrites();
+    const { shown } = await benOpens();
+    const lengths = [];
+    for (let key = 0; key < 5; key++) {
+      text.insert(0, "a");
+      shown.insert(0, "b");
+      await sleep(100);
+      lengths.push([text.length, shown.length]);
+    }
+    expect(lengths).toEqual([2, 4, 6, 8, 10].map((length) => [length, length]));
+  });
+
+  it("shows an edit before its rows are written, and a reply to it depends on it", async () => {
+    const { ana, ben, text, benOpens } = await anaWrites();
+    const { shown } = await benOpens();
+    const [author, reader] = [ana.space.core, ben.space.core];
+    const seen = Promise.withResolvers();
+    shown.observe(() => seen.resolve(reader.vector.get().get(author.log)));
+    const replies: ReadyEntry[] = [];
+    author.onApplied.on((all) => replies.push(...all.filter((one) => one.replica === reader.log)));
+    text.insert(0, "a");
+    const appliedWhenShown = await seen.promise;
+    shown.insert(1, "b");
+    await settle();
+    const seq = author.head.get();
+    expect(appliedWhenShown).toBe(seq - 1);
+    expect(replies.map(({ deps }) => deps)).toEqual([[{ replica: author.log, seq }]]);
+    expect(text.toString()).toBe("ab");
+  });
+});
+
+describe("a program's document", () => {
+  let pages: DocumentPages;
+  beforeEach(() => void (pages = new DocumentPages(new AppWorld())));
+  afterEach(() => pages.end());
+
+  it("gets an entry per key only while another member is connected to it", async () => {
+    const { ana, ben } = await pages.pair();
+    const { text } = ana.edit();
+    await settle();
+    const alone = await entriesOfTyping(ana.host.core, text);
+    const { provider } = ben.edit();
+    await settle();
+    const watched = await entriesOfTyping(ana.host.core, text);
+    provider.disconnect();
+    await settle();
+    expect([alone, watched, await entriesOfTyping(ana.host.core, text)]).toEqual([9, keys, 9]);
+  });
+
+  it("sends a pointer while edits are unsaved, but holds a cursor that points into them", async () => {
+    const { ana, ben } = await pages.pair();
+    const [a, b] = [ana.edit(), ben.edit()];
+    await settle();
+    const { core } = ana.host;
+    const disk = Promise.withResolvers<void>();
+    const append = core.append.bind(core);
+    core.append = (...entry) => disk.promise.then(() => append(...entry));
+    const stateAfter = async (change: () => void) => {
+      change();
+      await sleep(100);
+      return Object.keys(b.provider.awareness.getStates().get(a.doc.clientID) ?? {});
+    };
+    const { awareness } = a.provider;
+    a.text.insert(0, "one");
+    const cursor = Y.createRelativePositionFromTypeIndex(a.text, 1);
+    expect([
+      await stateAfter(() => awareness.setLocalStateField("pointer", { x: 1, y: 2 })),
+      await stateAfter(() => awareness.setLocalStateField("cursor", cursor)),
+      await stateAfter(disk.resolve),
+    ]).toEqual([["pointer"], ["pointer"], ["pointer", "cursor"]]);
+  });
+});
