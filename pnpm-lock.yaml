@@ -5,7 +5,7 @@ settings:
   excludeLinksFromLockfile: false
 
 patchedDependencies:
-  '@tiptap/y-tiptap@3.0.9': a7d98b9fc34d6a49396cd6e5025e4e0adbc735b96bee935f905ed132d31b06d6
+  '@tiptap/y-tiptap@3.0.9': 1fe41db95d79be0fa7e67873c7b2702af0db4877b9dba78f9e8fa33750beeb9e
   playwright-core@1.64.1: cc44314a71d7b04bd210ab3675575c670c5a9ec2d2b4794b4bce19919dd12176
   virtua@0.54.2: 2e4c805ff2d791ed1696080405058e4721dedcfe8d45d2c8271d22afb9330c1a
 
@@ -119,7 +119,7 @@ importers:
         version: 3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3))(@tiptap/pm@3.31.3)
       '@tiptap/extension-collaboration':
         specifier: 3.31.3
-        version: 3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3))(@tiptap/pm@3.31.3)(@tiptap/y-tiptap@3.0.9(patch_hash=a7d98b9fc34d6a49396cd6e5025e4e0adbc735b96bee935f905ed132d31b06d6)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(yjs@13.6.33)
+        version: 3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3))(@tiptap/pm@3.31.3)(@tiptap/y-tiptap@3.0.9(patch_hash=1fe41db95d79be0fa7e67873c7b2702af0db4877b9dba78f9e8fa33750beeb9e)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(yjs@13.6.33)
       '@tiptap/extension-details':
         specifier: 3.31.3
         version: 3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3))(@tiptap/extension-text-style@3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3)))(@tiptap/pm@3.31.3)
@@ -161,7 +161,7 @@ importers:
         version: 3.31.3
       '@tiptap/y-tiptap':
         specifier: 3.0.9
-        version: 3.0.9(patch_hash=a7d98b9fc34d6a49396cd6e5025e4e0adbc735b96bee935f905ed132d31b06d6)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
+        version: 3.0.9(patch_hash=1fe41db95d79be0fa7e67873c7b2702af0db4877b9dba78f9e8fa33750beeb9e)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
       '@zip.js/zip.js':
         specifier: 2.25.1
         version: 2.25.1
@@ -404,7 +404,7 @@ importers:
         version: 3.31.3(@tiptap/pm@3.31.3)
       '@tiptap/y-tiptap':
         specifier: 3.0.9
-        version: 3.0.9(patch_hash=a7d98b9fc34d6a49396cd6e5025e4e0adbc735b96bee935f905ed132d31b06d6)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
+        version: 3.0.9(patch_hash=1fe41db95d79be0fa7e67873c7b2702af0db4877b9dba78f9e8fa33750beeb9e)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
       client-zip:
         specifier: 2.5.1
         version: 2.5.1
@@ -5872,11 +5872,11 @@ snapshots:
     dependencies:
       '@tiptap/core': 3.31.3(@tiptap/pm@3.31.3)
 
-  '@tiptap/extension-collaboration@3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3))(@tiptap/pm@3.31.3)(@tiptap/y-tiptap@3.0.9(patch_hash=a7d98b9fc34d6a49396cd6e5025e4e0adbc735b96bee935f905ed132d31b06d6)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(yjs@13.6.33)':
+  '@tiptap/extension-collaboration@3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3))(@tiptap/pm@3.31.3)(@tiptap/y-tiptap@3.0.9(patch_hash=1fe41db95d79be0fa7e67873c7b2702af0db4877b9dba78f9e8fa33750beeb9e)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(yjs@13.6.33)':
     dependencies:
       '@tiptap/core': 3.31.3(@tiptap/pm@3.31.3)
       '@tiptap/pm': 3.31.3
-      '@tiptap/y-tiptap': 3.0.9(patch_hash=a7d98b9fc34d6a49396cd6e5025e4e0adbc735b96bee935f905ed132d31b06d6)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
+      '@tiptap/y-tiptap': 3.0.9(patch_hash=1fe41db95d79be0fa7e67873c7b2702af0db4877b9dba78f9e8fa33750beeb9e)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
       yjs: 13.6.33
 
   '@tiptap/extension-details@3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3))(@tiptap/extension-text-style@3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3)))(@tiptap/pm@3.31.3)':
@@ -6010,7 +6010,7 @@ snapshots:
       '@tiptap/extensions': 3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3))(@tiptap/pm@3.31.3)
       '@tiptap/pm': 3.31.3
 
-  '@tiptap/y-tiptap@3.0.9(patch_hash=a7d98b9fc34d6a49396cd6e5025e4e0adbc735b96bee935f905ed132d31b06d6)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)':
+  '@tiptap/y-tiptap@3.0.9(patch_hash=1fe41db95d79be0fa7e67873c7b2702af0db4877b9dba78f9e8fa33750beeb9e)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)':
     dependencies:
       lib0: 0.2.120
       prosemirror-model: 1.25.13

@@ -682,6 +682,17 @@ it("a caret that was just moved keeps its position when a remote edit arrives", 
   expect(at.editor()?.editor.state.selection.from).toBe(2);
 });
 
+it("a caret in an empty paragraph stays before a word that arrives letter by letter", () => {
+  const at = bench((content) => content.push([paragraph("one"), new Y.XmlElement("paragraph")]));
+  const { editor } = at.editor()!;
+  editor.commands.setTextSelection(6);
+  const line = (content: Y.XmlFragment) => content.get(1) as Y.XmlElement;
+  remotely(at.doc, (content) => line(content).push([text("t")]));
+  remotely(at.doc, (content) => (line(content).get(0) as Y.XmlText).insert(1, "est"));
+  editor.commands.insertContent("X");
+  expect(editor.state.doc.child(1).textContent).toBe("Xtest");
+});
+
 it("a caret that was just moved stays there when another person's caret is drawn", async () => {
   const at = bench((content) => content.push([paragraph("middle")]));
   await userEvent.click(prose(at));
