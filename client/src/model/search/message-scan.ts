@@ -40,7 +40,7 @@ export interface MessageBatch {
 }
 
 /** The format version. Also raise it when `indexedTermsOf` or `writtenTags` change their output. */
-export const termsFormatVersion = 5;
+export const termsFormatVersion = 4;
 
 const messageNumbers = 5;
 /** Terms are lowercase, so none matches inside these. */

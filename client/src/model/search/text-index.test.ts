@@ -200,26 +200,3 @@ it("a search for “art” ranks an old message with that word above many newer 
   );
   expect(found(some, "art").slice(0, 2)).toEqual([1, 80]);
 });
-
-it.each([
-  ["カレー", "かれー"],
-  ["りんご", "リンゴ"],
-  ["हिन्दी", "हिंदी"],
-  ["पाँच", "पांच"],
-  ["Müller", "mueller"],
-  ["Müller", "muller"],
-  ["Mu\u0308ller-Lüdenscheidt", "Mueller-Luedenscheidt"],
-  ["сім'я", "сімʼя"],
-  ["сім’я", "сімʼя"],
-])("the spellings %s and %s find and highlight each other", (one, other) => {
-  for (const [text, typed] of [
-    [one, other],
-    [other, one],
-  ] as const) {
-    const spelled = new TextIndex();
-    put(spelled, [{ lamport: 1, text }]);
-    spelled.putNotes([{ id: note, text }]);
-    expect(found(spelled, typed)).toEqual([note, 1]);
-    expect(marked(text, typed)[0]?.isMatch).toBe(true);
-  }
-});

@@ -1,7 +1,4 @@
-import { folded, nasal } from "./fold.ts";
-
-/** The units that fold independently of their neighbours. */
-const unit = new RegExp(`${nasal.source}|.`, "gsu");
+import { folded } from "./fold.ts";
 
 /** Finds `typed` in `text`, ignoring case and accents. No range splits a character. */
 export function* findFolded(text: string, typed: string): Generator<[from: number, to: number]> {
@@ -11,7 +8,7 @@ export function* findFolded(text: string, typed: string): Generator<[from: numbe
   // Offsets in `text` by offset in `plain`. A folded-away accent stays with the letter before it.
   const offsets = [0];
   let offset = 0;
-  for (const [character] of text.matchAll(unit)) {
+  for (const character of text) {
     plain += folded(character);
     offsets[plain.length] = offset += character.length;
   }

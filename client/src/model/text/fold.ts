@@ -14,10 +14,7 @@ const accent = new RegExp(
   "gv",
 );
 
-/** Hindi also writes a nasal consonant without its vowel, or a chandrabindu, as a dot. */
-export const nasal = /[ङञणनम]\u094D|\u0901/gu;
-
-/** Normalizes text for comparison, removing case and accents. Katakana becomes hiragana. */
+/** Normalizes text for comparison, removing case and accents. */
 export const folded = (text: string): string =>
   isPlain(text)
     ? text.toLowerCase()
@@ -26,8 +23,6 @@ export const folded = (text: string): string =>
         .replaceAll(accent, "")
         .toLowerCase()
         .replaceAll(unparted, plainLetter)
-        .replaceAll(nasal, "\u0902")
-        .replaceAll(/[ァ-ヶ]/gu, (kana) => String.fromCodePoint((kana.codePointAt(0) ?? 0) - 0x60))
         .replaceAll(/[^\P{Nd}0-9]/gu, asciiDigit);
 
 /** Letters that Unicode does not decompose, but that people still type in their plain form. */
@@ -54,7 +49,6 @@ const plainByLetter: Readonly<Record<string, string>> = {
   ץ: "צ",
   "’": "'",
   "‘": "'",
-  "\u02BC": "'",
   "“": '"',
   "”": '"',
   "„": '"',

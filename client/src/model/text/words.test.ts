@@ -21,7 +21,7 @@ describe("search tokens", () => {
   });
 
   it("separate a number from a preceding Japanese word that ends in a long vowel mark", () => {
-    expect(termsOf("エラー404")).toEqual(["え", "ら", "ー", "404"]);
+    expect(termsOf("エラー404")).toEqual(["エ", "ラ", "ー", "404"]);
   });
 
   it("ignore strokes and dots that are part of a letter", () => {

@@ -15,9 +15,8 @@ export interface Word {
   readonly end: number;
 }
 
-/** Unicode classes the Ukrainian apostrophe, U+02BC, as a letter. */
 const word = new RegExp(
-  String.raw`[${unspaced}\p{Extended_Pictographic}][${voicing}]?|[[\p{L}\p{N}\p{M}]--[${unspaced}\u02BC]]+`,
+  String.raw`[${unspaced}\p{Extended_Pictographic}][${voicing}]?|[[\p{L}\p{N}\p{M}]--[${unspaced}]]+`,
   "gv",
 );
 
@@ -41,8 +40,8 @@ export function termsOf(text: string): string[] {
 }
 
 /** Matches a joiner in a word or number, because people search for "wifi", "dont" and "1000". */
-const joint = /[\p{L}\p{M}\p{N}][-‐‑'’\u02BC\u00AD\u200C][\p{L}\p{N}]|\d[,.]\d/uy;
-const mayHaveJoint = /\S[-‐‑'’\u02BC\u00AD\u200C]\S|\d[,.]\d/u;
+const joint = /[\p{L}\p{M}\p{N}][-‐‑'’\u00AD\u200C][\p{L}\p{N}]|\d[,.]\d/uy;
+const mayHaveJoint = /\S[-‐‑'’\u00AD\u200C]\S|\d[,.]\d/u;
 
 /** Yields each compound word as a single joined term. */
 function* compoundsIn(text: string): Generator<Word> {
@@ -62,46 +61,24 @@ function* compoundsIn(text: string): Generator<Word> {
   if (whole !== undefined && isCompound) yield whole;
 }
 
-/** German writes "ü" as "ue" where the letter is not available. */
-const withoutUmlauts = (text: string): string =>
-  text.normalize().replaceAll(/[äöü]/giu, (letter) => `${folded(letter)}e`);
-
-/** Yields the other spellings of words: compounds joined, and umlauts written out. */
-function* variantsIn(text: string): Generator<Word> {
-  const compounds = [...compoundsIn(text)];
-  yield* compounds;
-  if (!/[äöü]|\u0308/iu.test(text)) return;
-  for (const { term, at, end } of [...wordsIn(text), ...compounds]) {
-    const written = termsOf(withoutUmlauts(text.slice(at, end)))
-      .join("")
-      .slice(0, termUnitsMax);
-    if (written !== term) yield { term: written, at, end };
-  }
-}
-
-/** Returns the terms under which a text is indexed: its words and their other spellings. */
+/** Returns the terms under which a text is indexed: its words and its joined compounds. */
 export function indexedTermsOf(text: string): string[] {
   const terms = termsOf(text);
-  if (!isPlain(text)) return [...terms, ...Array.from(variantsIn(text), ({ term }) => term)];
+  if (!isPlain(text)) return [...terms, ...Array.from(compoundsIn(text), ({ term }) => term)];
   for (const compound of text.toLowerCase().match(plainCompound) ?? []) {
     terms.push(compound.replaceAll(/[-',.]/g, "").slice(0, termUnitsMax));
   }
   return terms;
 }
 
-/** Returns the query, plus variants with compounds joined or umlauts written out. A text may match any. */
+/** Returns the query, plus a variant with its compounds joined. A text may match either. */
 export function spellingsOf(typed: string): string[] {
   let [joined, done] = ["", 0];
   for (const { term, at, end } of compoundsIn(typed)) {
     if (decimal.test(typed.slice(at, end))) continue;
     [joined, done] = [joined + typed.slice(done, at) + term, end];
   }
-  const written = withoutUmlauts(typed);
-  return [
-    typed,
-    ...(done === 0 ? [] : [joined + typed.slice(done)]),
-    ...(written === typed.normalize() ? [] : [written]),
-  ];
+  return done === 0 ? [typed] : [typed, joined + typed.slice(done)];
 }
 
 /** 1.5 is not 15. */
@@ -116,13 +93,12 @@ const hasTerm = (term: string, sought: string): boolean =>
 
 /** Returns the terms of the query variant that matched this text. */
 function soughtIn(text: string, typed: string): string[] {
-  const [parted = [], ...variants] = spellingsOf(typed).map(termsOf);
-  if (variants.length === 0) return parted;
+  const [parted = [], joined] = spellingsOf(typed).map(termsOf);
+  if (joined === undefined) return parted;
   const terms = indexedTermsOf(text);
   const isThere = (sought: string) => terms.some((term) => hasTerm(term, sought));
   const isBegun = (sought: string) => terms.some((term) => term.startsWith(sought));
-  if (parted.every(isBegun)) return parted;
-  return variants.find((variant) => variant.every(isThere)) ?? parted;
+  return !parted.every(isBegun) && joined.every(isThere) ? joined : parted;
 }
 
 const plainCompound = /(?<![a-z0-9])[a-z0-9]+(?:(?:[-']|(?<=\d)[,.](?=\d))[a-z0-9]+)+/g;
@@ -162,15 +138,15 @@ export function marked(text: string, typed: string): Piece[] {
   return pieces;
 }
 
-/** Returns the matches in text order. A variant counts only for terms that no word matches. */
+/** Returns the matches in text order. A compound counts only for terms that no part matches. */
 function matchesIn(text: string, sought: readonly string[]): Word[] {
   const beginningWith = (some: readonly string[]) => (each: Word) =>
     some.some((begun) => hasTerm(each.term, begun));
   const words = [...wordsIn(text)].filter(beginningWith(sought));
   const left = sought.filter((each) => !words.some(beginningWith([each])));
   if (left.length === 0) return words;
-  const variants = [...variantsIn(text)].filter(beginningWith(left));
-  return [...variants, ...words].sort((a, b) => a.at - b.at);
+  const compounds = [...compoundsIn(text)].filter(beginningWith(left));
+  return [...compounds, ...words].sort((a, b) => a.at - b.at);
 }
 
 const unitsBefore = 32;
@@ -179,7 +155,7 @@ const unitsMax = 200;
 /** Returns a one-line excerpt that starts near the first match of the longest query term. */
 export function excerptAround(text: string, typed: string): string {
   for (const sought of soughtIn(text, typed).sort((a, b) => b.length - a.length)) {
-    for (const words of [wordsIn(text), variantsIn(text)]) {
+    for (const words of [wordsIn(text), compoundsIn(text)]) {
       for (const { term, at } of words) if (hasTerm(term, sought)) return excerptAt(text, at);
     }
   }
