@@ -47,7 +47,7 @@ export const liveBench: Bench = {
   run: (say, isShort, only) =>
     withPage("browser/live", async (_, page) => {
       const run: Run = {
-        keys: isShort ? 30 : 120,
+        keys: isShort ? 30 : 60,
         async open(product, route) {
           say(`${product}, ${route}`);
           await using opening = new AsyncDisposableStack();
