@@ -237,21 +237,17 @@ export const readSessionNonce = async (
 ): Promise<Uint8Array | undefined> =>
   (await tx.get(stores.sessions, [space, replica, seq])) as Uint8Array | undefined;
 
-/**
- * Appends inside a transaction over `appendingStores`, by the rules of `LogStore.append`.
- * @param head saves a read if all runs are of one log, whose row this transaction has just read.
- */
+/** Appends inside a transaction over `appendingStores`, by the rules of `LogStore.append`. */
 export async function appendRuns(
   tx: Writing,
   suite: VerifyingSuite,
   space: SpaceTag,
   runs: readonly VerifiedRun[],
-  head?: HeadRow,
 ): Promise<Appended[]> {
   const replicas = [...new Set(runs.map(({ replica }) => replica))];
   const appenders = await Promise.all(
     replicas.map(async (replica) => {
-      const log = await LogAppender.load(tx, suite, space, replica, head);
+      const log = await LogAppender.load(tx, suite, space, replica);
       return [replica, log] as const;
     }),
   );
@@ -320,9 +316,8 @@ class LogAppender {
     suite: VerifyingSuite,
     space: SpaceTag,
     replica: ReplicaId,
-    known: HeadRow | undefined,
   ): Promise<LogAppender> {
-    const head = known ?? (await headRow(tx, space, replica));
+    const head = await headRow(tx, space, replica);
     // A full tail takes no more entries, so skip the cost of reading and checking it.
     const isOpen = head && !isFull(head.tail, head.to);
     const tail = isOpen ? await segmentRow(tx, space, replica, head.tail) : undefined;

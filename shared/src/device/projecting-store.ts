@@ -49,7 +49,7 @@ import { dropSpares, putSpare } from "./spares.ts";
 import { stores } from "./stores.ts";
 import { replaceTail } from "./tail-rows.ts";
 import { writerRow, type WriterRow } from "./writer-rows.ts";
-import { hashAt, headOf, headRow } from "./segment-rows.ts";
+import { hashAt, headRow } from "./segment-rows.ts";
 
 const leaderEpochKey = "epoch";
 
@@ -129,11 +129,11 @@ export class ProjectingStore extends DeviceLog implements DeviceStore {
         return { kind: "appended", head: attempted };
       const [writer, head] = await Promise.all([
         writerRow(tx, space, replica),
-        headRow(tx, space, replica),
+        readHead(tx, space, replica),
       ]);
       if (writer?.next !== undefined) return { kind: "branched", into: writer.next };
-      if (!isSameHead(head && headOf(replica, head), base.head)) return { kind: "moved" };
-      const outcomes = await appendRuns(tx, this.#suite, space, runs, head);
+      if (!isSameHead(head, base.head)) return { kind: "moved" };
+      const outcomes = await appendRuns(tx, this.#suite, space, runs);
       const last = outcomes.at(-1);
       const fit = outcomes.every((outcome) => outcome.kind === "held" && outcome.news);
       if (last?.kind !== "held" || !fit) {
