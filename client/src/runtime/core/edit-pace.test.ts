@@ -3,12 +3,12 @@ import { Cell } from "../../platform/observable.ts";
 import { EditPace } from "./edit-pace.ts";
 
 function setUp() {
-  const state = { nowMs: 0, isAlone: false };
+  const state = { nowMs: 0 };
   const core = {
     replica: "own",
     head: new Cell(0),
     sent: new Cell({ sentTo: 0, storedTo: 0 }),
-    isAlone: () => state.isAlone,
+    catchUp: { isOnline: true },
     device: { env: { clock: { now: () => state.nowMs } } },
   };
   return { state, core, pace: new EditPace(core) };
@@ -27,13 +27,13 @@ it("slows down with the number of recent writers", () => {
   expect(now()).toEqual([40, 1]);
 });
 
-it("slows down on a slow link, but not between tabs without a connection", () => {
-  const { state, core, pace } = setUp();
+it("slows down on a slow link, but not without a relay", () => {
+  const { core, pace } = setUp();
   core.head.set(20);
   expect(pace.intervalMs(true, 400)).toBe(200);
   core.head.set(1_000);
   expect(pace.intervalMs(true, 400)).toBe(400);
-  state.isAlone = true;
+  core.catchUp.isOnline = false;
   expect(pace.intervalMs(true, 400)).toBe(40);
 });
 

@@ -18,7 +18,8 @@ const perUnsentEntryMs = 10;
 /** A device counts as a writer for this long after its last edit arrived. */
 const writingMs = 2_000;
 
-type PaceCore = Pick<EngineCore, "head" | "sent" | "isAlone" | "replica"> & {
+type PaceCore = Pick<EngineCore, "head" | "sent" | "replica"> & {
+  readonly catchUp: Pick<EngineCore["catchUp"], "isOnline">;
   readonly device: Pick<EngineCore["device"], "env">;
 };
 
@@ -36,11 +37,13 @@ export class EditPace {
   intervalMs(isWatched: boolean, aloneMs: number): number {
     if (!isWatched) return aloneMs;
     const core = this.#core;
-    const unsent = core.isAlone() ? 0 : core.head.get() - core.sent.get().sentTo;
+    // Without a relay, entries may stay unsent although tabs and peers receive them at once.
+    const unsent = core.catchUp.isOnline ? core.head.get() - core.sent.get().sentTo : 0;
     const forWriters = this.writers * perWriterMs;
     // A busy device spends at most half of its time on commits.
-    const needed = Math.max(forWriters, 2 * this.#commitMs, unsent * perUnsentEntryMs);
-    return Math.min(aloneMs, Math.max(intervalMsMin, needed));
+    const forDevice = 2 * this.#commitMs;
+    const forLink = unsent * perUnsentEntryMs;
+    return Math.min(aloneMs, Math.max(intervalMsMin, forWriters, forDevice, forLink));
   }
 
   /** Records that an edit by this device has arrived. */
@@ -53,7 +56,7 @@ export class EditPace {
     const startMs = this.#now;
     const result = await commit;
     // One stalled commit must not slow the following ones for long.
-    this.#commitMs += (Math.min(Math.abs(this.#now - startMs), 500) - this.#commitMs) / 4;
+    this.#commitMs += (Math.min(this.#now - startMs, 500) - this.#commitMs) / 4;
     return result;
   }
 

@@ -62,9 +62,8 @@ export class DocumentSync {
     void this.read();
     this.#cleanups = [
       core.onApplied.on((entries) => {
-        const changes = entries.filter((entry) => this.#session.stored.isChangedBy(entry));
-        for (const { replica } of changes) this.#pace.heard(replica);
-        if (changes.length > 0) void this.read();
+        for (const { document, replica } of entries) if (document === id) this.#pace.heard(replica);
+        if (entries.some((entry) => this.#session.stored.isChangedBy(entry))) void this.read();
       }),
       // The program's document keeps undone changes, and edits after a promotion may build on them.
       core.onAnew.on(() => core.mayOnlyRead && void this.#restart()),

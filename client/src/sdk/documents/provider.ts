@@ -249,7 +249,7 @@ export class DocumentProvider<Shared extends SharedDocument>
         ownSeq: this.#ownSeq,
         authors: () => this.authors,
         onDeleted: () => this.#onDeleted(),
-        isWatched: () => (this.awarenessSync?.devices.size ?? 0) > 0,
+        isWatched: () => Boolean(this.awarenessSync?.devices.size),
         isPaused: () => this.#connection === undefined,
         report: (error) => this.report(error),
       });
