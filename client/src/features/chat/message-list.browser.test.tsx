@@ -688,3 +688,15 @@ it("with disappearing messages on, a reply says that its missing parent may have
   show(channel);
   await expect.poll(() => document.querySelector(".quote")?.textContent).toContain("disappeared");
 });
+
+it("gives each of an author's consecutive messages its own bubble", async () => {
+  show(new FakeChannel(100));
+  await still();
+  const bubbleOf = (key: string): Element => row(key)!.querySelector(".message-text")!.parentElement!;
+  const [first, second] = [bubbleOf("r:97:0"), bubbleOf("r:98:0")];
+  const gapPx = second.getBoundingClientRect().top - first.getBoundingClientRect().bottom;
+  expect(gapPx).toBeGreaterThanOrEqual(4);
+  expect(["rgba(0, 0, 0, 0)", getComputedStyle(log()).backgroundColor]).not.toContain(
+    getComputedStyle(first).backgroundColor,
+  );
+});

@@ -166,30 +166,34 @@ export const MessageRow = memo(function MessageRow({
         </p>
       )}
       <UnlessBlocked message={message} id={textId} isStop={isStop}>
-        {message.answers && (
-          <MessageQuote channel={channel.id} quote={message.answers} isStop={isStop} />
-        )}
-        {message.isDeleted ? (
-          <p className="message-gone" id={textId}>
-            {deletedText(message)}
-            {isMine && <ChangeWaiting channel={channel} message={key} />}
-          </p>
-        ) : poll ? (
-          <Failure title={t("The poll could not be shown")}>
-            <Meanwhile fallback={<MessageText id={textId} text={message.text} />}>
-              <MessagePoll
-                id={textId}
-                channel={channel}
-                message={message}
-                poll={poll}
-                isStop={isStop}
-              />
-            </Meanwhile>
-          </Failure>
-        ) : (
-          message.text !== "" && (
-            <MessageText id={textId} text={message.text} mentions={message.mentions} />
-          )
+        {(message.answers || message.isDeleted || message.text !== "") && (
+          <div className="message-bubble">
+            {message.answers && (
+              <MessageQuote channel={channel.id} quote={message.answers} isStop={isStop} />
+            )}
+            {message.isDeleted ? (
+              <p className="message-gone" id={textId}>
+                {deletedText(message)}
+                {isMine && <ChangeWaiting channel={channel} message={key} />}
+              </p>
+            ) : poll ? (
+              <Failure title={t("The poll could not be shown")}>
+                <Meanwhile fallback={<MessageText id={textId} text={message.text} />}>
+                  <MessagePoll
+                    id={textId}
+                    channel={channel}
+                    message={message}
+                    poll={poll}
+                    isStop={isStop}
+                  />
+                </Meanwhile>
+              </Failure>
+            ) : (
+              message.text !== "" && (
+                <MessageText id={textId} text={message.text} mentions={message.mentions} />
+              )
+            )}
+          </div>
         )}
         {message.files.length > 0 && (
           <Failure title={t("The attachments could not be shown")}>
