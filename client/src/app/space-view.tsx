@@ -40,6 +40,7 @@ const loadNote = () => import("../features/notes/note-view.tsx");
 const NoteView = later(async () => (await loadNote()).NoteView);
 const loadChats = () => import("../features/channels/chat-list.tsx");
 const ChatList = later(async () => (await loadChats()).ChatList);
+const loadActions = () => import("../features/chat/message-actions.tsx");
 const loadSide = () => import("./side-content.tsx");
 const SideContent = later(async () => (await loadSide()).SideContent);
 const SideSheet = later(async () => (await loadSide()).SideSheet);
@@ -76,7 +77,7 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
   useEffect(() => {
     // Preload these in case the network goes away. A failure is reported only on use.
     void app.shown.then(() =>
-      Promise.allSettled([loadNote(), loadChats(), loadSide(), loadPopovers()]),
+      Promise.allSettled([loadNote(), loadChats(), loadSide(), loadPopovers(), loadActions()]),
     );
   }, [app]);
   return (

@@ -17,10 +17,13 @@ import {
   AppNavigationContext,
 } from "../common/app-context.ts";
 import { attention } from "../../ui/attention.ts";
+import { watchPointer } from "../../ui/pointer.ts";
 import "../../ui/theme.css";
 import "../../ui/base.css";
 import { MessageList, type MessageJump } from "./message-list.tsx";
 import { ConversingContext } from "../common/writing.ts";
+
+watchPointer();
 
 const startMs = new Date(2026, 10, 18, 8, 0).getTime();
 
@@ -692,11 +695,31 @@ it("with disappearing messages on, a reply says that its missing parent may have
 it("gives each of an author's consecutive messages its own bubble", async () => {
   show(new FakeChannel(100));
   await still();
-  const bubbleOf = (key: string): Element => row(key)!.querySelector(".message-text")!.parentElement!;
+  const bubbleOf = (key: string): Element =>
+    row(key)!.querySelector(".message-text")!.parentElement!;
   const [first, second] = [bubbleOf("r:97:0"), bubbleOf("r:98:0")];
   const gapPx = second.getBoundingClientRect().top - first.getBoundingClientRect().bottom;
   expect(gapPx).toBeGreaterThanOrEqual(4);
   expect(["rgba(0, 0, 0, 0)", getComputedStyle(log()).backgroundColor]).not.toContain(
     getComputedStyle(first).backgroundColor,
   );
+});
+
+it("shows the toolbar after a tap on a message, but not on a control in it", async () => {
+  show(new FakeChannel(100));
+  await still();
+  // A mouse over a message would show its toolbar too.
+  await userEvent.hover(document.body.appendChild(document.createElement("button")));
+  const tap = (element: HTMLElement): void => {
+    element.dispatchEvent(new PointerEvent("pointerdown", { bubbles: true, pointerType: "touch" }));
+    element.focus();
+  };
+  const toolbar = (): Element | null => row("r:99:0")!.querySelector("[role=toolbar]");
+  tap(row("r:99:0")!);
+  await expect.poll(toolbar, { timeout: 15_000 }).not.toBeNull();
+  tap(row("r:98:0")!);
+  await expect.poll(toolbar).toBeNull();
+  tap(row("r:99:0")!.querySelector<HTMLElement>(".tick")!);
+  await frames();
+  expect(toolbar()).toBeNull();
 });

@@ -11,11 +11,11 @@ import { Failure } from "../../ui/failure.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useLate, useObservable } from "../../ui/observable.ts";
+import { wasFocusedByPointer } from "../../ui/pointer.ts";
 import { Shape } from "../../ui/shape.tsx";
 import { clockTime } from "../../ui/time-text.ts";
 import { AuthorButton } from "./author-button.tsx";
 import { Disappears } from "./channel-retention.tsx";
-import { MessageActions } from "./message-actions.tsx";
 import { MessageQuote, textOrFileNames } from "./message-quote.tsx";
 import { MessageReactions } from "./message-reactions.tsx";
 import { MentionContext, MessageText } from "./message-content.tsx";
@@ -25,6 +25,7 @@ import { tickOf } from "../common/tick.ts";
 import { deletedText, UnlessBlocked } from "../common/moderating.tsx";
 import "./message-row.css";
 
+const MessageActions = later(async () => (await import("./message-actions.tsx")).MessageActions);
 const MessagePoll = later(async () => (await import("./message-poll.tsx")).MessagePoll);
 const MessageFiles = later(async () => (await import("../files/message-files.tsx")).MessageFiles);
 
@@ -64,10 +65,13 @@ export const MessageRow = memo(function MessageRow({
   const [isOpen, setOpen] = useState(false);
   const hasFocus = useRef(false);
   const hasMouse = useRef(false);
+  const isRefocusing = useRef(false);
   useEffect(() => {
     // If the focused menu or reaction was removed, focus the row so the list's keys still work.
     if (hasFocus.current && document.activeElement === document.body) {
+      isRefocusing.current = true;
       element.current?.focus({ preventScroll: true });
+      isRefocusing.current = false;
     }
   }, [message]);
   useEffect(() => {
@@ -110,9 +114,14 @@ export const MessageRow = memo(function MessageRow({
       // The row is focusable, as in the ARIA feed pattern.
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
       tabIndex={isStop ? 0 : -1}
-      onFocus={() => {
+      onFocus={({ target, currentTarget }) => {
         hasFocus.current = true;
-        setHoveredOrFocused(true);
+        // A tap on a photo, player or other control must not put the toolbar over the message above.
+        const isForActions =
+          target === currentTarget
+            ? !isRefocusing.current
+            : isOpen || target.closest(".message-actions") !== null;
+        setHoveredOrFocused(isForActions || hasMouse.current || !wasFocusedByPointer());
         onFocus(key);
       }}
       onBlur={({ currentTarget, relatedTarget }) => {
@@ -264,7 +273,11 @@ export const MessageRow = memo(function MessageRow({
         <TickButton channel={channel} message={key} isStop={isStop} hasWords={isNewestOwn} />
       )}
       {(isHoveredOrFocused || isOpen) && !message.isDeleted && !message.pending && (
-        <MessageActions channel={channel} message={message} onOpenChange={setOpen} />
+        <Failure title={t("This menu could not be shown")} onClose={() => setHoveredOrFocused(false)}>
+          <Meanwhile>
+            <MessageActions channel={channel} message={message} onOpenChange={setOpen} />
+          </Meanwhile>
+        </Failure>
       )}
     </article>
   );
