@@ -381,3 +381,27 @@ it.each([
     await expect.poll(() => [...states], eventually).toEqual(["awaited", state]);
   },
 );
+
+it("a reply that was seen in its thread is read, and its author's earlier message in the channel is not", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const root = await say(ben, "Plums?");
+  await untilThere(ana.channel, "Plums?");
+  await say(ana, "Yes", root);
+  await say(ana, "In the channel");
+  await say(ana, "On Saturday", root);
+  await untilThere(ben.channel, "On Saturday");
+  const unread = () => ben.space.news.get().find(({ channel }) => channel === ben.channel.id);
+  const levelOf = (text: string) => ana.channel.receipt(keyOf(ana.channel, text)).get().level;
+  await vi.waitFor(() => expect(unread()?.count).toBe(3), eventually);
+
+  const thread = await ben.space.openThread(ben.channel.id, nameOfStamp(root));
+  for (const { key } of thread?.messages.get() ?? []) thread?.markRead?.(key);
+  thread?.close();
+  const first = ben.channel.nameOf(keyOf(ben.channel, "In the channel"));
+  await vi.waitFor(() => expect(unread()).toMatchObject({ count: 1, first }), eventually);
+  await vi.waitFor(() => expect(levelOf("Yes")).toBe("read"), eventually);
+  expect(levelOf("In the channel")).not.toBe("read");
+
+  await ben.channel.markUnread(keyOf(ben.channel, "In the channel"));
+  await vi.waitFor(() => expect(unread()?.count).toBe(2), eventually);
+});

@@ -265,6 +265,8 @@ export interface OpenThread {
   readonly isCut: Observable<boolean>;
   /** Returns the name of one of these messages, for `reach` and `post`. */
   nameOf(key: string): string | undefined;
+  /** Like `OpenChannel.markRead`, but the channel's earlier messages stay unread. */
+  markRead?(key: string): void;
   close(): void;
 }
 

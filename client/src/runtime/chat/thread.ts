@@ -12,6 +12,7 @@ import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { partsEveryMs } from "../core/engine-core.ts";
 import { ThreadSearch } from "./thread-search.ts";
+import { type ReadServices, ThreadReads } from "../unread/thread-reads.ts";
 import type { CoalescedTask } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 
@@ -20,6 +21,7 @@ export class LiveThread implements OpenThread {
   readonly isCut = new Cell(false);
   readonly #amendments: ChannelAmendments;
   readonly #search: ThreadSearch;
+  readonly #reads: ThreadReads | undefined;
   /** The thread's messages, in channel order. */
   readonly #held = new Cell<readonly StoredMessage[]>([]);
   /** The names (references that are the same on every device) of the thread's messages. */
@@ -35,19 +37,21 @@ export class LiveThread implements OpenThread {
    * Returns undefined if neither the message nor a reply to it is stored.
    * @param message the message's stable name.
    * @param hidden names of messages that are about to be deleted.
+   * @param reading without it, `markRead` does nothing.
    */
   static async open(
     core: SpaceCore,
     channel: DocumentId,
     message: string,
     hidden: Observable<ReadonlySet<string>>,
+    reading?: ReadServices,
   ): Promise<LiveThread | undefined> {
     const opened = stampOfName(message);
     if (opened === undefined) return undefined;
     await core.ready;
     // The thread is read from the database, and the opened message may not be stored yet.
     await core.untilSeen();
-    const thread = new LiveThread(core, channel, opened, hidden);
+    const thread = new LiveThread(core, channel, opened, hidden, reading);
     let isHere = false;
     try {
       isHere = await thread.#amendments.reads.run((read) => thread.#read(read));
@@ -62,7 +66,9 @@ export class LiveThread implements OpenThread {
     channel: DocumentId,
     opened: Stamp,
     hidden: Observable<ReadonlySet<string>>,
+    reading: ReadServices | undefined,
   ) {
+    this.#reads = reading && new ThreadReads(reading, channel);
     this.#amendments = new ChannelAmendments(core, channel);
     this.#search = new ThreadSearch(core, channel, this.#amendments, opened);
     const views = new MessageViews(core, this.#amendments, hidden);
@@ -101,6 +107,12 @@ export class LiveThread implements OpenThread {
 
   nameOf(key: string): string | undefined {
     return this.#namesByKey.get(key);
+  }
+
+  markRead(key: string): void {
+    const stored = this.#held.get().find(({ id }) => keyOfId(id) === key);
+    const name = this.nameOf(key);
+    if (stored !== undefined && name !== undefined) this.#reads?.saw(name, stored.id);
   }
 
   close(): void {

@@ -382,7 +382,7 @@ export class LiveSpace extends BaseSpace<SpaceCore> implements Space {
 
   async openThread(channel: DocumentId, message: string): Promise<OpenThread | undefined> {
     const { LiveThread } = await import("../chat/thread.ts");
-    return LiveThread.open(this.core, channel, message, this.removals.hidden);
+    return LiveThread.open(this.core, channel, message, this.removals.hidden, this.#services);
   }
 
   async moderation(): Promise<Moderation> {

@@ -27,9 +27,12 @@ export async function channelNews(
   core: SpaceCore,
   channel: DocumentId,
   mark: VersionVector,
-  looking: UnreadQuery,
+  looking: UnreadQuery & { readonly readAhead?: readonly string[] },
 ): Promise<UnreadSummary> {
-  const { messages, coming, before } = await newsIn(core, channel, mark, looking);
+  const { messages: uncovered, coming, before } = await newsIn(core, channel, mark, looking);
+  // "Mark unread" overrides all reading.
+  const read = new Set(looking.from === undefined ? looking.readAhead : []);
+  const messages = uncovered.filter(({ message }) => !read.has(message));
   const count = messages.length + coming;
   if (count === 0) return { news: undefined, before };
   const counts = new Map<MemberId | undefined, number>();
@@ -47,7 +50,7 @@ export async function channelNews(
       excerpt: excerptWith(messagePlainText(assignedTask(text) ?? text), mine),
       ...(assignedTask(text) !== undefined && { isTask: true }),
     }));
-  const isMore = messages.length >= looking.countMax;
+  const isMore = uncovered.length >= looking.countMax;
   const first = messages[0]?.message;
   return { news: { channel, count, isMore, authors, mentions, first }, before };
 }

@@ -148,6 +148,15 @@ export class ReadMarks {
     return this.#flags.set(channel, from);
   }
 
+  /** The names of the replies that were read in a thread, after messages that are still unread. */
+  readAhead(channel: DocumentId): readonly string[] {
+    return this.#flags.readAhead(channel);
+  }
+
+  setReadAhead(channel: DocumentId, names: readonly string[]): Promise<void> {
+    return this.#flags.setReadAhead(channel, names);
+  }
+
   /**
    * Raises the count limit while a view lists the unread messages. Returns a function that undoes
    * this.
@@ -237,7 +246,7 @@ export class ReadMarks {
       const mark = this.mark(channel);
       this.#counted.set(channel, mark);
       const known = mergeVectors(mark, this.#before.get(channel) ?? none);
-      const looking = { countMax, from: this.flag(channel) };
+      const looking = { countMax, from: this.flag(channel), readAhead: this.readAhead(channel) };
       const { news, before } = await channelNews(core, channel, known, looking);
       if (before.size > 0) this.#before.set(channel, mergeVectors(known, before));
       if (news === undefined) all.delete(channel);
