@@ -187,7 +187,9 @@ export class DeviceTab {
   message(text: string): Locator {
     // Not the whole row, which has names and times too.
     const words = this.page.locator(".message-text").filter({ hasText: text });
-    return this.page.getByRole("article").filter({ has: words });
+    // An open thread shows its messages a second time.
+    const outsideThread = this.page.locator("article:not(.thread *)");
+    return this.page.getByRole("article").and(outsideThread).filter({ has: words });
   }
 
   /** The delivery status icon of one of the user's own messages. */

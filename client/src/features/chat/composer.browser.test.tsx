@@ -645,3 +645,70 @@ it("a thread has its own stored draft, and leaves the channel's text and files a
   await expect.poll(onDisk, eventually).toBe("For the channel");
   open.close();
 });
+
+const inThread = (text: string) =>
+  page
+    .getByRole("list", { name: "Thread messages" })
+    .getByRole("article")
+    .filter({ hasText: text });
+
+/** Posts a message, a reply to it and `later` other messages, and shows the thread. */
+async function showThread(later: number): Promise<void> {
+  await show(undefined);
+  const open = await space.openChannel(general);
+  const isStored = () => open.messages.get().every(({ pending }) => !pending);
+  await open.post("Plums");
+  await expect.poll(isStored, eventually).toBe(true);
+  const name = open.nameOf(open.messages.get()[0]!.key)!;
+  await open.post("Rpie ones", name);
+  for (let count = 0; count < later; count++) await open.post(`Later ${count}`);
+  await expect.poll(isStored, eventually).toBe(true);
+  await space.core.untilApplied(space.core.head.get());
+  open.close();
+  await show(general, <ThreadPanel channel={general} message={name} />);
+  await expect.element(inThread("Rpie ones"), eventually).toBeVisible();
+}
+
+async function pressInThread(text: string, keys: string): Promise<void> {
+  (inThread(text).element() as HTMLElement).focus();
+  await userEvent.keyboard(keys);
+}
+
+it.each([
+  ["has loaded", 0],
+  ["has not loaded", 150],
+])(
+  "a reply that the channel %s can be edited, reacted to and deleted in its thread",
+  async (_, later) => {
+    await showThread(later);
+    await pressInThread("Plums", "{ArrowDown}e");
+    await expect.element(edited).toHaveValue("Rpie ones");
+    await edited.fill("Ripe ones");
+    await userEvent.keyboard("{Enter}");
+    await expect.element(inThread("Ripe ones"), eventually).toMatchTextContent("edited");
+
+    await pressInThread("Ripe ones", "{Shift}");
+    await inThread("Ripe ones").getByRole("button", { name: "React with 👍" }).click();
+    const reactions = inThread("Ripe ones").getByRole("list", { name: "Reactions" });
+    await expect.element(reactions, eventually).toMatchTextContent("👍");
+
+    await pressInThread("Ripe ones", "{Delete}");
+    await expect.element(inThread("Message deleted"), eventually).toBeVisible();
+    await page.getByRole("button", { name: "Undo" }).click();
+    await expect.element(inThread("Ripe ones"), eventually).toBeVisible();
+  },
+);
+
+it("a thread can reply to one of its replies, and passes an unfinished edit to the channel when it closes", async () => {
+  await showThread(0);
+  await pressInThread("Rpie ones", "r");
+  await userEvent.keyboard("Which?{Enter}");
+  await expect
+    .element(inThread("Which?").getByRole("button", { name: /^Reply to/ }), eventually)
+    .toMatchTextContent("Rpie ones");
+
+  await pressInThread("Plums", "e");
+  await edited.fill("Plums and pears");
+  await show(general);
+  await expect.element(edited, eventually).toHaveValue("Plums and pears");
+});

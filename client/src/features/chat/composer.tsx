@@ -88,9 +88,10 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
   const conversing = useContext(ConversingContext);
   const drafting = thread ?? channel;
   const draft = useObservable(drafting.draft);
-  const about = useObservable(channel.draftAbout);
+  const about = useObservable(drafting.draftAbout);
   const { edit: edited, answers: parentMessage } = draft;
-  const isAbout = edited !== undefined || (parentMessage !== undefined && !thread);
+  // In a thread every message is a reply, so only a parent that the user chose is shown.
+  const isAbout = edited !== undefined || (thread ? about : parentMessage) !== undefined;
   const { notes, tree } = linkableNotes(space, spaceOfNotes(app, space));
   const [before, setBefore] = useState<string>();
   // An edit started in another tab can arrive before its message has loaded.
@@ -184,9 +185,9 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
   const leave = () => {
     setProblem(undefined);
     // Ending an edit brings back the previous draft.
-    if (edited === undefined) channel.changeDraft({ answers: undefined });
-    else if (channel.draft.get().edit?.message === edited.message) {
-      channel.changeDraft({ edit: undefined });
+    if (edited === undefined) drafting.changeDraft({ answers: undefined });
+    else if (drafting.draft.get().edit?.message === edited.message) {
+      drafting.changeDraft({ edit: undefined });
     }
     field.current?.focus();
   };
@@ -361,11 +362,11 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
           rows={1}
           dir={messageDirection(text, () => names)}
           aria-label={
-            thread
-              ? t("Reply in thread")
-              : edited === undefined
-                ? t("Message to {name}", { name })
-                : t("Edited message")
+            edited
+              ? t("Edited message")
+              : thread
+                ? t("Reply in thread")
+                : t("Message to {name}", { name })
           }
           aria-autocomplete="list"
           {...(completion !== undefined && {
@@ -396,8 +397,11 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
           }}
           onKeyDown={(event) => {
             if (isComposing(event.nativeEvent)) return;
-            if (isPlain(event.nativeEvent) && press(event.key)) event.preventDefault();
-            else if (isSending(event.nativeEvent)) {
+            if (isPlain(event.nativeEvent) && press(event.key)) {
+              event.preventDefault();
+              // Otherwise the Escape that ends an edit would also close the thread's sheet.
+              if (thread) event.stopPropagation();
+            } else if (isSending(event.nativeEvent)) {
               event.preventDefault();
               send();
             }
@@ -421,7 +425,7 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
         <BareButton
           type="submit"
           className="composer-send"
-          aria-label={thread ? t("Send reply") : edited === undefined ? t("Send") : t("Save")}
+          aria-label={edited ? t("Save") : thread ? t("Send reply") : t("Send")}
           isDisabled={isEmpty}
           // Keep the focus in the field, so that the on-screen keyboard stays open.
           onMouseDown={(event) => event.preventDefault()}

@@ -5,6 +5,7 @@
 import { useMemo } from "react";
 import {
   Copy,
+  CornerDownLeft,
   Ellipsis,
   Info,
   MessageSquareDot,
@@ -17,7 +18,7 @@ import {
 } from "lucide-react";
 import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
 import { t } from "../../language/t.ts";
-import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
+import type { Message, MessageChannel } from "../../runtime/api/chat.ts";
 import { useApp, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -41,7 +42,7 @@ import { useMayModerate, useMayPost } from "../common/moderating.tsx";
 import "./message-actions.css";
 
 export interface MessageActionsProps {
-  readonly channel: OpenChannel;
+  readonly channel: MessageChannel;
   readonly message: Message;
   /** Reports whether a menu or picker is open, in which case the toolbar must stay mounted. */
   readonly onOpenChange: (isOpen: boolean) => void;
@@ -50,7 +51,7 @@ export interface MessageActionsProps {
 export function MessageActions({ channel, message, onOpenChange }: MessageActionsProps) {
   const app = useApp();
   const { setSide } = useAppNavigation();
-  const { write } = useConversing();
+  const { write, seek, isThread } = useConversing();
   const mayWrite = useMayWrite();
   const frequent = frequentEmoji(useObservable(useMemo(() => emojiSetting(app), [app])));
   const sharing = useSharingActions(channel, message);
@@ -99,6 +100,18 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
       attempt(channel.pin(message.key, !message.isPinned), t("The pin could not be saved.")),
   };
   const hasThread = message.answers !== undefined || message.answered > 0;
+  const thread: MenuEntry = {
+    id: "thread",
+    label: hasThread ? t("View thread") : t("Reply in thread"),
+    icon: <MessagesSquare aria-hidden />,
+    onAction: () => showThread(channel, message.key, setSide),
+  };
+  const inChannel: MenuEntry = {
+    id: "channel",
+    label: t("Go to this message"),
+    icon: <CornerDownLeft aria-hidden />,
+    onAction: () => seek(message.key),
+  };
   const commonEntries: MenuEntry[] = [
     ...(mayPost ? [pin] : []),
     ...(message.text === ""
@@ -116,16 +129,7 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
           },
         ]),
     ...sharing,
-    ...(!hasThread && !mayPost
-      ? []
-      : [
-          {
-            id: "thread",
-            label: hasThread ? t("View thread") : t("Reply in thread"),
-            icon: <MessagesSquare aria-hidden />,
-            onAction: () => showThread(channel, message.key, setSide),
-          },
-        ]),
+    ...(isThread ? [inChannel] : hasThread || mayPost ? [thread] : []),
     {
       id: "info",
       label: t("Message info"),

@@ -25,7 +25,7 @@ import { attention } from "../../ui/attention.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";
-import { isDelete, letterOf } from "../../ui/keys.ts";
+import { letterOf } from "../../ui/keys.ts";
 import { formatNames } from "../../model/text/formatting.ts";
 import { useMayWrite } from "../common/may-write.ts";
 import { useLate, useNow, useObservable } from "../../ui/observable.ts";
@@ -33,15 +33,15 @@ import { formatDay } from "../../ui/time-text.ts";
 import { RetentionLine, useChannelRetention } from "./channel-retention.tsx";
 import { EventLines, useSpaceEvents } from "./event-lines.tsx";
 import { useFocusKept } from "./focus-kept.ts";
-import { MessageRow } from "./message-row.tsx";
+import { type MessageInChannel, useMessageKeys } from "./message-keys.ts";
+import { MessageRow, type MessageRowProps } from "./message-row.tsx";
 import { placeIn, watchPlace } from "../common/reading-place.ts";
 import { rowsOf, type Row } from "./rows.ts";
 import { useMoves } from "./row-moves.ts";
 import { useUnreadLine } from "./unread-line.ts";
 import { useReadWatch } from "./use-read-watch.ts";
-import { markUnread, mayChange, mayEdit, removeMessage, useConversing } from "../common/writing.ts";
+import { useConversing } from "../common/writing.ts";
 import { afterFrames } from "../../ui/frames.ts";
-import { useMayModerate, useMayPost } from "../common/moderating.tsx";
 import { partsOf } from "../../runtime/api/conversations.ts";
 import "./message-list.css";
 
@@ -77,10 +77,8 @@ const aheadPx = 2_400;
 export function MessageList({ channel, name, conversation, sent, sought }: MessageListProps) {
   const { show, setSide } = useAppNavigation();
   const { tag: space } = useSpace();
-  const { write, seek } = useConversing();
-  const mayWrite = useMayWrite();
-  const mayPost = useMayPost(channel.id);
-  const mayModerate = useMayModerate();
+  const { seek } = useConversing();
+  const onMessageKey = useMessageKeys(channel.id);
   const messages = useObservable(channel.messages);
   const hasOlder = useObservable(channel.hasOlder);
   const hasNewer = useObservable(channel.hasNewer);
@@ -318,6 +316,10 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     focus(30);
     return () => cancelAnimationFrame(frame);
   }, [pendingFocus]);
+  const find = (key: string | undefined): MessageInChannel | undefined => {
+    const message = messages.find((each) => each.key === key);
+    return message && { message, channel: channel.partOf?.(message.key) ?? channel };
+  };
   /** True after Page Up or Page Down, which scroll without moving the focus. */
   const isPaged = useRef(false);
   const onKeyDown = (event: React.KeyboardEvent) => {
@@ -336,22 +338,9 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
       event.preventDefault();
       setSide({ kind: "message", message: activeKey });
     } else if (event.target instanceof HTMLElement && event.target.matches("[data-message]")) {
-      onMessageKey(event);
+      const target = find(activeKey);
+      if (target !== undefined) onMessageKey(event, target);
     }
-  };
-  /** Handles shortcuts while the message itself has the focus, rather than a control inside it. */
-  const onMessageKey = (event: React.KeyboardEvent) => {
-    const message = messages.find(({ key }) => key === activeKey);
-    if (message === undefined || message.isDeleted || message.pending) return;
-    const key = letterOf(event.nativeEvent);
-    if (key === "u" && !message.isMine) markUnread(channel, message);
-    else if (!mayWrite) return;
-    else if (key === "r" && mayPost) write("answer", message);
-    else if (key === "e" && mayPost && mayEdit(message)) write("edit", message);
-    else if (isDelete(event.nativeEvent) && (mayChange(message) || mayModerate))
-      removeMessage(channel, message);
-    else return;
-    event.preventDefault();
   };
 
   const toFirstUnread = firstUnread !== undefined && (
@@ -478,7 +467,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
 }
 
 /** Duplicate conversations share a list, so this gives a row the space that stores its message. */
-function RowOfPart(props: React.ComponentProps<typeof MessageRow>): React.ReactNode {
+function RowOfPart(props: MessageRowProps & { readonly channel: OpenChannel }): React.ReactNode {
   const [{ app }, shown] = [useAppNavigation(), useSpace()];
   const channel = props.channel.partOf?.(props.message.key);
   if (channel === undefined) return <MessageRow {...props} />;

@@ -6,7 +6,7 @@ import { t } from "../../language/t.ts";
 import { editableText } from "../../model/chat/member-mentions.ts";
 import { pollResults, voterCount } from "../../model/chat/poll-results.ts";
 import { formatNames } from "../../model/text/formatting.ts";
-import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
+import type { Message, MessageChannel } from "../../runtime/api/chat.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { useAppNavigation } from "../common/app-context.ts";
@@ -19,7 +19,7 @@ import "./message-poll.css";
 
 interface MessagePollProps {
   readonly id: string;
-  readonly channel: OpenChannel;
+  readonly channel: MessageChannel;
   readonly message: Message;
   readonly poll: Poll;
   readonly isStop: boolean;

@@ -1,6 +1,6 @@
 /** The reactions below a message. Pressing one adds or removes the user's own reaction. */
 import { t } from "../../language/t.ts";
-import type { Message, OpenChannel, Reaction } from "../../runtime/api/chat.ts";
+import type { Message, MessageChannel, Reaction } from "../../runtime/api/chat.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -9,12 +9,12 @@ import { useMayWrite } from "../common/may-write.ts";
 import "./message-reactions.css";
 
 export interface MessageReactionsProps {
-  readonly channel: OpenChannel;
+  readonly channel: MessageChannel;
   readonly message: Message;
   readonly isStop: boolean;
 }
 
-/** The maximum number of reactions shown here. The message info panel shows more. */
+/** @public The maximum number of reactions shown here. The message info panel shows more. */
 export const reactionsMax = 24;
 
 export function MessageReactions({ channel, message, isStop }: MessageReactionsProps) {

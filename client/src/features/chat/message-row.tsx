@@ -2,7 +2,7 @@
 import { memo, useContext, useEffect, useId, useMemo, useRef, useState } from "react";
 import { t } from "../../language/t.ts";
 import { reactionsBesideVotes } from "../../model/chat/reactions.ts";
-import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
+import type { Message, MessageChannel } from "../../runtime/api/chat.ts";
 import { useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -30,7 +30,7 @@ const MessagePoll = later(async () => (await import("./message-poll.tsx")).Messa
 const MessageFiles = later(async () => (await import("../files/message-files.tsx")).MessageFiles);
 
 export interface MessageRowProps {
-  readonly channel: OpenChannel;
+  readonly channel: MessageChannel;
   readonly message: Message;
   readonly opensRun: boolean;
   /** Whether this message is the list's single tab stop. The arrow keys move the stop. */
@@ -40,6 +40,8 @@ export interface MessageRowProps {
   readonly isFirstUnread: boolean;
   /** Whether this is the user's newest message, whose tick has words. */
   readonly isNewestOwn?: boolean;
+  /** The text of its time, if the time of day is not enough. */
+  readonly time?: string;
   readonly watch: ReadWatch;
   readonly onFocus: (key: string) => void;
 }
@@ -52,6 +54,7 @@ export const MessageRow = memo(function MessageRow({
   isSought,
   isFirstUnread,
   isNewestOwn = false,
+  time = clockTime(message.atMs),
   watch,
   onFocus,
 }: MessageRowProps) {
@@ -91,7 +94,6 @@ export const MessageRow = memo(function MessageRow({
   }, [isHoveredOrFocused, isOpen]);
   const { setSide, show } = useAppNavigation();
   const { namesakes } = useContext(MentionContext);
-  const time = clockTime(atMs);
   const textId = useId();
   const { poll } = message;
   const reactions = reactionsBesideVotes(message);
@@ -283,11 +285,11 @@ export const MessageRow = memo(function MessageRow({
   );
 });
 
-const useReceipt = (channel: OpenChannel, message: string) =>
+const useReceipt = (channel: MessageChannel, message: string) =>
   useObservable(useMemo(() => channel.receipt(message), [channel, message]));
 
 interface TickButtonProps {
-  readonly channel: OpenChannel;
+  readonly channel: MessageChannel;
   readonly message: string;
   readonly isStop: boolean;
   readonly hasWords: boolean;

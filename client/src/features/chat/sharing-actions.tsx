@@ -5,7 +5,7 @@ import { t } from "../../language/t.ts";
 import { pathOf } from "../../model/places/place.ts";
 import { bookmarkKey, bookmarkValue } from "../../model/settings/bookmarks.ts";
 import { clock } from "../../platform/clock.ts";
-import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
+import type { Message, MessageChannel } from "../../runtime/api/chat.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { copyText } from "../../ui/clipboard.ts";
 import type { MenuEntry } from "../../ui/menu.tsx";
@@ -13,7 +13,7 @@ import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 
-export function useSharingActions(channel: OpenChannel, { key }: Message): MenuEntry[] {
+export function useSharingActions(channel: MessageChannel, { key }: Message): MenuEntry[] {
   const { app, show } = useAppNavigation();
   const space = useSpace();
   const place = { space: space.tag, channel: channel.id, message: channel.nameOf(key) ?? key };

@@ -1,33 +1,37 @@
 /** The side panel with a message, all its replies and a field to add one. */
-import { memo, useCallback, useEffect, useMemo, useRef, useState } from "react";
-import { CornerDownLeft, Reply } from "lucide-react";
+import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from "react";
+import { Reply } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import { reactionsBesideVotes, textWithResults } from "../../model/chat/poll-results.ts";
-import { MessageFiles } from "../files/message-files.tsx";
 import type { Message, OpenChannel, OpenThread } from "../../runtime/api/chat.ts";
-import { useSpace, useAppNavigation } from "../common/app-context.ts";
-import { attentionInSheet } from "../../ui/attention.ts";
-import { Avatar } from "../../ui/avatar.tsx";
-import { Button, IconButton } from "../../ui/button.tsx";
-import { deletedText, UnlessBlocked, useMayPost } from "../common/moderating.tsx";
+import {
+  type AppNavigation,
+  AppNavigationContext,
+  useSpace,
+  useAppNavigation,
+} from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Button } from "../../ui/button.tsx";
+import { useMayPost } from "../common/moderating.tsx";
 import { useNarrow } from "../../ui/media.ts";
-import { useNow, useObservable, useShown } from "../../ui/observable.ts";
-import { formatDateTime } from "../../ui/time-text.ts";
+import { useMaybeObservable, useObservable, useShown } from "../../ui/observable.ts";
 import { useOpen } from "../../ui/use-open.ts";
-import { Meanwhile } from "../../ui/later.tsx";
-import { reactionsMax } from "./message-reactions.tsx";
-import { MentionContext, MessageText, useMentionable } from "./message-content.tsx";
+import { MentionContext, useMentionable } from "./message-content.tsx";
 import { messageJumpRequest } from "../common/message-jump.ts";
-import { replyRequest } from "../common/writing.ts";
+import {
+  type Conversing,
+  ConversingContext,
+  replyRequest,
+  startReplyOrEdit,
+  type WritingKind,
+} from "../common/writing.ts";
 import { PanelHead } from "../common/panel-head.tsx";
 import { openChannels } from "../common/open-channels.ts";
-import { AuthorButton } from "./author-button.tsx";
 import { RetentionHint } from "./channel-retention.tsx";
 import { Composer } from "./composer.tsx";
-import { TickButton } from "./message-row.tsx";
-import { ReadWatch } from "./read-watch.ts";
-import { threadDraft } from "./thread-draft.ts";
+import { distantChannel } from "./distant-channel.ts";
+import { type Drafting, threadDraft } from "./thread-draft.ts";
+import { ThreadList } from "./thread-list.tsx";
 import "./thread-panel.css";
 
 export interface ThreadPanelProps {
@@ -79,9 +83,10 @@ interface MessagesProps {
   readonly chosen: string;
 }
 
-function Messages({ channel, thread, chosen }: MessagesProps) {
+function Messages({ channel, thread, chosen }: MessagesProps): ReactNode {
   const space = useSpace();
-  const { go, setSide } = useAppNavigation();
+  const navigation = useAppNavigation();
+  const { go, setSide } = navigation;
   const isNarrow = useNarrow();
   const isDeserted = useShown(space.conversation, (row) => row?.isDeserted === true);
   const mayPost = useMayPost(channel) && !isDeserted;
@@ -94,19 +99,17 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
   const shown = useObservable(openChannels).find(
     (open) => (open.partOf?.(root) ?? open).id === channel,
   );
-  const drafting = useMemo(() => shown && threadDraft(shown, root), [shown, root]);
+  const part = shown?.partOf?.(root) ?? shown;
+  const distant = useMemo(() => distantChannel(space, channel, thread), [space, channel, thread]);
+  const drafting = useMemo(
+    () => (shown && mayPost ? threadDraft(shown, thread, root) : undefined),
+    [shown, mayPost, thread, root],
+  );
+  const edited = useMaybeObservable(drafting?.draft)?.edit?.message;
+  useEffect(() => shown && drafting && (() => handOverEdit(drafting, shown)), [shown, drafting]);
+  const [asked, setAsked] = useState(0);
   const newestOwn = messages.findLast(({ isMine }) => isMine);
   const list = useRef<HTMLOListElement>(null);
-  // A read mark also covers its author's earlier messages, which a thread may not show. So only
-  // the channel's oldest unread message is marked from here.
-  const unread = useShown(space.news, (all) => all.find((each) => each.channel === channel)?.first);
-  const unreadAt = messages.findIndex(({ key }) => thread.nameOf(key) === unread);
-  useEffect(() => {
-    const element = list.current?.children[unreadAt];
-    const row = shown?.messages.get().find(({ key }) => shown.nameOf(key) === unread);
-    if (!isNarrow || !unread || !element || !row) return undefined;
-    return new ReadWatch(attentionInSheet, (key) => shown?.markRead(key)).watch(element, row.key);
-  }, [isNarrow, shown, unread, unreadAt]);
   const isReplyAwaited = useRef(false);
   useEffect(() => {
     if (isReplyAwaited.current) list.current?.lastElementChild?.scrollIntoView();
@@ -117,46 +120,61 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
     // On narrow screens the panel covers the channel.
     if (isNarrow) setSide(undefined);
   }, [go, space, channel, isNarrow, setSide]);
-  const seek = useCallback(
-    (key: string) => {
-      const name = thread.nameOf(key);
-      if (name !== undefined) messageJumpRequest.set({ channel, message: name });
+  const conversing = useMemo((): Conversing => {
+    // Messages are passed on by name, because they may be outside the channel's loaded range.
+    const nameOf = (key: string): string => thread.nameOf(key) ?? part?.nameOf(key) ?? key;
+    const write = (kind: WritingKind, { key }: Message): void => {
+      const name = nameOf(key);
+      if (drafting !== undefined) {
+        startReplyOrEdit(drafting, kind, name);
+        return setAsked((count) => count + 1);
+      }
+      const starting = distant.withMessage(name, (open) => startReplyOrEdit(open, kind, name));
+      attempt(starting.then(goToChannel), notLoaded);
+    };
+    const seek = (key: string): void => {
+      messageJumpRequest.set({ channel, message: nameOf(key) });
       goToChannel();
-    },
-    [thread, channel, goToChannel],
-  );
-  const reply = () => {
-    // Refer to the parent by name, because it may be outside the channel's loaded range.
+    };
+    return { write, seek, isThread: true };
+  }, [thread, part, drafting, distant, channel, goToChannel]);
+  // The info panel shows only a message that the displayed channel has loaded.
+  const withInfo = useMemo((): AppNavigation => {
+    const showInfo = async (key: string): Promise<void> => {
+      const message = await shown?.reach(thread.nameOf(key) ?? key);
+      if (message === undefined) conversing.seek(key);
+      else navigation.setSide({ kind: "message", message });
+    };
+    return {
+      ...navigation,
+      setSide: (side) =>
+        side?.kind === "message"
+          ? attempt(showInfo(side.message), notLoaded)
+          : navigation.setSide(side),
+    };
+  }, [navigation, shown, thread, conversing]);
+  const reply = (): void => {
     replyRequest.set({ channel, name: root });
     goToChannel();
   };
   return (
     <>
-      <ol ref={list} className="thread" aria-label={t("Thread messages")}>
-        {messages.map((message) => (
-          <ThreadMessage
-            key={message.key}
-            channel={channel}
-            message={message}
-            isChosen={thread.nameOf(message.key) === chosen}
-            onSeek={seek}
-          >
-            {shown && message === newestOwn && (
-              <ThreadTick channel={shown} name={thread.nameOf(message.key)} />
-            )}
-          </ThreadMessage>
-        ))}
-      </ol>
+      <AppNavigationContext value={withInfo}>
+        <ConversingContext value={conversing}>
+          <ThreadList {...{ list, thread, root, chosen, distant }} shown={part} />
+        </ConversingContext>
+      </AppNavigationContext>
       {isCut && <p className="panel-quiet">{t("There may be more replies in the channel.")}</p>}
       {!mayPost && <p className="panel-quiet">{t("You cannot reply here.")}</p>}
-      {mayPost && shown && drafting && (
+      {shown && drafting && (
         <div className="thread-foot">
           <RetentionHint channel={shown.id} />
           <Composer
+            key={edited}
             channel={shown}
             thread={drafting}
             name="thread"
-            asked={0}
+            asked={asked}
             onSent={() => (isReplyAwaited.current = true)}
           />
         </div>
@@ -170,93 +188,12 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
   );
 }
 
-interface ThreadTickProps {
-  readonly channel: OpenChannel;
-  readonly name: string | undefined;
-}
+const notLoaded = t("Those messages could not be loaded. Try again.");
 
-/** Only the channel's loaded messages have receipts, under the channel's own keys. */
-function ThreadTick({ channel, name }: ThreadTickProps): React.ReactNode {
-  const row = useObservable(channel.messages).findLast(({ key }) => channel.nameOf(key) === name);
-  return row && <TickButton channel={channel} message={row.key} isStop hasWords />;
+/** An edit that is unfinished when the thread closes continues in the channel's composer. */
+function handOverEdit(drafting: Drafting, channel: OpenChannel): void {
+  const { edit } = drafting.draft.get();
+  if (edit?.text === undefined) return;
+  startReplyOrEdit(channel, "edit", edit.message);
+  channel.changeDraft({ edit });
 }
-
-interface ThreadMessageProps {
-  readonly channel: DocumentId;
-  readonly children: React.ReactNode;
-  readonly message: Message;
-  readonly isChosen: boolean;
-  readonly onSeek: (key: string) => void;
-}
-
-function bringIntoView(element: HTMLElement | null): void {
-  element?.scrollIntoView({ block: "start" });
-}
-
-const ThreadMessage = memo(function ThreadMessage({
-  channel,
-  message,
-  isChosen,
-  onSeek,
-  children,
-}: ThreadMessageProps) {
-  const nowMs = useNow(30_000);
-  const { author, authorName, atMs, isDeleted, files } = message;
-  const [text, reactions] = [textWithResults(message, t), reactionsBesideVotes(message)];
-  return (
-    <li className="thread-message" ref={isChosen ? bringIntoView : undefined}>
-      <AuthorButton member={author} className="message-picture" aria-hidden excludeFromTabOrder>
-        <Avatar id={author} name={authorName} size={24} />
-      </AuthorButton>
-      <div className="row-body">
-        <p className="thread-head">
-          <AuthorButton member={author} className="message-author">
-            <bdi className="row-author">{authorName || t("Somebody")}</bdi>
-          </AuthorButton>{" "}
-          <span className="thread-moment">{formatDateTime(atMs, nowMs)}</span>
-        </p>
-        <UnlessBlocked message={message}>
-          {isDeleted ? (
-            <p className="message-gone">{deletedText(message)}</p>
-          ) : (
-            text !== "" && (
-              <MessageText
-                text={text}
-                mentions={message.mentions?.filter(
-                  ({ to }) => !message.poll || to <= text.indexOf("\n"),
-                )}
-              />
-            )
-          )}
-          {files.length > 0 && (
-            <Meanwhile>
-              <MessageFiles
-                channel={message.isBlocked || message.isRefused ? undefined : channel}
-                attached={files}
-                author={message.author}
-                isStop
-              />
-            </Meanwhile>
-          )}
-        </UnlessBlocked>
-        {reactions.length > 0 && (
-          <p className="thread-head">
-            {reactions
-              .slice(0, reactionsMax)
-              .map(({ emoji, names }) => `${emoji} ${names.length}`)
-              .join("  ")}
-            {reactions.length > reactionsMax &&
-              ` ${t("and {count, plural, one {# more} other {# more}}", { count: reactions.length - reactionsMax })}`}
-          </p>
-        )}
-        {children}
-      </div>
-      <IconButton
-        label={t("Go to this message from {name}", { name: authorName })}
-        onPress={() => onSeek(message.key)}
-      >
-        <CornerDownLeft aria-hidden />
-      </IconButton>
-    </li>
-  );
-});

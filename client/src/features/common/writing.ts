@@ -2,7 +2,7 @@
 import { createContext, useContext } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
+import type { Message, MessageChannel, OpenChannel } from "../../runtime/api/chat.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { Side } from "./app-context.ts";
@@ -20,6 +20,8 @@ export interface Conversing {
   readonly write: (kind: WritingKind, message: Message) => void;
   /** Jumps to a message, given its key or its name (the stable id that replies use). */
   readonly seek: (message: string) => void;
+  /** Whether the messages are shown in a thread. `seek` then leads to the channel. */
+  readonly isThread?: boolean;
 }
 
 export const ConversingContext = createContext<Conversing | undefined>(undefined);
@@ -38,7 +40,7 @@ export const mayChange = ({ isMine, isDeleted, pending }: Message): boolean =>
 /** Editing a poll would change what people have voted for. */
 export const mayEdit = (message: Message): boolean => mayChange(message) && !message.poll;
 
-export function removeMessage(channel: OpenChannel, message: Message): void {
+export function removeMessage(channel: MessageChannel, message: Message): void {
   const undo = channel.remove(message.key);
   showNotice(t("Message deleted."), {
     label: t("Undo"),
@@ -54,7 +56,7 @@ export const replyRequest = new Cell<
 >(undefined);
 
 /** Marks the channel unread from this message on, for this user only. */
-export function markUnread(channel: OpenChannel, message: Message): void {
+export function markUnread(channel: MessageChannel, message: Message): void {
   forgetPlace(channel.id);
   attempt(channel.markUnread(message.key), t("That could not be saved."));
   announce(t("Marked unread from this message"));
@@ -108,7 +110,11 @@ function inChannel(
 }
 
 /** Starts a reply or an edit. If that discards an unfinished edit, a notice offers it back. */
-export function startReplyOrEdit(channel: OpenChannel, kind: WritingKind, message: string): void {
+export function startReplyOrEdit(
+  channel: Pick<OpenChannel, "draft" | "changeDraft">,
+  kind: WritingKind,
+  message: string,
+): void {
   const { edit } = channel.draft.get();
   if (kind === "edit" && edit?.message === message) return;
   channel.changeDraft(
@@ -125,7 +131,7 @@ export function startReplyOrEdit(channel: OpenChannel, kind: WritingKind, messag
 }
 
 export function showThread(
-  channel: OpenChannel,
+  channel: MessageChannel,
   message: string,
   setSide: (side: Side) => void,
 ): void {

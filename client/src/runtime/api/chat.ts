@@ -186,6 +186,12 @@ export interface OpenChannel {
   close(): void;
 }
 
+/** The part of a channel that a displayed message needs for its receipt and its actions. */
+export type MessageChannel = Pick<
+  OpenChannel,
+  "id" | "nameOf" | "receipt" | "react" | "pin" | "edit" | "remove" | "markUnread"
+>;
+
 /** A channel's unsent input. It refers to messages by name (see `nameOf`). */
 export interface Draft {
   readonly text: string;
