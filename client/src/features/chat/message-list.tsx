@@ -38,6 +38,7 @@ import { MessageRow, type MessageRowProps } from "./message-row.tsx";
 import { placeIn, watchPlace } from "../common/reading-place.ts";
 import { rowsOf, type Row } from "./rows.ts";
 import { useMoves } from "./row-moves.ts";
+import { TouchGestures } from "./touch-gestures.tsx";
 import { useUnreadLine } from "./unread-line.ts";
 import { useReadWatch } from "./use-read-watch.ts";
 import { useConversing } from "../common/writing.ts";
@@ -451,6 +452,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
           }}
         </Virtualizer>
       </div>
+      <TouchGestures list={scroller} channel={channel.id} find={find} />
       {lineAway === "above" && <div className="log-jump log-jump-up">{toFirstUnread}</div>}
       <div className="log-jump">
         {lineAway === "below" && toFirstUnread}

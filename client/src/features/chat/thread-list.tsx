@@ -11,6 +11,7 @@ import { useAppNavigation } from "../common/app-context.ts";
 import { type MessageInChannel, useMessageKeys } from "./message-keys.ts";
 import { MessageRow, type MessageRowProps } from "./message-row.tsx";
 import { ReadWatch } from "./read-watch.ts";
+import { TouchGestures } from "./touch-gestures.tsx";
 
 interface ThreadListProps {
   readonly list: RefObject<HTMLOListElement | null>;
@@ -72,28 +73,31 @@ export function ThreadList(props: ThreadListProps): ReactNode {
     }
   };
   return (
-    // The list handles the arrow keys itself and moves the focus between its rows.
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
-    <ol ref={list} className="thread" aria-label={t("Thread messages")} onKeyDown={onKeyDown}>
-      {rows.map((row) => (
-        <li
-          key={row.key}
-          className="thread-message"
-          ref={row.name === chosen ? bringIntoView : undefined}
-        >
-          <ThreadMessage
-            channel={row.channel}
-            message={row.message}
-            root={root}
-            time={formatDateTime(row.message.atMs, nowMs)}
-            isStop={row === stop}
-            isNewestOwn={row === newestOwn}
-            watch={watch}
-            onFocus={setActive}
-          />
-        </li>
-      ))}
-    </ol>
+    <>
+      {/* The list handles the arrow keys itself and moves the focus between its rows. */}
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
+      <ol ref={list} className="thread" aria-label={t("Thread messages")} onKeyDown={onKeyDown}>
+        {rows.map((row) => (
+          <li
+            key={row.key}
+            className="thread-message"
+            ref={row.name === chosen ? bringIntoView : undefined}
+          >
+            <ThreadMessage
+              channel={row.channel}
+              message={row.message}
+              root={root}
+              time={formatDateTime(row.message.atMs, nowMs)}
+              isStop={row === stop}
+              isNewestOwn={row === newestOwn}
+              watch={watch}
+              onFocus={setActive}
+            />
+          </li>
+        ))}
+      </ol>
+      <TouchGestures list={list} channel={distant.id} find={find} />
+    </>
   );
 }
 
@@ -115,8 +119,10 @@ function bringIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: "start" });
 }
 
-interface ThreadMessageProps
-  extends Omit<MessageRowProps, "opensRun" | "isSought" | "isFirstUnread"> {
+interface ThreadMessageProps extends Omit<
+  MessageRowProps,
+  "opensRun" | "isSought" | "isFirstUnread"
+> {
   readonly root: string;
 }
 
