@@ -24,13 +24,13 @@ test("a voice message recorded offline on a phone plays and seeks on another dev
   await page.getByRole("button", { name: "Stop and attach" }).tap();
   await page.getByRole("button", { name: "Send", exact: true }).tap();
   await page.getByRole("button", { name: /^Play Voice message/ }).tap();
-  await expect(page.locator("audio")).toBeVisible();
+  await expect(page.locator("audio")).toHaveJSProperty("paused", false);
   const play = ana.tab.page.getByRole("button", { name: /^Play Voice message/ });
   await expect(play).toHaveCount(0);
   await ben.context.setOffline(false);
 
   const message = ana.tab.page.getByRole("article").filter({ has: play });
-  await expect(message.locator(".file-about")).toHaveText(/^0:\d\d$/);
+  await expect(message.locator(".voice-about")).toHaveText(/^0:\d\d$/);
   await expect(message.locator(".waveform path")).toHaveAttribute("d", /v31/);
   await play.click();
   const audio = ana.tab.page.locator("audio");

@@ -53,6 +53,13 @@ const TrashView = later(
 const BlockedConversation = later(
   async () => (await import("../features/presence/blocked-conversation.tsx")).BlockedConversation,
 );
+// The bar is optional: if it fails to load, a voice message still has its own player.
+const VoiceBar = later(() =>
+  import("../features/files/voice-bar.tsx").then(
+    (part) => part.VoiceBar,
+    () => () => null,
+  ),
+);
 const SavedView = later(async () => (await import("../features/chat/saved-view.tsx")).SavedView);
 const TasksView = later(async () => (await import("../features/tasks/tasks-view.tsx")).TasksView);
 const UnreadView = later(
@@ -92,6 +99,7 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
         )}
         <main className={phone ? "phone-main" : "main"} data-region="content">
           <ProblemsBar open={open} isTalking={place.kind === "channel"} />
+          <Meanwhile>{!isAlone && <VoiceBar />}</Meanwhile>
           {phone && place.kind === "space" && !isPage(place.list) ? (
             <PhoneList place={place} />
           ) : (

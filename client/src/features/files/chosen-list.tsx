@@ -1,16 +1,21 @@
 /** The list of the next message's attachments, shown above the composer. */
 import type { ReactNode } from "react";
 import { FileText, X } from "lucide-react";
+import { nameOfObject } from "@skein/shared/crypto/sealed-object.ts";
 import { t } from "../../language/t.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { formatBytes } from "../../model/text/formatting.ts";
 import { useObservable } from "../../ui/observable.ts";
 import type { ChosenFile, ChosenFiles } from "./chosen-files.ts";
 import { fileLabel } from "../../model/files/transfer-text.ts";
-import { formatSeconds, isVoice } from "../../model/files/voice.ts";
+import { isVoice } from "../../model/files/voice.ts";
 import { describeWarnings } from "../../model/files/warning-text.ts";
 import { Switch } from "../../ui/field.tsx";
 import { largeBytes } from "./sizes.ts";
+import { useSpace } from "../common/app-context.ts";
+import { useSpaceFiles } from "./use-space-files.ts";
+import { voicePlayback } from "./voice-playback.ts";
+import { VoicePlayer, type VoicePlayerProps } from "./voice-player.tsx";
 import "./chosen-list.css";
 
 export interface ChosenListProps {
@@ -44,18 +49,11 @@ export function ChosenList({ chosen, isEditing, onRemoved }: ChosenListProps) {
         <ul className="chosen" aria-label={t("Files to send")}>
           {all.map((file) => (
             <li key={file.id} className="chosen-file" aria-busy={file.state.kind === "keeping"}>
-              {file.picture === undefined ? (
-                <FileText aria-hidden />
-              ) : (
-                <img src={file.picture} alt="" loading="lazy" />
-              )}
-              <p className="chosen-about">
-                <bdi className="truncated">{fileLabel(file.name)}</bdi>
-                <span className="text-caption">{statusText(file)}</span>
-              </p>
+              <Summary file={file} />
               <IconButton
                 label={t("Do not send {file}", { file: fileLabel(file.name) })}
                 onPress={() => {
+                  stopPlaying(file);
                   chosen.remove(file.id);
                   onRemoved();
                 }}
@@ -68,6 +66,40 @@ export function ChosenList({ chosen, isEditing, onRemoved }: ChosenListProps) {
       )}
     </>
   );
+}
+
+function Summary({ file }: { readonly file: ChosenFile }): ReactNode {
+  const ready = file.state.kind === "ready" ? file.state.file : undefined;
+  if (ready?.preview && isVoice(file.name))
+    return <RecordingPlayer object={ready.object} preview={ready.preview} />;
+  return (
+    <>
+      {file.picture === undefined ? (
+        <FileText aria-hidden />
+      ) : (
+        <img src={file.picture} alt="" loading="lazy" />
+      )}
+      <p className="chosen-about">
+        <bdi className="truncated">{fileLabel(file.name)}</bdi>
+        <span className="text-caption">{statusText(file)}</span>
+      </p>
+    </>
+  );
+}
+
+function RecordingPlayer(props: Pick<VoicePlayerProps, "object" | "preview">): ReactNode {
+  const files = useSpaceFiles(useSpace());
+  return (
+    <>
+      <span className="visually-hidden">{t("Voice message")}</span>
+      <VoicePlayer {...props} files={files} playLabel={t("Listen before sending")} isStop />
+    </>
+  );
+}
+
+function stopPlaying({ state }: ChosenFile): void {
+  const name = state.kind === "ready" && nameOfObject(state.file.object);
+  if (voicePlayback.current.get()?.name === name) voicePlayback.stop();
 }
 
 interface PreparationProps {
@@ -103,9 +135,7 @@ function Preparation({ chosen, all }: PreparationProps): ReactNode {
   );
 }
 
-function statusText({ name, size, state }: ChosenFile): string {
-  const voice = isVoice(name) && state.kind === "ready" && state.file.preview;
-  if (voice) return formatSeconds(voice.width);
+function statusText({ size, state }: ChosenFile): string {
   const sizeText = formatBytes(size);
   if (state.kind === "keeping" && state.bytes > 0) {
     return t("{size}, preparing: {percent} %", {

@@ -19,7 +19,7 @@ import { saveFile } from "./save-file.ts";
 import { usePicture } from "./use-picture.ts";
 import { useSpaceFiles } from "./use-space-files.ts";
 import { PictureState, TryNow } from "./picture-state.tsx";
-import { Waveform } from "./waveform.tsx";
+import { VoicePlayer } from "./voice-player.tsx";
 import { formatSeconds, isPicture, isVoice } from "../../model/files/voice.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
 import { hasMediaName, hasVideoName } from "../../model/files/media-kind.ts";
@@ -194,9 +194,9 @@ export function FileCard({ files, file, isStop }: FileProps) {
   const sending = useObservable(useMemo(() => files.sending(file), [files, file]));
   const name = fileLabel(file.name);
   const voice = isVoice(file.name) ? file.preview : undefined;
-  const length = voice ? formatSeconds(voice.width) : formatBytes(file.object.size);
   const coming = place.kind === "away" ? place.transfer : undefined;
   const moving = sending ?? coming;
+  const transfer = moving && describeTransfer(moving);
   const [isPlaying, setPlaying] = useState(false);
   return (
     <>
@@ -204,28 +204,34 @@ export function FileCard({ files, file, isStop }: FileProps) {
         <VideoStill {...{ files, name }} preview={file.preview} onPress={() => setPlaying(true)} />
       )}
       <div className="file-card">
-        {hasMediaName(plainName(file.name)) ? (
-          <IconButton
-            label={isPlaying ? t("Stop {file}", { file: name }) : t("Play {file}", { file: name })}
-            excludeFromTabOrder={!isStop}
-            onPress={() => setPlaying(!isPlaying)}
-          >
-            {isPlaying ? <CircleStop aria-hidden /> : <Play aria-hidden />}
-          </IconButton>
+        {voice ? (
+          <VoicePlayer
+            {...{ files, isStop, transfer }}
+            object={file.object}
+            preview={voice}
+            playLabel={t("Play {file}", { file: name })}
+          />
         ) : (
-          <FileText aria-hidden />
+          <>
+            {hasMediaName(plainName(file.name)) ? (
+              <IconButton
+                label={
+                  isPlaying ? t("Stop {file}", { file: name }) : t("Play {file}", { file: name })
+                }
+                excludeFromTabOrder={!isStop}
+                onPress={() => setPlaying(!isPlaying)}
+              >
+                {isPlaying ? <CircleStop aria-hidden /> : <Play aria-hidden />}
+              </IconButton>
+            ) : (
+              <FileText aria-hidden />
+            )}
+            <p className="file-about">
+              <bdi className="file-name">{name}</bdi>
+              <span className="text-caption">{transfer ?? formatBytes(file.object.size)}</span>
+            </p>
+          </>
         )}
-        <p className="file-about">
-          {voice ? (
-            <Waveform files={files} object={voice.object} />
-          ) : (
-            <bdi className="file-name">{name}</bdi>
-          )}
-          <span className="text-caption">
-            {voice && moving && `${length} · `}
-            {moving === undefined ? length : describeTransfer(moving)}
-          </span>
-        </p>
         {moving && <TryNow transfer={moving} name={name} isStop={isStop} />}
         {coming === undefined ? (
           <IconButton
