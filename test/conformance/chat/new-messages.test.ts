@@ -43,3 +43,34 @@ it("the list of unread messages has others' messages as last edited, flags menti
   const rest = await newsBehind(new Map([[replica, seq]]));
   expect(rest.map(({ text }) => text)).toEqual(["Pears for @ana", "All of @channel"]);
 });
+
+it("@everyone mentions a reader only if an owner wrote it, and the reader has not blocked that owner", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const [owner, editor] = [await openGeneral(ana.space), await openGeneral(ben.space)];
+  const newsOf = async ({ space }: typeof ana) =>
+    (await newsIn(space.core, owner.id, new Map(), { countMax: 100 })).messages.map(
+      ({ text, namesMe }) => [text, namesMe],
+    );
+  await editor.post("@everyone as an editor");
+  await vi.waitFor(() => expect(owner.messages.get()).toHaveLength(1), eventually);
+  for (const text of ["@Everyone, plums", "`@everyone` and @everyone-else"]) await owner.post(text);
+  const fromOwner = [
+    ["@Everyone, plums", true],
+    ["`@everyone` and @everyone-else", false],
+  ];
+  await vi.waitFor(async () => expect(await newsOf(ben)).toEqual(fromOwner), eventually);
+
+  await ana.space.setRole(ben.space.core.me, "owner");
+  await vi.waitFor(() => expect(ben.space.myRole.get()).toBe("owner"), eventually);
+  await editor.post("@everyone as an owner");
+  const fromBen = [
+    ["@everyone as an editor", false],
+    ["@everyone as an owner", true],
+  ];
+  await vi.waitFor(async () => expect(await newsOf(ana)).toEqual(fromBen), eventually);
+  const shown = owner.messages.get().filter(({ isMine }) => !isMine);
+  expect(shown.map(({ mayMentionEveryone }) => mayMentionEveryone)).toEqual([undefined, true]);
+
+  await (await ben.space.moderation()).setBlocked(ana.space.core.me, true);
+  await vi.waitFor(async () => expect(await newsOf(ben)).toEqual([]), eventually);
+});

@@ -49,6 +49,8 @@ import { useStrayKeys } from "./stray-keys.ts";
 import type { Drafting } from "./thread-draft.ts";
 import { ComposerContextBar } from "./composer-context-bar.tsx";
 import { editableText } from "../../model/chat/member-mentions.ts";
+import { everyone } from "../../model/chat/inlines.ts";
+import { useMayModerate } from "../common/moderating.tsx";
 import { linkableNotes } from "../../runtime/api/audiences.ts";
 import "./composer.css";
 
@@ -83,6 +85,7 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
   const space = useSpace();
   const { names, roster } = useContext(MentionContext);
   const { setSide } = useAppNavigation();
+  const isOwner = useMayModerate();
   const listId = useId();
   const problemId = useId();
   const conversing = useContext(ConversingContext);
@@ -145,12 +148,11 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
   };
 
   const complete = (caret: number | undefined, value: string) => {
+    const offered = [...(roster?.offered ?? names), ...(isOwner ? [everyone] : [])];
     setCompletion(
       caret === undefined
         ? undefined
-        : completionAt(value, caret, roster?.offered ?? names, () =>
-            titlesOf(notes.get(), tree.get()),
-          ),
+        : completionAt(value, caret, offered, () => titlesOf(notes.get(), tree.get())),
     );
     setChosen(0);
   };

@@ -3,7 +3,7 @@ import { createContext, memo, useContext, useMemo } from "react";
 import { t } from "../../language/t.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
 import { useShown } from "../../ui/observable.ts";
-import { isMentionOf, type Inline, slotName } from "../../model/chat/inlines.ts";
+import { everyone, isMentionOf, type Inline, slotName } from "../../model/chat/inlines.ts";
 import { isMostlyRightToLeft } from "../../model/text/direction.ts";
 import { linkLabel } from "../../model/text/linkify.ts";
 import { type Block, blocksOf } from "../../model/chat/markdown.ts";
@@ -78,14 +78,16 @@ const SlotContext = createContext<
 export const MessageText = memo(function MessageText({
   text,
   mentions,
+  mayMentionEveryone = false,
   id,
 }: MentionedText & { readonly id?: string }) {
   const { names } = useContext(MentionContext);
   const { blocks, slots } = useMemo(() => {
     if (isForwarded(text)) return { blocks: blocksOf(translateMarkers(text), []) };
     const bound = inProse(text, mentions ?? []);
+    const known = mayMentionEveryone ? [everyone, ...names] : names;
     return {
-      blocks: blocksOf(translateMarkers(withSlots(text, bound)), names),
+      blocks: blocksOf(translateMarkers(withSlots(text, bound)), known),
       slots: new Map(
         bound.map((each, at) => [
           slotName(at),
@@ -93,7 +95,7 @@ export const MessageText = memo(function MessageText({
         ]),
       ),
     };
-  }, [text, mentions, names]);
+  }, [text, mentions, mayMentionEveryone, names]);
   return (
     <div
       id={id}
@@ -194,7 +196,8 @@ function MentionOf({ name }: { readonly name: string }) {
   if (slots === undefined) return `@${name}`;
   const bound = slots.get(name);
   const members = bound?.members.flatMap((id) => roster?.get(id) ?? []);
-  const isMe = members?.some((member) => member.isMe) ?? isMentionOf(name, mine);
+  const isMe =
+    members?.some((member) => member.isMe) ?? (name === everyone || isMentionOf(name, mine));
   const only = members?.length === 1 ? members[0] : undefined;
   return (
     <bdi

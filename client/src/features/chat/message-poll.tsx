@@ -44,6 +44,7 @@ export function MessagePoll({ id, channel, message, poll, isStop }: MessagePollP
     <div className="poll" id={id}>
       <MessageText
         text={heading}
+        mayMentionEveryone={message.mayMentionEveryone}
         mentions={message.mentions?.filter(({ to }) => to <= heading.length)}
       />
       {options.map(({ emoji, text, names, isMine }) => (

@@ -201,7 +201,12 @@ export const MessageRow = memo(function MessageRow({
               </Failure>
             ) : (
               message.text !== "" && (
-                <MessageText id={textId} text={message.text} mentions={message.mentions} />
+                <MessageText
+                  id={textId}
+                  text={message.text}
+                  mentions={message.mentions}
+                  mayMentionEveryone={message.mayMentionEveryone}
+                />
               )
             )}
           </div>
@@ -275,7 +280,10 @@ export const MessageRow = memo(function MessageRow({
         <TickButton channel={channel} message={key} isStop={isStop} hasWords={isNewestOwn} />
       )}
       {(isHoveredOrFocused || isOpen) && !message.isDeleted && !message.pending && (
-        <Failure title={t("This menu could not be shown")} onClose={() => setHoveredOrFocused(false)}>
+        <Failure
+          title={t("This menu could not be shown")}
+          onClose={() => setHoveredOrFocused(false)}
+        >
           <Meanwhile>
             <MessageActions channel={channel} message={message} onOpenChange={setOpen} />
           </Meanwhile>
@@ -340,6 +348,7 @@ function OnlyHere() {
   );
 }
 
+/** @public */
 export function TickButton({
   channel,
   message,

@@ -390,7 +390,11 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
         )}
         {!isDeleted && editing === undefined && (
           <UnlessBlocked message={message}>
-            <MessageText text={text} mentions={message.mentions} />
+            <MessageText
+              text={text}
+              mentions={message.mentions}
+              mayMentionEveryone={message.mayMentionEveryone}
+            />
           </UnlessBlocked>
         )}
         {!isDeleted && editing !== undefined && (

@@ -20,6 +20,9 @@ export type Inline =
 /** The name that mentions everyone in a channel: `@channel`. */
 export const everybody = "channel";
 
+/** `@everyone` does the same, but only from an owner. Add it to the names for an owner's text. */
+export const everyone = "everyone";
+
 /** Whether a mention addresses the member named `mine`, ignoring case. */
 export const isMentionOf = (mentioned: string, mine: string | undefined): boolean =>
   mentioned === everybody || mentioned.toLowerCase() === mine?.toLowerCase();
@@ -285,7 +288,8 @@ function readMention(text: string, at: number, names: readonly string[]): Read |
     const { name } = here;
     if (name === undefined || isWordAt(text, end)) continue;
     // `@Ana-san` mentions Ana, but `@channel-ops` and the package `@channel/core` mention nobody.
-    if (goesOnAfter(name === everybody ? `${joining}-/` : joining, text, end)) continue;
+    if (goesOnAfter(name === everybody || name === everyone ? `${joining}-/` : joining, text, end))
+      continue;
     read = { inline: { kind: "mention", name }, end };
   }
   return read;

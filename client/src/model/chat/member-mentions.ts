@@ -12,7 +12,7 @@ import type { MemberId } from "@skein/shared/id/id.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { unknownName } from "@skein/shared/space/member.ts";
 import { isForwarded } from "./forwarded.ts";
-import { isMentionOf, everybody, namesAfterAt, slotName } from "./inlines.ts";
+import { isMentionOf, everybody, everyone, namesAfterAt, slotName } from "./inlines.ts";
 import { mentionsIn } from "./markdown.ts";
 import type { Roster, RosterMember } from "./roster.ts";
 
@@ -29,6 +29,8 @@ export interface MemberMention extends Range {
 export interface MentionedText {
   readonly text: string;
   readonly mentions?: readonly MemberMention[] | undefined;
+  /** Whether an `@everyone` in it counts, because an owner wrote it. */
+  readonly mayMentionEveryone?: boolean | undefined;
 }
 
 type Named = Pick<RosterMember, "id" | "name">;
@@ -133,11 +135,15 @@ export const editableText = ({ text, mentions = [] }: MentionedText, roster?: Ro
 
 /** Tests whether a message alerts a member. @param names for mentions without a binding. */
 export function alerted(
-  { text, mentions = [] }: MentionedText,
+  { text, mentions = [], mayMentionEveryone = false }: MentionedText,
   names: readonly string[],
 ): (member: Named) => boolean {
   if (isForwarded(text)) return () => false;
-  const unbound = mentionsIn(withSlots(text, mentions), names);
+  const unbound = mentionsIn(
+    withSlots(text, mentions),
+    mayMentionEveryone ? [everyone, ...names] : names,
+  );
+  if (mayMentionEveryone && unbound.includes(everyone)) return () => true;
   return ({ id, name }) =>
     mentions.some(({ members }) => members.includes(id)) ||
     unbound.some((each) => isMentionOf(each, name));

@@ -224,6 +224,8 @@ export interface Message {
   readonly hasLateVote?: boolean;
   /** The members that `text` mentions, under their current names. Any other `@Name` matches by name. */
   readonly mentions?: readonly MemberMention[] | undefined;
+  /** `text` has `@everyone`, and its author was an owner when writing it. */
+  readonly mayMentionEveryone?: boolean | undefined;
   /** The author's wall clock: for display only, order never depends on it. */
   readonly atMs: number;
   /** True until the message is committed to disk. */

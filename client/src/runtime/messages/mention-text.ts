@@ -3,6 +3,7 @@
  * are stored.
  */
 import { type Poll, pollOf, withoutPollFooter } from "@skein/shared/chat/poll.ts";
+import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import {
   bindMentions,
   editableText,
@@ -37,6 +38,18 @@ export function textToShow(
   const named = withCurrentNames(core, stored);
   const poll = pollOf(named.text);
   return { ...named, text: withoutPollFooter(named.text), ...(poll && { poll }) };
+}
+
+/**
+ * Whether the message has an `@everyone` that counts. Any member can write the word, so each reader
+ * checks the author's role at the post and at every edit.
+ */
+export function mayMentionEveryone(core: SpaceCore, amended: AmendedMessage): boolean {
+  if (!/@everyone/iu.test(amended.versions.at(-1)?.text ?? "")) return false;
+  const edits = amended.amendments.filter(
+    (each) => each.op.kind === "edit" && amended.mayChange(each),
+  );
+  return [amended.message, ...edits].every((each) => core.rules.isByOwner(each));
 }
 
 const withCurrentNames = (core: SpaceCore, stored: string): MentionedText =>

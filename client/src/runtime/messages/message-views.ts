@@ -17,7 +17,7 @@ import { authorsIn, type ChannelAmendments } from "./channel-amendments.ts";
 import { type Observable, sameValue } from "../../platform/observable.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { textToShow } from "./mention-text.ts";
+import { mayMentionEveryone, textToShow } from "./mention-text.ts";
 
 /** @public */
 export { stampOfName } from "../api/chat.ts";
@@ -222,6 +222,7 @@ export class MessageViews {
       atMs: shownMs(timeMs),
       pending: stored === undefined,
       ...more,
+      ...(amended && mayMentionEveryone(core, amended) && { mayMentionEveryone: true }),
       ...(amended?.isRemovedByOwner === true && { isRemovedByOwner: true }),
       ...(stored !== undefined && this.#amendments.isRefused(stored) && { isRefused: true }),
       ...(core.rules.isBlocked(author) && { isBlocked: true }),

@@ -14,7 +14,7 @@ import { textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import type { Recipient } from "./recipients.ts";
-import { textToShow } from "../messages/mention-text.ts";
+import { mayMentionEveryone, textToShow } from "../messages/mention-text.ts";
 
 export interface PlannedPush {
   readonly recipient: Recipient;
@@ -47,7 +47,10 @@ export function planPushes(
     ...each.message,
     // A closed app could not remove the notification when the message disappears.
     text: each.expiry === undefined ? textToShow(core, textOf(each)).text : "",
-    alerts: alerted(textToShow(core, textOf(each)), names),
+    alerts: alerted(
+      { ...textToShow(core, textOf(each)), mayMentionEveryone: mayMentionEveryone(core, each) },
+      names,
+    ),
   }));
   return recipients.flatMap((recipient) => {
     const { member, target, muted, mentionsOnly, quiet } = recipient;

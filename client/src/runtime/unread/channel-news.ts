@@ -4,7 +4,7 @@
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { assignedTask } from "../../model/chat/assignment.ts";
-import { everybody } from "../../model/chat/inlines.ts";
+import { everybody, everyone } from "../../model/chat/inlines.ts";
 import { messagePlainText } from "../../model/chat/markdown.ts";
 import { excerptAt } from "../../model/text/words.ts";
 import type { ChannelNews } from "../api/chat.ts";
@@ -57,7 +57,7 @@ export async function channelNews(
 
 /** An excerpt around the mention of the user, or of everyone. */
 function excerptWith(text: string, name: string): string {
-  const places = [name, everybody].map((each) =>
+  const places = [name, everybody, everyone].map((each) =>
     text.toLowerCase().indexOf(`@${each.toLowerCase()}`),
   );
   return excerptAt(text, places.find((at) => at >= 0) ?? 0);

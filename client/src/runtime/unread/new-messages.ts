@@ -17,7 +17,7 @@ import { nameOfStamp } from "../messages/message-views.ts";
 import { farMessages } from "./far-messages.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import { type UnreadQuery, unreadMessages } from "./unread-messages.ts";
-import { textToShow } from "../messages/mention-text.ts";
+import { mayMentionEveryone, textToShow } from "../messages/mention-text.ts";
 
 export interface NewMessage {
   readonly stored: MessageRecord;
@@ -62,7 +62,6 @@ export async function newsIn(
   const members = amended.length === 0 ? [] : [...core.membership.get().members.keys()];
   const names = members.map((member) => core.nameOf(member));
   const me = { id: core.me, name: core.nameOf(core.me) };
-  const namesMe = (text: string) => alerted(textToShow(core, text), names)(me);
   const messages = amended
     .filter((each) => !each.isDeleted && !isImported(each.message.text))
     .filter((each) => !core.rules.isBlocked(core.memberOf(each.message.id.replica)))
@@ -70,6 +69,9 @@ export async function newsIn(
       const stored = each.message as MessageRecord;
       const { id, lamport } = stored;
       const text = textOf(each);
+      const right = { mayMentionEveryone: mayMentionEveryone(core, each) };
+      const namesMe = (version: string): boolean =>
+        alerted({ ...textToShow(core, version), ...right }, names)(me);
       const isNamed = namesMe(text);
       const edit =
         isNamed && !namesMe(stored.text)
