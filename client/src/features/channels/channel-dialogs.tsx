@@ -10,6 +10,7 @@ import { useObservable } from "../../ui/observable.ts";
 import { isArchivedOrLeft } from "../common/archived-or-left.ts";
 import { MemberPicker } from "./member-picker.tsx";
 import { Form } from "../../ui/form.tsx";
+import { useFormDraft } from "../../ui/form-draft.ts";
 import { SubmitAction } from "../../ui/dialog-actions.tsx";
 
 interface CloseProps {
@@ -21,8 +22,12 @@ const notSaved = t("The channel could not be saved. Please try again.");
 export function NewChannelDialog({ onClose }: CloseProps) {
   const space = useSpace();
   const { app, go } = useAppNavigation();
-  const [isPrivate, setPrivate] = useState(false);
-  const [chosen, setChosen] = useState<ReadonlySet<MemberId>>(new Set());
+  // Kept with the name, so that a private channel does not become public when its form is reopened.
+  const audience = useFormDraft(`new-channel-audience/${space.tag}`, {
+    isPrivate: false,
+    chosen: new Set() as ReadonlySet<MemberId>,
+  });
+  const { isPrivate, chosen } = audience.values;
   const create = async (name: string, topic: string): Promise<[SpaceTag, DocumentId]> => {
     if (!isPrivate) return [space.tag, await space.createChannel(name, topic || undefined)];
     const tag = await app.converse(space.tag, { kind: "private", name, others: [...chosen] });
@@ -37,21 +42,27 @@ export function NewChannelDialog({ onClose }: CloseProps) {
   return (
     <Dialog title={t("New channel")} onClose={onClose}>
       <ChannelForm
+        draftKey={`new-channel/${space.tag}`}
         name=""
         topic=""
         isPublic={!isPrivate}
         submit={t("Create channel")}
         onSubmit={async (name, topic) => {
           const [tag, channel] = await create(name, topic);
+          audience.discard();
           onClose();
           go({ kind: "channel", space: tag, channel });
         }}
       >
-        <Switch isOn={isPrivate} onChange={setPrivate}>
+        <Switch isOn={isPrivate} onChange={(isOn) => audience.change({ isPrivate: isOn })}>
           {t("Make private")}
         </Switch>
         {isPrivate && (
-          <MemberPicker label={t("Who else can read it")} chosen={chosen} onChange={setChosen} />
+          <MemberPicker
+            label={t("Who else can read it")}
+            chosen={chosen}
+            onChange={(next) => audience.change({ chosen: next })}
+          />
         )}
       </ChannelForm>
     </Dialog>
@@ -75,6 +86,7 @@ export function DescribeChannelDialog({
       onClose={onClose}
     >
       <ChannelForm
+        draftKey={`channel/${channel}`}
         name={before}
         isNamed={!isDirect}
         isPublic={space.within === undefined}
@@ -93,6 +105,7 @@ export function DescribeChannelDialog({
 }
 
 interface ChannelFormProps {
+  readonly draftKey: string;
   readonly name: string;
   readonly isNamed?: boolean;
   /** Whether the channel is public, in which case its name must be unique in the space. */
@@ -104,6 +117,7 @@ interface ChannelFormProps {
 }
 
 function ChannelForm({
+  draftKey,
   name: before,
   isNamed = true,
   isPublic,
@@ -112,8 +126,8 @@ function ChannelForm({
   children,
   onSubmit,
 }: ChannelFormProps) {
-  const [name, setName] = useState(before);
-  const [topic, setTopic] = useState(topicBefore);
+  const draft = useFormDraft(draftKey, { name: before, topic: topicBefore });
+  const { name, topic } = draft.values;
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
   const trimmed = name.trim().replace(/^#+\s*/u, "");
@@ -135,7 +149,7 @@ function ChannelForm({
           );
         }
         setBusy(true);
-        onSubmit(trimmed, topic.trim()).catch(() => {
+        onSubmit(trimmed, topic.trim()).then(draft.discard, () => {
           setBusy(false);
           setProblem(notSaved);
         });
@@ -146,7 +160,7 @@ function ChannelForm({
           label={t("Name")}
           value={name}
           onChange={(next) => {
-            setName(next);
+            draft.change({ name: next });
             setProblem(undefined);
           }}
           placeholder={t("plans", { context: "example of a channel name" })}
@@ -158,7 +172,7 @@ function ChannelForm({
       <TextField
         label={t("Topic")}
         value={topic}
-        onChange={setTopic}
+        onChange={(next) => draft.change({ topic: next })}
         hint={t("What is this channel about? Optional.")}
         maxLength={250}
         startsFocused={!isNamed}

@@ -7,6 +7,7 @@ import { SubmitAction } from "../../ui/dialog-actions.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Switch, TextField } from "../../ui/field.tsx";
 import { Form, FormError } from "../../ui/form.tsx";
+import { useFormDraft } from "../../ui/form-draft.ts";
 
 interface PollDialogProps {
   readonly channel: OpenChannel;
@@ -15,13 +16,17 @@ interface PollDialogProps {
 }
 
 export function PollDialog({ channel, onSent, onClose }: PollDialogProps): ReactNode {
-  const [question, setQuestion] = useState("");
-  const [fields, setFields] = useState<readonly string[]>(["", ""]);
-  const [allowsSeveral, setAllowsSeveral] = useState(false);
+  const draft = useFormDraft(`poll/${channel.id}`, {
+    question: "",
+    fields: ["", ""],
+    allowsSeveral: false,
+  });
+  const { question, fields, allowsSeveral } = draft.values;
   const [problem, setProblem] = useState<string>();
   const change = (at: number, text: string): void => {
     const next = fields.with(at, text);
-    setFields(next.at(-1) !== "" && next.length < pollOptionsMax ? [...next, ""] : next);
+    const needsField = next.at(-1) !== "" && next.length < pollOptionsMax;
+    draft.change({ fields: needsField ? [...next, ""] : next });
     setProblem(undefined);
   };
   const send = async (): Promise<void> => {
@@ -35,6 +40,7 @@ export function PollDialog({ channel, onSent, onClose }: PollDialogProps): React
     );
     if (result.kind !== "posted") return setProblem(t("The poll could not be saved."));
     channel.changeDraft({ answers: undefined });
+    draft.discard();
     onSent();
     onClose();
   };
@@ -45,7 +51,7 @@ export function PollDialog({ channel, onSent, onClose }: PollDialogProps): React
           label={t("Question")}
           hint={t("Votes show names, and can change until you close the poll.")}
           value={question}
-          onChange={setQuestion}
+          onChange={(next) => draft.change({ question: next })}
           maxLength={300}
           spellCheck
           startsFocused
@@ -60,7 +66,7 @@ export function PollDialog({ channel, onSent, onClose }: PollDialogProps): React
             spellCheck
           />
         ))}
-        <Switch isOn={allowsSeveral} onChange={setAllowsSeveral}>
+        <Switch isOn={allowsSeveral} onChange={(isOn) => draft.change({ allowsSeveral: isOn })}>
           {t("Allow several answers")}
         </Switch>
         <FormError>{problem}</FormError>

@@ -1,9 +1,10 @@
 /** Edits the name of the user or of a space. */
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
 import { t } from "../../language/t.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { Form } from "../../ui/form.tsx";
+import { useFormDraft } from "../../ui/form-draft.ts";
 import { showNotice } from "../../ui/notices.tsx";
 
 interface NameFormProps {
@@ -15,13 +16,17 @@ interface NameFormProps {
 }
 
 export function NameForm({ current, onSave, ...field }: NameFormProps): ReactNode {
-  const [name, setName] = useState(current);
+  const draft = useFormDraft(`${field.label}/${current}`, { name: current });
+  const { name } = draft.values;
   const trimmed = name.trim();
   const changed = trimmed !== "" && trimmed !== current;
   const save = (): void => {
     if (!changed) return;
     onSave(trimmed).then(
-      () => showNotice(t("Name updated.")),
+      () => {
+        draft.discard();
+        showNotice(t("Name updated."));
+      },
       () => showNotice(t("The name could not be saved. Please try again.")),
     );
   };
@@ -30,7 +35,7 @@ export function NameForm({ current, onSave, ...field }: NameFormProps): ReactNod
       <TextField
         {...field}
         value={name}
-        onChange={setName}
+        onChange={(next) => draft.change({ name: next })}
         maxLength={60}
         after={
           <Button submits look={changed ? "primary" : "plain"} isDisabled={!changed}>

@@ -13,6 +13,7 @@ import { Button, IconButton } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { Form, FormError } from "../../ui/form.tsx";
+import { useFormDraft } from "../../ui/form-draft.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
@@ -66,7 +67,8 @@ function CopyDialog({
   readonly onClose: () => void;
 }): ReactNode {
   const { app, go } = useAppNavigation();
-  const [name, setName] = useState(`${space.name.get()} 2`);
+  const draft = useFormDraft(`copy/${space.tag}`, { name: `${space.name.get()} 2` });
+  const { name } = draft.values;
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
   const [copied, setCopied] = useState<CopiedSpace>();
@@ -82,6 +84,7 @@ function CopyDialog({
     setProblem(undefined);
     try {
       setCopied(await app.copySpace?.(space, name.trim()));
+      draft.discard();
     } catch (error) {
       setProblem(error instanceof ExportRefused ? error.message : unfinished);
     }
@@ -100,7 +103,7 @@ function CopyDialog({
           <TextField
             label={t("Name")}
             value={name}
-            onChange={setName}
+            onChange={(next) => draft.change({ name: next })}
             problem={isTooLong ? t("This name is too long.") : undefined}
             startsFocused
           />

@@ -1,20 +1,23 @@
 /** The form that names and creates a space. */
-import { useState } from "react";
 import { t } from "../../language/t.ts";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { createSpaceWithWelcome, type CreatedSpace } from "./create-space.ts";
 import { Form } from "../../ui/form.tsx";
+import { useFormDraft } from "../../ui/form-draft.ts";
 import { useAction } from "../../ui/use-action.ts";
 
 export function SpaceForm({ onFounded }: { readonly onFounded: (founded: CreatedSpace) => void }) {
   const app = useApp();
-  const [name, setName] = useState("");
+  const draft = useFormDraft("new-space", { name: "" });
+  const { name } = draft.values;
   const trimmed = name.trim();
-  const { busy, failed, run } = useAction(() =>
-    createSpaceWithWelcome(app, trimmed).then(onFounded),
-  );
+  const { busy, failed, run } = useAction(async () => {
+    const created = await createSpaceWithWelcome(app, trimmed);
+    draft.discard();
+    onFounded(created);
+  });
   return (
     <Form
       className="first-form"
@@ -25,7 +28,7 @@ export function SpaceForm({ onFounded }: { readonly onFounded: (founded: Created
       <TextField
         label={t("Name of the space")}
         value={name}
-        onChange={setName}
+        onChange={(next) => draft.change({ name: next })}
         placeholder={t("Garden, Family, Team …")}
         maxLength={60}
         startsFocused

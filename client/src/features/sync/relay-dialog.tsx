@@ -11,6 +11,7 @@ import { showNotice } from "../../ui/notices.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { useApp } from "../common/app-context.ts";
 import { Form } from "../../ui/form.tsx";
+import { useFormDraft } from "../../ui/form-draft.ts";
 import "./relay-dialog.css";
 
 export interface RelayDialogProps {
@@ -84,8 +85,8 @@ function AddressDialog({ space: tag, onUnreachable, onClose }: AddressDialogProp
   const space = useApp().space(tag);
   const isOwner = useMaybeObservable(space?.myRole) === "owner";
   const [relay, setRelay] = useState<SpaceRelay>();
-  const [address, setAddress] = useState("");
-  const [forEveryone, setForEveryone] = useState(true);
+  const draft = useFormDraft(`relay/${tag}`, { address: "", forEveryone: true });
+  const { address, forEveryone } = draft.values;
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
   useEffect(() => {
@@ -105,6 +106,7 @@ function AddressDialog({ space: tag, onUnreachable, onClose }: AddressDialogProp
       case "unreachable":
         return onUnreachable(result.address);
       case "moved":
+        draft.discard();
         showNotice(t("The relay is set to {address}.", { address: result.address }));
         return onClose();
     }
@@ -134,7 +136,7 @@ function AddressDialog({ space: tag, onUnreachable, onClose }: AddressDialogProp
           label={t("New address")}
           value={address}
           onChange={(text) => {
-            setAddress(text);
+            draft.change({ address: text });
             setProblem(undefined);
           }}
           hint={
@@ -150,7 +152,7 @@ function AddressDialog({ space: tag, onUnreachable, onClose }: AddressDialogProp
           startsFocused
         />
         {isOwner && (
-          <Switch isOn={forEveryone} onChange={setForEveryone}>
+          <Switch isOn={forEveryone} onChange={(isOn) => draft.change({ forEveryone: isOn })}>
             {t("Move the space for all members")}
           </Switch>
         )}

@@ -12,6 +12,7 @@ import { announceTask, notAnnounced } from "../../runtime/api/announce-task.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Choice, Switch, TextField } from "../../ui/field.tsx";
 import { Form } from "../../ui/form.tsx";
+import { useFormDraft } from "../../ui/form-draft.ts";
 import { showNotice } from "../../ui/notices.tsx";
 import { CopyActions, copyWarning } from "../chat/copy-form.tsx";
 import type { MessageFormProps } from "../chat/message-dialog.tsx";
@@ -66,25 +67,32 @@ function Fields({ from, source, onCreated, onClose, offered }: FieldsProps): Rea
   const { app, go } = useAppNavigation();
   const roster = useMemo(() => rosterOf(from), [from]);
   const [targets, setTargets] = useState(offered);
-  const [chosen, setChosen] = useState(targets[0]?.value ?? "");
-  const [text, setText] = useState(() =>
-    message
+  const draft = useFormDraft(`task/${from.tag}/${source?.place.message ?? ""}`, {
+    chosen: targets[0]?.value ?? "",
+    text: message
       ? (messagePlainText(editableText(message, roster)) || textOrFileNames(message)).replaceAll(
           /\s+/gu,
           " ",
         )
       : "",
-  );
-  const [assignee, setAssignee] = useState("");
-  const [due, setDue] = useState("");
-  const [repeat, setRepeat] = useState("");
-  const [hasFiles, setHasFiles] = useState(true);
+    assignee: "",
+    due: "",
+    repeat: "",
+    hasFiles: true,
+  });
+  const { text, assignee, due, repeat, hasFiles } = draft.values;
+  const close = (): void => {
+    draft.discard();
+    onClose();
+  };
   const [isConfirmed, setConfirmed] = useState(false);
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
   /** The notes created so far, by target, so that a retry does not create a second note. */
   const created = useRef(new Map<string, DocumentId>());
-  const target = targets.find(({ value }) => value === chosen);
+  // The note that a draft names may have been deleted since.
+  const target = targets.find(({ value }) => value === draft.values.chosen) ?? targets[0];
+  const chosen = target?.value ?? "";
   const warning =
     source &&
     copyWarning(source, {
@@ -119,7 +127,7 @@ function Fields({ from, source, onCreated, onClose, offered }: FieldsProps): Rea
     const assignees = assigneesOf({ parts: [{ text: task }] }, roster);
     attempt(announceTask(space, note, `${task} ${due && dueText(due)}`, assignees), notAnnounced);
     onCreated?.(assignees.some((id) => roster.get(id)?.isMe));
-    onClose();
+    close();
     showNotice(t("Task created."), {
       label: t("View"),
       run: () => go({ kind: "note", space: space.tag, note }),
@@ -135,7 +143,13 @@ function Fields({ from, source, onCreated, onClose, offered }: FieldsProps): Rea
 
   return (
     <Form className="dialog-content" onSubmit={submit}>
-      <TextField label={t("Task")} value={text} onChange={setText} spellCheck startsFocused />
+      <TextField
+        label={t("Task")}
+        value={text}
+        onChange={(next) => draft.change({ text: next })}
+        spellCheck
+        startsFocused
+      />
       <Choice
         label={t("Assign to")}
         value={assignee}
@@ -143,12 +157,12 @@ function Fields({ from, source, onCreated, onClose, offered }: FieldsProps): Rea
           { value: "", label: t("Whoever the task mentions") },
           ...roster.offered.map((label) => ({ value: `@${label}`, label })),
         ]}
-        onChange={setAssignee}
+        onChange={(next) => draft.change({ assignee: next })}
       />
-      <DueField value={due} onChange={setDue} />
-      <RepeatField value={repeat} onChange={setRepeat} />
+      <DueField value={due} onChange={(next) => draft.change({ due: next })} />
+      <RepeatField value={repeat} onChange={(next) => draft.change({ repeat: next })} />
       {message && message.files.length > 0 && (
-        <Switch isOn={hasFiles} onChange={setHasFiles}>
+        <Switch isOn={hasFiles} onChange={(isOn) => draft.change({ hasFiles: isOn })}>
           {t("Include {count, plural, one {# file} other {# files}}", {
             count: message.files.length,
           })}
@@ -159,7 +173,7 @@ function Fields({ from, source, onCreated, onClose, offered }: FieldsProps): Rea
         value={chosen}
         options={targets}
         onChange={(value) => {
-          setChosen(value);
+          draft.change({ chosen: value });
           setConfirmed(false);
         }}
       />
@@ -176,7 +190,7 @@ function Fields({ from, source, onCreated, onClose, offered }: FieldsProps): Rea
           </Switch>
         </>
       )}
-      <CopyActions problem={problem} isBusy={isBusy} isReady={isReady} onClose={onClose}>
+      <CopyActions problem={problem} isBusy={isBusy} isReady={isReady} onClose={close}>
         {t("Create task")}
       </CopyActions>
     </Form>

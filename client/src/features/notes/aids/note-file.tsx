@@ -21,6 +21,7 @@ import type { Island } from "../../../model/note/islands.ts";
 import type { FileAttributes } from "../../../model/note/note-file.ts";
 import type { NoteFiles, SpaceFiles } from "../../../runtime/api/files.ts";
 import { Form } from "../../../ui/form.tsx";
+import { useFormDraft } from "../../../ui/form-draft.ts";
 import { SubmitAction } from "../../../ui/dialog-actions.tsx";
 
 const PictureDialog = later(
@@ -291,21 +292,25 @@ interface DescribeProps {
 }
 
 function Describe({ name, attributes, isPicture, onDone, onClose }: DescribeProps) {
-  const [caption, setCaption] = useState(attributes.caption);
-  const [alt, setAlt] = useState(attributes.alt);
+  const draft = useFormDraft(`caption/${attributes.file}`, {
+    caption: attributes.caption,
+    alt: attributes.alt,
+  });
+  const { caption, alt } = draft.values;
   return (
     <Dialog title={name} onClose={onClose}>
       <Form
         className="dialog-content"
         onSubmit={() => {
           onDone({ caption: caption.trim(), alt: alt.trim() });
+          draft.discard();
           onClose();
         }}
       >
         <TextField
           label={t("Caption")}
           value={caption}
-          onChange={setCaption}
+          onChange={(next) => draft.change({ caption: next })}
           maxLength={500}
           spellCheck
           startsFocused
@@ -315,7 +320,7 @@ function Describe({ name, attributes, isPicture, onDone, onClose }: DescribeProp
             label={t("Description")}
             hint={t("Describe the image for people who use a screen reader.")}
             value={alt}
-            onChange={setAlt}
+            onChange={(next) => draft.change({ alt: next })}
             maxLength={1_000}
             spellCheck
           />

@@ -7,6 +7,7 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/field.tsx";
 import { isLinkAddress } from "../../../model/note/links.ts";
 import { Form } from "../../../ui/form.tsx";
+import { useFormDraft } from "../../../ui/form-draft.ts";
 import { isMentionAddress } from "../../../model/note/mention-address.ts";
 
 export function LinkDialog({
@@ -18,7 +19,9 @@ export function LinkDialog({
 }) {
   const current = editor.getAttributes("link")["href"] as unknown;
   const before = isMentionAddress(current) ? undefined : current;
-  const [address, setAddress] = useState(typeof before === "string" ? before : "");
+  const initial = typeof before === "string" ? before : "";
+  const draft = useFormDraft(`link/${initial}`, { address: initial });
+  const { address } = draft.values;
   const [problem, setProblem] = useState<string>();
   const apply = () => {
     const typed = address.trim();
@@ -38,6 +41,7 @@ export function LinkDialog({
       chain.setLink({ href });
     }
     chain.run();
+    draft.discard();
     onClose();
   };
   return (
@@ -47,7 +51,7 @@ export function LinkDialog({
           label={t("Address")}
           value={address}
           onChange={(next) => {
-            setAddress(next);
+            draft.change({ address: next });
             setProblem(undefined);
           }}
           // Untranslated: an address.
@@ -61,6 +65,7 @@ export function LinkDialog({
               look="danger"
               onPress={() => {
                 editor.chain().focus().extendMarkRange("link").unsetLink().run();
+                draft.discard();
                 onClose();
               }}
             >

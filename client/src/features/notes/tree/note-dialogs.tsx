@@ -17,6 +17,7 @@ import { later, Meanwhile } from "../../../ui/later.tsx";
 import { setOpen } from "./open-folders.ts";
 import { findIn } from "../../../model/search/palette-search.ts";
 import { Form } from "../../../ui/form.tsx";
+import { useFormDraft } from "../../../ui/form-draft.ts";
 import { SubmitAction } from "../../../ui/dialog-actions.tsx";
 import { noteLabel, shownTitle } from "../../../model/note/note-labels.ts";
 import "./note-dialogs.css";
@@ -32,13 +33,15 @@ export function NewFolderDialog({
   onClose,
 }: Closes & { readonly parent: DocumentId | undefined }) {
   const space = useSpace();
-  const [name, setName] = useState("");
+  const draft = useFormDraft(`new-folder/${parent ?? space.tag}`, { name: "" });
+  const { name } = draft.values;
   const [busy, setBusy] = useState(false);
   const create = async () => {
     setBusy(true);
     try {
       const folder = await space.createFolder(name.trim(), parent);
       for (const each of [parent, folder]) if (each) setOpen(space.tag, each, true);
+      draft.discard();
       onClose();
     } catch {
       setBusy(false);
@@ -56,7 +59,7 @@ export function NewFolderDialog({
         <TextField
           label={t("Name")}
           value={name}
-          onChange={setName}
+          onChange={(next) => draft.change({ name: next })}
           maxLength={200}
           startsFocused
         />
