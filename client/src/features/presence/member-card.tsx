@@ -1,4 +1,4 @@
-/** A member's photo, role and presence in the workspace, with a way to message them. */
+/** A member's photo, role and presence in the workspace, with ways to message and manage them. */
 import type { ReactNode } from "react";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
@@ -10,6 +10,7 @@ import { useAppNavigation, useSpace } from "../common/app-context.ts";
 import { useBlocked } from "../common/moderating.tsx";
 import { roleWords } from "../common/role-text.ts";
 import { namesakeWarning } from "../safety/safety-text.ts";
+import { MemberMenu } from "./member-menu.tsx";
 import { presenceText } from "./presence-text.ts";
 import { useDirectMessage } from "./use-direct-message.ts";
 import "./member-card.css";
@@ -44,10 +45,15 @@ export function MemberCard({ id, onClose }: MemberCardProps): ReactNode {
             {t("Edit profile")}
           </Button>
         )}
-        {member?.isMe === false && message && (
-          <Button wide look="primary" startsFocused onPress={message}>
-            {t("Message", { context: "verb" })}
-          </Button>
+        {member?.isMe === false && (
+          <div className="member-card-actions">
+            {message && (
+              <Button wide look="primary" startsFocused onPress={message}>
+                {t("Message", { context: "verb" })}
+              </Button>
+            )}
+            <MemberMenu member={member} />
+          </div>
         )}
       </div>
     </Dialog>

@@ -18,16 +18,18 @@ const RemovedMembers = later(async () => (await import("./managing.tsx")).Remove
 /** The maximum number of members in the sidebar. The panel shows the rest. */
 const listedMax = 8;
 
-/** On phones (`heading`), this is a full page that lists every member. */
+/** On phones (`heading`), this is a full page that lists every member and opens their cards. */
 export function MembersList({ heading = false }: { readonly heading?: boolean }) {
-  const { setSide } = useAppNavigation();
+  const { show, setSide } = useAppNavigation();
   const members = inOrder(useMembers());
   const nowMs = useNow(30_000);
   const listed = heading ? members : members.slice(0, listedMax);
   const programs = listed.filter(({ isProgram }) => isProgram);
+  const open = ({ id }: ShownMember): void =>
+    heading ? show({ kind: "member", member: id }) : setSide({ kind: "members" });
   const row = (member: ShownMember) => (
     <li key={member.id} className="row">
-      <BareButton className="row-link" onPress={() => setSide({ kind: "members" })}>
+      <BareButton className="row-link" onPress={() => open(member)}>
         <Avatar id={member.id} name={member.name} size={24} presence={member.presence} />
         <bdi className="row-label">{disambiguatedName(member)}</bdi>
         <span className={heading ? "truncated member-aside" : "visually-hidden"}>
