@@ -23,6 +23,7 @@ import { browserPlatform } from "./runtime/compose/platform.ts";
 import { placeOf, takeInvite } from "./model/places/place.ts";
 import { watchAttention } from "./ui/attention.ts";
 import { afterFrames } from "./ui/frames.ts";
+import { pageNavigation } from "./ui/page-navigation.ts";
 import { watchPointer } from "./ui/pointer.ts";
 import { watchRareSheets } from "./ui/rare-sheets.ts";
 import { watchSpellCheck } from "./ui/spell-check.ts";
@@ -124,7 +125,8 @@ function restart(): void {
 }
 
 function reloadWhenSaved(): void {
-  if (hasUnsaved()) setTimeout(reloadWhenSaved, 200);
+  const isHistoryIdle = pageNavigation().stop();
+  if (!isHistoryIdle || hasUnsaved()) setTimeout(reloadWhenSaved, 200);
   else {
     // A write that starts now must not bring the warning back.
     discardUnsaved();

@@ -481,7 +481,7 @@ async function zoomedIn(tab: DeviceTab): Promise<void> {
   await page.getByRole("button", { name: "Close message info" }).press("Enter");
   await tab.message("second").focus();
   await page.setViewportSize({ width: 320, height: 180 });
-  const back = page.getByRole("button", { name: "Back to chats" });
+  const back = page.getByRole("button", { name: /^Back( to chats)?$/ });
   await expect(back).toBeInViewport(whole);
   // Switching layouts does not remount the open view, so users keep their position, also when they
   // rotate a phone.

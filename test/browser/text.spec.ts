@@ -68,6 +68,6 @@ test("numbers keep their order in Arabic text, a task's repetition is chosen, an
   await expect(phone!).toHaveCSS("direction", "rtl");
   expect(await digitsOnScreen(phone!)).toBe("٠١٠٠١٢٣٤٥٦٧");
   await page.setViewportSize({ width: 390, height: 780 });
-  await page.locator(".bar-back").click();
+  await page.getByRole("link", { name: "Chats" }).click();
   await expect.poll(() => digitsOnScreen(page.locator(".chat-preview"))).toBe("٠١٠٠١٢٣٤٥٦٧");
 });

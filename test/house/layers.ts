@@ -32,7 +32,7 @@ const order: readonly string[] = [
 
 /** Imports that the order alone would allow. */
 const boundaries: readonly (readonly [from: RegExp, to: RegExp, reason: string])[] = [
-  [/^client\/src\/model\//, /^(react|wouter|lucide)/, "the model does not use React"],
+  [/^client\/src\/model\//, /^(react|lucide)/, "the model does not use React"],
   [/^client\/src\/ui\//, /^client\/src\/(runtime|storage|transport)\//, "ui knows no spaces"],
   [
     /^client\/src\/features\//,

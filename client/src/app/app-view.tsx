@@ -1,6 +1,5 @@
 /** The root component: renders the route and any (lazily loaded) dialog, and handles shortcuts. */
-import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
-import { useHashLocation } from "wouter/use-hash-location";
+import { useCallback, useEffect, useMemo, useRef, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { t } from "../language/t.ts";
 import { shownTitle } from "../model/note/note-labels.ts";
@@ -11,11 +10,9 @@ import { threadInList } from "../features/common/comment-requests.ts";
 import {
   documentOf,
   isComparison,
-  isInvite,
   linksDevice,
   pathOf,
   placeOf,
-  takeInvite,
   type Place,
 } from "../model/places/place.ts";
 import { useJoinRequestOutcomes } from "../features/invites/use-join-request-outcomes.ts";
@@ -23,7 +20,6 @@ import { sideAfter } from "./side-after.ts";
 import { SpaceView } from "./space-view.tsx";
 import { TypedAhead } from "../features/find/typed-ahead.tsx";
 import {
-  SpaceContext,
   AppNavigationContext,
   type Overlay,
   type Side,
@@ -37,8 +33,9 @@ import { later, Meanwhile } from "../ui/later.tsx";
 import { useNarrow } from "../ui/media.ts";
 import { Notices } from "../ui/notices.tsx";
 import { useMaybeObservable, useObservable } from "../ui/observable.ts";
+import { pageNavigation, pastedInvite } from "../ui/page-navigation.ts";
 import { showTheme, themeOf, themeSetting } from "../ui/theme.ts";
-import { audienceWith, isOnDevice } from "../runtime/api/audiences.ts";
+import { isOnDevice } from "../runtime/api/audiences.ts";
 import type { Space } from "../runtime/api/space.ts";
 
 const Onboarding = later(async () => (await import("./onboarding.tsx")).Onboarding);
@@ -59,7 +56,7 @@ const AvatarPictures = later(() =>
 const ShareDialog = later(
   async () => (await import("../features/chat/share-dialog.tsx")).ShareDialog,
 );
-const Dialogs = later(async () => (await import("./dialogs.tsx")).Dialogs);
+const DialogInSpace = later(async () => (await import("./dialogs.tsx")).DialogInSpace);
 
 export interface AppViewProps {
   readonly app: App;
@@ -96,7 +93,9 @@ export function AppView({ app, invite, shared }: AppViewProps) {
     },
     [isOnboarding],
   );
-  const [path, navigate] = usePathWithoutInvites(onInvite);
+  const navigation = pageNavigation();
+  const path = useObservable(navigation.screens).at(-1)!;
+  usePastedInvite(onInvite);
   const place = useGuestPlace(app, placeOf(path));
   const isStart = place.kind === "start";
   const isLab = path.startsWith("/lab");
@@ -104,9 +103,9 @@ export function AppView({ app, invite, shared }: AppViewProps) {
   const go = useCallback<AppNavigation["go"]>(
     (to, options) => {
       setOnboarding(false);
-      navigate(pathOf(to), options?.replace === true ? { replace: true } : undefined);
+      navigation.go(pathOf(to), options?.replace);
     },
-    [navigate],
+    [navigation],
   );
   const ways = useMemo<AppNavigation>(
     () => ({ app, go, show: setOverlay, side, setSide }),
@@ -130,32 +129,25 @@ export function AppView({ app, invite, shared }: AppViewProps) {
     if (isLab || isOnboarding || home === undefined || !isMissing) return;
     // The route may name a conversation that has not loaded yet.
     if (!isStart && !isWhole) return;
-    navigate(pathOf({ kind: "space", space: home, list: undefined }), { replace: true });
-  }, [isLab, isOnboarding, home, isMissing, isStart, isWhole, navigate]);
+    navigation.go(pathOf({ kind: "space", space: home, list: undefined }), true);
+  }, [isLab, isOnboarding, home, isMissing, isStart, isWhole, navigation]);
   useRestoreFocus(overlay === undefined);
   const enter = useCallback(
-    (tag: SpaceTag) => go({ kind: "space", space: tag, list: undefined }),
-    [go],
+    (tag: SpaceTag) =>
+      go({ kind: "space", space: tag, list: undefined }, { replace: isOnboarding }),
+    [go, isOnboarding],
   );
   useJoinRequestOutcomes(app, isOnboarding, enter);
   useLinkedMessage(app, place, go, setSide);
   useLastPlace(place, space !== undefined, go);
   useDocumentTitle(app, place);
-  const spaceOf = (shown: Overlay): Space | undefined => {
-    if (hasOwnSpace(shown)) return app.space(shown.space);
-    if ("audience" in shown && shown.audience) return app.space(shown.audience);
-    if (!("note" in shown) || space === undefined) return space;
-    return shown.note === documentOf(place)
-      ? open
-      : (audienceWith(space, shown.note)?.space ?? space);
-  };
 
   return (
     <AppNavigationContext value={ways}>
       <Failure title={t("This page could not be shown")}>
         {isLab ? (
           <Meanwhile>
-            <Lab path={path} go={navigate} />
+            <Lab path={path} go={(to) => navigation.go(to)} />
           </Meanwhile>
         ) : isOnboarding || home === undefined ? (
           <Meanwhile>
@@ -170,27 +162,29 @@ export function AppView({ app, invite, shared }: AppViewProps) {
         )}
       </Failure>
       {overlay !== undefined && !isOnboarding && (
-        <SpaceContext value={spaceOf(overlay)}>
-          <Failure
-            key={overlay.kind}
-            title={t("This dialog could not be shown")}
-            onClose={() => setOverlay(undefined)}
+        <Failure
+          key={overlay.kind}
+          title={t("This dialog could not be shown")}
+          onClose={() => setOverlay(undefined)}
+        >
+          <Meanwhile
+            fallback={
+              overlay.kind === "find" && (
+                <TypedAhead
+                  typed={overlay.typed ?? ""}
+                  onTyped={(typed) => setOverlay({ kind: "find", typed })}
+                  onClose={() => setOverlay(undefined)}
+                />
+              )
+            }
           >
-            <Meanwhile
-              fallback={
-                overlay.kind === "find" && (
-                  <TypedAhead
-                    typed={overlay.typed ?? ""}
-                    onTyped={(typed) => setOverlay({ kind: "find", typed })}
-                    onClose={() => setOverlay(undefined)}
-                  />
-                )
-              }
-            >
-              <Dialogs overlay={overlay} onClose={() => setOverlay(undefined)} />
-            </Meanwhile>
-          </Failure>
-        </SpaceContext>
+            <DialogInSpace
+              overlay={overlay}
+              backdrop={{ place, space, open }}
+              onClose={() => setOverlay(undefined)}
+            />
+          </Meanwhile>
+        </Failure>
       )}
       {shared && !isOnboarding && (
         <Failure title={t("This dialog could not be shown")}>
@@ -222,14 +216,13 @@ export function AppView({ app, invite, shared }: AppViewProps) {
 function useSide(): readonly [Side | undefined, AppNavigation["setSide"]] {
   const [side, setSide] = useState<Side>();
   const isSheet = useNarrow();
-  useEffect(() => {
-    const follow = () => {
-      const to = placeOf(location.hash.slice(1));
-      setSide((open) => sideAfter(open, to, isSheet));
-    };
-    addEventListener("hashchange", follow);
-    return () => removeEventListener("hashchange", follow);
-  }, [isSheet]);
+  useEffect(
+    () =>
+      pageNavigation().onOpened.on((path) =>
+        setSide((open) => sideAfter(open, placeOf(path), isSheet)),
+      ),
+    [isSheet],
+  );
   return [side, setSide];
 }
 
@@ -252,15 +245,6 @@ const overlayOf = (link: string): Overlay => ({
   link,
 });
 
-/** Whether the dialog names its own space, such as a conversation in the displayed space. */
-const hasOwnSpace = (overlay: Overlay) =>
-  overlay.kind === "day" ||
-  overlay.kind === "pictures" ||
-  overlay.kind === "channel" ||
-  overlay.kind === "stays" ||
-  overlay.kind === "primary owner" ||
-  overlay.kind === "remove member";
-
 /** True until the first frame has been painted. */
 function useFirstFrame(): boolean {
   const [isFirst, setFirst] = useState(true);
@@ -282,25 +266,14 @@ function useTheme(app: App): void {
   }, [theme]);
 }
 
-/**
- * Returns the current path and a function to navigate. Pasting an invite link into the address bar
- * of a running app changes only the fragment. The link is removed immediately and passed to
- * `onInvite`, and the route stays the same.
- */
-function usePathWithoutInvites(
-  onInvite: (link: string) => void,
-): readonly [path: string, navigate: ReturnType<typeof useHashLocation>[1]] {
-  const [path, navigate] = useHashLocation();
-  const [last, setLast] = useState("/");
-  const isLink = isInvite(path);
-  if (!isLink && path !== last) setLast(path);
-  useLayoutEffect(() => {
-    if (!isLink) return;
-    const link = takeInvite({ location, history });
-    navigate(last, { replace: true });
-    if (link !== undefined) onInvite(link);
-  }, [isLink, last, navigate, onInvite]);
-  return [isLink ? last : path, navigate];
+/** Passes an invite link from the address bar to `onInvite`. The route stays the same. */
+function usePastedInvite(onInvite: (link: string) => void): void {
+  const link = useObservable(pastedInvite);
+  useEffect(() => {
+    if (link === undefined) return;
+    pastedInvite.set(undefined);
+    onInvite(link);
+  }, [link, onInvite]);
 }
 
 function useKeys(show: (overlay: Overlay) => void, ready: boolean): void {

@@ -1,4 +1,5 @@
 /** Renders the dialog that an `Overlay` describes. Loaded lazily, after the first paint. */
+import type { ReactNode } from "react";
 import { BackupDialog } from "../features/devices/backup-dialog.tsx";
 import { RecoveryWords } from "../features/devices/recovery-words.tsx";
 import { SignOutDialog } from "../features/devices/sign-out-dialog.tsx";
@@ -6,7 +7,7 @@ import { PublishDialog } from "../features/notes/publish-dialog.tsx";
 import { PrimaryOwnerDialog } from "../features/presence/primary-owner-dialog.tsx";
 import { RemoveMemberDialog } from "../features/presence/managing.tsx";
 import { ManualConnectDialog } from "../features/sync/manual-connect-dialog.tsx";
-import { useAppNavigation, type Overlay } from "../features/common/app-context.ts";
+import { SpaceContext, useAppNavigation, type Overlay } from "../features/common/app-context.ts";
 import { later } from "../ui/later.tsx";
 import { DescribeChannelDialog, NewChannelDialog } from "../features/channels/channel-dialogs.tsx";
 import { DayDialog } from "../features/channels/day-dialog.tsx";
@@ -33,6 +34,7 @@ import { MessageTaskDialog } from "../features/tasks/message-task-dialog.tsx";
 import { ForwardDialog } from "../features/chat/forward-dialog.tsx";
 import { MemberCard } from "../features/presence/member-card.tsx";
 import { SpaceProfileDialog } from "../features/spaces/space-profile-dialog.tsx";
+import { type Backdrop, dialogSpace } from "./dialog-space.ts";
 
 const StorageDialog = later(
   async () => (await import("../features/files/storage-dialog.tsx")).StorageDialog,
@@ -97,6 +99,18 @@ const ShareNoteDialog = later(
 export interface DialogsProps {
   readonly overlay: Overlay;
   readonly onClose: () => void;
+}
+
+export function DialogInSpace({
+  backdrop,
+  ...dialog
+}: DialogsProps & { readonly backdrop: Backdrop }): ReactNode {
+  const { app } = useAppNavigation();
+  return (
+    <SpaceContext value={dialogSpace(app, dialog.overlay, backdrop)}>
+      <Dialogs {...dialog} />
+    </SpaceContext>
+  );
 }
 
 /** Suspends while a dialog loads. */

@@ -1,5 +1,4 @@
-/** The side panel's content, and the sheet that holds it on narrow screens. Loaded lazily. */
-import { useEffect } from "react";
+/** The side panel's content, and the frames that hold it. Loaded lazily. */
 import { MessageInfoPanel } from "../features/chat/message-info.tsx";
 import { ThreadPanel } from "../features/chat/thread-panel.tsx";
 import { MembersPanel } from "../features/presence/members-panel.tsx";
@@ -9,6 +8,8 @@ import { Dialog } from "../ui/dialog.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
 import { sideTitle } from "./side-title.ts";
 import "./side-content.css";
+
+export { SideBeside } from "./side-beside.tsx";
 
 const FilesPanel = later(
   async () => (await import("../features/files/files-panel.tsx")).FilesPanel,
@@ -25,15 +26,6 @@ const HistoryPanel = later(
 
 export function SideSheet({ side }: { readonly side: Side }) {
   const { setSide } = useAppNavigation();
-  useEffect(() => {
-    // A link to the route behind the sheet causes no navigation, so the sheet is closed here.
-    const close = ({ target }: MouseEvent): void => {
-      if (target instanceof Element && target.closest("a")?.href === location.href)
-        setSide(undefined);
-    };
-    addEventListener("click", close, true);
-    return () => removeEventListener("click", close, true);
-  }, [setSide]);
   return (
     <Dialog title={sideTitle(side)} place="side" hidesTitle onClose={() => setSide(undefined)}>
       <SideContent side={side} />

@@ -25,7 +25,6 @@ import { InviteButton } from "../features/invites/invite-button.tsx";
 import { NotesList } from "../features/notes/tree/notes-list.tsx";
 import { documentOf, pathOf, type List, type Place } from "../model/places/place.ts";
 import { FindButton, Sidebar, SidebarContent } from "./sidebar.tsx";
-import { SideBeside } from "./side-beside.tsx";
 import { SkipLinks } from "./skip-links.tsx";
 import { SpaceSwitcher } from "../features/spaces/space-switcher.tsx";
 import { ProblemsBar } from "../features/spaces/problems-bar.tsx";
@@ -43,6 +42,7 @@ const ChatList = later(async () => (await loadChats()).ChatList);
 const loadActions = () => import("../features/chat/message-actions.tsx");
 const loadSide = () => import("./side-content.tsx");
 const SideContent = later(async () => (await loadSide()).SideContent);
+const SideBeside = later(async () => (await loadSide()).SideBeside);
 const SideSheet = later(async () => (await loadSide()).SideSheet);
 const ArchiveView = later(
   async () => (await import("../features/spaces/archive-view.tsx")).ArchiveView,
@@ -108,11 +108,15 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
         </main>
         {phone && !isGuest && <PhoneTabs place={place} />}
         {!narrow && side !== undefined && (
-          <SideBeside side={side}>
-            <SidePart side={side} open={open}>
-              <SideContent side={side} />
-            </SidePart>
-          </SideBeside>
+          <Failure title={t("This panel could not be shown")} onClose={() => setSide(undefined)}>
+            <Meanwhile>
+              <SideBeside side={side}>
+                <SidePart side={side} open={open}>
+                  <SideContent side={side} />
+                </SidePart>
+              </SideBeside>
+            </Meanwhile>
+          </Failure>
         )}
       </div>
       {narrow && side !== undefined && (

@@ -1,30 +1,40 @@
-import { useEffect, useEffectEvent } from "react";
+import { useEffect, useEffectEvent, useState } from "react";
 import { useCovers } from "./attention.ts";
+import { isInOverlay } from "./keys.ts";
+import { pageNavigation } from "./page-navigation.ts";
 
 /**
  * Render this inside every overlay. While it is mounted, nothing underneath is marked as read, and
- * Back closes the overlay.
+ * the overlay is a step in the browser's history.
  */
 export function Covers({ onClose }: { readonly onClose: () => void }) {
   useCovers();
-  useBack(onClose);
+  useStep(onClose);
   return null;
 }
 
-/** Missing in Safari and in TypeScript's library. https://html.spec.whatwg.org/#closewatcher */
-declare const CloseWatcher: (new (options: { signal: AbortSignal }) => EventTarget) | undefined;
-
-/** Makes Android's Back button close only the overlay. Any history navigation closes it too. */
-function useBack(onClose: () => void): void {
-  const close = useEffectEvent(onClose);
+/** Closes the top overlay on Back and on Escape. */
+function useStep(onClose: () => void): void {
+  // An overlay that stays open when asked to close, such as a busy dialog, needs a new step.
+  const [requests, setRequests] = useState(0);
+  const requestClose = useEffectEvent(() => {
+    setRequests(requests + 1);
+    onClose();
+  });
   useEffect(() => {
-    const quit = new AbortController();
-    const { signal } = quit;
-    addEventListener("popstate", () => close(), { signal });
-    // Touch devices only: with a keyboard it would also catch Escape, which is handled elsewhere.
-    if (typeof CloseWatcher !== "undefined" && matchMedia("(pointer: coarse)").matches) {
-      new CloseWatcher({ signal }).addEventListener("close", () => close());
-    }
-    return () => quit.abort();
-  }, []);
+    const navigation = pageNavigation();
+    const close = (): void => requestClose();
+    const remove = navigation.addOverlay(close);
+    // React Aria handles Escape only while the focus is in the overlay. It may not be there yet, or
+    // its element may have been removed.
+    const press = ({ key, defaultPrevented }: KeyboardEvent): void => {
+      if (key !== "Escape" || defaultPrevented || isInOverlay(document.activeElement)) return;
+      if (navigation.isTopOverlay(close)) close();
+    };
+    document.addEventListener("keydown", press);
+    return () => {
+      document.removeEventListener("keydown", press);
+      remove();
+    };
+  }, [requests]);
 }

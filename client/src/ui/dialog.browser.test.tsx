@@ -1,8 +1,8 @@
 /** Ways to close a dialog other than its button, and the stability of its position. */
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import { createRoot, type Root } from "react-dom/client";
 import { afterEach, expect, it, vi } from "vitest";
-import { page } from "vitest/browser";
+import { page, userEvent } from "vitest/browser";
 import { BareButton } from "./bare-button.tsx";
 import { Dialog } from "./dialog.tsx";
 import { Switch } from "./field.tsx";
@@ -12,10 +12,12 @@ import "./base.css";
 let root: Root;
 afterEach(() => {
   root.unmount();
-  vi.restoreAllMocks();
-  vi.unstubAllGlobals();
   document.body.replaceChildren();
 });
+
+/** The number of overlays that the current history entry stands for. */
+const overlaySteps = (): number =>
+  (history.state as { steps: string[] }).steps.filter((step) => step === "").length;
 
 async function opened(content: ReactNode = "Plums") {
   const onClose = vi.fn<() => void>();
@@ -49,27 +51,47 @@ it("a menu closes when a notification navigates to another page", async () => {
   await expect.element(page.getByRole("menu")).not.toBeInTheDocument();
 });
 
-it("a phone's Back button closes an open dialog first", async () => {
-  const real = matchMedia.bind(globalThis);
-  vi.spyOn(globalThis, "matchMedia").mockImplementation((query) =>
-    real(query === "(pointer: coarse)" ? "all" : query),
+function Stacked(): ReactNode {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <BareButton onPress={() => setOpen(true)}>Open</BareButton>
+      {isOpen && (
+        <Dialog title="Photo" onClose={() => setOpen(false)}>
+          Pears
+        </Dialog>
+      )}
+    </>
   );
-  const watchers: { requestClose(): void }[] = [];
-  const Real = Reflect.get(globalThis, "CloseWatcher") as new (
-    options: unknown,
-  ) => (typeof watchers)[number];
-  vi.stubGlobal(
-    "CloseWatcher",
-    class extends Real {
-      constructor(options: unknown) {
-        super(options);
-        watchers.push(this);
-      }
-    },
-  );
+}
+
+it.each([
+  ["Back", async () => history.back()],
+  [
+    "Escape outside both",
+    async () => void document.dispatchEvent(new KeyboardEvent("keydown", { key: "Escape" })),
+  ],
+  ["Escape", () => userEvent.keyboard("{Escape}")],
+])("%s closes only the upper of two dialogs", async (way, close) => {
+  const onClose = await opened(<Stacked />);
+  const upper = page.getByRole("dialog", { name: "Photo" });
+  await page.getByRole("button", { name: "Open" }).click();
+  await expect.element(upper).toBeVisible();
+  await expect.poll(overlaySteps).toBe(2);
+  if (way === "Escape outside both") (document.activeElement as HTMLElement).blur();
+  await close();
+  await expect.element(upper).not.toBeInTheDocument();
+  await expect.poll(overlaySteps).toBe(1);
+  expect(onClose).not.toHaveBeenCalled();
+});
+
+it("a dialog that refuses to close is asked again by the next Back", async () => {
   const onClose = await opened();
-  watchers.at(-1)?.requestClose();
-  expect(onClose).toHaveBeenCalledOnce();
+  for (const times of [1, 2]) {
+    await expect.poll(overlaySteps).toBe(1);
+    history.back();
+    await expect.poll(() => onClose).toHaveBeenCalledTimes(times);
+  }
 });
 
 it("a switch's hidden input stays beside the switch when a dialog scrolls on a phone", async () => {

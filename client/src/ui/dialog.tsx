@@ -1,23 +1,11 @@
 /** Centred dialogs and side sheets. The first paint does not need this module. */
-import { useEffect, type ReactNode } from "react";
+import type { ReactNode } from "react";
 import { Dialog as AriaDialog, Heading, Modal, ModalOverlay } from "react-aria-components";
 import { X } from "lucide-react";
 import { t } from "../language/t.ts";
 import { IconButton } from "./button.tsx";
 import { Covers } from "./covers.tsx";
-import { isInOverlay } from "./keys.ts";
 import "./dialog.css";
-
-/** Closes the dialog on Escape even if the focus is not in it yet, or its element was removed. */
-function useEscape(onClose: () => void): void {
-  useEffect(() => {
-    const press = ({ key, defaultPrevented }: KeyboardEvent) => {
-      if (key === "Escape" && !defaultPrevented && !isInOverlay(document.activeElement)) onClose();
-    };
-    document.addEventListener("keydown", press);
-    return () => document.removeEventListener("keydown", press);
-  }, [onClose]);
-}
 
 export interface DialogProps {
   readonly title: string;
@@ -37,7 +25,6 @@ export function Dialog({
   size = "small",
   hidesTitle = false,
 }: DialogProps) {
-  useEscape(onClose);
   return (
     <ModalOverlay
       className={`scrim scrim-${place}`}

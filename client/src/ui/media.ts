@@ -18,6 +18,7 @@ function useMedia(query: string): boolean {
   );
 }
 
+export const isPhone = (): boolean => matchMedia(phone).matches;
 export const usePhone = (): boolean => useMedia(phone);
 export const useNarrow = (): boolean => useMedia(narrow);
 

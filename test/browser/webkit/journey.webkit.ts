@@ -63,6 +63,16 @@ test("a WebKit member and a Chromium member share a space", async ({ browser, we
     await expect.soft(ana.editor.locator("img[src]").last()).toHaveJSProperty("naturalWidth", 200);
   });
 
+  await test.step("Back from a photo closes only the photo", async () => {
+    await wen.click(/^Image: bed/);
+    await wen.find(/^Close/, "[role=dialog] button");
+    await wen.backInPage();
+    await expect
+      .poll(() => wen.evaluate(() => document.querySelectorAll("[role=dialog]").length))
+      .toBe(0);
+    await wen.sees("Beans in May", ".ProseMirror");
+  });
+
   await test.step("files are shared in chat", async () => {
     await Promise.all([ana.openChannel(), wen.openChannel()]);
     const text = "Water the beans.\n".repeat(20_000);

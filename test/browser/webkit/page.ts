@@ -40,6 +40,11 @@ export class WebKitPage {
     return this.#navigate("back");
   }
 
+  /** Presses the browser's Back where the previous entry belongs to the same document. */
+  backInPage(): Promise<void> {
+    return this.#browser.command("back", this.#id);
+  }
+
   reload(): Promise<void> {
     return this.#navigate("reload");
   }

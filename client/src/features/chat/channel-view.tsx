@@ -1,10 +1,11 @@
 /** A channel: its messages, who is typing, and the composer. */
 import { memo, useCallback, useEffect, useMemo, useState } from "react";
-import { ChevronLeft, Hash, Megaphone, Paperclip, Users } from "lucide-react";
+import { Hash, Megaphone, Paperclip, Users } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { ChannelRow, Message, OpenChannel } from "../../runtime/api/chat.ts";
 import { restoreChannel } from "../common/restore-channel.ts";
+import { BackArrow } from "../common/back-arrow.tsx";
 import { isArchivedOrLeft } from "../common/archived-or-left.ts";
 import { ConversationIcon } from "../channels/channel-item.tsx";
 import { ChannelMenu } from "../channels/channel-menu.tsx";
@@ -49,7 +50,7 @@ const DesertedLine = later(async () => (await import("./deserted-line.tsx")).Des
 
 export function ChannelView({ id }: { readonly id: DocumentId }) {
   const space = useSpace();
-  const { go, show, side, setSide } = useAppNavigation();
+  const { show, side, setSide } = useAppNavigation();
   const phone = usePhone();
   const mayChange = useMayPost(id);
   const channels = useObservable(space.channels);
@@ -123,20 +124,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
   return (
     <>
       <header className="bar">
-        {phone && (
-          <BareButton
-            className="icon-button bar-back"
-            aria-label={t("Back to chats")}
-            onPress={() =>
-              go(
-                { kind: "space", space: space.within ?? space.tag, list: "channels" },
-                { replace: true },
-              )
-            }
-          >
-            <ChevronLeft aria-hidden />
-          </BareButton>
-        )}
+        {phone && <BackArrow list="channels" label={t("Back to chats")} />}
         {row?.isAnnouncementOnly === true ? (
           <Megaphone className="bar-icon" aria-label={t("Announcement-only")} />
         ) : conversation === undefined ? (

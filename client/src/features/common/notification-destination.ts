@@ -3,12 +3,13 @@
  * until the user unlocks.
  */
 import type { FromWorker, ToWorker } from "../../platform/messages.ts";
+import { pageNavigation } from "../../ui/page-navigation.ts";
 
 export function followNotifications(): void {
   if (!("serviceWorker" in navigator)) return;
   navigator.serviceWorker.addEventListener("message", ({ data }: MessageEvent<FromWorker>) => {
     if (data.kind !== "go to") return;
-    location.hash = data.fragment;
+    pageNavigation().open(data.fragment.slice(1) || "/");
     send({ kind: "arrived", fragment: data.fragment });
   });
   document.addEventListener("visibilitychange", collectDestination);

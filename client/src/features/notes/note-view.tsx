@@ -2,7 +2,6 @@
 import { useCallback, useEffect, useId, useMemo, useRef, useState } from "react";
 import {
   BookOpen,
-  ChevronLeft,
   Download,
   FolderInput,
   Globe,
@@ -20,6 +19,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
 import type { NoteLevel, NoteRow, OpenNote, PublishedNote } from "../../runtime/api/notes.ts";
 import { troubleWords } from "../../runtime/api/problem-text.ts";
+import { BackArrow } from "../common/back-arrow.tsx";
 import { heldSteady } from "../common/held-steady.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -214,15 +214,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
   ];
   return (
     <header className="bar">
-      {phone && !isGuest && (
-        <BareButton
-          className="icon-button bar-back"
-          aria-label={t("Back to notes")}
-          onPress={() => go({ kind: "space", space: space.within ?? space.tag, list: "notes" })}
-        >
-          <ChevronLeft aria-hidden />
-        </BareButton>
-      )}
+      {phone && !isGuest && <BackArrow list="notes" label={t("Back to notes")} />}
       <h1 className="visually-hidden">{name}</h1>
       {note !== undefined && <SyncStatusLine note={note} mayWrite={mayWrite} />}
       <span className="bar-space" />

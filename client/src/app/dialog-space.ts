@@ -1,0 +1,36 @@
+/** Decides which space a dialog acts on. */
+import type { Overlay } from "../features/common/app-context.ts";
+import { documentOf, type Place } from "../model/places/place.ts";
+import type { App } from "../runtime/api/app.ts";
+import { audienceWith } from "../runtime/api/audiences.ts";
+import type { Space } from "../runtime/api/space.ts";
+
+/** The screen behind a dialog. */
+export interface Backdrop {
+  readonly place: Place;
+  readonly space: Space | undefined;
+  /** The space that holds the open document: `space` itself, or one of its conversations. */
+  readonly open: Space | undefined;
+}
+
+export function dialogSpace(
+  app: App,
+  overlay: Overlay,
+  { place, space, open }: Backdrop,
+): Space | undefined {
+  if (hasOwnSpace(overlay)) return app.space(overlay.space);
+  if ("audience" in overlay && overlay.audience) return app.space(overlay.audience);
+  if (!("note" in overlay) || space === undefined) return space;
+  return overlay.note === documentOf(place)
+    ? open
+    : (audienceWith(space, overlay.note)?.space ?? space);
+}
+
+/** Whether the dialog names its own space, such as a conversation in the displayed space. */
+const hasOwnSpace = (overlay: Overlay) =>
+  overlay.kind === "day" ||
+  overlay.kind === "pictures" ||
+  overlay.kind === "channel" ||
+  overlay.kind === "stays" ||
+  overlay.kind === "primary owner" ||
+  overlay.kind === "remove member";
