@@ -93,7 +93,7 @@ test("on a phone, a swipe replies, a long press edits in a thread, and a voice m
     });
     await expect(page.getByRole("toolbar")).toHaveCount(0);
     await check(page, "channel");
-    await button("Back to chats").tap();
+    await page.getByRole("link", { name: "Chats" }).tap();
     await expect(page.getByRole("log")).toBeHidden();
     await expect(audio).toHaveJSProperty("paused", false);
     await check(page, "chats");
