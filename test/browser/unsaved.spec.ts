@@ -1,6 +1,6 @@
 import { expect, type Page } from "@playwright/test";
 import type { DeviceTab } from "./harness/device.ts";
-import { arrive } from "./harness/people.ts";
+import { arrive, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
 /** A transaction on every store delays the app's writes without failing them. */
@@ -48,6 +48,29 @@ test("closing a tab asks for confirmation while a slow disk has not stored the t
   });
   await page.reload();
   for (const text of texts) await expect(tab.message(text)).toHaveCount(1);
+});
+
+test("a watcher sees each key and the caret, and the keys that a reload interrupts", async ({
+  browser,
+  relay,
+}) => {
+  const { ana, ben } = await pairUp(browser, relay, { waitsForIdle: false });
+  const { page } = ana.tab;
+  await ana.tab.newNote("Beds");
+  await ben.tab.openNote("Beds");
+  let typed = "";
+  for (const key of "Sow") {
+    await page.keyboard.type(key);
+    typed += key;
+    // The caret's element has word joiners around the name.
+    await expect(ben.tab.editor).toHaveText(`${typed}\u2060Ana\u2060`);
+  }
+
+  await stallDisk(page);
+  await page.keyboard.type(" the peas");
+  page.on("dialog", (dialog) => void dialog.accept());
+  await page.reload();
+  for (const { tab } of [ana, ben]) await expect(tab.editor).toContainText("Sow the peas");
 });
 
 const passphrase = "quince ladder orbit velvet";

@@ -183,6 +183,16 @@ export class NoteSession<Peer extends WritingPeer> {
   }
 
   /**
+   * The operations that are not known to be on disk. They are persisted exactly as returned, so a
+   * copy of them may be appended too.
+   */
+  unsaved(): readonly NoteOperation<Peer>[] {
+    if (this.#state === "persisting") this.#enqueueEdits();
+    else this.flush();
+    return this.#queue;
+  }
+
+  /**
    * Serializes the note for local storage. Store it with the version vector of the entries received
    * so far. Returns undefined while there are unsaved edits.
    */

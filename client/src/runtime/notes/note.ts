@@ -23,6 +23,7 @@ import { t } from "../../language/t.ts";
 import type { Trouble } from "../api/app.ts";
 import type { NoteLevel, OpenNote } from "../api/notes.ts";
 import { Cursors } from "./cursors.ts";
+import { backUpOnLeaving, interruptedWarning } from "./note-backup.ts";
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import { noteEntries } from "../core/note-entries.ts";
 import { NoteFiles } from "../files/note-files.ts";
@@ -54,6 +55,8 @@ export interface LiveNoteOptions {
   readonly onWanted: () => void;
   /** Called with a y-protocols awareness update when the local cursor moves. */
   readonly onCursor: (update: Uint8Array) => void;
+  /** Reports each device that appears and lacks the cursor. Returns a function that stops it. */
+  readonly watchReaders?: (onNewReader: () => void) => () => void;
 }
 
 export class LiveNote {
@@ -87,7 +90,8 @@ export class LiveNote {
   readonly #markRead: Timer;
   #persisting: Promise<void> = Promise.resolve();
   #closing: Promise<void> | undefined;
-  #cancelWarning: (() => void) | undefined;
+  /** Set while there are unsaved edits. Each function removes one safeguard for them. */
+  #safeguards: readonly (() => void)[] | undefined;
   #ended = false;
   #hasRefusedEdit = false;
 
@@ -176,6 +180,7 @@ export class LiveNote {
       platform.page.onHide(() => this.#session.flush()),
       platform.page.active.subscribe(() => this.#scheduleMarkRead()),
     );
+    if (options.watchReaders) this.#unsubscribers.push(options.watchReaders(() => this.tellCursor()));
     const onUpdate = (_: Y.Doc, transactions: readonly Y.Transaction[]) => {
       if (transactions.some(({ local, changed }) => local && changed.size > 0)) {
         core.device.typing.typed(this.#cursors.isWatched && this.#pace.writers <= liveWritersMax);
@@ -344,23 +349,22 @@ export class LiveNote {
   }
 
   #setSaving(isSaving: boolean): void {
-    const { troubles } = this.#options.core.device;
+    const { core, document } = this.#options;
     const text = (): string => this.#plainText();
-    if (isSaving && this.#options.core.mayWrite && !this.#hasRefusedEdit) {
-      troubles.startSaving(this, text);
-      this.#cancelWarning ??= warnIfInterrupted(
-        this.#options.core,
-        () => t("You left Skein while a note was being saved. Check your last changes."),
-        text,
-      );
+    if (isSaving && core.mayWrite && !this.#hasRefusedEdit) {
+      core.device.troubles.startSaving(this, text);
+      this.#safeguards ??= [
+        backUpOnLeaving(core, { document, edits: () => this.#session.unsaved(), text }),
+        warnIfInterrupted(core, interruptedWarning, text),
+      ];
     } else this.#finishSaving();
     this.#saving.set(isSaving);
   }
 
   #finishSaving(): void {
     this.#options.core.device.troubles.finishSaving(this);
-    this.#cancelWarning?.();
-    this.#cancelWarning = undefined;
+    for (const remove of this.#safeguards ?? []) remove();
+    this.#safeguards = undefined;
   }
 
   /**

@@ -6,12 +6,11 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { CarriedNote } from "../bridge/carrier.ts";
 import type { OpenNote } from "../api/notes.ts";
-import { cursorReaders } from "./cursor-readers.ts";
+import { namesBeside } from "../core/beside-database.ts";
 import type { LeaderLink } from "../app-core/leader-link.ts";
 import type { LiveNote } from "./note.ts";
 import type { NotePeers } from "../core/note-peers.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import type { PresenceFact } from "../core/status.ts";
 import { Cell } from "../../platform/observable.ts";
 
 export interface OpenNotesOptions {
@@ -46,8 +45,7 @@ export class OpenNotes {
 
   readonly #seenBefore = new Map<DocumentId, VersionVector | undefined>();
   readonly #undo: readonly (() => void)[];
-  /** For each open note, the devices that have been sent the local cursor. */
-  readonly #readers = new Map<DocumentId, ReadonlySet<ReplicaId>>();
+  #committingBackups = Promise.resolve();
 
   constructor(options: OpenNotesOptions) {
     this.#options = options;
@@ -56,13 +54,18 @@ export class OpenNotes {
       link.onAwareness.on(({ space, document, from, nonce, update }) => {
         if (space !== core.tag) return;
         const shared = this.#open.get(document);
-        if (shared !== undefined) whenOpen(shared, (live) => live.hearCursor(update, from, nonce));
+        // A failure is reported to the caller that opened the note.
+        shared?.opening.then(
+          (live) => live.hearCursor(update, from, nonce),
+          () => {},
+        );
       }),
-      link.status.subscribe(() => this.#resendCursors()),
+      core.device.platform.page.active.subscribe(() => this.#commitBackups()),
       core.onAnew.on(() => {
         if (core.mayOnlyRead) this.rewinds.set(this.rewinds.get() + 1);
       }),
     ];
+    this.#commitBackups();
   }
 
   /** Opens a note for the user to view. */
@@ -140,11 +143,11 @@ export class OpenNotes {
   }
 
   async #begin(document: DocumentId): Promise<LiveNote> {
-    const { core, peers, onSeen, onWanted } = this.#options;
+    const { core, link, peers, onSeen, onWanted } = this.#options;
     // A failed write is reported to the caller that closed the note.
     await this.#closing.get(document)?.catch(() => {});
     // Yjs and the encoders for ephemeral messages are loaded with the first note.
-    const [{ LiveNote: Note }, { tellCursor }] = await Promise.all([
+    const [{ LiveNote: Note }, { cursorLink }] = await Promise.all([
       import("./note.ts"),
       import("./tell-cursor.ts"),
     ]);
@@ -155,44 +158,28 @@ export class OpenNotes {
       renamedAt: this.#renamedAt,
       onSeen: (vector) => onSeen(document, vector),
       onWanted: () => onWanted(document),
-      onCursor: (update) => tellCursor(this.#options, this.#presence, document, update),
+      ...cursorLink(core, link, document),
     });
   }
 
-  /** Sends the cursor again when a device appears that has not seen it. */
-  #resendCursors(): void {
-    for (const [document, shared] of this.#open) {
-      const readers = cursorReaders(document, this.#presence);
-      const known = this.#readers.get(document);
-      this.#readers.set(document, readers);
-      const isNew = [...readers].some((replica) => known?.has(replica) !== true);
-      if (isNew) whenOpen(shared, (live) => live.tellCursor());
-    }
-  }
-
-  get #presence(): readonly PresenceFact[] {
-    const { core, link } = this.#options;
-    return link.status.get().spaces.get(core.tag)?.presence ?? [];
+  /** Saves the edits that a closed page has left (note-backup.ts). */
+  #commitBackups(): void {
+    const { core } = this.#options;
+    if (namesBeside(core, "note/").length === 0) return;
+    this.#committingBackups = this.#committingBackups
+      .then(async () => (await import("./note-backup.ts")).commitNoteBackups(core))
+      .catch(core.device.onBug);
   }
 
   async #leave(note: DocumentId, shared: SharedSession, live: LiveNote): Promise<void> {
     shared.users--;
     if (shared.users > 0) return live.flush();
-    if (this.#open.get(note) === shared) {
-      this.#open.delete(note);
-      this.#readers.delete(note);
-    }
+    if (this.#open.get(note) === shared) this.#open.delete(note);
     const closing = live.close();
     this.#closing.set(note, closing);
     await closing;
     if (this.#closing.get(note) === closing) this.#closing.delete(note);
   }
-}
-
-function whenOpen({ opening }: SharedSession, task: (live: LiveNote) => void): void {
-  opening.then(task, () => {
-    // The failure is reported to the caller that opened the note.
-  });
 }
 
 /** Creates a handle that its caller closes independently of other handles. */

@@ -1,14 +1,36 @@
 /** Sends the user's cursor in a note to other tabs and devices. */
 import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { cursorAddresses, cursorReaders } from "./cursor-readers.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
 import type { LeaderLink } from "../app-core/leader-link.ts";
+import type { LiveNoteOptions } from "./note.ts";
 import type { PresenceFact } from "../core/status.ts";
 import { sharesLocation } from "../peers/location-privacy.ts";
 
 /** A generous limit: a name and two positions take a few hundred bytes. */
 const cursorBytesMax = 8_192;
+
+export function cursorLink(
+  core: SpaceCore,
+  link: LeaderLink,
+  document: DocumentId,
+): Pick<LiveNoteOptions, "onCursor" | "watchReaders"> {
+  const presence = (): readonly PresenceFact[] =>
+    link.status.get().spaces.get(core.tag)?.presence ?? [];
+  return {
+    onCursor: (update) => tellCursor({ core, link }, presence(), document, update),
+    watchReaders(onNewReader) {
+      let known: ReadonlySet<ReplicaId> = new Set();
+      return link.status.subscribe(() => {
+        const readers = cursorReaders(document, presence());
+        const isNew = [...readers].some((replica) => !known.has(replica));
+        known = readers;
+        if (isNew) onNewReader();
+      });
+    },
+  };
+}
 
 /** @param update a y-protocols awareness update. */
 export function tellCursor(
