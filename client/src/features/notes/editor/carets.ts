@@ -108,6 +108,17 @@ function othersIn(state: EditorState, awareness: Awareness, before: RecentCursor
   return DecorationSet.create(state.doc, drawn);
 }
 
+/**
+ * Attaches a caret to the text after it. It then moves with its owner's typing on every device,
+ * without a signed message for each key.
+ */
+function beforeNextCharacter(position: Y.RelativePosition, doc: Y.Doc | null): Y.RelativePosition {
+  const place = doc && Y.createAbsolutePositionFromRelativePosition(position, doc);
+  return place?.type instanceof Y.XmlText
+    ? Y.createRelativePositionFromTypeIndex(place.type, place.index)
+    : position;
+}
+
 /** Publishes the local caret, and redraws remote carets when they change. */
 function syncCarets(view: EditorView, awareness: Awareness) {
   let cursors: { readonly anchor: Y.RelativePosition; readonly head: Y.RelativePosition } | null =
@@ -129,12 +140,13 @@ function syncCarets(view: EditorView, awareness: Awareness) {
       return position as Y.RelativePosition;
     };
     const atHead = place(head);
-    const now = { anchor: anchor === head ? atHead : place(anchor), head: atHead };
+    const caretAt = anchor === head ? beforeNextCharacter(atHead, type.doc) : undefined;
+    const now = { anchor: caretAt ?? place(anchor), head: caretAt ?? atHead };
     const isSame =
       cursors !== null &&
       Y.compareRelativePositions(cursors.anchor, now.anchor) &&
       Y.compareRelativePositions(cursors.head, now.head);
-    // Remote edits shift the absolute position without changing the relative one.
+    // Edits shift the absolute position without changing the relative one.
     if (isSame) return;
     cursors = now;
     awareness.setLocalStateField("cursor", now);

@@ -841,6 +841,23 @@ describe("remote edits", () => {
   });
 });
 
+it("a published caret follows typing without being sent again", async () => {
+  const at = bench((content) => content.push([paragraph("leeks")]));
+  await userEvent.click(prose(at).querySelector("p")!);
+  const told = () => at.awareness.getLocalState()?.["cursor"] as { head: Y.RelativePosition };
+  const offset = () => Y.createAbsolutePositionFromRelativePosition(told().head, at.doc)?.index;
+  for (const [position, typedTo] of [
+    [6, 8],
+    [3, 5],
+  ] as const) {
+    at.editor()!.editor.commands.setTextSelection(position);
+    const before = told();
+    await userEvent.keyboard("abc");
+    expect(offset()).toBe(typedTo);
+    expect(told()).toBe(before);
+  }
+});
+
 describe("pasted content", () => {
   function paste(at: Bench, data: Record<string, string>): void {
     const clipboardData = new DataTransfer();
