@@ -1,6 +1,6 @@
 /** Edits are committed key by key while somebody watches, and in batches otherwise. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { hideLocationKey } from "@skein/client/model/settings/blocking.ts";
 import type { EngineCore } from "@skein/client/runtime/core/engine-core.ts";
@@ -78,6 +78,14 @@ describe("a note", () => {
       lengths.push([text.length, shown.length]);
     }
     expect(lengths).toEqual([2, 4, 6, 8, 10].map((length) => [length, length]));
+  });
+
+  it("shows keys in the leader tab without reading them back", async () => {
+    const { ben, benOpens, typed } = await anaWrites();
+    const { shown } = await benOpens();
+    const read = vi.spyOn(ben.space.core.device.models, "updatesAfter");
+    await typed();
+    expect([shown.length, read.mock.calls.length]).toEqual([keys, 0]);
   });
 
   it("shows an edit before its rows are written, and a reply to it depends on it", async () => {

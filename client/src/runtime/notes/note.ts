@@ -1,8 +1,8 @@
 /**
  * A note that is open in this tab. It connects the editor's Y.Doc to the device's database through
  * an editing session (shared/note/note-session.ts). Local edits are appended to the log. Edits from
- * other devices and tabs are pulled from the database after each applied entry, so none is missed
- * when the leader changes. Loaded on demand, because it needs Yjs.
+ * other devices and tabs are pulled from the database unless this tab has just applied them, so none
+ * is missed when the leader changes. Loaded on demand, because it needs Yjs.
  */
 import type * as Y from "yjs";
 import type { Awareness } from "y-protocols/awareness";
@@ -42,6 +42,8 @@ const appliedMsMax = 1_500;
 const seenAfterMs = 1_000;
 /** With more writers, showing each of their edits at once would delay the user's own keys. */
 const liveWritersMax = 3;
+/** A pull rereads all batches that were shown without one, so their number is limited. */
+const unpulledMax = 50;
 
 export interface LiveNoteOptions {
   readonly core: SpaceCore;
@@ -80,6 +82,9 @@ export class LiveNote {
   readonly #vector: Map<ReplicaId, number>;
   readonly #ownSeq: Cell<number>;
   readonly #saving = new Cell(false);
+  /** The updates that were shown early, by the batch of entries that is being applied. */
+  readonly #shown = new WeakMap<readonly ReadyEntry[], readonly TailUpdate[]>();
+  #unpulled = 0;
   #upTo: number;
   /** The number of views that show the note to the user. */
   #viewers = 0;
@@ -164,9 +169,7 @@ export class LiveNote {
     this.level = this.#levels();
     this.#unsubscribers.push(
       core.onApplying.on((entries) => this.#showEarly(entries)),
-      core.onApplied.on((entries) => {
-        if (entries.some((entry) => entry.document === document)) this.#pull();
-      }),
+      core.onApplied.on((entries) => this.#onApplied(entries)),
       core.onMissed.on(() => this.#pull()),
       // If this device reloaded the space from a snapshot while the note was open, the note's parts
       // arrive later.
@@ -180,7 +183,8 @@ export class LiveNote {
       platform.page.onHide(() => this.#session.flush()),
       platform.page.active.subscribe(() => this.#scheduleMarkRead()),
     );
-    if (options.watchReaders) this.#unsubscribers.push(options.watchReaders(() => this.tellCursor()));
+    if (options.watchReaders)
+      this.#unsubscribers.push(options.watchReaders(() => this.tellCursor()));
     const onUpdate = (_: Y.Doc, transactions: readonly Y.Transaction[]) => {
       if (transactions.some(({ local, changed }) => local && changed.size > 0)) {
         core.device.typing.typed(this.#cursors.isWatched && this.#pace.writers <= liveWritersMax);
@@ -385,15 +389,21 @@ export class LiveNote {
     this.#setSaving(!this.#session.saved);
   }
 
-  /** Shows others' edits without waiting for their rows. The next pull then finds them known. */
+  /** Shows edits without waiting for their rows. Only the leader tab gets these entries. */
   #showEarly(entries: readonly ReadyEntry[]): void {
-    const { core, document } = this.#options;
-    const edits = entries.filter((each) => each.document === document && each.replica !== core.log);
+    const edits = entries.filter(({ document }) => document === this.id);
     if (edits.length === 0) return;
     // Updates must be applied in order, and an earlier one may be in the running pull.
     if (this.#pulling || this.#isHeld) return this.#pull();
     const updates = placedIn(edits, new Map()).flatMap((each) => updateFrom(each) ?? []);
     this.#receive(updates);
+    this.#shown.set(entries, updates);
+  }
+
+  #onApplied(entries: readonly ReadyEntry[]): void {
+    const shown = this.#shown.get(entries);
+    if (shown !== undefined && this.#unpulled++ < unpulledMax) this.#recordApplied(shown);
+    else if (entries.some(({ document }) => document === this.id)) this.#pull();
   }
 
   /** Applies the updates stored since the last pull. Only one read runs at a time. */
@@ -405,6 +415,7 @@ export class LiveNote {
     }
     this.#pulling = true;
     this.#pullAgain = false;
+    this.#unpulled = 0;
     this.#read()
       .catch((error: unknown) => {
         const { device } = this.#options.core;
@@ -440,6 +451,10 @@ export class LiveNote {
     this.#upTo = Math.max(this.#upTo, upTo);
     if (updates.length === 0) return;
     this.#receive(updates);
+    this.#recordApplied(updates);
+  }
+
+  #recordApplied(updates: readonly TailUpdate[]): void {
     this.#advanceVector(updates);
     for (const { id } of updates) this.#pace.heard(id.replica);
     this.#ownSeq.set(this.#vector.get(this.#options.core.replica) ?? 0);
