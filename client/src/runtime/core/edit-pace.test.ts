@@ -44,7 +44,8 @@ it("slows down while commits are slow, and recovers", async () => {
       await pace.measure(Promise.resolve().then(() => (state.nowMs += durationMs)));
     return Math.round(pace.intervalMs(true, 400));
   };
-  expect(await commit(100, 30)).toBe(200);
-  expect(await commit(60_000, 1)).toBe(400);
+  expect(await commit(40, 30)).toBe(40);
+  expect(await commit(100, 30)).toBe(160);
+  expect(await commit(60_000, 1)).toBe(360);
   expect(await commit(10, 12)).toBe(40);
 });

@@ -40,8 +40,8 @@ export class EditPace {
     // Without a relay, entries may stay unsent although tabs and peers receive them at once.
     const unsent = core.catchUp.isOnline ? core.head.get() - core.sent.get().sentTo : 0;
     const forWriters = this.writers * perWriterMs;
-    // A busy device spends at most half of its time on commits.
-    const forDevice = 2 * this.#commitMs;
+    // Short commits mostly wait for frames. Longer ones mean a busy device, which needs a rest.
+    const forDevice = 2 * this.#commitMs - intervalMsMin;
     const forLink = unsent * perUnsentEntryMs;
     return Math.min(aloneMs, Math.max(intervalMsMin, forWriters, forDevice, forLink));
   }
