@@ -32,7 +32,10 @@ export function cursorLink(
   };
 }
 
-/** @param update a y-protocols awareness update. */
+/**
+ * @public
+ * @param update a y-protocols awareness update.
+ */
 export function tellCursor(
   { core, link }: { readonly core: SpaceCore; readonly link: LeaderLink },
   presence: readonly PresenceFact[],
