@@ -162,6 +162,20 @@ it("typed text and the caret move to the new line when another user concurrently
 });
 
 it.each([
+  [10, " sleep!"],
+  [7, " sl!eep"],
+])("a resting caret at %i follows its text when another user splits the line", async (at, line) => {
+  const [ana, ben] = await begin();
+  caretIn(ben.editor.editor, "bees", at);
+  caretIn(ana.editor.editor, "bees", 4);
+  press(ana.editor.editor.view, "Enter");
+  await share();
+  type(ben.editor.editor.view, "!");
+  await share();
+  expect(linesOf(ana.editor)).toEqual(["first line", "bees", line, "last line"]);
+});
+
+it.each([
   [4, 5],
   [5, 4],
   [7, 2],

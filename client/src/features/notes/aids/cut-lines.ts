@@ -35,7 +35,7 @@ import {
   piecesIn,
   charIdSetOf,
 } from "./cuts.ts";
-import { keepCaret } from "./kept-caret.ts";
+import { followMovedCaret, keepCaret } from "./kept-caret.ts";
 import { moveStrandedText, hasStrandedText } from "./stranded-text.ts";
 import { findDuplicates } from "./duplicates.ts";
 import { inPlaceOf, UndoneChars, addCopiesToUndoStep } from "./undo-copies.ts";
@@ -195,6 +195,7 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     if (texts.size === 0 && pieces.length === 0) return;
     const gone = transaction.deleteSet;
     // Wait until the editor shows the change.
+    if (pieces.length > 0) queueMicrotask(followMovedCaret(editor, doc, copies));
     queueMicrotask(() => repair(pieces, texts, { gone, isFirst: isFirstHere() }));
   };
 

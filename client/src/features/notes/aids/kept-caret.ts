@@ -6,12 +6,14 @@ import {
   ySyncPluginKey,
 } from "@tiptap/y-tiptap";
 import * as Y from "yjs";
-import { isIn, type CopiedRange } from "./cuts.ts";
+import { type Copies, isIn, isThere, type CopiedRange, textWith } from "./cuts.ts";
 import { indexAfter, charIdAtIndex } from "./stranded-text.ts";
 
 interface Binding {
   readonly type: Y.XmlFragment;
   readonly mapping: never;
+  /** Its `item` is the character before the caret. */
+  readonly beforeTransactionSelection: { readonly head: Y.RelativePosition } | null;
 }
 
 const bindingOf = (editor: Editor): Binding =>
@@ -29,6 +31,22 @@ export function keepCaret(editor: Editor, doc: Y.Doc): (moved: readonly CopiedRa
     const copy = { client, clock: clock + before.clock - piece.clock };
     const into: unknown = Y.getItem(doc.store, Y.createID(copy.client, copy.clock)).parent;
     if (into instanceof Y.XmlText) putCaret(editor, doc, into, indexAfter(into, copy));
+  };
+}
+
+/**
+ * Call when a remote transaction ends. If it has moved the text at the caret to another line, the
+ * result puts the caret there.
+ */
+export function followMovedCaret(editor: Editor, doc: Y.Doc, copies: Copies): () => void {
+  const hasCaret = !editor.isDestroyed && editor.state.selection.empty;
+  const before = hasCaret ? bindingOf(editor).beforeTransactionSelection?.head.item : undefined;
+  return () => {
+    if (!before || editor.isDestroyed || isThere(doc, before)) return;
+    copies.begin();
+    const copy = copies.of(before).find((each) => textWith(doc, each));
+    const into = copy && textWith(doc, copy);
+    if (copy && into) putCaret(editor, doc, into, indexAfter(into, copy));
   };
 }
 
