@@ -667,6 +667,9 @@ async function showThread(later: number): Promise<void> {
   open.close();
   await show(general, <ThreadPanel channel={general} message={name} />);
   await expect.element(inThread("Rpie ones"), eventually).toBeVisible();
+  // The field appears once the channel is open, and would take the focus from a message.
+  const reply = page.getByRole("textbox", { name: "Reply in thread" });
+  await expect.element(reply, eventually).toHaveFocus();
 }
 
 async function pressInThread(text: string, keys: string): Promise<void> {
