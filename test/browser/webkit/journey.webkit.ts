@@ -64,7 +64,7 @@ test("a WebKit member and a Chromium member share a space", async ({ browser, we
   });
 
   await test.step("Back from a photo closes only the photo", async () => {
-    await wen.click(/^Image: bed/);
+    await wen.clickForEntry(/^Image: bed/);
     await wen.find(/^Close/, "[role=dialog] button");
     await wen.backInPage();
     await expect

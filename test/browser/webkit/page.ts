@@ -100,6 +100,18 @@ export class WebKitPage {
     if (!isHit) await this.click(name, selector);
   }
 
+  /**
+   * Clicks, and waits for a new history entry without running a script. `evaluate` would end the
+   * click's user activation, and Back skips entries that were added without one.
+   */
+  async clickForEntry(name: RegExp): Promise<void> {
+    const point = await this.find(name);
+    const entries = (): Promise<number> => this.#browser.command<number>("entries", this.#id);
+    const before = await entries();
+    await this.#browser.input("mousemove", ...point, "click", "--delay", 0, 1);
+    await until(async () => expect(await entries()).toBe(before + 1));
+  }
+
   async fill(label: RegExp, text: string): Promise<void> {
     await this.click(label, "input, textarea");
     await this.press("ctrl+a");

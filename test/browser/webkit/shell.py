@@ -93,6 +93,7 @@ commands = {
     "show": show,
     "goto": lambda tab, address: tabs[tab].load_uri(address),
     "back": lambda tab: tabs[tab].go_back(),
+    "entries": lambda tab: tabs[tab].get_back_forward_list().get_length(),
     "reload": lambda tab: tabs[tab].reload(),
     "close": lambda tab: tabs[tab].destroy(),
     "pickers": lambda: len(pickers),
