@@ -33,6 +33,7 @@ import { typingText } from "./typing-text.ts";
 import {
   replyRequest,
   ConversingContext,
+  draftBesideThread,
   startReplyOrEdit,
   type WritingKind,
 } from "../common/writing.ts";
@@ -284,14 +285,16 @@ const Conversation = memo(function Conversation({
   const mayPost = useMayPost(channel.id);
   const [sent, setSent] = useState(0);
   const [asked, setAsked] = useState(0);
-  const edited = useShown(channel.draft, ({ edit }) => edit?.message);
+  const beside = useObservable(draftBesideThread);
+  const drafting = beside?.channel === channel ? beside.drafting : channel;
+  const edited = useShown(drafting.draft, ({ edit }) => edit?.message);
   const hasComposer = mayPost && (conversation?.isDeserted !== true || edited !== undefined);
   const write = useCallback(
     (kind: WritingKind, message: string) => {
-      startReplyOrEdit(channel, kind, message);
+      startReplyOrEdit(drafting, kind, message);
       setAsked((count) => count + 1);
     },
-    [channel],
+    [drafting],
   );
   useEffect(() => {
     const checkReplyRequest = () => {
@@ -359,6 +362,7 @@ const Conversation = memo(function Conversation({
               // An edit gets a fresh composer with its own text. The draft returns afterwards.
               key={edited}
               channel={channel}
+              beside={drafting}
               name={name}
               asked={asked}
               onSent={() => {

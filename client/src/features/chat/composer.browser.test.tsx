@@ -11,7 +11,7 @@ import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { StorageDialog } from "../files/storage-dialog.tsx";
 import { type LiveApp, openApp } from "../../runtime/compose/app.ts";
-import { encodeDraft } from "../../runtime/chat/draft-form.ts";
+import { decodeDraft, encodeDraft } from "../../runtime/chat/draft-form.ts";
 import { Cell } from "../../platform/observable.ts";
 import { browserPlatform } from "../../runtime/compose/platform.ts";
 import type { LiveSpace } from "../../runtime/compose/space.ts";
@@ -714,4 +714,43 @@ it("a thread can reply to one of its replies, and passes an unfinished edit to t
   await edited.fill("Plums and pears");
   await show(general);
   await expect.element(edited, eventually).toHaveValue("Plums and pears");
+});
+
+async function pressInChannel(text: string, key: string): Promise<void> {
+  const row = page.getByRole("log").getByRole("article").filter({ hasText: text });
+  (row.element() as HTMLElement).focus();
+  await userEvent.keyboard(`{ArrowLeft}${key}`);
+}
+
+it("an edit in a thread is stored while it is typed, and leaves the channel's composer alone", async () => {
+  await showThread(0);
+  await composer.fill("For the channel");
+  await pressInThread("Rpie ones", "e");
+  await edited.fill("Ripe ones");
+  await expect
+    .poll(async () => decodeDraft(await onDisk()), eventually)
+    .toMatchObject({ text: "For the channel", edit: { text: "Ripe ones" } });
+  await expect.element(composer).toHaveValue("For the channel");
+
+  await pressInChannel("Rpie ones", "r");
+  await expect.element(composer).toHaveFocus();
+  await expect.element(edited).toHaveValue("Ripe ones");
+  await edited.click();
+  await userEvent.keyboard("{Escape}");
+  await expect.poll(onDisk, eventually).not.toContain("Ripe ones");
+});
+
+it("a thread takes over the channel's edit of the same message, and offers back that of another", async () => {
+  await showThread(0);
+  await pressInChannel("Rpie ones", "e");
+  await edited.fill("Ripe ones");
+  await pressInThread("Rpie ones", "e");
+  await expect.element(composer, eventually).toBeVisible();
+  await expect.element(edited, eventually).toHaveValue("Ripe ones");
+
+  await pressInChannel("Rpie ones", "e");
+  await pressInThread("Plums", "e");
+  await expect.element(edited, eventually).toHaveValue("Plums");
+  await page.getByRole("button", { name: "Resume editing" }).click();
+  await expect.element(edited, eventually).toHaveValue("Ripe ones");
 });

@@ -77,10 +77,12 @@ export interface ComposerProps {
   readonly onSent: () => void;
   /** In the thread panel, the draft to use instead of the channel's. */
   readonly thread?: Drafting;
+  /** In the channel, the part of its draft that no thread shows. */
+  readonly beside?: Drafting;
 }
 
 /** The parent must remount this component (with a new `key`) for each edited message. */
-export function Composer({ channel, name, asked, onSent, thread }: ComposerProps) {
+export function Composer({ channel, name, asked, onSent, thread, beside }: ComposerProps) {
   const app = useApp();
   const space = useSpace();
   const { names, roster } = useContext(MentionContext);
@@ -89,7 +91,7 @@ export function Composer({ channel, name, asked, onSent, thread }: ComposerProps
   const listId = useId();
   const problemId = useId();
   const conversing = useContext(ConversingContext);
-  const drafting = thread ?? channel;
+  const drafting = thread ?? beside ?? channel;
   const draft = useObservable(drafting.draft);
   const about = useObservable(drafting.draftAbout);
   const { edit: edited, answers: parentMessage } = draft;

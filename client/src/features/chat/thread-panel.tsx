@@ -3,7 +3,7 @@ import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } fro
 import { Reply } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { t } from "../../language/t.ts";
-import type { Message, OpenChannel, OpenThread } from "../../runtime/api/chat.ts";
+import type { Message, OpenThread } from "../../runtime/api/chat.ts";
 import {
   type AppNavigation,
   AppNavigationContext,
@@ -21,6 +21,7 @@ import { messageJumpRequest } from "../common/message-jump.ts";
 import {
   type Conversing,
   ConversingContext,
+  draftBesideThread,
   replyRequest,
   startReplyOrEdit,
   type WritingKind,
@@ -30,7 +31,7 @@ import { openChannels } from "../common/open-channels.ts";
 import { RetentionHint } from "./channel-retention.tsx";
 import { Composer } from "./composer.tsx";
 import { distantChannel } from "./distant-channel.ts";
-import { type Drafting, threadDraft } from "./thread-draft.ts";
+import { SplitDraft } from "./thread-draft.ts";
 import { ThreadList } from "./thread-list.tsx";
 import "./thread-panel.css";
 
@@ -101,12 +102,20 @@ function Messages({ channel, thread, chosen }: MessagesProps): ReactNode {
   );
   const part = shown?.partOf?.(root) ?? shown;
   const distant = useMemo(() => distantChannel(space, channel, thread), [space, channel, thread]);
-  const drafting = useMemo(
-    () => (shown && mayPost ? threadDraft(shown, thread, root) : undefined),
+  const split = useMemo(
+    () => (shown && mayPost ? new SplitDraft(shown, thread, root) : undefined),
     [shown, mayPost, thread, root],
   );
+  const drafting = split?.inThread;
   const edited = useMaybeObservable(drafting?.draft)?.edit?.message;
-  useEffect(() => shown && drafting && (() => handOverEdit(drafting, shown)), [shown, drafting]);
+  useEffect(() => {
+    if (shown === undefined || split === undefined) return;
+    draftBesideThread.set({ channel: shown, drafting: split.inChannel });
+    return () => {
+      split.close();
+      draftBesideThread.set(undefined);
+    };
+  }, [shown, split]);
   const [asked, setAsked] = useState(0);
   const newestOwn = messages.findLast(({ isMine }) => isMine);
   const list = useRef<HTMLOListElement>(null);
@@ -189,11 +198,3 @@ function Messages({ channel, thread, chosen }: MessagesProps): ReactNode {
 }
 
 const notLoaded = t("Those messages could not be loaded. Try again.");
-
-/** An edit that is unfinished when the thread closes continues in the channel's composer. */
-function handOverEdit(drafting: Drafting, channel: OpenChannel): void {
-  const { edit } = drafting.draft.get();
-  if (edit?.text === undefined) return;
-  startReplyOrEdit(channel, "edit", edit.message);
-  channel.changeDraft({ edit });
-}

@@ -55,6 +55,16 @@ export const replyRequest = new Cell<
   { readonly channel: DocumentId; readonly name: string } | undefined
 >(undefined);
 
+/** While a thread is open, the part of the channel's draft that the channel's composer shows. */
+export const draftBesideThread: Cell<DraftBesideThread | undefined> = new Cell<
+  DraftBesideThread | undefined
+>(undefined);
+
+interface DraftBesideThread {
+  readonly channel: OpenChannel;
+  readonly drafting: Pick<OpenChannel, "draft" | "draftAbout" | "changeDraft">;
+}
+
 /** Marks the channel unread from this message on, for this user only. */
 export function markUnread(channel: MessageChannel, message: Message): void {
   forgetPlace(channel.id);
