@@ -10,7 +10,8 @@ type DeviceParts = Required<
 >;
 
 export function newDevice<Parts extends DeviceParts>(parts: Parts): Parts & EngineDevice {
-  return newDeviceWith(parts, new TypingScheduler(parts.platform.env.clock, parts.scheduler));
+  const { env, page } = parts.platform;
+  return newDeviceWith(parts, new TypingScheduler(env.clock, parts.scheduler, page));
 }
 
 export function newDeviceWith<Parts extends DeviceParts>(

@@ -63,3 +63,14 @@ it("runs low-priority work when typing pauses, or at a deadline if it never does
   expect(await waited((turns) => turns.longPause(), 2_000, 10_000)).toBe(13_000);
   expect(await waited((turns) => turns.longPause(), 2_000, 600_000)).toBe(300_000);
 });
+
+it("postpones blocking work after any input, even before the first keystroke", async () => {
+  const startMs = Date.now();
+  let inputAtMs = startMs;
+  setTimeout(() => (inputAtMs = Date.now()), 2_000);
+  const turns = new TypingScheduler(Date, undefined, { idleMs: () => Date.now() - inputAtMs });
+  const took = (wait: Promise<void>) => wait.then(() => Date.now() - startMs);
+  const times = Promise.all([took(turns.shortPause()), took(turns.longPause())]);
+  await vi.runAllTimersAsync();
+  expect(await times).toEqual([0, 5_000]);
+});

@@ -4,6 +4,7 @@
  * keystroke, when the next one is furthest away. A live editing session is exempt. Less urgent work waits for a pause.
  */
 import type { Clock } from "@skein/shared/env.ts";
+import type { Page } from "../../platform/ports.ts";
 import { Scheduler } from "../../platform/scheduler.ts";
 
 const batchIntervalMs = 250;
@@ -17,14 +18,16 @@ const drawnMs = 16;
 export class TypingScheduler {
   readonly #clock: Clock;
   readonly #scheduler: Scheduler;
+  readonly #page: Pick<Page, "idleMs">;
   #typedAtMs = Number.NEGATIVE_INFINITY;
   #isLive = false;
   #nextSlot: Promise<void> | undefined;
   #onKey: (() => void) | undefined;
 
-  constructor(clock: Clock, scheduler = new Scheduler()) {
+  constructor(clock: Clock, scheduler = new Scheduler(), page: Pick<Page, "idleMs"> = {}) {
     this.#clock = clock;
     this.#scheduler = scheduler;
+    this.#page = page;
   }
 
   /** @param isLive whether the user edits together with a few others, whose keys must not wait. */
@@ -44,18 +47,22 @@ export class TypingScheduler {
 
   /** For cheap work that would otherwise repeat for every entry. */
   shortPause(): Promise<void> {
-    return this.#pause(2 * nextKeyMs, 1_000);
+    return this.#pause(2 * nextKeyMs, 1_000, () => this.#quietMs);
   }
 
-  /** For work that blocks the thread long enough to delay a keystroke. */
+  /**
+   * For work that blocks the thread long enough to delay a keystroke. Any input postpones it: a
+   * user who has just opened a note is about to type.
+   */
   longPause(): Promise<void> {
-    return this.#pause(3_000, 5 * 60_000);
+    const idleMs = (): number => Math.min(this.#quietMs, this.#page.idleMs?.() ?? Infinity);
+    return this.#pause(3_000, 5 * 60_000, idleMs);
   }
 
-  /** Resolves after `quietMs` without typing, or after `withinMs` at the latest. */
-  async #pause(quietMs: number, withinMs: number): Promise<void> {
-    for (let leftMs = withinMs; leftMs > 0 && this.#quietMs < quietMs;) {
-      const waitMs = Math.min(leftMs, quietMs - this.#quietMs);
+  /** Resolves once `idleMs` reaches `quietMs`, or after `withinMs` at the latest. */
+  async #pause(quietMs: number, withinMs: number, idleMs: () => number): Promise<void> {
+    for (let leftMs = withinMs; leftMs > 0 && idleMs() < quietMs;) {
+      const waitMs = Math.min(leftMs, quietMs - idleMs());
       if (!(await this.#scheduler.sleep(waitMs))) return;
       leftMs -= waitMs;
     }

@@ -37,6 +37,8 @@ function withSnapshots(options: CompactionOptions): TailCompaction {
       // The version history is derived from the updates that are about to be replaced.
       const { storeNoteHistory } = await import("./past.ts");
       await storeNoteHistory(core, document, readMark(document));
+      // Each step can block for half a second in a long note.
+      await core.device.typing.longPause();
       if (shouldStop()) return undefined;
       return (await import("./note-snapshot.ts")).noteSnapshot(core, document);
     },
