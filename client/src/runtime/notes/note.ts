@@ -1,16 +1,13 @@
 /**
  * A note that is open in this tab. It connects the editor's Y.Doc to the device's database through
  * an editing session (shared/note/note-session.ts). Local edits are appended to the log. Edits from
- * other devices and tabs are pulled from the database unless this tab has just applied them, so none
- * is missed when the leader changes. Loaded on demand, because it needs Yjs.
+ * other devices and tabs come from a `NoteFeed`. Loaded on demand, because it needs Yjs.
  */
 import type * as Y from "yjs";
 import type { Awareness } from "y-protocols/awareness";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { NoteAuthors } from "@skein/shared/read-models/authored-updates.ts";
-import { placedIn, updateFrom } from "@skein/shared/device/placement.ts";
-import type { ReadyEntry } from "@skein/shared/device/store.ts";
-import type { DocumentState, TailUpdate } from "@skein/shared/device/tail-rows.ts";
+import type { DocumentState, Snapshot, TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { noteSchemaVersion, schemaOf } from "@skein/shared/note/note-schema.ts";
 import {
@@ -24,6 +21,7 @@ import type { Trouble } from "../api/app.ts";
 import type { NoteLevel, OpenNote } from "../api/notes.ts";
 import { Cursors } from "./cursors.ts";
 import { backUpOnLeaving, interruptedWarning } from "./note-backup.ts";
+import { NoteFeed } from "./note-feed.ts";
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import { noteEntries } from "../core/note-entries.ts";
 import { NoteFiles } from "../files/note-files.ts";
@@ -42,8 +40,6 @@ const appliedMsMax = 1_500;
 const seenAfterMs = 1_000;
 /** With more writers, showing each of their edits at once would delay the user's own keys. */
 const liveWritersMax = 3;
-/** A pull rereads all batches that were shown without one, so their number is limited. */
-const unpulledMax = 50;
 
 export interface LiveNoteOptions {
   readonly core: SpaceCore;
@@ -77,20 +73,14 @@ export class LiveNote {
   readonly #session: NoteSession<NotePeer>;
   readonly #cursors: Cursors;
   readonly #pace: EditPace;
+  readonly #feed: NoteFeed;
   readonly #unsubscribers: (() => void)[] = [];
   /** For each replica, the last entry that the document includes. */
   readonly #vector: Map<ReplicaId, number>;
   readonly #ownSeq: Cell<number>;
   readonly #saving = new Cell(false);
-  /** The updates that were shown early, by the batch of entries that is being applied. */
-  readonly #shown = new WeakMap<readonly ReadyEntry[], readonly TailUpdate[]>();
-  #unpulled = 0;
-  #upTo: number;
   /** The number of views that show the note to the user. */
   #viewers = 0;
-  #pulling = false;
-  #pullAgain = false;
-  #isHeld = false;
   readonly #wake: Timer;
   readonly #markRead: Timer;
   #persisting: Promise<void> = Promise.resolve();
@@ -146,7 +136,6 @@ export class LiveNote {
     this.#vector = new Map(state.snapshot?.vector);
     this.#advanceVector(state.updates);
     this.#ownSeq = new Cell(this.#vector.get(core.replica) ?? 0);
-    this.#upTo = state.upTo;
     this.#pace = new EditPace(core);
     this.#session = new NoteSession<NotePeer>({
       clock: env.clock,
@@ -168,14 +157,6 @@ export class LiveNote {
     this.awareness = this.#cursors.awareness;
     this.level = this.#levels();
     this.#unsubscribers.push(
-      core.onApplying.on((entries) => this.#showEarly(entries)),
-      core.onApplied.on((entries) => this.#onApplied(entries)),
-      core.onMissed.on(() => this.#pull()),
-      // If this device reloaded the space from a snapshot while the note was open, the note's parts
-      // arrive later.
-      core.onFilled.on((filled) => {
-        if (filled === document) this.#pull();
-      }),
       core.onTrouble.on((error) => {
         const troubled = error !== undefined && !this.#session.saved;
         this.trouble.set(troubled ? core.device.troubles.troubleOf(error) : undefined);
@@ -195,23 +176,27 @@ export class LiveNote {
     };
     doc.on("afterAllTransactions", onUpdate);
     this.#unsubscribers.push(() => doc.off("afterAllTransactions", onUpdate));
-    // Catch up on entries that were applied between the read and the subscription.
-    this.#pull();
+    this.#feed = new NoteFeed({
+      core,
+      document,
+      upTo: state.upTo,
+      onUpdates: (updates) => this.#receive(updates),
+      onStored: (updates) => this.#recordApplied(updates),
+      onSnapshot: (snapshot) => this.#merge(snapshot),
+      onWanted: options.onWanted,
+      onError: (error) => this.trouble.set(core.device.troubles.troubleOf(error)),
+    });
     this.#scheduleMarkRead();
   }
 
   get isHeld(): boolean {
-    return this.#isHeld;
+    return this.#feed.isHeld;
   }
 
   /** The part of `OpenNote` that all handles to this note share. */
   get shared(): Omit<OpenNote, "changedBy" | "cover" | "close"> {
     const { id, fragment, doc, awareness, level, readOnly, trouble, files } = this;
-    const hold = (isHeld: boolean) => {
-      const isReleased = this.#isHeld && !isHeld;
-      this.#isHeld = isHeld;
-      if (isReleased && this.#closing === undefined) this.#pull();
-    };
+    const hold = (isHeld: boolean): void => this.#feed.hold(isHeld);
     return { id, fragment, doc, awareness, level, readOnly, trouble, files, hold };
   }
 
@@ -290,6 +275,7 @@ export class LiveNote {
   async #close(): Promise<void> {
     const { peers } = this.#options;
     this.#markRead.cancel();
+    this.#feed.close();
     for (const undo of this.#unsubscribers) undo();
     this.#cursors.close();
     if (this.doc !== this.#session.doc) this.doc.destroy();
@@ -389,69 +375,13 @@ export class LiveNote {
     this.#setSaving(!this.#session.saved);
   }
 
-  /** Shows edits without waiting for their rows. Only the leader tab gets these entries. */
-  #showEarly(entries: readonly ReadyEntry[]): void {
-    const edits = entries.filter(({ document }) => document === this.id);
-    if (edits.length === 0) return;
-    // Updates must be applied in order, and an earlier one may be in the running pull.
-    if (this.#pulling || this.#isHeld) return this.#pull();
-    const updates = placedIn(edits, new Map()).flatMap((each) => updateFrom(each) ?? []);
-    this.#receive(updates);
-    this.#shown.set(entries, updates);
-  }
-
-  #onApplied(entries: readonly ReadyEntry[]): void {
-    const shown = this.#shown.get(entries);
-    if (shown !== undefined && this.#unpulled++ < unpulledMax) this.#recordApplied(shown);
-    else if (entries.some(({ document }) => document === this.id)) this.#pull();
-  }
-
-  /** Applies the updates stored since the last pull. Only one read runs at a time. */
-  #pull(): void {
-    if (this.#isHeld) return;
-    if (this.#pulling) {
-      this.#pullAgain = true;
-      return;
-    }
-    this.#pulling = true;
-    this.#pullAgain = false;
-    this.#unpulled = 0;
-    this.#read()
-      .catch((error: unknown) => {
-        const { device } = this.#options.core;
-        if (this.#closing === undefined) this.trouble.set(device.troubles.troubleOf(error));
-      })
-      .finally(() => {
-        this.#pulling = false;
-        if (this.#pullAgain) this.#pull();
-      });
-  }
-
-  async #read(): Promise<void> {
-    const { core, document } = this.#options;
-    const { models } = core.device;
-    const after = await models.updatesAfter(core.tag, document, this.#upTo);
-    if (this.#closing !== undefined || this.#isHeld) return;
-    if (after !== undefined) return this.#applyUpdates(after.updates, after.upTo);
-    // Either a compaction replaced some of the missing updates with a snapshot, or the space
-    // restarted from a snapshot that lacks this note. In both cases, read the whole document.
-    const { snapshot, updates, upTo, pending } = await models.document(core.tag, document);
-    if (this.#closing !== undefined || this.#isHeld) return;
-    if (pending) return this.#options.onWanted();
-    // If the merge fails, the snapshot's content is not applied, and the session has ended with the
-    // reason.
-    if (snapshot !== undefined && !this.#session.merge(snapshot.bytes)) return;
-    for (const [replica, seq] of snapshot?.vector ?? []) {
+  /** If the merge fails, nothing is applied, and the session has ended with the reason. */
+  #merge({ bytes, vector }: Snapshot): boolean {
+    if (!this.#session.merge(bytes)) return false;
+    for (const [replica, seq] of vector) {
       this.#vector.set(replica, Math.max(seq, this.#vector.get(replica) ?? 0));
     }
-    this.#applyUpdates(updates, upTo);
-  }
-
-  #applyUpdates(updates: readonly TailUpdate[], upTo: number): void {
-    this.#upTo = Math.max(this.#upTo, upTo);
-    if (updates.length === 0) return;
-    this.#receive(updates);
-    this.#recordApplied(updates);
+    return true;
   }
 
   #recordApplied(updates: readonly TailUpdate[]): void {
