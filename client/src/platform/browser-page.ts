@@ -33,10 +33,8 @@ export function browserPage({ blanksWhenLeft = true } = {}): BrowserPage {
   const suspended = new Cell(false);
   const left = new AbortController();
   let idle: ReturnType<typeof setTimeout> | undefined;
-  let inputAtMs = 0;
 
   const onInput = (): void => {
-    inputAtMs = performance.now();
     clearTimeout(idle);
     active.set(visible.get() && document.hasFocus());
     idle = setTimeout(() => active.set(false), idleAfterMs);
@@ -60,7 +58,6 @@ export function browserPage({ blanksWhenLeft = true } = {}): BrowserPage {
   return {
     visible,
     active,
-    idleMs: () => performance.now() - inputAtMs,
     suspended,
     conceal,
     onRestored,

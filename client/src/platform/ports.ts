@@ -10,8 +10,6 @@ export interface Page {
   readonly visible: Observable<boolean>;
   /** Whether the page is visible and focused, and has had recent input. */
   readonly active: Observable<boolean>;
-  /** The time since the user's last input of any kind. */
-  idleMs?(): number;
   /** Frozen or cached by the browser. It must release what other tabs need, without waiting for anything. */
   readonly suspended?: Observable<boolean>;
   /** Blanks the page until the result is called. */

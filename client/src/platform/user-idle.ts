@@ -1,5 +1,6 @@
 /** Tells background work when the user has left this tab alone for a while. */
-const inputEvents = ["keydown", "pointerdown", "wheel", "touchmove"];
+import { watchInput } from "./last-input.ts";
+
 const quietMs = 2_000;
 
 export interface IdleWatch {
@@ -12,15 +13,10 @@ export interface IdleWatch {
 export function watchIdle(): IdleWatch | undefined {
   if (typeof document === "undefined") return undefined;
   const stop = new AbortController();
-  let idleAtMs = 0;
-  const postpone = (): void => void (idleAtMs = performance.now() + quietMs);
-  postpone();
-  for (const type of inputEvents)
-    addEventListener(type, postpone, { capture: true, passive: true, signal: stop.signal });
+  const idleMs = watchInput(stop.signal);
   return {
     async untilIdle() {
-      while (performance.now() < idleAtMs)
-        await new Promise((done) => setTimeout(done, idleAtMs - performance.now()));
+      while (idleMs() < quietMs) await new Promise((done) => setTimeout(done, quietMs - idleMs()));
     },
     close: () => stop.abort(),
   };

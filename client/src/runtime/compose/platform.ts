@@ -4,6 +4,7 @@
  */
 import { type BrowserPage, browserPage } from "../../platform/browser-page.ts";
 import { browserStorage } from "../../platform/browser-storage.ts";
+import { watchInput } from "../../platform/last-input.ts";
 import type { Platform } from "../core/engine-device.ts";
 import { pagePlatform, realEnv } from "../core/page-platform.ts";
 
@@ -25,6 +26,7 @@ export type {
 export function browserPlatform(page: BrowserPage = browserPage()): Platform {
   return {
     ...pagePlatform(page),
+    idleMs: watchInput(),
     origin: location.origin,
     replica: replicaIn(location.search),
     loadAutomerge: async () => (await import("../catalog/automerge-wasm.ts")).loadAutomerge(),

@@ -65,6 +65,8 @@ export function schedulerOf(device: EngineDevice): Scheduler {
 }
 
 export interface Platform {
+  /** The time since the user's last input of any kind. */
+  readonly idleMs?: () => number;
   newCopyCoordinator?(core: EngineCore, replica: Replica): CopyCoordinator;
   /** Set for a program that starts from the same old copy of a device's data on every run. */
   readonly staleCopy?: {

@@ -10,8 +10,8 @@ type DeviceParts = Required<
 >;
 
 export function newDevice<Parts extends DeviceParts>(parts: Parts): Parts & EngineDevice {
-  const { env, page } = parts.platform;
-  return newDeviceWith(parts, new TypingScheduler(env.clock, parts.scheduler, page));
+  const { env, idleMs } = parts.platform;
+  return newDeviceWith(parts, new TypingScheduler(env.clock, parts.scheduler, idleMs));
 }
 
 export function newDeviceWith<Parts extends DeviceParts>(

@@ -68,7 +68,7 @@ it("postpones blocking work after any input, even before the first keystroke", a
   const startMs = Date.now();
   let inputAtMs = startMs;
   setTimeout(() => (inputAtMs = Date.now()), 2_000);
-  const turns = new TypingScheduler(Date, undefined, { idleMs: () => Date.now() - inputAtMs });
+  const turns = new TypingScheduler(Date, undefined, () => Date.now() - inputAtMs);
   const took = (wait: Promise<void>) => wait.then(() => Date.now() - startMs);
   const times = Promise.all([took(turns.shortPause()), took(turns.longPause())]);
   await vi.runAllTimersAsync();

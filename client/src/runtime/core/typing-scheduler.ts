@@ -4,7 +4,6 @@
  * keystroke, when the next one is furthest away. A live editing session is exempt. Less urgent work waits for a pause.
  */
 import type { Clock } from "@skein/shared/env.ts";
-import type { Page } from "../../platform/ports.ts";
 import { Scheduler } from "../../platform/scheduler.ts";
 
 const batchIntervalMs = 250;
@@ -18,16 +17,17 @@ const drawnMs = 16;
 export class TypingScheduler {
   readonly #clock: Clock;
   readonly #scheduler: Scheduler;
-  readonly #page: Pick<Page, "idleMs">;
+  readonly #idleMs: () => number;
   #typedAtMs = Number.NEGATIVE_INFINITY;
   #isLive = false;
   #nextSlot: Promise<void> | undefined;
   #onKey: (() => void) | undefined;
 
-  constructor(clock: Clock, scheduler = new Scheduler(), page: Pick<Page, "idleMs"> = {}) {
+  /** @param idleMs gives the time since the user's last input of any kind. */
+  constructor(clock: Clock, scheduler = new Scheduler(), idleMs = (): number => Infinity) {
     this.#clock = clock;
     this.#scheduler = scheduler;
-    this.#page = page;
+    this.#idleMs = idleMs;
   }
 
   /** @param isLive whether the user edits together with a few others, whose keys must not wait. */
@@ -55,8 +55,7 @@ export class TypingScheduler {
    * user who has just opened a note is about to type.
    */
   longPause(): Promise<void> {
-    const idleMs = (): number => Math.min(this.#quietMs, this.#page.idleMs?.() ?? Infinity);
-    return this.#pause(3_000, 5 * 60_000, idleMs);
+    return this.#pause(3_000, 5 * 60_000, () => Math.min(this.#quietMs, this.#idleMs()));
   }
 
   /** Resolves once `idleMs` reaches `quietMs`, or after `withinMs` at the latest. */
