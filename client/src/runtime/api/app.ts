@@ -7,7 +7,7 @@
 import type { DeviceId, DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { NewConversation, SavedList } from "./chat.ts";
-import type { ChatList } from "./chat-list.ts";
+import type { ChatList, ChatScope } from "./chat-list.ts";
 import type { AskedRow, InvitePreview, InviteRefusal } from "./invites.ts";
 import type { Space } from "./space.ts";
 import type { Network } from "./sync.ts";
@@ -149,7 +149,7 @@ export interface App {
   readonly bookmarks?: Observable<readonly MessagePlace[]>;
   /** Includes the space's conversations. */
   openSaved?(space: SpaceTag): Promise<SavedList>;
-  openChatList(space: SpaceTag): Promise<ChatList>;
+  openChatList(space: SpaceTag, scope?: ChatScope): Promise<ChatList>;
   /** With `asks`, the browser may prompt for notifications, which requires a user gesture. */
   notifyPermission(asks: boolean): Promise<NotifyPermission>;
   /** The number of open tabs on this device, including this one. */

@@ -32,6 +32,8 @@ export interface ChannelRow {
   readonly topic: string | undefined;
   readonly archived: boolean;
   readonly pinned: boolean;
+  /** The user pinned it in their own lists (`channelPinKey`). A conversation uses `pinned`. */
+  readonly isPinnedForMe?: boolean;
   /** The message retention period and who set it. Undefined if it was never set. */
   readonly stays: ChannelStays | undefined;
   /** The space's first channel, which cannot be archived. */

@@ -19,7 +19,7 @@ import type {
   Trouble,
 } from "../api/app.ts";
 import type { NewConversation, SavedList } from "../api/chat.ts";
-import type { ChatList } from "../api/chat-list.ts";
+import type { ChatList, ChatScope } from "../api/chat-list.ts";
 import type {
   LockedDoor,
   OwnDevice,
@@ -207,9 +207,9 @@ export class LiveApp extends EngineApp<LiveSpace> implements App {
     return nested(this.#services.held.personal, (personal) => personal?.get(key));
   }
 
-  async openChatList(space: SpaceTag): Promise<ChatList> {
+  async openChatList(space: SpaceTag, scope?: ChatScope): Promise<ChatList> {
     const { LiveChatList } = await import("./leader.ts");
-    return new LiveChatList(this.#services.held, space);
+    return new LiveChatList(this.#services.held, space, scope);
   }
 
   async openSaved(space: SpaceTag): Promise<SavedList> {

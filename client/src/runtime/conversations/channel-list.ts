@@ -1,5 +1,6 @@
 /** Derives the sidebar's channel rows for a space or conversation, with their unread counts. */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { channelPinKey, channelPinValue } from "../../model/settings/channel-pins.ts";
 import { levelKey, levelOf } from "../../model/settings/notify-settings.ts";
 import { Cell, derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
 import type { ChannelNews, ChannelRow, ConversationRow } from "../api/chat.ts";
@@ -80,12 +81,14 @@ export class ChannelList {
         channels.map((channel) => {
           // A conversation's name and placement come from its row, not from the catalog.
           const { name, topic, pinned, archived } = conversation ?? channel;
+          const isPinnedForMe = set?.get(channelPinKey(tag, channel.id)) === channelPinValue(true);
           return {
             ...channel,
             name,
             topic,
             pinned,
             archived,
+            ...(isPinnedForMe && { isPinnedForMe }),
             ...(core.rules.isAnnouncementOnly(channel.id) && { isAnnouncementOnly: true }),
             ...unreadCountsOf(news, set, tag, channel.id),
             // `wanted` is not merged, because the space already sums it over all duplicates.

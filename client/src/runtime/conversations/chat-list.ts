@@ -1,35 +1,40 @@
 /**
- * Lists a space's chats by their last message. Previews are read from the message rows and never
- * stored. An idle conversation stays idle: its summary has the time, and its message is read only
- * when its row is on the page.
+ * Lists the chats of one space or of all by their last message. Previews are read from the message
+ * rows and never stored. An idle conversation stays idle: its summary has the time, and its message
+ * is read only when its row is on the page.
  */
-import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import { Cell, type Observable, sameValue } from "../../platform/observable.ts";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { Cell, derived, each, type Observable, sameValue } from "../../platform/observable.ts";
 import type { Cancel, CoalescedTask } from "../../platform/scheduler.ts";
-import type { ChatList, ChatPage, ChatRow } from "../api/chat-list.ts";
-import type { Message } from "../api/chat.ts";
+import type { SpaceSummary } from "../api/app.ts";
+import type { ChatList, ChatPage, ChatRow, ChatScope } from "../api/chat-list.ts";
+import { type InboxSpace, inboxSpaces } from "../api/inbox.ts";
 import type { Space } from "../api/space.ts";
-import type { Removals } from "../chat/removals.ts";
 import { schedulerOf } from "../core/engine-device.ts";
 import type { SpaceCore } from "../app-core/space-core.ts";
-import { readLastMessage } from "../messages/last-message.ts";
+import { type ChatPreview, ChatPreviews, type PreviewedSpace } from "./chat-previews.ts";
 import type { IdleConversations } from "./idle-conversations.ts";
 
-interface Home extends Pick<Space, "tag" | "channels" | "conversations"> {
-  readonly core: SpaceCore;
-  readonly removals: Removals;
-}
+type Home = PreviewedSpace & InboxSpace & Pick<Space, "channels" | "conversations">;
 
 interface Directory {
   readonly all: Observable<readonly Home[]>;
+  readonly summaries: Observable<readonly SpaceSummary[]>;
   readonly whole: Promise<void>;
   readonly idle: IdleConversations | undefined;
   space(tag: SpaceTag): Home | undefined;
 }
 
-type Chat = Omit<ChatRow, "last">;
+type Chat = Omit<ChatRow, keyof ChatPreview>;
 type Part = Pick<ChatRow, "space" | "channel">;
-type LastMessages = Map<DocumentId, Promise<Message | undefined>>;
+
+interface TimedChat {
+  readonly chat: Chat;
+  /** Of a merged conversation, the part with the newest message. */
+  readonly part: Part;
+  readonly atMs: number;
+}
 
 /** About one phone screen. */
 const pageRows = 10;
@@ -38,20 +43,23 @@ const rereadMs = 100;
 export class LiveChatList implements ChatList {
   readonly page = new Cell<ChatPage | undefined>(undefined);
   readonly #held: Directory;
-  readonly #space: Home;
+  readonly #spaces: Observable<readonly Home[]>;
   readonly #refresh: CoalescedTask;
   /** An idle conversation is keyed by its core, so it is read again when it opens. */
-  readonly #cache = new Map<Home | SpaceCore, LastMessages>();
+  readonly #previews = new Map<Home | SpaceCore, ChatPreviews>();
   readonly #cleanups: Cancel[];
   #count = pageRows;
   #isClosed = false;
 
-  constructor(held: Directory, tag: SpaceTag) {
+  constructor(held: Directory, tag: SpaceTag, scope: ChatScope = "space") {
     const space = held.space(tag);
     // Untranslated: an error for programs.
     if (space === undefined) throw new Error(`The space ${tag} is not open on this device.`);
     this.#held = held;
-    this.#space = space;
+    this.#spaces =
+      scope === "space"
+        ? new Cell([space])
+        : inboxSpaces({ spaces: held.summaries, space: (other) => held.space(other) }, tag);
     const { device } = space.core;
     const scheduler = schedulerOf(device);
     this.#refresh = scheduler.coalesce(
@@ -59,7 +67,10 @@ export class LiveChatList implements ChatList {
       () => device.troubles.attempt("chat list", this.#read()).then(() => {}),
       "chat list",
     );
-    this.#cleanups = [space.channels, space.conversations, held.all].map((source) =>
+    const rows = each(this.#spaces, ({ channels, conversations }) =>
+      derived([channels, conversations], (...lists) => lists),
+    );
+    this.#cleanups = [rows, held.all].map((source) =>
       source.subscribe(() => this.#refresh.request()),
     );
     this.#refresh.request();
@@ -73,80 +84,77 @@ export class LiveChatList implements ChatList {
   close(): void {
     this.#isClosed = true;
     for (const cleanup of this.#cleanups) cleanup();
+    for (const previews of this.#previews.values()) previews.close();
   }
 
   async #read(): Promise<void> {
     await this.#held.whole;
-    const timed = await Promise.all(
-      chatsOf(this.#space).map(async (chat) => {
-        const parts = await Promise.all(
-          (chat.conversation?.parts ?? [chat]).map(async (part) => ({
-            chat,
-            part,
-            atMs: await this.#timeOf(part),
-          })),
-        );
-        return parts.reduce((newest, each) => (each.atMs > newest.atMs ? each : newest));
-      }),
-    );
+    const spaces = this.#spaces.get();
+    const chats = spaces.flatMap((space) => chatsOf(space, spaces.length === 1));
+    const timed = await Promise.all(chats.map((chat) => this.#timed(chat)));
     const rows = await Promise.all(
       timed
         .toSorted((a, b) => Number(b.chat.pinned) - Number(a.chat.pinned) || b.atMs - a.atMs)
         .slice(0, this.#count)
-        .map(async ({ chat, part }) => ({ ...chat, last: await this.#lastIn(part) })),
+        .map((chat) => this.#rowOf(chat)),
     );
     const page = { rows, hasMore: timed.length > rows.length };
     if (!sameValue(page, this.page.get())) this.page.set(page);
   }
 
-  async #timeOf(part: Part): Promise<number> {
-    const idle = this.#held.idle?.all.get(part.space);
-    return idle?.summary.lastAtMs ?? (await this.#lastIn(part))?.atMs ?? 0;
+  async #timed(chat: Chat): Promise<TimedChat> {
+    const parts = await Promise.all(
+      (chat.conversation?.parts ?? [chat]).map(async (part) => {
+        const stored = this.#held.idle?.all.get(part.space)?.summary.lastAtMs;
+        const atMs = stored ?? (await this.#previewsOf(part)?.lastAtMs(part.channel)) ?? 0;
+        return { chat, part, atMs };
+      }),
+    );
+    return parts.reduce((newest, part) => (part.atMs > newest.atMs ? part : newest));
   }
 
-  async #lastIn({ space, channel }: Part): Promise<Message | undefined> {
+  async #rowOf({ chat, part }: TimedChat): Promise<ChatRow> {
+    // Only an open conversation knows whether anyone received a message before all others left.
+    if (chat.conversation?.isDeserted === true) this.#held.idle?.wake(part.space);
+    const [preview, draft] = await Promise.all([
+      this.#previewsOf(part)?.read(part.channel),
+      this.#previewsOf(chat)?.draft(chat.channel),
+    ]);
+    return { ...chat, last: preview?.last, unsent: preview?.unsent, draft };
+  }
+
+  #previewsOf({ space }: Part): ChatPreviews | undefined {
     if (this.#isClosed) return undefined;
     const idle = this.#held.idle?.all.get(space);
     const home = idle ? undefined : this.#held.space(space);
     const core = home?.core ?? idle?.core();
     if (core === undefined) return undefined;
-    const messages = this.#cache.get(home ?? core) ?? this.#watch(core, home);
-    const last = messages.get(channel) ?? readLastMessage(core, channel, home?.removals.hidden);
-    messages.set(channel, last);
-    last.catch(() => messages.delete(channel));
-    return last;
-  }
-
-  #watch(core: SpaceCore, home: Home | undefined): LastMessages {
-    const messages: LastMessages = new Map();
-    this.#cache.set(home ?? core, messages);
-    // Any change to an idle conversation opens it, including an expiry or a block.
-    if (home === undefined) return messages;
-    const forget = (document: DocumentId | undefined): void => {
-      if (document && messages.delete(document)) this.#refresh.request();
-    };
-    const forgetAll = (): void => [...messages.keys()].forEach(forget);
-    this.#cleanups.push(
-      core.onApplied.on((entries) => entries.forEach(({ document }) => forget(document))),
-      core.onHollow.on(({ document }) => forget(document)),
-      core.onFilled.on(forget),
-      core.onMissed.on(forgetAll),
-      core.onAnew.on(forgetAll),
-      core.membership.subscribe(forgetAll),
-      core.rules.version.subscribe(forgetAll),
-      home.removals.hidden.subscribe(forgetAll),
+    return getOrInsert(
+      this.#previews,
+      home ?? core,
+      () => new ChatPreviews(core, home, () => this.#refresh.request()),
     );
-    return messages;
   }
 }
 
-const chatsOf = ({ tag, channels, conversations }: Home): Chat[] => [
+/**
+ * @param isOnlySpace pins for everyone apply only in the list of their own space. Otherwise other
+ * people would decide what is at the top of the user's inbox.
+ */
+const chatsOf = ({ tag, channels, conversations }: Home, isOnlySpace: boolean): Chat[] => [
   ...channels
     .get()
     .filter(({ archived, notify }) => !archived && notify !== "left")
-    .map((row) => ({ ...row, space: tag, channel: row.id, conversation: undefined })),
+    .map((row) => ({
+      ...row,
+      pinned: row.isPinnedForMe === true || (isOnlySpace && row.pinned),
+      workspace: tag,
+      space: tag,
+      channel: row.id,
+      conversation: undefined,
+    })),
   ...conversations
     .get()
     .filter(({ archived, isDuplicate }) => !archived && !isDuplicate)
-    .map((row) => ({ ...row, conversation: row })),
+    .map((row) => ({ ...row, workspace: tag, conversation: row })),
 ];

@@ -10,7 +10,7 @@ import type { Replica } from "@skein/shared/replica.ts";
 import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
 import { type Events, sameValue } from "../../platform/observable.ts";
 import { DepartedMembers } from "../members/departed-members.ts";
-import { readLastMessage } from "../messages/last-message.ts";
+import { readLast } from "../messages/last-message.ts";
 import type { HandingOver } from "./handing-over.ts";
 import { IdleContext, isSettled } from "./idle-context.ts";
 import { type IdleSummary, putSummary, readBacklog } from "./idle-rows.ts";
@@ -112,7 +112,7 @@ async function summarize(
   await space.catalog.untilCurrent();
   const handover = await handing.handoverOf(parent.core, core);
   const wakeAtMs = await nextWorkMs(options);
-  const last = await readLastMessage(core, core.documents.general);
+  const last = await readLast(core, core.documents.general);
   const row = space.conversationAlone.get();
   if (row === undefined || wakeAtMs <= core.device.env.clock.now() || !isIdle(options))
     return undefined;
@@ -125,7 +125,7 @@ async function summarize(
     row,
     news: space.news.get(),
     sinceMs: core.record.get().sinceMs,
-    lastAtMs: last?.atMs ?? 0,
+    lastAtMs: last?.message.atMs ?? 0,
     replica: core.replica,
     digests: { logs: holdings.logDigest(), registers: holdings.registerDigest() },
     inbox: filter && inboxListOf(filter, [...holdings.addressed]),

@@ -1,4 +1,5 @@
 /** Reads the message that represents a channel in the chat list. */
+import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
 import type { Message } from "../api/chat.ts";
@@ -8,16 +9,22 @@ import { MessageViews, rowOf } from "./message-views.ts";
 
 const searchedMax = 200;
 
+export interface LastMessage {
+  readonly message: Message;
+  readonly stored: StoredMessage;
+}
+
 /**
- * Skips messages that are deleted, expired, refused or by a blocked member. `atMs` is never after
- * the message's arrival, so that a wrong clock cannot hold a chat at the top.
+ * Skips messages that are deleted, expired or by a blocked member, and those of others that were
+ * refused. `atMs` is never after the message's arrival, so that a wrong clock cannot hold a chat at
+ * the top.
  * @param hidden the names of messages that are about to be deleted.
  */
-export async function readLastMessage(
+export async function readLast(
   core: SpaceCore,
   channel: DocumentId,
   hidden: Observable<ReadonlySet<string>> = new Cell(new Set<string>()),
-): Promise<Message | undefined> {
+): Promise<LastMessage | undefined> {
   const { models, privacy } = core.device;
   await Promise.all([core.ready, privacy.known(core.tag)]);
   const amendments = new ChannelAmendments(core, channel);
@@ -27,8 +34,8 @@ export async function readLastMessage(
     await amendments.readScattered(messages);
     for (const stored of messages.toReversed()) {
       const [message] = views.standing([views.of(rowOf(stored))]);
-      if (!message || message.isDeleted || message.isBlocked || message.isRefused) continue;
-      return { ...message, atMs: Math.min(message.atMs, stored.appliedAtMs) };
+      if (!message || message.isDeleted || message.isBlocked) continue;
+      return { message: { ...message, atMs: Math.min(message.atMs, stored.appliedAtMs) }, stored };
     }
     if (!hasMore) break;
   }

@@ -1,0 +1,59 @@
+/** Decides which spaces and unread chats belong to the inbox: *Chats*, *Unread* and search. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { Cell, derived, each, type Observable } from "../../platform/observable.ts";
+import type { App } from "./app.ts";
+import type { ChannelNews } from "./chat.ts";
+import type { Space } from "./space.ts";
+
+/** The parts of a space that tell whether the user still takes part in its chats. */
+export type InboxSpace = Pick<Space, "tag" | "isRemoved" | "isLeftElsewhere" | "guestNote">;
+
+export interface SpaceNews {
+  readonly space: Space;
+  readonly news: readonly ChannelNews[];
+}
+
+const unset = new Cell(undefined);
+
+const hasSameItems = (a: readonly unknown[], b: readonly unknown[]): boolean =>
+  a.length === b.length && a.every((item, at) => item === b[at]);
+
+/**
+ * The user's spaces, in the order of `App.spaces`. A guest link's note, and a space that the user
+ * has left or was removed from, are included only while they are the `current` space.
+ */
+export function inboxSpaces<Listed extends InboxSpace>(
+  app: Pick<App, "spaces"> & { space(tag: SpaceTag): Listed | undefined },
+  current: SpaceTag,
+): Observable<readonly Listed[]> {
+  const all = derived(
+    [app.spaces],
+    (spaces) => spaces.flatMap(({ tag }) => app.space(tag) ?? []),
+    hasSameItems,
+  );
+  const included = each(all, (space) =>
+    derived(
+      [space.isRemoved, space.isLeftElsewhere ?? unset, space.guestNote ?? unset],
+      (...reasons) => (space.tag === current || !reasons.some(Boolean) ? [space] : []),
+    ),
+  );
+  return derived([included], (spaces) => spaces.flat(), hasSameItems);
+}
+
+/**
+ * The unread chats and comments of each space. Of several spaces, it omits the chats whose messages
+ * do not notify the user, as the spaces' unread counts do.
+ */
+export function inboxNews(spaces: readonly Space[]): Observable<readonly SpaceNews[]> {
+  const newsOf = (space: Space): Observable<SpaceNews> =>
+    derived([space.news, space.channels, space.conversations], (news, channels, conversations) => {
+      const isWanted = ({ channel }: ChannelNews): boolean => {
+        const row =
+          channels.find(({ id }) => id === channel) ??
+          conversations.find((conversation) => conversation.channel === channel);
+        return row?.wanted !== 0;
+      };
+      return { space, news: spaces.length > 1 ? news.filter(isWanted) : news };
+    });
+  return derived(spaces.map(newsOf), (...all) => all);
+}
